@@ -5,13 +5,13 @@
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { type Rates, writeBenchmarks } from './bench-docs.ts'
-import { describeMachine, measureAlone, requireQuiet } from './bench-machine.ts'
-import { measureMatching } from './bench-matching.ts'
-import { measureSlowPhone } from './bench-pages.ts'
-import { measurePaying } from './bench-payments.ts'
-import { measurePortfolio } from './bench-portfolio.ts'
-import { describeUsage } from './bench-usage.ts'
+import { type Rates, writeBenchmarks } from './bench/docs.ts'
+import { describeMachine, measureAlone, requireQuiet } from './bench/machine.ts'
+import { measureMatching } from './bench/matching.ts'
+import { measureSlowPhone } from './bench/pages.ts'
+import { measurePaying } from './bench/payments.ts'
+import { measurePortfolio } from './bench/portfolio.ts'
+import { describeUsage } from './bench/usage.ts'
 
 const isRecording = !parseArgs({ options: { print: { type: 'boolean' } } }).values.print
 const measure: typeof measureAlone = isRecording ? measureAlone : async work => work()
@@ -49,6 +49,6 @@ if (isRecording) {
   const rates: Rates = { conditions: `All times are from one run on a quiet machine: ${describeMachine()}.`, rows }
   writeFileSync('docs/rates.json', `${JSON.stringify(rates, null, 2)}\n`)
   writeBenchmarks()
-  execFileSync(process.execPath, ['scripts/bench-gas.ts'], { stdio: 'inherit' })
+  execFileSync(process.execPath, ['scripts/bench/gas.ts'], { stdio: 'inherit' })
   console.log('docs/reference/benchmarks.md and docs/reference/gas.md are written')
 }

@@ -11,8 +11,8 @@ import { type OldFault, type Programme, type RunOptions, runProgramme } from '..
 import type { World } from '../test/reference/engine/world.ts'
 import { maize } from '../test/reference/maize/programme.ts'
 import { installedPackage } from '../test/support/installed.ts'
-import { writeBenchmarks } from './bench-docs.ts'
-import { recordProgramme } from './bench-programme.ts'
+import { writeBenchmarks } from './bench/docs.ts'
+import { recordProgramme } from './bench/programme.ts'
 
 const { values, positionals } = parseArgs({
   options: {

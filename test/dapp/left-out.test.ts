@@ -11,7 +11,7 @@ import {
   recordsOf,
   signedBy,
   station,
-} from '../services/stations/records/river.ts'
+} from '../services/evidence/stations/records/river.ts'
 
 describe('the page of a measurement', () => {
   it('names the stations that were left out, and the days', () => {

@@ -4,7 +4,7 @@ import { chainClock } from '@nexus/practice/local/clock'
 import { DAY } from '@nexus/practice/local/scenario'
 import { systemClock } from '@nexus/runtime/clock'
 import { expect } from 'chai'
-import { openGroupSeller, startGroupWorld } from '../services/premiums/group-world.ts'
+import { openGroupSeller, startGroupWorld } from '../services/payments/premiums/group-world.ts'
 import { manualClock } from '../services/runtime/support.ts'
 
 const OFFERS = 30

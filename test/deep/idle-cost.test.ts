@@ -16,7 +16,7 @@ import { passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-en
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { silentLog as log } from '@nexus/runtime/log'
 import { expect } from 'chai'
-import { type Cluster, startCluster } from '../services/relayer/support/cluster.ts'
+import { type Cluster, startCluster } from '../services/evidence/relayer/support/cluster.ts'
 import { manualClock } from '../services/runtime/support.ts'
 import { withMulticall3 } from '../support/multicall3.ts'
 import { sellManyFeeds } from './support/many-feeds.ts'

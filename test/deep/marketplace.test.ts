@@ -5,7 +5,7 @@ import { type Address, createWalletClient, erc20Abi, type Hex, http } from 'viem
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { controlNode, deployNetwork, type Network, type Nodes, OPERATORS } from '../more/support/installed-network.ts'
 import { asStranger, publishedPayout } from '../more/support/stranger.ts'
-import { lakeFiles, lakeTable, toZip } from '../services/marketplace/fixture.ts'
+import { lakeFiles, lakeTable, toZip } from '../services/evidence/marketplace/fixture.ts'
 import { readSection } from '../support/page-section.ts'
 import { eventually, getJson } from '../support/process.ts'
 

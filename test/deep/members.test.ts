@@ -1,3 +1,3 @@
-import { testMembersTable } from '../services/sending/members.ts'
+import { testMembersTable } from '../services/lib/sending/members.ts'
 
 describe('insuring a table of 5,000 members (full)', () => testMembersTable(5_000))

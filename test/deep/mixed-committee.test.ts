@@ -25,8 +25,8 @@ import { layRelayer } from '../releases/relayer.ts'
 import { releaseNamed } from '../releases/releases.ts'
 import { layRunFolder } from '../releases/run-folder.ts'
 import { storedRun } from '../releases/stored-run.ts'
-import { deliver } from '../services/relayer/support/cluster.ts'
-import { sealed } from '../services/relayer/support/parts.ts'
+import { deliver } from '../services/evidence/relayer/support/cluster.ts'
+import { sealed } from '../services/evidence/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
 const MEMBERS = ['first', 'second', 'third', 'fourth', 'fifth', 'today'] as const

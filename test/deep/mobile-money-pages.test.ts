@@ -8,7 +8,7 @@ import { launchChromium } from '../dapp/support/chromium.ts'
 import { readerOf } from '../dapp/support/keyboard.ts'
 import { phone } from '../dapp/support/screens.ts'
 import { inspect, type SellingSite, startSellingSite } from '../dapp/support/selling-site.ts'
-import { openSeller, type Seller } from '../services/premiums/seller.ts'
+import { openSeller, type Seller } from '../services/payments/premiums/seller.ts'
 import { eventually } from '../support/process.ts'
 
 const MAX_ORDERS = 20

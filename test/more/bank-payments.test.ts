@@ -1,4 +1,4 @@
-import { payOrdersWithCrashes, payOrdersWithPowerCuts } from '../services/fiat-bridge/crashes.ts'
+import { payOrdersWithCrashes, payOrdersWithPowerCuts } from '../services/payments/fiat-bridge/crashes.ts'
 import { payWithCrashes, payWithPowerCuts } from '../services/payments/iso20022/crashes.ts'
 import { createDisks, whyNoPowerCuts } from '../support/power-cut/disk.ts'
 

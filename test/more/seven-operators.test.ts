@@ -9,6 +9,9 @@ import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { expect } from 'chai'
 import { layRelayer } from '../releases/relayer.ts'
 import { nvmCommands } from '../services/cli/nvm-commands.ts'
+import { deliver, type Outcome } from '../services/evidence/relayer/support/cluster.ts'
+import { type OperatorNode, operatorsOn } from '../services/evidence/relayer/support/operators.ts'
+import { catalogue, OVER, sealed } from '../services/evidence/relayer/support/parts.ts'
 import {
   CHALLENGE_SECONDS,
   DAY,
@@ -17,9 +20,6 @@ import {
   holders,
   startGovernance,
 } from '../services/governance/fixture.ts'
-import { deliver, type Outcome } from '../services/relayer/support/cluster.ts'
-import { type OperatorNode, operatorsOn } from '../services/relayer/support/operators.ts'
-import { catalogue, OVER, sealed } from '../services/relayer/support/parts.ts'
 import { eventually, getJson, type Service } from '../support/process.ts'
 
 const OPERATORS = 7

@@ -5,7 +5,7 @@ import * as sdk from '@nexus/lib/index'
 import * as testing from '@nexus/lib/testing'
 import { expect } from 'chai'
 import { fixture } from '../releases/run-folder.ts'
-import { document } from '../services/terms/fixture.ts'
+import { document } from '../services/cover/terms/fixture.ts'
 import { createOutsideProject, type OutsideProject } from '../support/outside-project.ts'
 import { readExamples } from '../support/sdk-exports.ts'
 

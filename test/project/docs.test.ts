@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
-import { renderBenchmarks } from '../../scripts/bench-docs.ts'
+import { renderBenchmarks } from '../../scripts/bench/docs.ts'
 
 const tracked = execFileSync('git', ['ls-files', '-z'], { encoding: 'utf8' }).split('\0').filter(Boolean)
 const pages = tracked.filter(file => file.endsWith('.md') && existsSync(file))
@@ -81,7 +81,7 @@ describe('the documentation', () => {
 
   it('publishes the gas figures that were measured', () => {
     for (const [name, text] of Object.entries(renderBenchmarks()))
-      expect(readFileSync(`docs/${name}`, 'utf8'), 'run `node scripts/bench-docs.ts`').to.equal(text)
+      expect(readFileSync(`docs/${name}`, 'utf8'), 'run `node scripts/bench/docs.ts`').to.equal(text)
   })
 
   it('numbers each invariant once', () => {

@@ -43,7 +43,7 @@ import { watchLateEvidence } from '@nexus/runtime/unpaid/late-evidence'
 import { parseMoney } from '@nexus/terms/design/write'
 import { expect } from 'chai'
 import { toHex, zeroAddress } from 'viem'
-import { listen, secret, startReceiver } from '../services/formats/receiver.ts'
+import { listen, secret, startReceiver } from '../services/payout/formats/receiver.ts'
 import { mailServer } from '../support/mail-server.ts'
 
 const DAY = 86_400

@@ -22,7 +22,7 @@ const TOLERANCE = 0.005
 
 /**
  * Holds a receipt's gas against its limit and against the figure that the docs publish: a change of it is seen, a cheaper one
- * too. `node scripts/bench-gas.ts` writes the figures anew.
+ * too. `node scripts/bench/gas.ts` writes the figures anew.
  * @param tolerance part of the figure by which it may differ where chance decides what is done, such as who is drawn
  */
 export function recordGas(what: string, gasUsed: bigint, most: bigint | null = null, tolerance = TOLERANCE): void {
@@ -42,7 +42,7 @@ export function recordGas(what: string, gasUsed: bigint, most: bigint | null = n
     const published = ledger[what]?.gasUsed ?? 0
     expect(
       Number(gasUsed),
-      `gas of "${what}" beside the published figure; \`node scripts/bench-gas.ts\` publishes anew`,
+      `gas of "${what}" beside the published figure; \`node scripts/bench/gas.ts\` publishes anew`,
     ).to.be.closeTo(published, Math.ceil(published * tolerance))
   }
   if (most !== null) expect(gasUsed, `gas of "${what}"`).to.be.at.most(most)

@@ -18,7 +18,7 @@ import {
   toHex,
 } from 'viem'
 import { sign } from 'viem/accounts'
-import type { Cluster } from '../../services/relayer/support/cluster.ts'
+import type { Cluster } from '../../services/evidence/relayer/support/cluster.ts'
 import { deployMulticall3 } from '../../support/multicall3.ts'
 
 /** Offers of a pool, and calls of a transaction. */

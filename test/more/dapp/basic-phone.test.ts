@@ -16,7 +16,7 @@ import { installWallet } from '../../dapp/support/wallet.ts'
 import { type RecordsWorld, startRecords } from '../../services/cli/records.ts'
 import { droughtTerms, poolHelpers } from '../../services/lib/pool-fixtures.ts'
 import { openDesk } from '../../services/payments/desk-world.ts'
-import { openSeller, poolsOn, rival, type Seller, seller } from '../../services/premiums/seller.ts'
+import { openSeller, poolsOn, rival, type Seller, seller } from '../../services/payments/premiums/seller.ts'
 import { eventually } from '../../support/process.ts'
 
 const SECRET = 'a-secret-address-of-the-test'

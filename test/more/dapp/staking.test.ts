@@ -14,8 +14,8 @@ import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, string
 import { stakingArea } from '../../../services/lib/src/staking/area.ts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
-import { samplePack } from '../../services/aep/fixtures.ts'
 import { anchorCall, anchorReport } from '../../services/cli/anchor-report.ts'
+import { samplePack } from '../../services/evidence/aep/fixtures.ts'
 import { offerOperator, signCard } from '../../support/operator-cards.ts'
 import { listStakingDuties } from '../../support/staking-duties.ts'
 

@@ -15,7 +15,7 @@ import {
   recordsOf,
   signedBy,
   station,
-} from '../../services/stations/records/river.ts'
+} from '../../services/evidence/stations/records/river.ts'
 
 const HOUR = 3_600
 const pump = gauge('pump')

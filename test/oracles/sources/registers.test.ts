@@ -22,7 +22,7 @@ import {
   recordsOf,
   signedBy,
   station,
-} from '../../services/stations/records/river.ts'
+} from '../../services/evidence/stations/records/river.ts'
 import { seededRandom } from '../../support/power-cut/random.ts'
 
 const HOUR = 3_600

@@ -11,7 +11,7 @@ import {
   recordsOf,
   station as riverStation,
   signedBy,
-} from '../../services/stations/records/river.ts'
+} from '../../services/evidence/stations/records/river.ts'
 
 const DAY = 86_400
 const FIRST = 20_000

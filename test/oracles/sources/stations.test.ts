@@ -11,7 +11,7 @@ import {
   recordsOf,
   signedBy,
   station,
-} from '../../services/stations/records/river.ts'
+} from '../../services/evidence/stations/records/river.ts'
 import { refusalOf } from '../support/data.ts'
 
 const [upper, middle, lower] = [gauge('upper'), gauge('middle'), gauge('lower')]

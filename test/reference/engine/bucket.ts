@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { startS3Sandbox } from '../../services/relayer/support/s3.ts'
+import { startS3Sandbox } from '../../services/evidence/relayer/support/s3.ts'
 
 export async function openBucket(folder: string) {
   const s3 = await startS3Sandbox(folder)

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
-import { document } from '../terms/fixture.ts'
+import { document } from '../cover/terms/fixture.ts'
 
 const seattle = path.resolve('node_modules/vega-datasets/data/seattle-weather.csv')
 const PAYS = '120 mm: 0 %, 50 mm: 100 %'

@@ -11,7 +11,7 @@ import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { type Abi, getAddress, type Hex } from 'viem'
 import { nexus as runNexus } from '../../support/nexus.ts'
-import { CHAIN_ID, startChain, type World } from '../reconstruct/fixture.ts'
+import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.ts'
 
 const { deployer, governor, underwriter, sponsor, keeper, holders, depositors } = accounts
 const [holder] = holders

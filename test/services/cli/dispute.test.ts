@@ -6,7 +6,7 @@ import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256, stringToHex } from 'viem'
-import { JANUARY, samplePack } from '../aep/fixtures.ts'
+import { JANUARY, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 

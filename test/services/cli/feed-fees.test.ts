@@ -5,7 +5,7 @@ import type { Reading } from '@nexus/practice/local/scenario'
 import { type Suite, suite as suiteOf } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256 } from 'viem'
-import { buildInput, samplePack } from '../aep/fixtures.ts'
+import { buildInput, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 

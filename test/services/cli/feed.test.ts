@@ -20,7 +20,7 @@ import { ServerTCP } from 'modbus-serial'
 import { type Hex, toHex } from 'viem'
 import { nexus as runNexus } from '../../support/nexus.ts'
 import { eventually } from '../../support/process.ts'
-import { CHAIN_ID, rainFeed, startChain, type World } from '../reconstruct/fixture.ts'
+import { CHAIN_ID, rainFeed, startChain, type World } from '../payout/reconstruct/fixture.ts'
 
 const { keeper } = accounts
 const DAY = 86_400

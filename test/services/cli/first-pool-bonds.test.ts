@@ -14,7 +14,7 @@ import { expect } from 'chai'
 import { getAddress, type Hex, keccak256, stringToHex, toHex } from 'viem'
 import { firstArtifact, withFirstPools } from '../../support/first-pools.ts'
 import { listStakingDuties } from '../../support/staking-duties.ts'
-import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
+import { buildInput, JANUARY, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 

@@ -10,7 +10,7 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { type Suite, suite as suiteOf } from '@nexus/practice/local/released/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256, stringToHex, zeroHash } from 'viem'
-import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
+import { buildInput, JANUARY, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 

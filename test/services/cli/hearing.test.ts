@@ -53,7 +53,7 @@ import { openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { simulate } from '../../../services/governance/src/effects/simulate.ts'
 import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
 import { eventually } from '../../support/process.ts'
-import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
+import { buildInput, JANUARY, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 

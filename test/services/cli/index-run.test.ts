@@ -2,7 +2,7 @@ import { copyFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect } from 'chai'
 import { nexus, type Ran } from '../../support/nexus.ts'
-import { root, withFolder } from '../packs/support.ts'
+import { root, withFolder } from '../evidence/packs/support.ts'
 
 const data = (name: string) => join(root, 'node_modules/vega-datasets/data', name)
 const seattle = data('seattle-weather.csv')

@@ -13,7 +13,7 @@ import { type Abi, type Address, createWalletClient, type Hex, http } from 'viem
 import { privateKeyToAccount } from 'viem/accounts'
 import { nexus } from '../../support/nexus.ts'
 import { type StaticHost, staticHost } from '../../support/static-host.ts'
-import { type Edit, lakeFiles, lakeTable, toZip } from '../marketplace/fixture.ts'
+import { type Edit, lakeFiles, lakeTable, toZip } from '../evidence/marketplace/fixture.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { governor, sponsor: author, underwriter: seller, keeper: stranger } = accounts

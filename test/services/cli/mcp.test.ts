@@ -14,7 +14,7 @@ import { mandateFor, mandateText } from '../../support/mandate.ts'
 import { nexus } from '../../support/nexus.ts'
 import { WITHIN_MS } from '../../support/process.ts'
 import { openRiver } from '../edge-bridge/warnings/river.ts'
-import { rowsFrom, toa5 } from '../stations/logger-text.ts'
+import { rowsFrom, toa5 } from '../evidence/stations/logger-text.ts'
 
 const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
 const release = releaseNamed('second')

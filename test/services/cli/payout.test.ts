@@ -5,7 +5,7 @@ import { formulaId } from '@nexus/cover/terms/formula'
 import { parseTerms } from '@nexus/cover/terms/terms'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
-import { document } from '../terms/fixture.ts'
+import { document } from '../cover/terms/fixture.ts'
 
 describe('nexus payout quote', () => {
   let folder: string

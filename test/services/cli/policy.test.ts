@@ -9,7 +9,7 @@ import { writeKeystore } from '@nexus/practice/local/keys'
 import { expect } from 'chai'
 import { erc20Abi, type Hex } from 'viem'
 import { nexus as runNexus } from '../../support/nexus.ts'
-import { CHAIN_ID, startChain, type World } from '../reconstruct/fixture.ts'
+import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.ts'
 
 const { underwriter, sponsor, keeper, holders } = accounts
 const [holder] = holders

@@ -23,7 +23,7 @@ import {
 } from 'viem'
 import { startInbox } from '../../support/inbox.ts'
 import { nexus as runNexus } from '../../support/nexus.ts'
-import { CHAIN_ID, startChain, type World } from '../reconstruct/fixture.ts'
+import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.ts'
 
 const { governor: powers, keeper, sponsor, holders } = accounts
 const [ana, ben, carla, dora] = holders

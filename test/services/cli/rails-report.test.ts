@@ -9,9 +9,18 @@ import { toHex } from 'viem'
 import { findEventTime, matchReceipts } from '../../../services/payout/src/report/events.ts'
 import type { CoverFact, MoneyFact, MoneyKind } from '../../../services/payout/src/report/facts.ts'
 import { compareRails, type RailFact } from '../../../services/payout/src/report/rails.ts'
-import { rainTable } from '../relayer/support/sheet-feed.ts'
-import { catalogue, DAY, MARCH, rain } from '../scope/fixture.ts'
-import { bytesOf, FIRST, gauge, levels, optionsFor, recordsOf, signedBy, station } from '../stations/records/river.ts'
+import { rainTable } from '../evidence/relayer/support/sheet-feed.ts'
+import { catalogue, DAY, MARCH, rain } from '../evidence/scope/fixture.ts'
+import {
+  bytesOf,
+  FIRST,
+  gauge,
+  levels,
+  optionsFor,
+  recordsOf,
+  signedBy,
+  station,
+} from '../evidence/stations/records/river.ts'
 
 const at = (n: number) => toHex(n, { size: 20 })
 const usd = { address: at(90), symbol: 'USD', decimals: 0 }

@@ -19,8 +19,8 @@ import { checkSignals } from '../../../services/cover/src/playbooks/check-signal
 import { createOfferFollower } from '../../../services/payments/src/offers/follow.ts'
 import { findOffer } from '../../../services/payments/src/offers/records.ts'
 import { createOffers } from '../../../services/payments/src/premiums/offer.ts'
-import { resolve } from '../playbooks/city.ts'
-import { openFarmers } from '../premiums/farmer-world.ts'
+import { resolve } from '../cover/playbooks/city.ts'
+import { openFarmers } from '../payments/premiums/farmer-world.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const DAY = 86_400

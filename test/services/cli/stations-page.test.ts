@@ -5,7 +5,7 @@ import { RULES } from '@nexus/evidence/stations/rules'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 import { readSection } from '../../support/page-section.ts'
-import { rowsFrom, toa5 } from '../stations/logger-text.ts'
+import { rowsFrom, toa5 } from '../evidence/stations/logger-text.ts'
 
 const page = readSection('docs/how-to/stations.md', 'Find gauges that need a visit')
 const blocks = (language: string) =>

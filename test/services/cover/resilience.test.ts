@@ -4,7 +4,7 @@ import { type Book, chooseLayer, findWorstYears } from '../../../services/cover/
 import { dividendOf, listSavings, type SoldOffer } from '../../../services/cover/src/resilience/savings.ts'
 import { moveTrigger } from '../../../services/cover/src/resilience/trigger.ts'
 import { readWritten } from '../../../services/cover/src/sheet/fit-history.ts'
-import { catalogue } from '../scope/fixture.ts'
+import { catalogue } from '../evidence/scope/fixture.ts'
 
 const band = (from: number, to: number) => parsePays(`${from} m: 0 %, ${to} m: 100 %`, { unit: 'm', decimals: 2 })
 

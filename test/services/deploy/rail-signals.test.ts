@@ -19,7 +19,7 @@ import { serveRain } from '../../support/many-places.ts'
 import { anchorReport } from '../cli/anchor-report.ts'
 import { UNIT } from '../cli/rail-world.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
-import { catalogue, writeHistories } from '../playbooks/city.ts'
+import { catalogue, writeHistories } from '../cover/playbooks/city.ts'
 import { ana, ben, cleo, createClerk, townFile } from './rail-clerk.ts'
 
 const { governor: admin, sponsor: payee, operators } = accounts

@@ -6,7 +6,7 @@ import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import type { Transport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
 import type { StationRecords } from '../../../oracles/sources/stations/records.ts'
-import { catalogue, sealed } from '../relayer/support/parts.ts'
+import { catalogue, sealed } from '../evidence/relayer/support/parts.ts'
 import {
   bytesOf,
   DAY,
@@ -17,7 +17,7 @@ import {
   recordsOf,
   signedBy,
   station,
-} from '../stations/records/river.ts'
+} from '../evidence/stations/records/river.ts'
 
 const [upper, middle, lower] = [gauge('upper'), gauge('middle'), gauge('lower')]
 const window = { from: FIRST, to: FIRST + 2 * DAY }

@@ -12,7 +12,7 @@ import { expect } from 'chai'
 import { createDisks, type Disk, whyNoPowerCuts } from '../../support/power-cut/disk.ts'
 import { seededRandom } from '../../support/power-cut/random.ts'
 import { eventually, getJson, quickly } from '../../support/process.ts'
-import { plainBody } from '../stations/signed/reference.ts'
+import { plainBody } from '../evidence/stations/signed/reference.ts'
 import { type GaugesConfig, rainAt } from './gauges.ts'
 
 const isDeep = process.env['NEXUS_DEEP'] === '1'

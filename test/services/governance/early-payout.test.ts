@@ -14,7 +14,7 @@ import {
   roles,
 } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
-import { sellWithDetails } from '../keeper/pool-worlds.ts'
+import { sellWithDetails } from '../payout/keeper/pool-worlds.ts'
 
 describe('the governance watch, where a pool pays during disputes', () => {
   /** Disputes a pack of so many days, inside a cover that counts single days. */

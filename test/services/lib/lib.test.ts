@@ -1,7 +1,7 @@
 import { checkPack, payoutAt } from '@nexus/lib/index'
 import { expect } from 'chai'
 import { fixture } from '../../releases/run-folder.ts'
-import { document } from '../terms/fixture.ts'
+import { document } from '../cover/terms/fixture.ts'
 
 describe('What programs import', () => {
   it('checks an evidence pack, and says what is wrong with another file', async () => {

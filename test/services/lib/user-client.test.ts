@@ -10,8 +10,8 @@ import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { BaseError, type Client, erc20Abi, type Hex } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
-import { CHAIN_ID, startChain, type World } from '../reconstruct/fixture.ts'
-import { settlingModule } from '../reconstruct/module.ts'
+import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.ts'
+import { settlingModule } from '../payout/reconstruct/module.ts'
 
 /** viem's CommonJS build: a second copy with its own classes, as a user's is. */
 const users = createRequire(import.meta.url)('viem') as typeof import('viem')

@@ -27,9 +27,9 @@ import { send } from '../../../services/payments/src/send.ts'
 import { exportStatement } from '../../../services/practice/src/sandbox/pawapay-statements.ts'
 import { nexus } from '../../support/nexus.ts'
 import { startPostgres } from '../../support/postgres.ts'
-import { offerRecord } from '../premiums/offer-record.ts'
 import { openDesk } from './desk-world.ts'
 import { openPawaPay } from './pawapay-world.ts'
+import { offerRecord } from './premiums/offer-record.ts'
 import { farmerId, farmerPhone, openSeasonBook, type SeasonBook } from './season-book.ts'
 
 describe('month-end', () => {

@@ -18,7 +18,7 @@ import { accountOf, coverGroupId } from '../../../services/cover/src/runs/groups
 import { runTypedData } from '../../../services/cover/src/runs/run.ts'
 import { planRecovery } from '../../../services/payments/src/fiat-bridge/late-orders.ts'
 import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
-import { testAccount } from '../premiums/promise-world.ts'
+import { testAccount } from './premiums/promise-world.ts'
 import { startRunOrders } from './run-orders-world.ts'
 
 /** One season, in order. Ann is owed 2,000 KES of maize, while beans are still on sale. */

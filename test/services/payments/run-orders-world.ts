@@ -21,7 +21,7 @@ import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts
 import { addGroup } from '../../../services/payments/src/premiums/groups/records.ts'
 import { startListStores } from '../../support/list-stores.ts'
 import { nexus } from '../../support/nexus.ts'
-import { startPromises, testAccount } from '../premiums/promise-world.ts'
+import { startPromises, testAccount } from './premiums/promise-world.ts'
 
 /** A seller's book beside real pools, runs and list stores. The test acts as seller, provider and committee. @param owners have accounts of their own */
 export async function startRunOrders(owners: readonly string[]) {

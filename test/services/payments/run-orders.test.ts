@@ -39,8 +39,8 @@ import { findExpired } from '../../../services/payments/src/register/expired.ts'
 import { createListGroup } from '../../../services/payments/src/register/list-group.ts'
 import { readTemplate } from '../../../services/payments/src/template.ts'
 import { failure } from '../lib/pool-fixtures.ts'
-import { testAccount } from '../premiums/promise-world.ts'
 import { openDesk, type TestBrowser } from './desk-world.ts'
+import { testAccount } from './premiums/promise-world.ts'
 import { startRunOrders } from './run-orders-world.ts'
 
 const now = () => new Date().toISOString()

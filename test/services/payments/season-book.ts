@@ -22,7 +22,7 @@ import type { Sale } from '../../../services/payments/src/premiums/sale-types.ts
 import { addSale } from '../../../services/payments/src/premiums/sales.ts'
 import { recordDayRate } from '../../../services/payments/src/shillings/day-rate.ts'
 import { hashExceptions, saveOfferRate } from '../../../services/payments/src/shillings/offer-rates.ts'
-import { offerRecord } from '../premiums/offer-record.ts'
+import { offerRecord } from './premiums/offer-record.ts'
 
 const RATE = 125
 const DAY_SECONDS = 86_400

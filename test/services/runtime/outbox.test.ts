@@ -18,7 +18,7 @@ import { silentLog } from '@nexus/runtime/log'
 import { httpGateway, readGateway, smsTransport } from '@nexus/runtime/notify/sms'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { listen, secret } from '../formats/receiver.ts'
+import { listen, secret } from '../payout/formats/receiver.ts'
 
 const phone = '+254712345678'
 const REPLIES = {

@@ -1,6 +1,6 @@
 /**
  * The models and parsers of this version by their code hash, for browsers: a page may not run code from an evidence pack. A bundler makes
- * each a chunk that loads on demand. The files are sealed, and test/services/packs/bundled.test.ts computes each hash from them.
+ * each a chunk that loads on demand. The files are sealed, and test/services/evidence/packs/bundled.test.ts computes each hash from them.
  */
 import type { ModelModule, ParserModule } from '@nexus/kit/observation'
 

@@ -1,6 +1,6 @@
 /**
  * Checks the parameters of our own models and sources without Ajv, which compiles schemas with `new Function`: the content security policy
- * of a page forbids that. It knows only the keywords that our packs use. test/services/packs/check-params.test.ts compares it with Ajv.
+ * of a page forbids that. It knows only the keywords that our packs use. test/services/evidence/packs/check-params.test.ts compares it with Ajv.
  */
 import { inputError } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'

@@ -60,7 +60,7 @@ export const controls: readonly Control[] = [
     id: 'au-9',
     claim: 'A watcher of the transparency log detects an entry that was changed or dropped after it saw it.',
     invariants: [],
-    tests: [{ file: 'test/services/log/log.test.ts', title: 'cannot change or drop what somebody has seen' }],
+    tests: [{ file: 'test/services/evidence/log/log.test.ts', title: 'cannot change or drop what somebody has seen' }],
     duty: "Have another party watch the log. Protect the services' logs and the desk's access log yourself.",
   },
   {
@@ -99,10 +99,10 @@ export const controls: readonly Control[] = [
     invariants: [],
     tests: [
       {
-        file: 'test/services/log/release.test.ts',
+        file: 'test/services/evidence/log/release.test.ts',
         title: 'has what is in the package, and the same for the same commit',
       },
-      { file: 'test/services/log/release.test.ts', title: 'fails rather than leave one out' },
+      { file: 'test/services/evidence/log/release.test.ts', title: 'fails rather than leave one out' },
     ],
     duty: 'Add hosts, Node.js and outside services to your inventory, and watch all of it for vulnerabilities.',
   },
@@ -113,10 +113,13 @@ export const controls: readonly Control[] = [
     invariants: [],
     tests: [
       {
-        file: 'test/services/backup/backup.test.ts',
+        file: 'test/services/runtime/backup/backup.test.ts',
         title: 'have no secret under any name, and say what they leave out',
       },
-      { file: 'test/services/backup/backup.test.ts', title: 'are refused if any file has changed or is missing' },
+      {
+        file: 'test/services/runtime/backup/backup.test.ts',
+        title: 'are refused if any file has changed or is missing',
+      },
     ],
     duty: 'Schedule backups, encrypt them, protect them against deliberate changes and keep them off site. Keep the secrets separately.',
   },
@@ -127,11 +130,11 @@ export const controls: readonly Control[] = [
     invariants: ['INV-REL-16'],
     tests: [
       {
-        file: 'test/services/backup/backup.test.ts',
+        file: 'test/services/runtime/backup/backup.test.ts',
         title: 'bring back keys, data and databases after the loss of the disk, and ask for exactly the rest',
       },
       {
-        file: 'test/services/relayer/recovery.test.ts',
+        file: 'test/services/evidence/relayer/recovery.test.ts',
         title: 'finds out by itself: it signed an anchor that the database does not know',
       },
     ],
@@ -167,9 +170,9 @@ export const controls: readonly Control[] = [
       'A relayer refuses oversized requests, and limits the packs that wait. A service hangs up on a caller that sends too slowly.',
     invariants: ['INV-REL-8'],
     tests: [
-      { file: 'test/services/relayer/hostile.test.ts', title: 'refuses a body that is larger than it takes' },
+      { file: 'test/services/evidence/relayer/hostile.test.ts', title: 'refuses a body that is larger than it takes' },
       {
-        file: 'test/services/relayer/hostile.test.ts',
+        file: 'test/services/evidence/relayer/hostile.test.ts',
         title: 'holds a few packs that it cannot judge yet, and refuses more until it can',
       },
       {
@@ -214,14 +217,17 @@ export const controls: readonly Control[] = [
     invariants: ['INV-AEP-2', 'INV-AEP-8'],
     tests: [
       {
-        file: 'test/services/aep/receipt.test.ts',
+        file: 'test/services/evidence/aep/receipt.test.ts',
         title: 'has an ES256K signature that node:crypto verifies, and takes one of node:crypto with low s',
       },
       {
-        file: 'test/services/aep/receipt.test.ts',
+        file: 'test/services/evidence/aep/receipt.test.ts',
         title: 'has an ML-DSA-65 signature that @noble/post-quantum verifies, and takes one of theirs',
       },
-      { file: 'test/services/aep/verify.test.ts', title: 'fails a small pack with any one byte of its zip changed' },
+      {
+        file: 'test/services/evidence/aep/verify.test.ts',
+        title: 'fails a small pack with any one byte of its zip changed',
+      },
     ],
     duty: 'Decide whether these algorithms meet your policy. Nexus has no FIPS 140 validation.',
   },
@@ -231,9 +237,12 @@ export const controls: readonly Control[] = [
       'The code of an evidence pack runs only after the pack is verified, and is stopped if it exceeds its time or its JavaScript heap.',
     invariants: ['INV-AEP-6'],
     tests: [
-      { file: 'test/services/aep/recompute.test.ts', title: 'does not run code of a pack that is not in order' },
-      { file: 'test/services/aep/recompute.test.ts', title: 'when it never ends' },
-      { file: 'test/services/aep/recompute.test.ts', title: 'when it takes all memory' },
+      {
+        file: 'test/services/evidence/aep/recompute.test.ts',
+        title: 'does not run code of a pack that is not in order',
+      },
+      { file: 'test/services/evidence/aep/recompute.test.ts', title: 'when it never ends' },
+      { file: 'test/services/evidence/aep/recompute.test.ts', title: 'when it takes all memory' },
     ],
     duty: 'Run each service as its own user or container with a memory limit, and keep Node.js patched.',
   },

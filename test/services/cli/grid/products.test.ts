@@ -5,7 +5,7 @@ import { expect } from 'chai'
 import { parsePlace, readAreas } from '../../../../services/cover/src/grid/areas.ts'
 import { type CutOptions, cutGrids } from '../../../../services/cover/src/grid/cut.ts'
 import { writeFromFiles } from '../../../../services/cover/src/grid/write-table.ts'
-import { thrownBy } from '../../packs/support.ts'
+import { thrownBy } from '../../evidence/packs/support.ts'
 import { type MadeUp, numbers, writeGeoTiff, writeNetCdf4 } from './made-up.ts'
 
 /** The expected values follow ECMWF's "Conversion table for accumulated variables", and the CF conventions. */

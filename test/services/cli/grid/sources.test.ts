@@ -15,7 +15,7 @@ import { publishedNamed } from '../../../../services/cover/src/grid/products.ts'
 import { writePublished } from '../../../../services/cover/src/grid/published.ts'
 import { writeFromSource } from '../../../../services/cover/src/grid/write-table.ts'
 import { nexus } from '../../../support/nexus.ts'
-import { thrownBy } from '../../packs/support.ts'
+import { thrownBy } from '../../evidence/packs/support.ts'
 import { type MadeUp, numbers, writeGeoTiff, writeNetCdf4 } from './made-up.ts'
 
 describe('covers on grids', () => {

@@ -19,7 +19,7 @@ import { endExclusion, exclude } from '../../../../services/payments/src/registe
 import { findPayees, listPayees, listRecipientKeys } from '../../../../services/payments/src/register/payees.ts'
 import { syncRegister } from '../../../../services/payments/src/register/sync.ts'
 import { nexus } from '../../../support/nexus.ts'
-import { orderOf, word } from '../../fiat-bridge/world.ts'
+import { orderOf, word } from '../fiat-bridge/world.ts'
 import { foundIn } from '../privacy/search.ts'
 import { AT, useFolder } from '../privacy/world.ts'
 import { expectOneEntryEach } from './one-entry.ts'

@@ -9,7 +9,7 @@ import { applyEvent } from '../../../../services/payments/src/fiat-bridge/book.t
 import { createVaultKey } from '../../../../services/payments/src/fiat-bridge/vault.ts'
 import { openBridgeJournal } from '../../../../services/payments/src/journal/bridge.ts'
 import { recordOpened } from '../../../../services/payments/src/payouts/record.ts'
-import { bankFolder, NOW, openWorld, orderOf, word } from '../../fiat-bridge/world.ts'
+import { bankFolder, NOW, openWorld, orderOf, word } from '../fiat-bridge/world.ts'
 import { iban, settings } from '../iso20022/bank-world.ts'
 import { configIn, entry, join } from './world.ts'
 

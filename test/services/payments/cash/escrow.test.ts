@@ -7,7 +7,7 @@ import { currencyHex, type Order, railHex } from '@nexus/payments/fiat-bridge/or
 import { createVaultKey } from '@nexus/payments/fiat-bridge/vault'
 import { readTemplate } from '@nexus/payments/template'
 import { expect } from 'chai'
-import { bankFolder, openWorld, orderOf } from '../../fiat-bridge/world.ts'
+import { bankFolder, openWorld, orderOf } from '../fiat-bridge/world.ts'
 import { act, openOffice, phones } from './world.ts'
 
 describe('INV-CASH-5: a bridge for cash', () => {

@@ -1,0 +1,183 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { buyForMembers, deposit, openPool } from '@nexus/lib/actions'
+import { accounts } from '@nexus/practice/local/accounts'
+import { seconds, USD } from '@nexus/practice/local/scenario'
+import { suite } from '@nexus/practice/local/suite'
+import { expect } from 'chai'
+import {
+  type Address,
+  type Client,
+  createWalletClient,
+  custom,
+  erc20Abi,
+  getAddress,
+  type Hex,
+  keccak256,
+  slice,
+  toHex,
+} from 'viem'
+import { nexus } from '../../../support/nexus.ts'
+import { compileCache } from '../../../support/process.ts'
+import { type RecordsWorld, startRecords } from '../../cli/records.ts'
+import { poolsOn } from '../../payments/premiums/seller.ts'
+import { droughtTerms } from '../pool-fixtures.ts'
+import { type Endpoint, startEndpoint } from './cases.ts'
+
+const { sponsor: insurer, underwriter: clerk, operators } = accounts
+const member = (n: number): Address => getAddress(slice(keccak256(toHex(`member ${n}`)), 0, 20))
+
+/** The story of one table of more than 500 rows. Each member should hold 100, which costs 5. */
+export function testMembersTable(count: number): void {
+  const rows = Array.from({ length: count }, (_, n): [string, number] => [member(n), 100])
+  const FUNDS = 1_000_000n * USD
+  let world: RecordsWorld
+  let endpoint: Endpoint
+  let poolId: Hex
+  let coverId: Hex
+
+  const env = () => ({ ...compileCache, KEY: clerk.privateKey, NEXUS_JOURNAL: world.file('journal') })
+  function command(name: string, table: typeof rows, header = 'account,sum insured'): string[] {
+    writeFileSync(world.file(name), [header, ...table].join('\n'))
+    const on = ['--rpc', endpoint.url, '--manifest', world.manifestFile, '--key-env', 'KEY', '--yes']
+    return ['pool', 'buy', poolId, '--offer', '0', '--members', world.file(name), ...on]
+  }
+  async function run(args: string[], flags = ['--only-missing']): Promise<string> {
+    const { stdout, stderr } = await nexus([...args, ...flags], { env: env() })
+    return stdout + stderr
+  }
+  async function spent(): Promise<number> {
+    const token = { address: world.manifest.assets['nxUSD'] ?? expect.fail(), abi: erc20Abi }
+    const left = await world.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [clerk.address] })
+    return Number(FUNDS - left) / 1e6
+  }
+  const insure = (holder: Address, client: Client = world.rpc.walletOf(clerk)) =>
+    buyForMembers(client, {
+      manifest: world.manifest,
+      coverId,
+      members: [{ holder, sumInsuredAssets: 100n * USD }],
+      onlyMissing: true,
+      allowUnmeasured: true,
+    })
+
+  before(async () => {
+    world = await startRecords({ start: '2017-12-01T00:00:00Z' })
+    const { manifest, rpc } = world
+    endpoint = await startEndpoint(world.chain.url)
+    for (const { address } of [insurer, clerk]) await poolsOn(rpc, world).mint(address, FUNDS)
+    await suite(rpc, manifest).announceCommittee(operators.map(({ address }) => keccak256(address)))
+    const offers = [{ terms: droughtTerms('2018-02-01', '2018-02-11'), premiumPercent: 5, reportDays: 30 }]
+    const pool = {
+      sources: { kisumu: null },
+      asset: 'nxUSD',
+      startsAt: seconds('2018-01-01'),
+      complaintBond: 0n,
+      offers,
+    }
+    const opened = await openPool(rpc.walletOf(insurer), { manifest, pool, allowUnmeasured: true })
+    poolId = opened.poolId
+    coverId = opened.coverIds[0] ?? expect.fail()
+    await deposit(rpc.walletOf(insurer), { manifest, poolId, assets: FUNDS })
+    await world.clock.moveTo(seconds('2018-01-02'))
+  })
+  after(async () => {
+    endpoint?.close()
+    await world?.stop()
+  })
+
+  it('names every wrong row, and the way for a table of phones', async () => {
+    const wrong = rows
+      .with(1, ['0x12', 100])
+      .with(7, [member(7), 0])
+      .with(300, [member(0), 100])
+    expect(await run(command('wrong.csv', wrong))).to.match(/line 3:.*line 9:.*line 302:/s)
+    expect(await run(command('phones.csv', [['0700000001', 9]], 'Mobile No,Sum insured (KES)'))).to.include(
+      `nexus fiat sell --list FILE --cover ${coverId}`,
+    )
+  })
+
+  it('buys for nobody if the pool has no room for the last row', async () => {
+    expect(await run(command('large.csv', [...rows, [member(-1), 999_000]]))).to.include('Pools_SoldOut')
+    expect(await spent()).to.equal(0)
+  })
+
+  it('insures each member once after kill -9, also if a copy of the table was bought in between', async () => {
+    const args = command('members.csv', rows)
+    const skips = Math.floor((count - 1) / 1_000)
+    const paid = endpoint.arm({ answer: 'lost', goesDown: true, skips })
+    const child = spawn(process.execPath, ['services/cli/src/main.ts', ...args, '--only-missing'], {
+      env: env(),
+      stdio: 'ignore',
+    })
+    const exited = once(child, 'exit')
+    await Promise.race([paid, exited])
+    child.kill('SIGKILL')
+    await exited
+    endpoint.heal()
+    expect(await spent()).to.equal(2_500 * (skips + 1))
+    expect(await run(command('copy.csv', rows.toReversed()))).to.include(`${500 * (skips + 1)} of ${count}`)
+    expect(await run(args)).to.include('nothing to buy')
+    expect(await spent()).to.equal(5 * count)
+  })
+
+  it('buys only the corrections, and names who keeps too much', async () => {
+    const corrected = rows
+      .with(3, [member(-3), 100])
+      .with(4, [member(4), 140])
+      .with(5, [member(5), 60])
+    expect(await run(command('members.csv', corrected))).to.match(
+      new RegExp(`cancel it: ${member(5)}\n.*keep their cover: ${member(3)}\n`),
+    )
+    expect(await spent()).to.equal(5 * count + 5 + 2)
+    const holders = [-3, 4, 5, count - 1].map(member)
+    const args = [holders, holders.map(() => BigInt(coverId))] as const
+    const held = await world.rpc.client.readContract({
+      ...coverPoolsOf(world.manifest),
+      functionName: 'balanceOfBatch',
+      args,
+    })
+    expect(held).to.deep.equal([100n, 140n, 100n, 100n].map(sum => sum * USD))
+  })
+
+  it('never adds a long table to what its members hold', async () => {
+    expect(await run(command('members.csv', rows), []))
+      .to.include(`${count} of ${count} members already hold`)
+      .and.include('--only-missing')
+    expect(await spent()).to.equal(5 * count + 7)
+  })
+
+  it('buys again neither for a member who gave her cover away, nor for the one who got it', async () => {
+    expect((await insure(insurer.address)).priceAssets).to.equal(5n * USD)
+    const args = [insurer.address, member(-9), BigInt(coverId), 100n * USD, '0x'] as const
+    await world.rpc.send(insurer, { ...coverPoolsOf(world.manifest), functionName: 'safeTransferFrom', args })
+    for (const holder of [insurer.address, member(-9)]) expect((await insure(holder)).transactions).to.deep.equal([])
+  })
+
+  it("counts the cover in a member's earlier accounts, unless another member has that account now", async () => {
+    const before = await spent()
+    const table: typeof rows = [
+      [`${member(-20)},${member(-21)} ${member(10)}`, 100],
+      [`${member(-22)},${member(11)}`, 140],
+      [`${member(-23)},${member(12)}`, 100],
+      [`${member(12)},`, 100],
+    ]
+    const args = command('moved.csv', table, 'account,earlier accounts,sum insured')
+    expect(await run(args)).to.include(`member again: ${member(10)}, ${member(11)}\n`)
+    expect(await run(args)).to.include('nothing to buy')
+    expect((await spent()) - before).to.equal(2 + 5)
+  })
+
+  it('waits for a transaction of the payer that is not mined yet', async () => {
+    // This chain mines at once, so its endpoint only reports one.
+    const { account, chain, request } = world.rpc.walletOf(clerk)
+    const transport = custom({
+      request: async call =>
+        call.method === 'eth_getTransactionCount' && call.params[1] === 'pending' ? '0xffff' : request(call),
+    })
+    expect(
+      await insure(member(-10), createWalletClient({ account, chain, transport })).catch(error => error.code),
+    ).to.equal('pending-transaction')
+  })
+}
