@@ -1,7 +1,7 @@
 /** Plan and apply of a network file. */
 
 import path from 'node:path'
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { systemClock } from '@nexus/runtime/clock'

@@ -1,5 +1,5 @@
 /** What a plan costs, and who lacks money for it. */
-import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import { amountText, readBalance } from '@nexus/actions/asset'
 import type { Address } from 'viem'
 import { TEST_TOKEN_SUPPLY } from '../modules/network.ts'
 import { getDefaultMaxFee } from '../network/contracts.ts'

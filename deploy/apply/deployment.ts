@@ -1,6 +1,6 @@
 /** The contracts of a network file: those on chain, or the plan for them. */
 
-import { type Asset, amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { type Address, zeroAddress } from 'viem'
 import { type ContractsPlan, planContracts, unfinished } from '../network/contracts.ts'

@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { headOf } from '@nexus/runtime/chain'
 import { readFeeData } from '@nexus/runtime/fees'
 import { type Address, formatEther, type PublicClient } from 'viem'

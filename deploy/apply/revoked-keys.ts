@@ -2,7 +2,7 @@
 
 import { copyFileSync } from 'node:fs'
 import path from 'node:path'
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { readTokenBalances } from '@nexus/payments/accounts/tokens'
 import { addressIn, openKey } from '@nexus/runtime/keystore'
 import { createAccountFiles } from '@nexus/runtime/new-account'

@@ -1,7 +1,7 @@
 /** A step compares one part of the network file with the world. */
 import { rm } from 'node:fs/promises'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { createWiring, type Sender, sendCalls } from '@nexus/cover/onchain/send-calls'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { createWiring, type Sender, sendCalls } from '@nexus/actions/send-calls'
 import { type Call, encodeCall } from '@nexus/governance/call'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { mined } from '@nexus/runtime/create2'

@@ -1,5 +1,5 @@
+import { type Asset, amountText, readBalance } from '@nexus/actions/asset'
 import { isFalseAnswer, transferCall } from '@nexus/chain/token'
-import { type Asset, amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
 import { explainFailure, isRefusal } from '@nexus/runtime/failures'
 import { type Address, encodeFunctionData, erc20Abi, hexToBigInt } from 'viem'

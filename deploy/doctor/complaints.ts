@@ -1,4 +1,4 @@
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt } from '@nexus/actions/asset'
 import { viewAsset } from '@nexus/governance/commons/fund'
 import { ARBITRATION, issuerWarning, listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { grievanceAssets, reserveAssets } from '@nexus/governance/grievance/accounts'

@@ -1,13 +1,13 @@
+import { amountText, assetAt } from '@nexus/actions/asset'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { bad, type Finding, good } from '@nexus/runtime/finding'
 import {
   bondSize,
   type CommitteeView,
   currentCommittees,
   readClosedVersions,
-} from '@nexus/payout/reconstruct/committees'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+} from '@nexus/staking/committee/committees'
 import type { Network } from '../network/network.ts'
 import { byRole, WAIT } from './remedy.ts'
 

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { type Finding, unknown } from '@nexus/runtime/finding'
 import type { Address } from 'viem'

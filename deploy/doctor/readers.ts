@@ -1,6 +1,6 @@
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { describeFeedFaults } from '@nexus/cover/design/reader-faults'
-import { feedSpecOf, unlessUnreadable } from '@nexus/cover/onchain/feed'
+import { feedSpecOf, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { fromHex } from '@nexus/kit/canonical'
 import { readEvents } from '@nexus/runtime/events'

@@ -1,5 +1,5 @@
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { readAttestationService } from '@nexus/funding/chain/eas'
 import { readGate } from '@nexus/funding/chain/gate'
 import { defaultGate, requireFunding } from '@nexus/funding/chain/network'

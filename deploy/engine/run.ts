@@ -1,6 +1,6 @@
 /** Plan and apply, for networks and rails. Each step reads what is missing, so a killed apply goes on where it stopped. */
 import path from 'node:path'
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { lockFolder } from '@nexus/runtime/lock'
 
 type Steps<World, Item> = readonly ((world: World) => Promise<Item[]>)[]

@@ -1,4 +1,4 @@
-import { type Asset, parseAmount } from '@nexus/cover/onchain/asset'
+import { type Asset, parseAmount } from '@nexus/actions/asset'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'

@@ -1,10 +1,11 @@
 /** Deployed contracts keep their rules. This table says what those of earlier releases still allow, and what to do about it today. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { addressAt, type ContractName, contracts } from '@nexus/chain/contracts'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { codeBook } from './code.ts'

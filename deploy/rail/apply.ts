@@ -1,5 +1,5 @@
 /** Plan and apply of a rail's file. */
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'

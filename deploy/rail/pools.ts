@@ -1,11 +1,12 @@
 /** The pool of each cover and plan, in the file's year. */
+
+import { readDocument } from '@nexus/actions/documents'
 import { parseMoney } from '@nexus/cover/backtest/money'
 import { loadStudy } from '@nexus/cover/backtest/node/load-study'
 import { parseSeason, seasonDays, yearsAfter } from '@nexus/cover/backtest/season'
 import type { Study } from '@nexus/cover/backtest/study'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { inAsset } from '@nexus/cover/design/to-terms'
-import { readDocument } from '@nexus/cover/onchain/documents'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { coverPoolsOf, type OfferPool, viewOfferPool } from '@nexus/cover/onchain/pools/read'
 import { readPlan } from '@nexus/cover/plan/read'

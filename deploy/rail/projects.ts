@@ -1,6 +1,6 @@
 /** A trigger moves only for a project that a round has funded, and whose height an independent engineer has signed. */
 
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import {
   ENGINEERING,
   type Inspection,

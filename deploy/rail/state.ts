@@ -1,8 +1,8 @@
 /** The rail of a file, as the chain has it. */
 
+import { parseAmount } from '@nexus/actions/asset'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
-import { parseAmount } from '@nexus/cover/onchain/asset'
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { Rail } from '@nexus/governance/contracts'
 import { ruleOf } from '@nexus/governance/decisions'

@@ -1,8 +1,8 @@
 /** A step compares one part of a rail's file with the world. */
 
 import path from 'node:path'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Sender, sendCalls } from '@nexus/cover/onchain/send-calls'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Sender, sendCalls } from '@nexus/actions/send-calls'
 import type { Call } from '@nexus/governance/call'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import type { PlannedRail } from '@nexus/governance/rail/actions/limits'

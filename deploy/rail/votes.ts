@@ -1,6 +1,6 @@
 /** Turns the motions that are due into proposals, and says why the others wait. */
-import { amountText } from '@nexus/cover/onchain/asset'
-import { planDocument } from '@nexus/cover/onchain/documents'
+import { amountText } from '@nexus/actions/asset'
+import { planDocument } from '@nexus/actions/documents'
 import type { Call } from '@nexus/governance/call'
 import { encodeCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'

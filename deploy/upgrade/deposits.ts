@@ -1,6 +1,7 @@
 /** What a bridge has in the escrows of its generation. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import {
   ordersAt,
   readEach,

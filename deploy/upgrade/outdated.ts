@@ -1,7 +1,8 @@
 /** Which contracts of a network are not today's, and which of them an upgrade replaces. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { addressAt, type ContractName, isFrozen, placed } from '@nexus/chain/contracts'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import type { Address } from 'viem'
 import { codeBook } from '../network/code.ts'
 

@@ -1,13 +1,13 @@
 /** The next generation of a network's contracts. Everyone with the same software and rules gets the same addresses. */
 
+import type { Asset } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { grievanceDeskAbi } from '@nexus/chain/abi/GrievanceDesk'
 import { addressAt, isFrozen, placed } from '@nexus/chain/contracts'
 import { generationOf, listGenerations, withEarlier } from '@nexus/chain/generations'
 import { type Manifest, manifestSchema } from '@nexus/chain/manifest'
-import type { Asset } from '@nexus/cover/onchain/asset'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { listGrants } from '@nexus/governance/powers/successors'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'

@@ -1,6 +1,7 @@
 /** What still needs the committee of an earlier generation. */
+
+import { amountText, isListedAsset } from '@nexus/actions/asset'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import { amountText, isListedAsset } from '@nexus/cover/onchain/asset'
 import { coverAt, openedPools, poolIdOf, tokenIdText, viewOfferPool } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { soldCovers } from '@nexus/cover/onchain/pools/sold'

@@ -1,7 +1,7 @@
+import type { Readable } from '@nexus/actions/reading'
 import { describeOffers } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { openedPools } from '@nexus/cover/onchain/pools/read'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { isKnownPeril } from '@nexus/cover/terms/peril'
 
 const day = (seconds: number) =>

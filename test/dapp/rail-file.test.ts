@@ -1,4 +1,4 @@
-import { planDocument } from '@nexus/cover/onchain/documents'
+import { planDocument } from '@nexus/actions/documents'
 import { accounts } from '@nexus/practice/local/accounts'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
 import { createLog } from '@nexus/runtime/log'

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import { messageText } from '@nexus/cover/onchain/actions/message'
+import { messageText } from '@nexus/actions/message'
 import { voteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
 import { listDuties } from '@nexus/lib/duties/list'
 import { accounts } from '@nexus/practice/local/accounts'

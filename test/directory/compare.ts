@@ -1,10 +1,10 @@
 /** Compares the directory's rows with the descriptions that ask the contracts for each item alone. */
 import assert from 'node:assert/strict'
+import type { Readable } from '@nexus/actions/reading'
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { openedPools, readOpening } from '@nexus/cover/onchain/pools/read'
 import { replayYears, soldOutPortfolio } from '@nexus/cover/onchain/pools/returns'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import type { Directory } from '@nexus/lib/directory/types'
 
 export const ALL = { limit: Number.POSITIVE_INFINITY }

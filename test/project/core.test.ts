@@ -6,7 +6,7 @@ import { expect } from 'chai'
 /** Evidence and cover: what the README calls the core. */
 const core = [
   'contracts/{evidence,capital,safety}/**/*.sol',
-  'services/{chain,cover,evidence,kit,payout,runtime}/**/*.ts',
+  'services/{actions,chain,cover,evidence,kit,payout,runtime,staking}/**/*.ts',
   'oracles/**/*.ts',
 ]
 /** Folders and packages that a deployment can leave out. */

@@ -1,9 +1,9 @@
+import { planDeclared } from '@nexus/actions/action'
 import type { Manifest } from '@nexus/chain/manifest'
-import { planDeclared } from '@nexus/cover/onchain/actions/action'
-import { publishCard } from '@nexus/governance/committee/cards'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
 import { claimsSchema, hashCard } from '@nexus/runtime/network/card'
+import { publishCard } from '@nexus/staking/committee/cards'
 import { hexToBytes, sha256 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 

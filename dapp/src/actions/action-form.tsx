@@ -1,6 +1,6 @@
 /** The form of a declared action. */
-import type { DeclaredAction } from '@nexus/cover/onchain/actions/action'
-import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import type { DeclaredAction } from '@nexus/actions/action'
+import type { FieldTexts } from '@nexus/actions/fields'
 import { Fragment, type ReactNode, useRef } from 'react'
 import { Dialog } from '../ui/dialog.tsx'
 import { Sending, type SendingProps } from '../wallet/sending.tsx'

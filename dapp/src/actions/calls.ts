@@ -1,14 +1,9 @@
 /** Turns the plan of a declared action into calls for a wallet. */
-import {
-  type ActionPlan,
-  type ActionSigner,
-  type DeclaredAction,
-  planDeclared,
-} from '@nexus/cover/onchain/actions/action'
-import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
-import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
-import { isApproval } from '@nexus/cover/onchain/approval'
+import { type ActionPlan, type ActionSigner, type DeclaredAction, planDeclared } from '@nexus/actions/action'
+import { isApproval } from '@nexus/actions/approval'
+import type { FieldTexts } from '@nexus/actions/fields'
+import { type Message, Refusal } from '@nexus/actions/message'
+import { hashReason } from '@nexus/actions/reasons'
 import { connect } from '@nexus/lib/connect'
 import { type Address, type Hex, hexToString, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'

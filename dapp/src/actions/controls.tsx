@@ -1,5 +1,5 @@
 /** The input of each type of field. Each gives the text that the field's `parse` reads. */
-import type { ActionField, FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import type { ActionField, FieldTexts } from '@nexus/actions/fields'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { connect } from '@nexus/lib/connect'
 import { useState } from 'react'

@@ -1,4 +1,4 @@
-import { type HistoryEntry, hashReason, planReason } from '@nexus/cover/onchain/actions/reasons'
+import { type HistoryEntry, hashReason, planReason } from '@nexus/actions/reasons'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Card } from '../ui/layout.tsx'

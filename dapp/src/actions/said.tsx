@@ -1,4 +1,4 @@
-import type { Message } from '@nexus/cover/onchain/actions/message'
+import type { Message } from '@nexus/actions/message'
 import { useSay } from './say.ts'
 import './actions.css'
 

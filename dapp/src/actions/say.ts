@@ -1,5 +1,5 @@
 /** Renders the messages of declared actions and duties in the reader's language. English comes with each message. */
-import type { Message, MessageValue } from '@nexus/cover/onchain/actions/message'
+import type { Message, MessageValue } from '@nexus/actions/message'
 import { useSuite } from '../chain/suite.tsx'
 import { useNaming } from '../ui/address-book.ts'
 import { exactDuration } from '../words/exact-duration.ts'

@@ -1,4 +1,4 @@
-import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { amountValue } from '@nexus/actions/message'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { delegationTypedData, managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'

@@ -1,4 +1,4 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { claimCall, preparation } from '@nexus/cover/onchain/distribution/calls'
 import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'

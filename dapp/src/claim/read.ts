@@ -1,5 +1,5 @@
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { batchesOf } from '@nexus/cover/onchain/distribution/calls'
 import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { type DistributionAt, findDistribution, type Money, moneyOf } from '@nexus/cover/onchain/distribution/read'

@@ -1,5 +1,5 @@
-import type { ClauseDescription, ParameterValue, WordingDescription } from '@nexus/cover/wording/describe'
 import { PLACEHOLDER } from '@nexus/evidence/packs/clauses'
+import type { ClauseDescription, ParameterValue, WordingDescription } from '@nexus/evidence/wording/describe'
 import { printable } from '@nexus/kit/printable'
 import { isHash } from 'viem'
 import { Badge } from '../ui/badge.tsx'

@@ -1,4 +1,4 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { type CaseView, caseTerms, viewCase } from '@nexus/governance/grievance/case'
 import { type Progress, progressOf } from '@nexus/governance/grievance/next'

@@ -1,5 +1,5 @@
 /** Seals an arbiter's vote, and finds it again: in this browser, in her transaction, or in a file. */
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
+import { hashReason } from '@nexus/actions/reasons'
 import { hearingVotes } from '@nexus/governance/grievance/hearing'
 import { bytesToHex, type Hex, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'

@@ -1,5 +1,5 @@
 /** What an arbiter does on a panel, in a complaint and in a hearing: seal a vote or leave, and then open the vote. */
-import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import type { FieldTexts } from '@nexus/actions/fields'
 import { commitVote, recuseFromHearing, revealVote } from '@nexus/governance/grievance/actions/hearing'
 import { commitRuling, recuseFromCase, revealRuling } from '@nexus/governance/grievance/actions/panel'
 import type { SeatView } from '@nexus/governance/grievance/case'

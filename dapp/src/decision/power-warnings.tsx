@@ -1,4 +1,4 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { contractsOf } from '@nexus/governance/contracts'
 import { roles } from '@nexus/governance/powers/roles'
 import { readSeats } from '@nexus/governance/seats'

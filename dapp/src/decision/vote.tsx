@@ -1,4 +1,4 @@
-import { Refusal } from '@nexus/cover/onchain/actions/message'
+import { Refusal } from '@nexus/actions/message'
 import type { BallotFile } from '@nexus/governance/ballot-file'
 import type { ChoiceName } from '@nexus/governance/decision'
 import { readEndOfSignedVote, voteAction } from '@nexus/governance/nvm/ballot-actions'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { Stakes as StakesView } from '@nexus/governance/disputes/report'
 import { OfferName } from '../payout/offer-name.tsx'
 import { Card } from '../ui/layout.tsx'

@@ -1,6 +1,7 @@
 /** The five systems, and how to read the two figures of each. Each loads its own code, so that one failure hides no other. */
+
+import { assetAt, isListedAsset } from '@nexus/actions/asset'
 import type { Manifest } from '@nexus/chain/manifest'
-import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
 import type { Suite } from '../chain/open.ts'
 import type { IconName } from '../ui/icon.tsx'
 import type { Money } from './totals.ts'

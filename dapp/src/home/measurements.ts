@@ -1,6 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { stateOf } from '@nexus/cover/onchain/evidence'
-import { unlessUnreadable } from '@nexus/cover/onchain/feed'
+import { unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unpackHeader } from '@nexus/kit/report'

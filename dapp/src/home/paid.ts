@@ -1,4 +1,4 @@
-import { isListedAsset } from '@nexus/cover/onchain/asset'
+import { isListedAsset } from '@nexus/actions/asset'
 import { directoryOf } from '../chain/directory.ts'
 import type { Suite } from '../chain/open.ts'
 import { hasPolicyBooks } from './recent.ts'

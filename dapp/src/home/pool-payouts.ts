@@ -1,7 +1,7 @@
-import { unlessUnreadable } from '@nexus/cover/onchain/feed'
 import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { assetOfPool, coverAt, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import { unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { atLeast } from '../chain/newest.ts'

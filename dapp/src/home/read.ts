@@ -1,6 +1,6 @@
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { findSold, salesIn, settlementsIn } from '@nexus/cover/legacy/sold'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { unlessUnreadable } from '@nexus/cover/onchain/feed'
+import { unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Address, Hex } from 'viem'
 import { atLeast } from '../chain/newest.ts'

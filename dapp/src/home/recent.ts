@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Suite } from '../chain/open.ts'
 import { recentPoolPayouts } from './pool-payouts.ts'

@@ -1,4 +1,4 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
 import { type Address, getAddress, type Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'

@@ -1,5 +1,5 @@
 /** Sums of money, by token and by place on the map. */
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { FeedSpec } from '@nexus/kit/feed'
 import * as formats from '../words/formats.ts'
 

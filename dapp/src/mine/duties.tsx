@@ -1,4 +1,4 @@
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import type { Duty } from '@nexus/actions/duty'
 import { kindOf } from '@nexus/lib/duties/kinds'
 import type { UnreadItem } from '@nexus/lib/duties/list'
 import { useEffect, useRef, useState } from 'react'

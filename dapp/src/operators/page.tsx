@@ -1,5 +1,5 @@
-import { bondSize, type CommitteeView, currentCommittees } from '@nexus/payout/reconstruct/committees'
 import { type OperatorRecord, operatorRecords } from '@nexus/payout/reconstruct/operator-records'
+import { bondSize, type CommitteeView, currentCommittees } from '@nexus/staking/committee/committees'
 import type { ReactNode } from 'react'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'

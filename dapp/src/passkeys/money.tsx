@@ -1,5 +1,5 @@
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { transferCall } from '@nexus/chain/token'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { useState } from 'react'
 import { type Address, getAddress, isAddress, isAddressEqual, zeroAddress } from 'viem'
 import { transfersIn } from '../chain/moved.ts'

@@ -1,4 +1,4 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { NexusError } from '@nexus/kit/errors'
 import { isForNetwork, planApproval } from '@nexus/payments/fiat-bridge/approve-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { Order } from '@nexus/payments/fiat-bridge/order'
 import { compareRate, findPeg, formatRate, MAX_PERCENT } from '@nexus/payments/review/compare-rate'
 import { useState } from 'react'

@@ -1,4 +1,4 @@
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { useWords } from '../words/words.tsx'
 

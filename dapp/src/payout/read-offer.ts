@@ -1,6 +1,6 @@
 import { readCoverDocument } from '@nexus/cover/onchain/pools/document'
 import { findSeller } from '@nexus/cover/onchain/pools/read-seller'
-import { readPoolsVersion } from '@nexus/cover/onchain/pools/version'
+import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 

@@ -1,5 +1,5 @@
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Formula } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
 import { inputError } from '@nexus/kit/errors'

@@ -1,4 +1,4 @@
-import { unlessUnreadable } from '@nexus/cover/onchain/feed'
+import { unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { PoolSettlement } from '@nexus/payout/reconstruct/pool-settlement'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { payoutOrders } from '@nexus/lib/directory/types'
 import { useSuite } from '../chain/suite.tsx'

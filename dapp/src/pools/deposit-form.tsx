@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { useState } from 'react'
 import type { Address } from 'viem'

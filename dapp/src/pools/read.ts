@@ -1,6 +1,6 @@
-import { unlessUnreadable } from '@nexus/cover/onchain/feed'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+import { unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { Rail } from '@nexus/governance/contracts'
 import { collect } from '@nexus/governance/rail/declared/treasury'
 import { ActionButton } from '../actions/action-form.tsx'

@@ -1,4 +1,4 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { contractsOf, type Named, railContracts } from '@nexus/governance/contracts'
 import {
   type Carrier,

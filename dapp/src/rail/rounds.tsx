@@ -1,4 +1,4 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { readRound } from '@nexus/funding/chain/round'
 import { planFetching } from '@nexus/governance/rail/owed'
 import type { RailView } from '@nexus/governance/rail/read'

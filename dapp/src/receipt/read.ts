@@ -1,4 +1,4 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals } from '@nexus/payments/currency'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'

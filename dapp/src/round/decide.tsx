@@ -1,4 +1,4 @@
-import type { DeclaredAction } from '@nexus/cover/onchain/actions/action'
+import type { DeclaredAction } from '@nexus/actions/action'
 import type { ReactNode } from 'react'
 import { ActionButton } from '../actions/action-form.tsx'
 import { useSay } from '../actions/say.ts'

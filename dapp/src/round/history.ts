@@ -1,7 +1,8 @@
 /** A project's history. Where a rail or the NVM decided, the reason is the text of its proposal. */
+
+import { type HistoryEntry, hashReason } from '@nexus/actions/reasons'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { type HistoryEntry, hashReason } from '@nexus/cover/onchain/actions/reasons'
 import type { Applicant } from '@nexus/funding/chain/applicants'
 import { readProjectHistory } from '@nexus/funding/chain/history'
 import { dataText } from '@nexus/kit/published-text'

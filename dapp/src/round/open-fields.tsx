@@ -1,5 +1,5 @@
 /** The form of a new round, for an account and for the seats. */
-import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import type { FieldTexts } from '@nexus/actions/fields'
 import { openRound } from '@nexus/funding/actions/powers'
 import { MAX_MILESTONES } from '@nexus/funding/chain/milestones'
 import { formatUtcSeconds } from '@nexus/kit/time'

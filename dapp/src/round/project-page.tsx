@@ -1,5 +1,5 @@
 /** An application, and the project that it becomes. */
-import type { HistoryEntry } from '@nexus/cover/onchain/actions/reasons'
+import type { HistoryEntry } from '@nexus/actions/reasons'
 import type { Applicant } from '@nexus/funding/chain/applicants'
 import { roundPage } from '@nexus/funding/chain/parts'
 import { takesProgress } from '@nexus/funding/chain/progress'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { ProjectEstimate } from '@nexus/funding/chain/estimate'
 import { roundPage } from '@nexus/funding/chain/parts'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'

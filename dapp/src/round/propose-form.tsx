@@ -1,6 +1,6 @@
 /** Turns a declared action into a proposal of the rail or the NVM that may take it. */
-import type { DeclaredAction } from '@nexus/cover/onchain/actions/action'
-import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
+import type { DeclaredAction } from '@nexus/actions/action'
+import type { FieldTexts } from '@nexus/actions/fields'
 import { findRail, readRail } from '@nexus/governance/rail/read'
 import type { ReactNode } from 'react'
 import { usePlanner } from '../actions/calls.ts'

@@ -1,5 +1,5 @@
 /** Where a member or a seat proposes a step in a round, with its project chosen. */
-import type { DeclaredAction } from '@nexus/cover/onchain/actions/action'
+import type { DeclaredAction } from '@nexus/actions/action'
 import { forfeitMilestones, releaseMilestone } from '@nexus/funding/actions/payouts'
 import { returnTransfer } from '@nexus/funding/actions/pool'
 import { cancelRound, endHold, holdPayouts } from '@nexus/funding/actions/powers'

@@ -1,5 +1,5 @@
+import type { Asset } from '@nexus/actions/asset'
 import { listRoundFactories } from '@nexus/chain/generations'
-import type { Asset } from '@nexus/cover/onchain/asset'
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import type { Difference, Forecast } from '@nexus/funding/chain/forecast'
 import type { RoundOnChain } from '@nexus/funding/chain/round'

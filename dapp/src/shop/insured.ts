@@ -1,5 +1,5 @@
+import type { Readable } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import type { ShopLeaf } from '@nexus/payments/premiums/shop-api'
 import type { Hex } from 'viem'
 

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { type Hex, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'

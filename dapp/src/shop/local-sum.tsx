@@ -1,4 +1,4 @@
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { useState } from 'react'
 import { AmountField, assetsIn } from '../ui/amount.tsx'

@@ -1,5 +1,5 @@
 /** For the first page, so it has its own few lines of ABI. Both releases of the bonds have them. */
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { readEvents } from '@nexus/runtime/events'
 import { parseAbi } from 'viem'
 import type { Suite } from '../chain/open.ts'

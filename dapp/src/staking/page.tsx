@@ -1,5 +1,5 @@
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import { say as declared } from '@nexus/cover/onchain/operator-bonds/messages'
+import { say as declared } from '@nexus/staking/operator-bonds/messages'
 import type { Address } from 'viem'
 import { Said } from '../actions/said.tsx'
 import { useSuite } from '../chain/suite.tsx'

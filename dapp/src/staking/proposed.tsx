@@ -1,6 +1,6 @@
-import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
 import { postBond } from '@nexus/governance/committee/actions'
 import { listProposedCommittees, type ProposedCommittee } from '@nexus/governance/committee/proposed'
+import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import type { Address, Hex } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
 import type { Suite } from '../chain/open.ts'

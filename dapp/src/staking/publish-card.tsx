@@ -1,4 +1,4 @@
-import { publishCard } from '@nexus/governance/committee/cards'
+import { publishCard } from '@nexus/staking/committee/cards'
 import { useState } from 'react'
 import { ActionButton } from '../actions/action-form.tsx'
 import { OpenFile } from '../ui/open-file.tsx'

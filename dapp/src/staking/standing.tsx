@@ -1,9 +1,9 @@
 /** Whether the committee in force can sign. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { listNotices, readBondLedger, sinceDeployment } from '@nexus/cover/onchain/operator-bonds/ledger'
-import { closeCommittee } from '@nexus/cover/onchain/operator-bonds/slashing-actions'
-import { readClosedVersions } from '@nexus/payout/reconstruct/committees'
 import { readEvents } from '@nexus/runtime/events'
+import { readClosedVersions } from '@nexus/staking/committee/committees'
+import { listNotices, readBondLedger, sinceDeployment } from '@nexus/staking/operator-bonds/ledger'
+import { closeCommittee } from '@nexus/staking/operator-bonds/slashing-actions'
 import { ActionButton } from '../actions/action-form.tsx'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'

@@ -1,4 +1,4 @@
-import { findAsset } from '@nexus/cover/onchain/asset'
+import { findAsset } from '@nexus/actions/asset'
 import { askNode } from '@nexus/cover/studio/client'
 import type { StudioAnswer } from '@nexus/cover/studio/protocol'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'

@@ -1,4 +1,4 @@
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { useState } from 'react'
 import * as formats from '../words/formats.ts'

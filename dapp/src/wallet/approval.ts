@@ -1,5 +1,5 @@
+import { approvalSteps } from '@nexus/actions/approval'
 import { approveCall } from '@nexus/chain/token'
-import { approvalSteps } from '@nexus/cover/onchain/approval'
 import { type Address, erc20Abi } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isAccepted } from './send.ts'

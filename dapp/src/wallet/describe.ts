@@ -1,8 +1,9 @@
 /** Describes calls from their bytes, and results from their events. Nothing here sees a form. */
+
+import { assetAt } from '@nexus/actions/asset'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
 import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
-import { assetAt } from '@nexus/cover/onchain/asset'
 import { assetOfPool, capitalIdsOf, coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { readSubsidy } from '@nexus/cover/onchain/pools/subsidy'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import * as formats from '../words/formats.ts'

@@ -1,5 +1,5 @@
-import type { Message } from '@nexus/cover/onchain/actions/message'
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
+import type { Message } from '@nexus/actions/message'
 import type { Address } from 'viem'
 
 /** One row of a confirmation or a result. It is plain JSON, so that the browser can keep it. */

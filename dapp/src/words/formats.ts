@@ -1,4 +1,4 @@
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 
 /** Exact: the digits are formatted as text, never as a float. */

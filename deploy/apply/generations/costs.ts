@@ -1,7 +1,8 @@
 /** What stays through an upgrade, what must follow, and what cannot. */
+
+import { amountText } from '@nexus/actions/asset'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { generationFolder } from '@nexus/chain/generations'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { listArbiters } from '@nexus/governance/grievance/case'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { listOutdated, outdatedText } from '../../upgrade/outdated.ts'

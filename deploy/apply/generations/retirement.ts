@@ -1,9 +1,9 @@
 /** The end of an earlier generation's committee. It has no successor in its own registry, so only a notice frees its bonds. */
 
 import { generationOf } from '@nexus/chain/generations'
-import { listHeldBonds } from '@nexus/cover/onchain/operator-bonds/held'
-import { readBondTerms, requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { listHeldBonds } from '@nexus/staking/operator-bonds/held'
+import { readBondTerms, requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { listWork, type Work } from '../../upgrade/work.ts'
 import { type Step, send, wait } from '../step.ts'
 import type { World } from '../world.ts'

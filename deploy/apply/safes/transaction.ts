@@ -1,6 +1,6 @@
 /** Signs a Safe's next transaction, and sends it once enough owners have. */
 import { rm } from 'node:fs/promises'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/actions/send-calls'
 import { safeTxTypedData } from '@nexus/governance/break-glass'
 import type { Call } from '@nexus/governance/call'
 import { approvalOf, batchOf, encodeExecution } from '@nexus/governance/safe'

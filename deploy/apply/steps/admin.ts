@@ -1,7 +1,8 @@
 /** Moves the powers to the admin of the file. The old admin gives them, and the new one ends the old one's: a wrong address loses nothing. */
+
+import { amountText, readBalance } from '@nexus/actions/asset'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { transferCall } from '@nexus/chain/token'
-import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { contractsOf } from '@nexus/governance/contracts'
 import { ARBITRATION, listIssuers } from '@nexus/governance/credentials'
 import { issuerCalls } from '@nexus/governance/powers/issuers'

@@ -1,8 +1,9 @@
 /** A committee's start is part of its announcement, which must be on chain a challenge window earlier. So the start sets the time to vote. */
-import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
+
 import { encodeCall } from '@nexus/governance/call'
 import { readDecision, readOpened, ruleOf } from '@nexus/governance/decisions'
 import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { getEarliestCommitteeStart } from '../../network/rules.ts'
 import { SIGNING_SECONDS } from '../safes/draft-file.ts'
 import { type Drafter, type Item, planDecision, wait } from '../step.ts'

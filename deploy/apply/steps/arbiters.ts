@@ -1,4 +1,4 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { ARBITRATION, competenceAt, readIssuerStatus, readMinLevel } from '@nexus/governance/credentials'
 import { type Accredited, accreditedText, HOW_TO_REVOKE, listAccredited } from '@nexus/governance/grievance/accredited'
 import { listArbiters } from '@nexus/governance/grievance/case'

@@ -1,5 +1,5 @@
+import { amountText, readBalance } from '@nexus/actions/asset'
 import { transferCall } from '@nexus/chain/token'
-import { amountText, readBalance } from '@nexus/cover/onchain/asset'
 import { addressIn } from '@nexus/runtime/keystore'
 import { type Hex, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { readFile, rename, rm } from 'node:fs/promises'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/actions/send-calls'
 import type { Call } from '@nexus/governance/call'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'

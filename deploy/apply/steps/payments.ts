@@ -1,6 +1,7 @@
 /** The bridge's secrets and tokens, and what would keep it from selling or paying. */
+
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { transferCall } from '@nexus/chain/token'
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { findOpening } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'

@@ -1,12 +1,12 @@
 /** Money that comes back to the admin: free bonds, and the tokens and gas of operators that have left, of a retired bridge and of revoked keys. */
 
+import { amountText, readBalance } from '@nexus/actions/asset'
 import { transferCall } from '@nexus/chain/token'
-import { amountText, readBalance } from '@nexus/cover/onchain/asset'
-import { readBondsFree } from '@nexus/cover/onchain/operator-bonds/free-at'
-import { listHeldBonds } from '@nexus/cover/onchain/operator-bonds/held'
-import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { addressIn, openKey } from '@nexus/runtime/keystore'
+import { readBondsFree } from '@nexus/staking/operator-bonds/free-at'
+import { listHeldBonds } from '@nexus/staking/operator-bonds/held'
+import { requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { type Address, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { planWithdrawal } from '../../upgrade/deposits.ts'

@@ -1,6 +1,6 @@
 /** The Safes of the file exist, and have the owners that it lists. */
 import { rm } from 'node:fs/promises'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/actions/send-calls'
 import { isDevelopmentChain } from '@nexus/runtime/chain'
 import { type Address, getAddress, hashTypedData } from 'viem'
 import { badNetwork } from '../network-file.ts'

@@ -1,5 +1,5 @@
+import { createWiring } from '@nexus/actions/send-calls'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { governanceOf } from '@nexus/governance/contracts'
 import { type FirstSeat, layGround, termOf } from '@nexus/governance/establish'
 import { readSeats, type SeatView } from '@nexus/governance/seats'

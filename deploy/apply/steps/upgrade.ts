@@ -1,9 +1,9 @@
 /** Deploys the next generation of contracts, and asks for its roles. */
 
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { generationOf } from '@nexus/chain/generations'
 import { manifestSchema } from '@nexus/chain/manifest'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { encodeCall } from '@nexus/governance/call'
 import { listActivationCalls, listAdded } from '@nexus/governance/powers/successors'
 import { systemClock } from '@nexus/runtime/clock'

@@ -1,7 +1,8 @@
 /** Buys a layer for each cover that the file cedes, once its sales have ended. */
+
+import { amountText } from '@nexus/actions/asset'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
 import type { Study } from '@nexus/cover/backtest/study'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { describeOffer, describeOffers, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'
 import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'

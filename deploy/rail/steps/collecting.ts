@@ -1,6 +1,7 @@
 /** Pools and rounds return a treasury's capital only when somebody asks, and the next season needs it. */
+
+import { amountText } from '@nexus/actions/asset'
 import { listGenerations } from '@nexus/chain/generations'
-import { amountText } from '@nexus/cover/onchain/asset'
 import type { Network } from '@nexus/governance/contracts'
 import { readLoggedProposals } from '@nexus/governance/rail/activity'
 import { type Debtor, findDebtors, planListedFetching } from '@nexus/governance/rail/owed'

@@ -1,6 +1,7 @@
 /** Says where each project stands, and proposes the subsidy that projects have saved for the next round. */
+
+import { amountText } from '@nexus/actions/asset'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { listPlaybooks } from '@nexus/cover/playbooks/schema'
 import { type Dividend, readDividends } from '@nexus/cover/resilience/dividends'
 import { roundStatuses } from '@nexus/funding/chain/round'

@@ -1,7 +1,7 @@
 /** The file itself: its pins, its charter, and its adoption by the members. */
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { planDocument } from '@nexus/cover/onchain/documents'
+import { planDocument } from '@nexus/actions/documents'
 import { checkSignals } from '@nexus/cover/playbooks/check-signals'
 import { pinPacks } from '@nexus/cover/playbooks/pin'
 import { replayPlaybooks } from '@nexus/cover/playbooks/replay'

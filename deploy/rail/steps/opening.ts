@@ -1,6 +1,7 @@
 /** One decision of the NVM certifies the file's models and opens its rail. */
+
+import { amountText } from '@nexus/actions/asset'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { type Call, encodeCall } from '@nexus/governance/call'
 import { componentRegistry } from '@nexus/governance/nips/read'
 import { openingText } from '@nexus/governance/rail/opening-text'

@@ -1,5 +1,5 @@
 /** Each pool is opened, endorsed, funded and subsidised. */
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { listingAdvice, readIsListed } from '@nexus/cover/onchain/pools/listing'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/read-seller'

@@ -1,6 +1,7 @@
 /** Takes the file's proposals to their execution, and says who acts next. */
+
+import { simulateCall } from '@nexus/actions/send-calls'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { consentCall } from '@nexus/governance/rail/consent'
 import { hasFailed, isUnderWay } from '@nexus/governance/rail/file/proposals'

@@ -1,5 +1,5 @@
 /** The register, the round and the residents' credits. */
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { termsArgument } from '@nexus/funding/actions/powers'
 import { roundsOn } from '@nexus/funding/chain/network'
 import { canRefundFunders } from '@nexus/funding/chain/terms'

@@ -1,6 +1,6 @@
 /** The settings that an open rail's contracts hold. */
 import { isDeepStrictEqual } from 'node:util'
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { Call } from '@nexus/governance/call'
 import { encodeCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'

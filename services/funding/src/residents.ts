@@ -1,4 +1,4 @@
-import { accountOf } from '@nexus/cover/terms/distribution/households'
+import { accountOf } from '@nexus/kit/tables/account'
 import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'

@@ -1,7 +1,8 @@
 /** What pages and commands say of a brake that is on. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { type Brake, brakeAbi, findBrakeContract } from '@nexus/cover/onchain/brake'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { textIn } from '@nexus/kit/published-text'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, hexToString, isAddressEqual, parseAbi } from 'viem'

@@ -1,8 +1,9 @@
 /** The calls that put a brake on deposits and sales, and the reason of one that is on. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
 import { type BrakeScope, brakeAbi, FOR_EVER, findBrakeContract, readPausedUntil } from '@nexus/cover/onchain/brake'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, type Hex, parseAbi, toHex } from 'viem'
 import { toFunctionSelector } from 'viem/utils'

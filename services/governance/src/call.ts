@@ -1,4 +1,4 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Address, encodeFunctionData, type Hex } from 'viem'
 
 /** A call that a decision makes. */

@@ -1,7 +1,7 @@
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
 import type { Manifest } from '@nexus/chain/manifest'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { type Address, encodeFunctionData, type Hex, isAddressEqual, type PublicClient } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
 import { type Call, type ClassEntry, classNames, classTable, classTableCalls } from './class-table.ts'

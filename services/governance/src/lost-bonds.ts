@@ -1,9 +1,10 @@
 /** Who lost a bond, or a part of one, from the events of all contracts that hold bonds. */
+
+import { reading } from '@nexus/actions/reading'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import { reading } from '@nexus/cover/onchain/reading'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'

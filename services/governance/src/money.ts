@@ -1,4 +1,4 @@
-import { assetAt, type Unit } from '@nexus/cover/onchain/asset'
+import { assetAt, type Unit } from '@nexus/actions/asset'
 import { NexusError } from '@nexus/kit/errors'
 import { nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
 import { type Address, isAddressEqual, parseAbi } from 'viem'

@@ -1,6 +1,6 @@
 /** Puts the numbers in the arguments of calls into words: roles and contracts by name, amounts with their token, times as dates. */
 
-import { amountText, type Unit } from '@nexus/cover/onchain/asset'
+import { amountText, type Unit } from '@nexus/actions/asset'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, isAddress, maxUint64 } from 'viem'
 import { contractsOf, type Network } from './contracts.ts'

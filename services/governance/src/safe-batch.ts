@@ -1,4 +1,4 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type AbiFunction, type Address, getAbiItem, getAddress, type Hex, keccak256, stringToHex } from 'viem'
 import { type Call, encodeCall } from './call.ts'
 

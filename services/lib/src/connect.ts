@@ -1,6 +1,6 @@
+import { reading } from '@nexus/actions/reading'
 import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
-import { reading } from '@nexus/cover/onchain/reading'
 import { isChainOf } from '@nexus/runtime/chain-identity'
 import { nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
 import { type Chain, type Client, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'

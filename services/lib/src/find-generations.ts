@@ -1,9 +1,10 @@
 /** Which generations of a network know a pool, cover, payout, pack, payment, round or facility. */
+
+import { reading } from '@nexus/actions/reading'
 import { addressAt, placed } from '@nexus/chain/contracts'
 import { generationOf, listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { findOpening, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { reading } from '@nexus/cover/onchain/reading'
 import { type ReceiptCode, readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
 import { readEvents } from '@nexus/runtime/events'
 import {

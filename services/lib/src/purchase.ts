@@ -1,6 +1,6 @@
+import type { Sender } from '@nexus/actions/send-calls'
 import { type Member, planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
-import type { Sender } from '@nexus/cover/onchain/send-calls'
 import { type DistributionTerms, readList } from '@nexus/cover/terms/distribution/list'
 import { describeSellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError } from '@nexus/kit/errors'

@@ -1,6 +1,6 @@
 /** Queueing, executing and cancelling a rail's proposal differ only in the governor's function. */
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { SentCall } from '@nexus/actions/send-calls'
 import { planProposalStep } from '@nexus/governance/rail/declared/proposal-steps'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
 import type { Client } from 'viem'

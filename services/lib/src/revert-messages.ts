@@ -1,5 +1,5 @@
+import { revertArgumentText } from '@nexus/actions/reading'
 import { anchorStates, findingStates, policyStatuses } from '@nexus/chain/states'
-import { revertArgumentText } from '@nexus/cover/onchain/reading'
 import { roundStatuses } from '@nexus/funding/chain/round'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { stateNames } from '@nexus/governance/decision'

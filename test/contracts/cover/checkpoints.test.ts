@@ -1,5 +1,5 @@
+import { createClientReader } from '@nexus/actions/client-reader'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { createClientReader } from '@nexus/cover/onchain/client-reader'
 import type { Hex } from '@nexus/kit/canonical'
 import { shortenHistory } from '@nexus/runtime/pools/checkpoints'
 import { expect } from 'chai'

@@ -1,6 +1,7 @@
 /** A city with a chain, a gas payer and web pages of its own, and residents whose passkeys are outside a browser. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { chainOf, settingsSchema } from '@nexus/payments/passkeys/config'
 import { accountsAddress } from '@nexus/payments/passkeys/deploy'
 import { startGasPayer } from '@nexus/payments/passkeys/gas-payer'

@@ -1,8 +1,9 @@
 /** Complaints and hearings on one network. The tests build on each other. */
+
+import { planDeclared } from '@nexus/actions/action'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { timedPanelsAbi } from '@nexus/chain/abi/TimedPanels'
-import { planDeclared } from '@nexus/cover/onchain/actions/action'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
 import { complaintArea } from '@nexus/governance/grievance/duties/area'

@@ -2,7 +2,7 @@
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { ARBITRATION } from '@nexus/governance/credentials'
 import { DAY } from '@nexus/kit/time'
-import { bondStates } from '@nexus/payout/reconstruct/committees'
+import { bondStates } from '@nexus/staking/committee/committees'
 import { expect } from 'chai'
 import { type Address, encodeAbiParameters, keccak256, parseAbiParameters } from 'viem'
 import {

@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import { messageText } from '@nexus/cover/onchain/actions/message'
+import { messageText } from '@nexus/actions/message'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { accounts } from '@nexus/practice/local/accounts'
 import { readOrThrow } from '@nexus/runtime/alerts/watcher'

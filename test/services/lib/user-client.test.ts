@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module'
+import { reading } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { Manifest } from '@nexus/chain/manifest'
-import { reading } from '@nexus/cover/onchain/reading'
 import { checkPayout, isNexusError, isRevert, sendPrepared } from '@nexus/lib/actions'
 import { connect } from '@nexus/lib/connect'
 import { accounts } from '@nexus/practice/local/accounts'

@@ -1,4 +1,4 @@
-import { Refusal } from '@nexus/cover/onchain/actions/message'
+import { Refusal } from '@nexus/actions/message'
 import {
   type Candidate,
   type CommitteeChoices,

@@ -1,4 +1,4 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { useState } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'

@@ -1,7 +1,7 @@
 import { readReplacement, readSeatsWithStandIns } from '@nexus/governance/lost-seats'
 import { say as sayOfNvm } from '@nexus/governance/nvm/messages'
 import { completeReplacementAction, keepSeatAction, nameStandInAction } from '@nexus/governance/nvm/seat-actions'
-import { currentCommittees } from '@nexus/payout/reconstruct/committees'
+import { currentCommittees } from '@nexus/staking/committee/committees'
 import { ActionButton } from '../../actions/action-form.tsx'
 import { Said } from '../../actions/said.tsx'
 import { useRailWords } from '../../rail/words.ts'

@@ -1,7 +1,7 @@
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import type { PolicyStatus } from '@nexus/chain/states'
 import { findSold, type Published, type Sold, settlementsIn } from '@nexus/cover/legacy/sold'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { combinedAssets } from '@nexus/cover/terms/covers/formula'
 import { paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'

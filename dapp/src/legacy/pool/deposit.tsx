@@ -1,6 +1,6 @@
+import { amountValue } from '@nexus/actions/message'
 import { depositCall } from '@nexus/cover/legacy/pool/calls'
 import type { PoolView } from '@nexus/cover/legacy/pool/read'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { DepositForm } from '../../pools/deposit-form.tsx'
 import { sentenceOf } from '../../wallet/messages.ts'
 import { usePaying } from '../../wallet/paying.ts'

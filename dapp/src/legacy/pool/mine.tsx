@@ -1,6 +1,6 @@
+import { amountValue } from '@nexus/actions/message'
 import { leaveCalls, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
 import { type Holding, holdingsOf, type PoolView, readyAssets } from '@nexus/cover/legacy/pool/read'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
 import { useState } from 'react'
 import type { Address } from 'viem'
 import { sumOf, transfersIn } from '../../chain/moved.ts'

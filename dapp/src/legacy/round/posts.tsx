@@ -1,6 +1,6 @@
+import { assetAt } from '@nexus/actions/asset'
+import { amountValue } from '@nexus/actions/message'
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
-import { assetAt } from '@nexus/cover/onchain/asset'
 import { lapseRound } from '@nexus/funding/actions/payouts'
 import { roundCall } from '@nexus/funding/chain/contribution'
 import type { RoundOnChain } from '@nexus/funding/chain/round'

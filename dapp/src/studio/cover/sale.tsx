@@ -1,5 +1,5 @@
+import { findAsset } from '@nexus/actions/asset'
 import { slug } from '@nexus/cover/design/slug'
-import { findAsset } from '@nexus/cover/onchain/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { useId } from 'react'
 import { useSuite } from '../../chain/suite.tsx'

@@ -1,4 +1,4 @@
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import { MAX_MEMBERS, type Member } from '@nexus/cover/onchain/pools/buy'
 import { compareWithHoldings } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'

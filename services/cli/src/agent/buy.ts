@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { checkSale } from '@nexus/cover/sale/check-sale'
 import { findingSummary, findRefusal, RULES } from '@nexus/cover/sale/findings'
 import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'

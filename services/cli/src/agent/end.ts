@@ -1,4 +1,4 @@
-import { amountText, assetAt, readBalance } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt, readBalance } from '@nexus/actions/asset'
 import { endCalls } from '@nexus/governance/agents/begin'
 import { closingRight } from '@nexus/governance/agents/rights'
 import { rows } from '../shared/output.ts'

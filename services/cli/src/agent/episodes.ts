@@ -1,4 +1,4 @@
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt } from '@nexus/actions/asset'
 import { type Kept, readEpisodes } from '@nexus/governance/agents/episodes'
 import type { Hex } from '@nexus/kit/canonical'
 import { verificationError } from '@nexus/kit/errors'

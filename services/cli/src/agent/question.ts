@@ -1,6 +1,6 @@
 /** What an owner reads before a yes. All of it comes from the chain and the signed mandate; no name that a stranger chose is in it. */
 
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'

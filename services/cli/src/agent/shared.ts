@@ -1,5 +1,5 @@
+import { type Asset, assetAt, parseAmount } from '@nexus/actions/asset'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { type Asset, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'

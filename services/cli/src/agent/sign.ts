@@ -1,7 +1,7 @@
+import { amountText, parseAmount } from '@nexus/actions/asset'
+import { createWiring } from '@nexus/actions/send-calls'
 import { transferCall } from '@nexus/chain/token'
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { beginCalls, unspentCalls } from '@nexus/governance/agents/begin'
 import { ensureFramework } from '@nexus/governance/agents/framework'
 import {

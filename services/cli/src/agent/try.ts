@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import { parseAmount } from '@nexus/cover/onchain/asset'
+import { parseAmount } from '@nexus/actions/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { type Mandate, parseMandate } from '@nexus/governance/agents/mandate'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'

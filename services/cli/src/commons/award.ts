@@ -1,5 +1,5 @@
 /** Commands that make awards. The help lists grants and compensation; docs/reference/commands.md has all. */
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { group } from '../shared/define.ts'
 import { type Input, optional, required } from '../shared/fields.ts'

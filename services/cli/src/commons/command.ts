@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { fetchIncome, planDeposit, takeTransfer } from '@nexus/governance/commons/actions'
 import { commonsAt, settings, sources } from '@nexus/governance/commons/fund'
 import type { Command } from 'commander'

@@ -1,4 +1,4 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { MIN_EVIDENCE_SECONDS } from '@nexus/governance/commons/award'
 import { type SettingName, type Source, settings, sources } from '@nexus/governance/commons/fund'
 import { inputError } from '@nexus/kit/errors'

@@ -1,5 +1,5 @@
 /** Commands about an award that exists. */
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import {
   collectAward,
   lapseAward,

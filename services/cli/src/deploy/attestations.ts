@@ -1,5 +1,5 @@
+import { createWiring } from '@nexus/actions/send-calls'
 import { writeManifest } from '@nexus/chain/manifest'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { chooseAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
 import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
 import { requireFunding } from '@nexus/funding/chain/network'

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
+import { createWiring } from '@nexus/actions/send-calls'
 import { writeManifest } from '@nexus/chain/manifest'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { hearingsCalls } from '@nexus/governance/choose-hearings'
 import { governanceOf } from '@nexus/governance/contracts'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'

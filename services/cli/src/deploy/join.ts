@@ -3,7 +3,7 @@ import { type ChainRules, firstSeatOf, readRules } from '@nexus/deploy/network/r
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { currentCommittees } from '@nexus/payout/reconstruct/committees'
+import { currentCommittees } from '@nexus/staking/committee/committees'
 import { openNetwork, reading } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'

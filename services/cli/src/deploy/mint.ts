@@ -1,6 +1,6 @@
+import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
-import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { testToken } from '@nexus/deploy/network/test-token'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'

@@ -1,5 +1,5 @@
+import { amountText } from '@nexus/actions/asset'
 import { isFinal } from '@nexus/chain/states'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { quoteHearing } from '@nexus/governance/disputes/ruling'
 import type { DisputeView } from '@nexus/governance/disputes/view'
 import {

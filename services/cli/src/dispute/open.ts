@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { prepareCommitteeHold } from '@nexus/governance/disputes/committee-holds'
 import { prepareDispute, prepareHold } from '@nexus/governance/disputes/open'
 import type { Hex } from 'viem'

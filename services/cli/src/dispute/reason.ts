@@ -1,5 +1,5 @@
-import { messageText } from '@nexus/cover/onchain/actions/message'
-import { planReason } from '@nexus/cover/onchain/actions/reasons'
+import { messageText } from '@nexus/actions/message'
+import { planReason } from '@nexus/actions/reasons'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { flag } from '../shared/fields.ts'

@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { prepareDisputeSettlement } from '@nexus/governance/disputes/settle'
 import type { Hex } from 'viem'
 import { type Row, rows } from '../shared/output.ts'

@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { DisputeView } from '@nexus/governance/disputes/view'
 import type { HearingView } from '@nexus/governance/grievance/hearing'
 import { printable } from '@nexus/kit/printable'

@@ -1,4 +1,4 @@
-import { messageText } from '@nexus/cover/onchain/actions/message'
+import { messageText } from '@nexus/actions/message'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { kindOf } from '@nexus/lib/duties/kinds'
 import { listDuties } from '@nexus/lib/duties/list'

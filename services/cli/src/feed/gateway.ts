@@ -1,6 +1,6 @@
+import { createWiring, simulateCall } from '@nexus/actions/send-calls'
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { locateNetworkGateway, planDelivery } from '@nexus/cover/onchain/gateway'
-import { createWiring, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { parseRecipient } from '@nexus/lib/account'
 import { ensureSingletonFactory, isDeployed, mined, SINGLETON_FACTORY } from '@nexus/runtime/create2'

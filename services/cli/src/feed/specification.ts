@@ -1,6 +1,6 @@
-import { type PublishedFeed, publishedFeed as readPublished } from '@nexus/cover/onchain/feed'
 import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
 import { readFeed } from '@nexus/cover/terms/written'
+import { type PublishedFeed, publishedFeed as readPublished } from '@nexus/evidence/onchain/feed'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { inputError } from '@nexus/kit/errors'
 import { feedIdOf, feedSpecBytes } from '@nexus/kit/feed'

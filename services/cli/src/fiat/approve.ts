@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt } from '@nexus/actions/asset'
 import { inputError } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/currency'
 import { planApproval } from '@nexus/payments/fiat-bridge/approve-orders'

@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { depositCalls, ordersAt, withdrawCall } from '@nexus/payments/fiat-bridge/contract'
 import { findEscrow } from '@nexus/payments/fiat-bridge/deposits'
 import { planSurplus } from '@nexus/payments/payouts/runs/surplus'

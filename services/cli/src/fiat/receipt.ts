@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/currency'
 import { currencyCode, railName } from '@nexus/payments/fiat-bridge/order'

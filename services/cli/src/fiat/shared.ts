@@ -1,6 +1,6 @@
 import path from 'node:path'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import type { Readable } from '@nexus/cover/onchain/reading'
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { findLinkedBook, usualVault } from '@nexus/payments/book/place'
 import { openBook } from '@nexus/payments/book/set-up'

@@ -1,4 +1,4 @@
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { bar, percent } from '@nexus/funding/bars'
 import type { CollusionReport, VariantCollusion } from '@nexus/funding/collusion'
 import type { MatchLeaf } from '@nexus/funding/legacy/posted/post'

@@ -1,6 +1,6 @@
 /** Commands for the register of arbiters. */
 
-import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import {
   declareConflict,
   enlistArbiter,

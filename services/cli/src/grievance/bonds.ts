@@ -1,6 +1,6 @@
 /** Commands for the bonds from which respondents pay compensation. */
 
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { readGrievanceToken, viewBond } from '@nexus/governance/grievance/accounts'
 import { commitBond, giveNotice, keepBond, postBond, releaseBond } from '@nexus/governance/grievance/actions/bond'
 import { describeBond } from '@nexus/governance/grievance/bonds'

@@ -1,6 +1,6 @@
 /** Commands for the parties of a case, and steps that anyone can take. */
 
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { answerCase, appealCase, takeOverCase, withdrawCase } from '@nexus/governance/grievance/actions/parties'
 import { statisticsOf, viewCase } from '@nexus/governance/grievance/case'

@@ -1,7 +1,7 @@
 /** The released commands of complaints take their checks and calls from the declared actions, and keep their own output. */
-import type { ActionCall, ActionPlan, DeclaredAction } from '@nexus/cover/onchain/actions/action'
-import type { ActionFields, ActionInput } from '@nexus/cover/onchain/actions/fields'
-import { isApproval } from '@nexus/cover/onchain/approval'
+import type { ActionCall, ActionPlan, DeclaredAction } from '@nexus/actions/action'
+import { isApproval } from '@nexus/actions/approval'
+import type { ActionFields, ActionInput } from '@nexus/actions/fields'
 import type { CaseContext } from '@nexus/governance/grievance/actions/call'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { zeroAddress } from 'viem'

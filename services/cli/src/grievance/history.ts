@@ -1,4 +1,4 @@
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import type { CaseView } from '@nexus/governance/grievance/case'
 import { rulingText } from '@nexus/governance/grievance/ruling'
 import { formatUtcSeconds } from '@nexus/kit/time'

@@ -1,4 +1,4 @@
-import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, assetAt } from '@nexus/actions/asset'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import type { CaseStanding } from '@nexus/governance/grievance/case'
 import { casesOf, type Part } from '@nexus/governance/grievance/case-list'

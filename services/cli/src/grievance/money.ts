@@ -1,7 +1,7 @@
 /** Payments into the ledger and out of it. Deciding a case moves entries; only these move tokens. */
 
-import { Refusal } from '@nexus/cover/onchain/actions/message'
-import { type Asset, amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, assetAt, parseAmount } from '@nexus/actions/asset'
+import { Refusal } from '@nexus/actions/message'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { collectOwed } from '@nexus/governance/grievance/actions/orders'
 import { type Payments, paymentsTo, unpaidText } from '@nexus/governance/grievance/payments'

@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { fileCase } from '@nexus/governance/grievance/actions/parties'
 import { subjectKinds } from '@nexus/governance/grievance/case'

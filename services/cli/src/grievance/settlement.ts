@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
-import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, parseAmount } from '@nexus/actions/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { settleCase } from '@nexus/governance/grievance/actions/parties'
 import { caseStanding } from '@nexus/governance/grievance/case'

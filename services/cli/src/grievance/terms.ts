@@ -1,5 +1,5 @@
 /** Commands for the terms under which cases are opened. */
-import { type Asset, amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { arbiterBond } from '@nexus/governance/grievance/case'
 import { type DeskTerms, deskTerms, termUnits } from '@nexus/governance/grievance/terms'

@@ -1,4 +1,4 @@
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import type { CaseView } from '@nexus/governance/grievance/case'
 import type { NextStep } from '@nexus/governance/grievance/next'
 import { formatUtcSeconds } from '@nexus/kit/time'

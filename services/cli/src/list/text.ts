@@ -1,5 +1,5 @@
 /** One line for each row. A stranger's words come last, in quotes. */
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { dataText, textIn } from '@nexus/governance/published-text'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'

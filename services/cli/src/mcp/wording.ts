@@ -2,12 +2,13 @@
  * The functions whose text counts as Nexus's own. Add one only if no stranger's text can pass through it.
  * A token's symbol is a stranger's text unless the manifest lists the token.
  */
+
+import * as assets from '@nexus/actions/asset'
+import { type Message, type MessageValue, messageText } from '@nexus/actions/message'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { describeBacktest } from '@nexus/cover/backtest/documents/json'
 import * as backtestMoney from '@nexus/cover/backtest/money'
 import type { PoolView } from '@nexus/cover/legacy/pool/read'
-import { type Message, type MessageValue, messageText } from '@nexus/cover/onchain/actions/message'
-import * as assets from '@nexus/cover/onchain/asset'
 import type { CoverReading } from '@nexus/cover/onchain/pools/describe-cover'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'

@@ -1,5 +1,5 @@
+import { simulateCall } from '@nexus/actions/send-calls'
 import { type BrakeScope, brakeAbi } from '@nexus/cover/onchain/brake'
-import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { type BrakeAction, planBrake, toAdminCall } from '@nexus/governance/brake'
 import type { Call } from '@nexus/governance/call'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'

@@ -1,4 +1,4 @@
-import { messageText } from '@nexus/cover/onchain/actions/message'
+import { messageText } from '@nexus/actions/message'
 import { readBallot } from '@nexus/governance/ballot-file'
 import { planBallotReason } from '@nexus/governance/nvm/ballot-actions'
 import { hasVoted, type NamedBallot, planRelays, type RelayPlan } from '@nexus/governance/nvm/relay'

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { governanceOf } from '@nexus/governance/contracts'
 import { type Hints, withHints } from '../shared/hints.ts'
 import type { TransactSettings } from '../shared/transact.ts'

@@ -1,4 +1,4 @@
-import { closeCommittee, divideBonds } from '@nexus/cover/onchain/operator-bonds/slashing-actions'
+import { closeCommittee, divideBonds } from '@nexus/staking/operator-bonds/slashing-actions'
 import type { Command } from 'commander'
 import { declaredCommand } from '../shared/declared.ts'
 import { build, group } from '../shared/define.ts'

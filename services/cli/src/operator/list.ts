@@ -1,6 +1,6 @@
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { currentCommittees, readClosedVersions } from '@nexus/payout/reconstruct/committees'
 import { type OperatorRecord, operatorRecords } from '@nexus/payout/reconstruct/operator-records'
+import { currentCommittees, readClosedVersions } from '@nexus/staking/committee/committees'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 

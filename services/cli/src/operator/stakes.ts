@@ -1,13 +1,13 @@
-import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
-import { readTokenExposures, type TokenExposure } from '@nexus/payout/operators/insured-feeds'
+import { type Asset, amountText, parseAmount } from '@nexus/actions/asset'
+import { readTokenExposures, type TokenExposure } from '@nexus/staking/committee/insured-feeds'
 import {
   computeStakes,
   type Exposure,
   findProfitableLie,
   readExposure,
   type Stake,
-} from '@nexus/payout/operators/stakes'
+} from '@nexus/staking/committee/stakes'
+import { readBondTerms } from '@nexus/staking/operator-bonds/terms'
 import { optional, withDefault } from '../shared/fields.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'

@@ -1,6 +1,6 @@
 import path from 'node:path'
+import { amountText } from '@nexus/actions/asset'
 import { parseMoney } from '@nexus/cover/backtest/money'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import type { Plan } from '@nexus/cover/plan/schema'
 import { scaleDecimal } from '@nexus/kit/decimal'

@@ -1,5 +1,5 @@
 /** What `nexus pool buy` shows before it sends. As released, it only warns of a cover that will not be measured. */
-import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, parseAmount } from '@nexus/actions/asset'
 import { readEarlyEnd } from '@nexus/cover/onchain/pools/end'
 import type { Member, MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'

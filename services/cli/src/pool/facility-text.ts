@@ -1,4 +1,4 @@
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { describeDueRoll } from '@nexus/cover/onchain/facilities/invest'
 import type { FacilityOutlook, LayerOutlook } from '@nexus/cover/onchain/facilities/outlook'
 import type { FacilityDescription, FacilityHolding, FacilityTerms } from '@nexus/cover/onchain/facilities/read'

@@ -1,4 +1,4 @@
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 
 /** What a user of the command line can do about an error of the SDK. */

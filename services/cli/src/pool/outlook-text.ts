@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { listingAdvice } from '@nexus/cover/onchain/pools/listing'
 import { statedReplayText, underpricingText } from '@nexus/cover/sale/check-price'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'

@@ -1,6 +1,6 @@
 /** What each command that writes to a pool shows before it sends. The SDK prepares the calls. */
 
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { readBrake } from '@nexus/cover/onchain/brake'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'

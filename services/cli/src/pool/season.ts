@@ -1,5 +1,5 @@
 /** `nexus pool show --season`: how far each cover of a pool is measured and paid. */
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { type CoverDescription, describeCover, hasUncollected } from '@nexus/cover/onchain/pools/describe-cover'
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'

@@ -1,5 +1,5 @@
 /** What `nexus pool sponsor` shows before it sends. */
-import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, parseAmount } from '@nexus/actions/asset'
 import { assetOfPool, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { planPoolFunding, planPoolSubsidyWithdrawal } from '@nexus/cover/onchain/pools/subsidy'
 import { inputError } from '@nexus/kit/errors'

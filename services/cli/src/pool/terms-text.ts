@@ -1,6 +1,6 @@
 /** Words for the terms of pools: sellers, premium shares, subsidies, baskets and windows. */
 
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import type { Combine, Windows } from '@nexus/cover/onchain/pools/basket'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import type { Subsidy } from '@nexus/cover/onchain/pools/ledger'

@@ -1,6 +1,6 @@
 /** Renders the descriptions of pools and covers for the terminal. */
 
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { Brake } from '@nexus/cover/onchain/brake'
 import type { CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'

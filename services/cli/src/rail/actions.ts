@@ -1,5 +1,5 @@
 /** The ready-made proposals. Each command turns its options into one `RailAction`. */
-import { parseAmount } from '@nexus/cover/onchain/asset'
+import { parseAmount } from '@nexus/actions/asset'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { readBudget } from '@nexus/governance/rail/budget'

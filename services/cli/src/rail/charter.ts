@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { planDocument } from '@nexus/cover/onchain/documents'
+import { planDocument } from '@nexus/actions/documents'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readCharter } from '@nexus/governance/rail/charter'
 import { assembleCharter, type CharterDeps } from '@nexus/governance/rail/rail-file'

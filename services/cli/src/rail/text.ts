@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { Call } from '@nexus/governance/class-table'
 import type { Named } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'

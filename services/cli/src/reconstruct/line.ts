@@ -1,7 +1,7 @@
 /** `nexus reconstruct` for one line of a payout run. */
 
+import { amountText, assetAt } from '@nexus/actions/asset'
 import type { Manifest } from '@nexus/chain/manifest'
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { requireRun } from '@nexus/cover/runs/history'
 import { readLine } from '@nexus/cover/runs/one-line'
 import { runsOf } from '@nexus/cover/runs/reader'

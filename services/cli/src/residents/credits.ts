@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { offerCredits, returnCredits as returnAction } from '@nexus/funding/actions/credits'
 import { getToken, readRoundTokens } from '@nexus/funding/chain/tokens'
 import type { CreditChoice } from '@nexus/funding/residents/ballot'

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { createWiring } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/actions/send-calls'
 import { requireFunding } from '@nexus/funding/chain/network'
 import { openRegister, placeRegister } from '@nexus/funding/residents/open'
 import { readRegister, registerCall } from '@nexus/funding/residents/register'

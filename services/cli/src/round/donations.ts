@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { refundGift } from '@nexus/funding/actions/gifts'
 import type { Change } from '@nexus/funding/chain/changes'
 import type { GiftWish } from '@nexus/funding/chain/gift'

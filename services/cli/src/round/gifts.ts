@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { checkDonations } from '@nexus/funding/chain/donation'
 import { type GiftWish, MOST_GIFT } from '@nexus/funding/chain/gift'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'

@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { MAX_BATCH, tallyRound } from '@nexus/funding/actions/payouts'
 import { fundPool, recoverTransfer, refundPool as refundAction, sendLeftover } from '@nexus/funding/actions/pool'
 import { matchDifferences } from '@nexus/funding/chain/compare'

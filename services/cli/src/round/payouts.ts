@@ -1,5 +1,5 @@
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
+import { hashReason } from '@nexus/actions/reasons'
 import { collectOwed, collectPayouts, forfeitMilestones } from '@nexus/funding/actions/payouts'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { optional, required } from '../shared/fields.ts'

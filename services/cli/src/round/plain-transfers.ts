@@ -1,4 +1,4 @@
-import { amountText, findAsset, parseAmount } from '@nexus/cover/onchain/asset'
+import { amountText, findAsset, parseAmount } from '@nexus/actions/asset'
 import { prepareReturn } from '@nexus/funding/actions/pool'
 import { canReturnTransfers, type PlainTransfer } from '@nexus/funding/chain/plain-transfers'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'

@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import { dossierOf } from '@nexus/funding/chain/dossier'
 import { unitsOf } from '@nexus/funding/chain/ledger'

@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { bar, percent } from '@nexus/funding/bars'
 import { phaseEndsAt } from '@nexus/funding/chain/describe'
 import { dossierOf } from '@nexus/funding/chain/dossier'

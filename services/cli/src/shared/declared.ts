@@ -1,7 +1,7 @@
 /** Commands that come from declared actions. */
-import { type ActionPlan, type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
-import type { ActionField, ActionFields } from '@nexus/cover/onchain/actions/fields'
-import { type Message, messageText } from '@nexus/cover/onchain/actions/message'
+import { type ActionPlan, type DeclaredAction, planDeclared } from '@nexus/actions/action'
+import type { ActionField, ActionFields } from '@nexus/actions/fields'
+import { type Message, messageText } from '@nexus/actions/message'
 import type { Definition } from './define.ts'
 import { type Field, flag, oneOf, optional, optionalList, required, requiredList } from './fields.ts'
 import { type Row, rows } from './output.ts'

@@ -1,4 +1,4 @@
-import { createWiring, type SendingContext, takeDone } from '@nexus/cover/onchain/send-calls'
+import { createWiring, type SendingContext, takeDone } from '@nexus/actions/send-calls'
 import { revertDataOf } from '@nexus/runtime/chain'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { sendTransaction } from '@nexus/runtime/transactions/send'

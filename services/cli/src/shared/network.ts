@@ -1,5 +1,5 @@
+import { reading } from '@nexus/actions/reading'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
-import { reading } from '@nexus/cover/onchain/reading'
 import type { ListSource } from '@nexus/cover/runs/list'
 import { inputError } from '@nexus/kit/errors'
 import { confirmChain, isChainOf } from '@nexus/runtime/chain-identity'
@@ -12,7 +12,7 @@ import { type Chain, createPublicClient, defineChain, type PublicClient, type Tr
 import { lastManifest } from './last-run.ts'
 import type { NetworkOptions } from './network-options.ts'
 
-export { reading } from '@nexus/cover/onchain/reading'
+export { reading } from '@nexus/actions/reading'
 export type { NetworkOptions } from './network-options.ts'
 
 export const manifestOf = ({ manifest }: NetworkOptions): Manifest =>

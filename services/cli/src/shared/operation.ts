@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { accessSync, constants, createReadStream, existsSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { abandonOperation, type Operation, operationId, runOperation } from '@nexus/cover/onchain/operation'
+import { abandonOperation, type Operation, operationId, runOperation } from '@nexus/actions/operation'
 import { makeFolder } from '@nexus/kit/durable'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { type Journal, openJournal } from '@nexus/runtime/transactions/journal'

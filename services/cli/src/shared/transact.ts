@@ -1,7 +1,7 @@
 /** The one way in which a command writes to a chain: plan, show, ask, send, print. */
 
+import { sendPlan } from '@nexus/actions/send-calls'
 import type { Manifest } from '@nexus/chain/manifest'
-import { sendPlan } from '@nexus/cover/onchain/send-calls'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { type Abi, type Account, toHex, zeroAddress } from 'viem'

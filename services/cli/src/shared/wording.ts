@@ -1,4 +1,4 @@
-import { formatValues, type WordingDescription } from '@nexus/cover/wording/describe'
+import { formatValues, type WordingDescription } from '@nexus/evidence/wording/describe'
 import type { Row } from './output.ts'
 
 const PROBLEMS = { missing: 'has not been published', invalid: 'is not in the standard format' }

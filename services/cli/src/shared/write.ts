@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline/promises'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import type { SendingContext, SentCall } from '@nexus/cover/onchain/send-calls'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { SendingContext, SentCall } from '@nexus/actions/send-calls'
 import type { Episode } from '@nexus/governance/agents/episodes'
 import type { TypedData } from '@nexus/governance/signing/signature'
 import { inputError } from '@nexus/kit/errors'
@@ -8,7 +8,7 @@ import type { Abi, Account } from 'viem'
 import { flag, jsonOption } from './fields.ts'
 import type { Network } from './network.ts'
 
-export { sendCalls as send, simulateCall as simulate } from '@nexus/cover/onchain/send-calls'
+export { sendCalls as send, simulateCall as simulate } from '@nexus/actions/send-calls'
 export type { PlannedCall, SentCall }
 
 export interface ConsentOptions {

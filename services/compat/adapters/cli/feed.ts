@@ -1,5 +1,5 @@
 /** What the modules under `@nexus/cli/feed/` exported in earlier releases. */
-import { type Budget, readBudget } from '@nexus/cover/onchain/fees/budgets'
+import { type Budget, readBudget } from '@nexus/staking/fees/budgets'
 import { command } from '../../../cli/src/feed/command.ts'
 import { parseBudgetId } from '../../../cli/src/feed/fees/budget-id.ts'
 import { open as openCommand } from '../../../cli/src/feed/open.ts'
@@ -10,7 +10,7 @@ import type { WriteOptions } from '../../../cli/src/shared/transact.ts'
 import { invoke } from './invoke.ts'
 import { detachSubcommand } from './subcommands.ts'
 
-export { type Budget, listBudgets as budgetsOf, requireFees as feesOf } from '@nexus/cover/onchain/fees/budgets'
+export { type Budget, listBudgets as budgetsOf, requireFees as feesOf } from '@nexus/staking/fees/budgets'
 
 const named = (name: string) => detachSubcommand(command(), name)
 

@@ -1,8 +1,9 @@
 /** What the modules under `@nexus/cli/operator/` exported in earlier releases. */
+
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
-import { type ClaimStep, type Harmed, readHarmStep } from '@nexus/cover/onchain/operator-bonds/harm'
-import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
+import { type ClaimStep, type Harmed, readHarmStep } from '@nexus/staking/operator-bonds/harm'
+import { requireBonds } from '@nexus/staking/operator-bonds/terms'
 import type { Command } from 'commander'
 import { command } from '../../../cli/src/operator/command.ts'
 import { configOptions } from '../../../cli/src/operator/options.ts'
@@ -13,10 +14,10 @@ import type { Network } from '../../../cli/src/shared/network.ts'
 import type { Row } from '../../../cli/src/shared/output.ts'
 import { detachSubcommand } from './subcommands.ts'
 
-export { harmedPolicy, requireOperatorBonds as bondsOf } from '@nexus/cover/legacy/operator-bonds'
-export { findHarmedCover as harmedCover, type Harmed } from '@nexus/cover/onchain/operator-bonds/harm'
-export { type BondTerms, readBondTerms as bondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
-export { computeStakes as stakesOf, type Exposure as Ground, type Stake } from '@nexus/payout/operators/stakes'
+export { computeStakes as stakesOf, type Exposure as Ground, type Stake } from '@nexus/staking/committee/stakes'
+export { findHarmedCover as harmedCover, type Harmed } from '@nexus/staking/operator-bonds/harm'
+export { type BondTerms, readBondTerms as bondTerms } from '@nexus/staking/operator-bonds/terms'
+export { harmedPolicy, requireOperatorBonds as bondsOf } from '../../../staking/src/legacy/operator-bonds.ts'
 
 const named = (name: string) => detachSubcommand(command(), name)
 

@@ -1,5 +1,5 @@
 /** The pages plan these calls with the declared actions now. */
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { filingCost, subjectKinds } from '@nexus/governance/grievance/case'
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'

@@ -1,6 +1,6 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
-import type { PlannedCall } from '../onchain/planned-call.ts'
 import type { SignedCoverQuote } from './cover/quote-file.ts'
 import type { SignedQuote } from './policy/quote-file.ts'
 

@@ -1,6 +1,6 @@
+import type { Readable } from '@nexus/actions/reading'
 import { type Hex, toHex } from 'viem'
 import { soldOn } from '../onchain/pools/sold.ts'
-import type { Readable } from '../onchain/reading.ts'
 import type { Terms } from '../terms/terms.ts'
 import { findSold, salesIn } from './sold.ts'
 

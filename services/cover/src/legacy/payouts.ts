@@ -1,5 +1,5 @@
+import type { Readable } from '@nexus/actions/reading'
 import type { Hex } from 'viem'
-import type { Readable } from '../onchain/reading.ts'
 import { settlementsIn } from './sold.ts'
 
 /** The transactions that paid, by the ID of the policy or cover, oldest first. */

@@ -1,10 +1,10 @@
+import { paymentOf } from '@nexus/actions/approval'
+import { type Asset, amountText, assetAt } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
-import { paymentOf } from '../onchain/approval.ts'
-import { type Asset, amountText, assetAt } from '../onchain/asset.ts'
-import type { PlannedCall } from '../onchain/planned-call.ts'
-import { type Readable, reading } from '../onchain/reading.ts'
 
 export interface Premium {
   asset: Asset

@@ -1,7 +1,8 @@
 /** The catalogue of the marketplace. A pack that cannot be read hides no other. */
+
+import type { Readable } from '@nexus/actions/reading'
 import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import { NexusError } from '@nexus/kit/errors'
-import type { Readable } from '../onchain/reading.ts'
 import { listTemplates, type OfferedTemplate } from './design.ts'
 import { loadPack } from './download.ts'
 import type { Pack } from './manifest.ts'

@@ -1,10 +1,11 @@
 /** Finds packs in the component registry. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { PACK_NAME } from '@nexus/evidence/marketplace/fields'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type Readable, reading } from '../onchain/reading.ts'
 import { PACK_KIND, type PackStanding, readStanding } from './standing.ts'
 
 /** One version of a pack, as its publisher proposed it. */

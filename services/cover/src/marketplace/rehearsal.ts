@@ -1,9 +1,9 @@
+import type { Readable } from '@nexus/actions/reading'
 import { readPackReference } from '@nexus/evidence/marketplace/reference'
 import { type PackSources, withPackSources } from '@nexus/evidence/marketplace/source'
 import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
-import type { Readable } from '../onchain/reading.ts'
 import { loadPack } from './download.ts'
 import { findPack } from './registry.ts'
 

@@ -1,14 +1,15 @@
 /** A cover on a marketplace pack is sold only while the pack is certified, and only by a pool that pays its author. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { type PackReference, readPackReference } from '@nexus/evidence/marketplace/reference'
+import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import { publishedFeed, unlessUnreadable } from '../onchain/feed.ts'
 import type { PlannedOffer } from '../onchain/pools/offer-file.ts'
 import { type CoverParts, readCoverParts } from '../onchain/pools/parts.ts'
 import type { PremiumShare } from '../onchain/pools/pool-terms.ts'
 import { coverAt, poolIdOf, readOpening } from '../onchain/pools/read.ts'
-import type { Readable } from '../onchain/reading.ts'
 import { type PackStanding, readStanding, requireCertified } from './standing.ts'
 
 export type PackSuspension = 'pack-suspended' | 'author-unpaid'

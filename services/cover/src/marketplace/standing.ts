@@ -1,8 +1,9 @@
 /** What the component registry says of a pack now. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { componentStatuses } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, parseAbi } from 'viem'
-import { type Readable, reading } from '../onchain/reading.ts'
 
 /** Every page of a cover loads this file, and needs nothing else of the registry's large ABI. */
 const abi = parseAbi([

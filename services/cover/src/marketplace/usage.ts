@@ -1,18 +1,18 @@
 /** The use and the past performance of packs, from the chain alone. */
 
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { readPackReference } from '@nexus/evidence/marketplace/reference'
+import { feedSpecOf, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { readEvents } from '@nexus/runtime/events'
 import { decodeAbiParameters, getAbiItem, type Hex, hexToBytes } from 'viem'
-import { type Asset, assetAt } from '../onchain/asset.ts'
-import { feedSpecOf, unlessUnreadable } from '../onchain/feed.ts'
 import { type CoverOutcome, coverOutcome } from '../onchain/pools/outcome.ts'
 import { decodePoolTerms } from '../onchain/pools/pool-terms.ts'
 import { coverAt, coverIdOf, coverPoolsOf, tokenIdText } from '../onchain/pools/read.ts'
 import { coverStatuses } from '../onchain/pools/settle.ts'
 import { payoutOf } from '../onchain/pools/shares.ts'
-import { type Readable, reading } from '../onchain/reading.ts'
 
 /** Anyone can open offers, so only the newest of each pack are read. */
 const MAX_COVERS = 200

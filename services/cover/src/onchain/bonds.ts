@@ -1,8 +1,8 @@
+import { type Readable, reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Address } from 'viem'
-import { type Readable, reading } from './reading.ts'
-import { unlessRefused } from './unless-refused.ts'
 
 /** The least that operators lose if they sign false evidence now. Null: they have no bonds. */
 export async function quorumOfBonds({

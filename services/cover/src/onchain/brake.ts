@@ -1,10 +1,11 @@
 /** The brake on deposits and sales: contracts/safety/README.md. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { inputError, type NexusError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import { type Address, parseAbi } from 'viem'
 import { coverPoolsOf } from './pools/read.ts'
-import { type Readable, reading } from './reading.ts'
 
 /** `pausedUntil` of a contract whose sales have ended permanently. */
 export const FOR_EVER = 2 ** 40 - 1

@@ -1,10 +1,10 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { Terms } from '../terms/terms.ts'
-import { type Readable, reading } from './reading.ts'
 
 export async function stateOf({ client, manifest }: Readable, aepId: Hex): Promise<AnchorState> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const

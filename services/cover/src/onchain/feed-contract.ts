@@ -1,16 +1,17 @@
 /** IndexRounds, the contract through which other contracts read a feed. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
+import { type Refusal, unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
+import { publishedFeed } from '@nexus/evidence/onchain/feed'
+import { readLatestAnchor } from '@nexus/evidence/onchain/latest-anchor'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress } from 'viem'
-import { publishedFeed } from './feed.ts'
-import { readLatestAnchor } from './latest-anchor.ts'
-import { type Readable, reading } from './reading.ts'
-import { type Refusal, unlessRefused } from './unless-refused.ts'
 
 export interface Round {
   roundId: string

@@ -1,3 +1,5 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { reading } from '@nexus/actions/reading'
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
@@ -5,8 +7,6 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { isDeployed, ownArtifact, placed } from '@nexus/runtime/create2'
 import { type Address, type Hex, type PublicClient, zeroAddress } from 'viem'
 import { stateOf } from './evidence.ts'
-import type { PlannedCall } from './planned-call.ts'
-import { reading } from './reading.ts'
 
 /** The EvidenceGateway of a network is deployed by CREATE2, so keepers know its address before it exists. */
 export const locateGateway = (registry: Address, bonds: Address = zeroAddress) =>

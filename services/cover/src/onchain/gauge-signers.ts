@@ -1,7 +1,7 @@
+import type { Readable } from '@nexus/actions/reading'
 import { deviceRegistryAbi } from '@nexus/chain/abi/DeviceRegistry'
 import { Part } from '@nexus/evidence/stations/register/parts'
 import { type Hex, zeroHash } from 'viem'
-import type { Readable } from './reading.ts'
 
 /** The key that signs for each site now. Null where no logger is in service. */
 export async function readSigners({ client }: Readable, address: Hex, sites: readonly Hex[]): Promise<(Hex | null)[]> {

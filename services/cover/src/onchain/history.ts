@@ -1,3 +1,4 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -5,7 +6,6 @@ import { readEvents } from '@nexus/runtime/events'
 import { historyHash } from '../terms/covers/counted.ts'
 import type { AnchoredPack, RegistryClock } from '../terms/covers/expected.ts'
 import type { Terms } from '../terms/terms.ts'
-import { type Readable, reading } from './reading.ts'
 
 /** The registry's time, which stands still during a pause. */
 export async function readClock({ client, manifest }: Readable): Promise<RegistryClock & { challengeSeconds: number }> {

@@ -1,12 +1,12 @@
+import type { Asset } from '@nexus/actions/asset'
+import { assetAt } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { isAddressEqual } from 'viem'
-import type { Asset } from './asset.ts'
-import { assetAt } from './asset.ts'
 import { quorumOfBonds } from './bonds.ts'
 import { coverAt, coverIdsOf, coverPoolsOf, openedPools, viewOfferPool } from './pools/read.ts'
 import { coverStatuses } from './pools/settle.ts'
-import { type Readable, reading } from './reading.ts'
-import { unlessRefused } from './unless-refused.ts'
 
 export interface Resting {
   asset: Asset

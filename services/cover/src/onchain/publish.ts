@@ -1,11 +1,11 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { feedSpecBytes } from '@nexus/kit/feed'
 import { bytesToHex } from 'viem'
 import { encodeFormula } from '../terms/formula.ts'
 import type { TermsDocument } from '../terms/terms.ts'
-import type { PlannedCall } from './planned-call.ts'
-import { type Readable, reading } from './reading.ts'
 
 /** Whether a store has an item. Stores revert with `…Unknown…` for one that they lack; any other revert is an error. */
 export const isPublished = (read: () => Promise<unknown>): Promise<boolean> =>

@@ -1,9 +1,9 @@
+import type { Readable } from '@nexus/actions/reading'
+import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Hex } from 'viem'
 import type { Formula } from '../terms/formula.ts'
 import { perilOf } from '../terms/peril.ts'
-import { publishedFeed, unlessUnreadable } from './feed.ts'
-import type { Readable } from './reading.ts'
 
 interface Part {
   terms: { feedId: Hex }

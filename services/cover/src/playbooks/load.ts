@@ -1,10 +1,11 @@
 /** Finds the packs of a rail's file: built in, or in the marketplace. */
+
+import type { Readable } from '@nexus/actions/reading'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { listTemplates } from '../marketplace/design.ts'
 import { loadPack } from '../marketplace/download.ts'
 import { findPack, namesVersion, readReleases } from '../marketplace/registry.ts'
 import { requireCertified } from '../marketplace/standing.ts'
-import type { Readable } from '../onchain/reading.ts'
 import { listPackEntries, resolvePlaybooks } from './resolve.ts'
 import type { PackEntry, Playbooks, WrittenPlaybooks } from './schema.ts'
 import { createEntries, type SectorPack } from './sector-pack.ts'

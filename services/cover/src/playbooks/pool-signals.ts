@@ -1,11 +1,11 @@
+import type { Readable } from '@nexus/actions/reading'
+import { readFeed } from '@nexus/evidence/onchain/feed'
 import type { Datasets } from '@nexus/evidence/packs/named-sources'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Hex } from 'viem'
-import { readFeed } from '../onchain/feed.ts'
 import { readCoverParts } from '../onchain/pools/parts.ts'
 import { viewOfferPool } from '../onchain/pools/read.ts'
-import type { Readable } from '../onchain/reading.ts'
 import { listOtherDatasets } from './feed-signals.ts'
 import type { Playbooks } from './schema.ts'
 

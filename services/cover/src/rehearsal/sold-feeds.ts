@@ -1,13 +1,13 @@
 /** The input of a rehearsal. Browsers can use this file. */
 
+import type { Readable } from '@nexus/actions/reading'
+import { publishedFeed } from '@nexus/evidence/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
 import { isCumulative } from '@nexus/runtime/pools/windows'
-import { publishedFeed } from '../onchain/feed.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import type { Product } from '../onchain/pools/product.ts'
-import type { Readable } from '../onchain/reading.ts'
 import type { Sold } from './periods.ts'
 
 /** A feed, as an offer sells it. */

@@ -1,4 +1,7 @@
 /** An engineer signs the height of a finished project as an EAS attestation, so that any kind of account can sign, and take it back. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { Readable } from '@nexus/actions/reading'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { easAbi, schemaRegistryAbi } from '@nexus/chain/eas'
 import { inputError } from '@nexus/kit/errors'
@@ -15,8 +18,6 @@ import {
   zeroAddress,
   zeroHash,
 } from 'viem'
-import type { PlannedCall } from '../onchain/planned-call.ts'
-import type { Readable } from '../onchain/reading.ts'
 
 /** The field of an engineer's credential. */
 export const ENGINEERING = 'engineering'

@@ -1,10 +1,11 @@
 /** Reads the layers that a rail can buy, and those that it has bought. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import type { OfferDescription } from '../onchain/pools/describe-offer.ts'
 import { readDeposits } from '../onchain/pools/describe-pool.ts'
 import { coverPoolsOf, tokenIdText } from '../onchain/pools/read.ts'
-import type { Readable } from '../onchain/reading.ts'
 
 /** Why a treasury cannot cede to this offer; null if it can, now or when the sale begins. */
 export async function findObstacle(

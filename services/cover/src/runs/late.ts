@@ -1,9 +1,10 @@
 /** What anyone can do about a run whose provider is late or in debt. It needs no list. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { DAY } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, ContractFunctionArgs, ContractFunctionReturnType, Hex } from 'viem'
-import type { Readable } from '../onchain/reading.ts'
 
 export interface RunStanding {
   runId: Hex

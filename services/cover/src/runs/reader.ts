@@ -1,11 +1,12 @@
 /** Reads the contract. Requests grow with groups, and never with people. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, encodeFunctionData, type Hex, isAddressEqual, type PublicClient, parseAbi } from 'viem'
 import { poolIdOf } from '../onchain/pools/read.ts'
-import { type Readable, reading } from '../onchain/reading.ts'
 import { sha256Of } from './bytes.ts'
 import { lruCache } from './cache.ts'
 import type { Payer } from './groups.ts'

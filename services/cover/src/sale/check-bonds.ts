@@ -1,6 +1,6 @@
-import { type Asset, amountText } from '../onchain/asset.ts'
+import { type Asset, amountText } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { isBelowBonds, isOfPlan, planExposure } from '../onchain/pools/exposure.ts'
-import type { Readable } from '../onchain/reading.ts'
 import { createFinding, type Finding, requireNoRefusal } from './findings.ts'
 
 /**

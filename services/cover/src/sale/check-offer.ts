@@ -1,11 +1,11 @@
 /** The checks that an opening and a sale share. */
 
+import { type Readable, reading } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { capsRegistryOf } from '@nexus/chain/generations'
 import type { Hex } from 'viem'
 import { checkStatements, type Measurement } from '../onchain/pools/measurement.ts'
 import type { Product } from '../onchain/pools/product.ts'
-import { type Readable, reading } from '../onchain/reading.ts'
 import { createFinding, type Finding } from './findings.ts'
 
 const LOWEST_CAP = 1

@@ -1,5 +1,6 @@
+import { type Readable, reading } from '@nexus/actions/reading'
+import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { publishedFeed, unlessUnreadable } from '../onchain/feed.ts'
 import { combineModes } from '../onchain/pools/basket.ts'
 import {
   checkMeasurement,
@@ -8,7 +9,6 @@ import {
   toOfferedWindow,
 } from '../onchain/pools/measurement.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
-import { type Readable, reading } from '../onchain/reading.ts'
 import { decodeDocument } from '../terms/offer-document.ts'
 import { checkOffer } from './check-offer.ts'
 import { checkPayoutRule } from './check-payout.ts'

@@ -1,10 +1,10 @@
+import type { Readable } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { findControl, oneSignerText } from '@nexus/evidence/stations/independence'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { isAddress, isHash } from 'viem'
 import type { PartDescription } from '../onchain/pools/describe-parts.ts'
-import type { Readable } from '../onchain/reading.ts'
-import { unlessRefused } from '../onchain/unless-refused.ts'
 import { createFinding, type Finding } from './findings.ts'
 
 /** Finds a key that could decide a payout. It asks the register, since loggers can be replaced after a design is made. */

@@ -1,12 +1,12 @@
 /** The public document of an offer, as standards/offer.md defines it. It needs no chain. */
 import { canonicalBytes } from '@nexus/kit/canonical'
+import { decodeCanonical } from '@nexus/kit/canonical-document'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { keccak256 } from 'ox/Hash'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
-import { decodeCanonical } from './canonical-document.ts'
 import { combinations } from './covers/formula.ts'
 import { type Formula, formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './formula.ts'
 import type { TermsDocument } from './terms.ts'

@@ -1,12 +1,17 @@
+import { readDocument } from '@nexus/actions/documents'
+import type { Readable } from '@nexus/actions/reading'
 import type { CoverParameter } from '@nexus/evidence/packs/clause-rules'
+import {
+  describeWording,
+  type ParameterValue,
+  type WordingDescription,
+  type WordingFacts,
+} from '@nexus/evidence/wording/describe'
 import { isHash } from 'viem'
-import { readDocument } from '../onchain/documents.ts'
 import type { OfferDescription } from '../onchain/pools/describe-offer.ts'
 import type { OfferTerms } from '../onchain/pools/pool-terms.ts'
 import { readOpening } from '../onchain/pools/read.ts'
-import type { Readable } from '../onchain/reading.ts'
 import { formulaId } from '../terms/formula.ts'
-import { describeWording, type ParameterValue, type WordingDescription, type WordingFacts } from './describe.ts'
 import { readFeedSetting } from './select.ts'
 
 /** A stranger's wording could repeat a long setting thousands of times. */

@@ -1,8 +1,9 @@
 /** The workbook of a settled payout: from the data in its evidence packs to the amount. It runs in browsers too. */
+
+import type { Unit } from '@nexus/actions/asset'
 import type { Pack } from '@nexus/evidence/aep/open-pack'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
-import type { Unit } from '../onchain/asset.ts'
 import type { Combine } from '../onchain/pools/basket.ts'
 import { type Formula, payoutAt } from '../terms/formula.ts'
 import { COMBINE, roundAmount, shownDecimals } from './amount.ts'

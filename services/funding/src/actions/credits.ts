@@ -1,6 +1,6 @@
 /** The city's credits in a round whose gate is a register of residents. */
-import { amountField, flagField, numberField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
+import { amountField, flagField, numberField } from '@nexus/actions/fields'
+import { amountValue, refusal } from '@nexus/actions/message'
 import { MAX_CREDITS, planCredits, readRoundRegister } from '../residents/credits.ts'
 import { registerCall } from '../residents/register.ts'
 import { defineRoundAction, withSentence } from './define.ts'

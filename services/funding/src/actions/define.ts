@@ -1,6 +1,5 @@
 /** The actions on a round. Their contracts own the rules: a plan simulates its call, and puts a refusal into words. */
-import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+
 import {
   type ActionCall,
   type ActionContext,
@@ -8,13 +7,15 @@ import {
   actionCall,
   type DeclaredAction,
   inOrder,
-} from '@nexus/cover/onchain/actions/action'
-import type { ActionFields, ActionInput } from '@nexus/cover/onchain/actions/fields'
-import type { Message } from '@nexus/cover/onchain/actions/message'
-import { planReason } from '@nexus/cover/onchain/actions/reasons'
-import { isApproval } from '@nexus/cover/onchain/approval'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { reading } from '@nexus/cover/onchain/reading'
+} from '@nexus/actions/action'
+import { isApproval } from '@nexus/actions/approval'
+import type { ActionFields, ActionInput } from '@nexus/actions/fields'
+import type { Message } from '@nexus/actions/message'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { reading } from '@nexus/actions/reading'
+import { planReason } from '@nexus/actions/reasons'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { NexusError } from '@nexus/kit/errors'
 import type { Abi, Address } from 'viem'
 import { roundCall } from '../chain/contribution.ts'

@@ -1,11 +1,5 @@
-import {
-  addressField,
-  type FieldTexts,
-  numberField,
-  optionalField,
-  reasonField,
-} from '@nexus/cover/onchain/actions/fields'
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
+import { addressField, type FieldTexts, numberField, optionalField, reasonField } from '@nexus/actions/fields'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Address } from 'viem'
 import { getToken, readRoundTokens } from '../chain/tokens.ts'

@@ -1,10 +1,11 @@
 /** What donors do, and what ends a gift. */
+
+import { type ActionContext, actionCall, planApprovalOf } from '@nexus/actions/action'
+import { isApproval } from '@nexus/actions/approval'
+import { type ActionField, addressField, hashField, optionalField } from '@nexus/actions/fields'
+import { amountValue, type Message, refusal } from '@nexus/actions/message'
+import { reading } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { type ActionContext, actionCall, planApprovalOf } from '@nexus/cover/onchain/actions/action'
-import { type ActionField, addressField, hashField, optionalField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, type Message, refusal } from '@nexus/cover/onchain/actions/message'
-import { isApproval } from '@nexus/cover/onchain/approval'
-import { reading } from '@nexus/cover/onchain/reading'
 import type { Address } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { planContribution } from '../chain/contribution.ts'

@@ -1,11 +1,12 @@
 /** The match, and its payment by milestones. */
+
+import { type ActionContext, actionCall } from '@nexus/actions/action'
+import { addressField, numberField, optionalField } from '@nexus/actions/fields'
+import { amountValue, refusal } from '@nexus/actions/message'
+import { reading } from '@nexus/actions/reading'
+import { hashReason } from '@nexus/actions/reasons'
+import type { Sender } from '@nexus/actions/send-calls'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { type ActionContext, actionCall } from '@nexus/cover/onchain/actions/action'
-import { addressField, numberField, optionalField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
-import { reading } from '@nexus/cover/onchain/reading'
-import type { Sender } from '@nexus/cover/onchain/send-calls'
 import type { Address, Hex } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { lineOf } from '../chain/line.ts'

@@ -1,11 +1,12 @@
 /** The matching pool, and money that reached a round by a plain transfer. */
+
+import { actionCall, planApprovalOf } from '@nexus/actions/action'
+import type { Asset } from '@nexus/actions/asset'
+import { addressField, amountField } from '@nexus/actions/fields'
+import { amountValue, refusal } from '@nexus/actions/message'
+import { say as sayCommon } from '@nexus/actions/messages'
+import { reading } from '@nexus/actions/reading'
 import { approveCall } from '@nexus/chain/token'
-import { actionCall, planApprovalOf } from '@nexus/cover/onchain/actions/action'
-import { addressField, amountField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
-import { say as sayCommon } from '@nexus/cover/onchain/actions/messages'
-import type { Asset } from '@nexus/cover/onchain/asset'
-import { reading } from '@nexus/cover/onchain/reading'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Address } from 'viem'
 import { roundsOn } from '../chain/network.ts'

@@ -1,11 +1,12 @@
 /** What needs a role of the AccessManager: opening and cancelling a round, and holding a project's payouts. */
+
+import { type ActionContext, defineAction } from '@nexus/actions/action'
+import { addressField, numberField, textField, timeField } from '@nexus/actions/fields'
+import { refusal } from '@nexus/actions/message'
+import { type Readable, reading } from '@nexus/actions/reading'
+import { hashReason } from '@nexus/actions/reasons'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { type ActionContext, defineAction } from '@nexus/cover/onchain/actions/action'
-import { addressField, numberField, textField, timeField } from '@nexus/cover/onchain/actions/fields'
-import { refusal } from '@nexus/cover/onchain/actions/message'
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { type Address, getAbiItem, toFunctionSelector, zeroAddress } from 'viem'
 import { equalMilestones, MAX_MILESTONES } from '../chain/milestones.ts'
 import { roundsOn } from '../chain/network.ts'

@@ -1,7 +1,7 @@
 /** Applications, their review, and who is paid for a project. */
-import { actionCall } from '@nexus/cover/onchain/actions/action'
-import { addressField, hashField, textField } from '@nexus/cover/onchain/actions/fields'
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
+import { actionCall } from '@nexus/actions/action'
+import { addressField, hashField, textField } from '@nexus/actions/fields'
+import { hashReason } from '@nexus/actions/reasons'
 import type { Address, Hex } from 'viem'
 import { MAX_PROJECT_TEXT, publishProjectText } from '../chain/dossier.ts'
 import { planProgress } from '../chain/progress.ts'

@@ -1,5 +1,5 @@
 /** Words for the errors of the rounds' contracts and planners. */
-import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
+import { type Message, Refusal } from '@nexus/actions/message'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { say } from './messages.ts'

@@ -1,6 +1,7 @@
 /** Each account that applied to a round, and what became of its project. All of it follows from events. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { roundsOn } from './network.ts'

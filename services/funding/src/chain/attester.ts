@@ -1,5 +1,5 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Abi, type Account, type Address, getAbiItem, type Hex } from 'viem'

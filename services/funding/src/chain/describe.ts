@@ -1,6 +1,6 @@
+import type { Asset } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import type { Asset } from '@nexus/cover/onchain/asset'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { matchDifferences } from './compare.ts'

@@ -1,7 +1,7 @@
 /** The history of an application, and of the project that it became. */
-import { amountValue, type Message } from '@nexus/cover/onchain/actions/message'
-import { type HistoryEntry, withReasons } from '@nexus/cover/onchain/actions/reasons'
-import type { Readable } from '@nexus/cover/onchain/reading'
+import { amountValue, type Message } from '@nexus/actions/message'
+import type { Readable } from '@nexus/actions/reading'
+import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { type Address, type Hex, zeroHash } from 'viem'
 import { say } from '../actions/messages.ts'

@@ -1,6 +1,6 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { verificationError } from '@nexus/kit/errors'
 import { roundCall } from './contribution.ts'
 import { overTheCap } from './heaviest.ts'

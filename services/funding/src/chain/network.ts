@@ -1,6 +1,6 @@
+import type { Readable } from '@nexus/actions/reading'
 import { listRoundFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import type { RoundsOnChain } from './terms.ts'

@@ -1,8 +1,9 @@
 /** The rounds in which an account has a part. Finding them takes four requests, however many rounds there are. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { dataText } from '@nexus/kit/published-text'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, isAddressEqual } from 'viem'

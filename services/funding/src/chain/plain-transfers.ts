@@ -1,5 +1,5 @@
+import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, encodeFunctionData, erc20Abi, isAddressEqual, type PublicClient, zeroAddress } from 'viem'

@@ -1,8 +1,9 @@
 /** The progress reports that projects publish through their round's factory. */
+
+import { hasFunction } from '@nexus/actions/has-function'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { Readable } from '@nexus/actions/reading'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { hasFunction } from '@nexus/cover/onchain/has-function'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { textIn } from '@nexus/kit/published-text'
 import { blockTimes } from '@nexus/runtime/chain-reader'

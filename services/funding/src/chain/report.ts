@@ -1,6 +1,7 @@
 /** The public report of a round. The command, the page and the MCP tool only render it. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { clusterRaw } from '../collusion-resistant/cluster.ts'

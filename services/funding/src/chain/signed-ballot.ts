@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { type Readable, reading } from '@nexus/actions/reading'
 import type { Account, Address, Hex } from 'viem'
 import { type Ballot, giftBallotTypedData } from './ballot.ts'
 import { changesOf, giftsBefore } from './changes.ts'

@@ -1,5 +1,5 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { type Address, getAddress, isAddress } from 'viem'
 import { roundsOn } from './network.ts'

@@ -1,5 +1,5 @@
 /** The duties and the actions of funding rounds. */
-import type { Duty, DutyArea, DutyContext } from '@nexus/cover/onchain/actions/duty'
+import type { Duty, DutyArea, DutyContext } from '@nexus/actions/duty'
 import type { Address } from 'viem'
 import { giveToProjects, strikeDonor, withdrawGift } from '../actions/gifts.ts'
 import { say } from '../actions/messages.ts'

@@ -1,5 +1,5 @@
 /** What waits for the clerk of a register that is a round's gate. */
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import type { Duty } from '@nexus/actions/duty'
 import { isAddressEqual } from 'viem'
 import { say } from '../actions/messages.ts'
 import { isVotingOver, readCredits } from '../residents/credits.ts'

@@ -1,5 +1,5 @@
 /** What waits for a donor, and for anybody whose payment failed. */
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import type { Duty } from '@nexus/actions/duty'
 import { isAddressEqual } from 'viem'
 import { say } from '../actions/messages.ts'
 import { readOwnGifts } from '../chain/parts.ts'

@@ -1,7 +1,8 @@
 /** The steps after a round has closed. Anyone can take them; they wait for its reviewer and its funders. */
+
+import type { Duty } from '@nexus/actions/duty'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { say } from '../actions/messages.ts'
 import { roundsOn } from '../chain/network.ts'
 import { canRefundFunders, isPosted } from '../chain/terms.ts'

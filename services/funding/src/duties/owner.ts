@@ -1,5 +1,5 @@
 /** What waits for the account of a project. */
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import type { Duty } from '@nexus/actions/duty'
 import { NexusError } from '@nexus/kit/errors'
 import { isAddressEqual } from 'viem'
 import { say } from '../actions/messages.ts'

@@ -1,6 +1,6 @@
 /** What waits for the reviewer of a round. */
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import type { Duty } from '@nexus/actions/duty'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { zeroAddress } from 'viem'
 import { roundErrorsAbi } from '../actions/errors.ts'
 import { say } from '../actions/messages.ts'

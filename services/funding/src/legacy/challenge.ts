@@ -1,9 +1,10 @@
 /** The moves of a user in a challenge of a posted result. The watcher has its own plan, for many challenges at once. */
+
+import type { Asset } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { reading } from '@nexus/actions/reading'
+import { type Sender, type SentCall, sendCalls } from '@nexus/actions/send-calls'
 import { approveCall } from '@nexus/chain/token'
-import type { Asset } from '@nexus/cover/onchain/asset'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { reading } from '@nexus/cover/onchain/reading'
-import { type Sender, type SentCall, sendCalls } from '@nexus/cover/onchain/send-calls'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'

@@ -1,7 +1,8 @@
 /** What a resident does: she uses her letter once, and spreads her credits. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, isAddressEqual } from 'viem'
 import { letterKeyOf, parseCode, signLetter, wrongCodeError } from './code.ts'

@@ -1,8 +1,9 @@
 /** Plans the differences between a list and the register, and their effect on open rounds. */
+
+import { amountText } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { amountText } from '@nexus/cover/onchain/asset'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, concat, zeroHash } from 'viem'

@@ -1,11 +1,11 @@
 /** The city's credits in one round: what is offered, what is funded, and what comes back. */
 
+import { type Asset, readBalance } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
 import { transferCall } from '@nexus/chain/token'
-import { type Asset, readBalance } from '@nexus/cover/onchain/asset'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, erc20Abi } from 'viem'
 import { type PhaseName, phases } from '../chain/round.ts'

@@ -1,8 +1,8 @@
 /** Opens a register of residents. Its address follows from its parties and its secret. Node only. */
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import type { Readable } from '@nexus/cover/onchain/reading'
-import { createWiring, type Sender } from '@nexus/cover/onchain/send-calls'
+import type { Readable } from '@nexus/actions/reading'
+import { createWiring, type Sender } from '@nexus/actions/send-calls'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'

@@ -1,10 +1,10 @@
 /** Reads what a register of residents shows to everybody. */
 
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { listRoundFactories } from '@nexus/chain/generations'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'

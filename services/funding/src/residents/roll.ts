@@ -1,5 +1,5 @@
 /** The register as the clerk sees it: her secret tells which person each entry is. */
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isHash, keccak256, zeroAddress } from 'viem'

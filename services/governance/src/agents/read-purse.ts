@@ -1,6 +1,6 @@
+import { readBalance } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { readBalance } from '@nexus/cover/onchain/asset'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex } from 'viem'
 import { type Market, nonceAbi, type PurseBalance } from './begin.ts'

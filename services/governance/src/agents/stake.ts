@@ -1,5 +1,5 @@
+import type { Readable } from '@nexus/actions/reading'
 import { type PoolDescription, readDeposits, readShareHolding } from '@nexus/cover/onchain/pools/describe-pool'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { type Address, isAddressEqual } from 'viem'
 
 /** Whether the agent's account manages a pool, has capital in it, or gets a share of its premiums. Its other accounts are unknown. */

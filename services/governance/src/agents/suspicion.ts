@@ -1,5 +1,5 @@
-import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import type { Readable } from '@nexus/cover/onchain/reading'
+import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { type ReadItem, readOrThrow } from '@nexus/runtime/alerts/watcher'
 import type { EpisodeLog, Kept } from './episodes.ts'
 import type { SignedMandate } from './mandate.ts'

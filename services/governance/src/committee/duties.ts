@@ -1,17 +1,18 @@
 /** What waits until a committee has its successor. */
+
+import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
+import { amountValue } from '@nexus/actions/message'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { readEvents } from '@nexus/runtime/events'
 import {
   type BondLedger,
   findCommittees,
   listNotices,
   readCurrentVersion,
   sinceDeployment,
-} from '@nexus/cover/onchain/operator-bonds/ledger'
-import { say } from '@nexus/cover/onchain/operator-bonds/messages'
-import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
-import { readEvents } from '@nexus/runtime/events'
+} from '@nexus/staking/operator-bonds/ledger'
+import { say } from '@nexus/staking/operator-bonds/messages'
+import { readBondTerms } from '@nexus/staking/operator-bonds/terms'
 import type { Address } from 'viem'
 import { seatsOf } from '../nvm/own-seat.ts'
 import { readSeats } from '../seats.ts'

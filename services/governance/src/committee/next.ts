@@ -1,15 +1,16 @@
 /** Who can be in the next committee, and the call that names it. */
+
+import { refusal } from '@nexus/actions/message'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { refusal } from '@nexus/cover/onchain/actions/message'
-import { readBondLedger, readCurrentVersion } from '@nexus/cover/onchain/operator-bonds/ledger'
-import { say } from '@nexus/cover/onchain/operator-bonds/messages'
-import { readLies } from '@nexus/cover/onchain/operator-bonds/signers'
 import { committeeOf, MAX_OPERATORS, MIN_OPERATORS } from '@nexus/runtime/network/committee'
+import { readCards } from '@nexus/staking/committee/cards'
+import { readBondLedger, readCurrentVersion } from '@nexus/staking/operator-bonds/ledger'
+import { say } from '@nexus/staking/operator-bonds/messages'
+import { readLies } from '@nexus/staking/operator-bonds/signers'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import type { Call } from '../call.ts'
 import type { Network } from '../contracts.ts'
-import { readCards } from './cards.ts'
 import { readStartLimits, type StartLimits } from './start.ts'
 
 /** An account whose post-quantum key is known: from an earlier committee, or from its card. */

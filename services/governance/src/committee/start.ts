@@ -1,7 +1,7 @@
 /** When a new committee can start. Times are unix seconds. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { readCurrentVersion } from '@nexus/cover/onchain/operator-bonds/ledger'
 import { DAY } from '@nexus/kit/time'
+import { readCurrentVersion } from '@nexus/staking/operator-bonds/ledger'
 import type { Network } from '../contracts.ts'
 import { ruleOf } from '../decisions.ts'
 

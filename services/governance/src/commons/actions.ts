@@ -1,8 +1,8 @@
 /** What anyone, or a recipient, does with the commons. New awards and limits are in nvm/actions.ts. */
-import { actionCall, defineAction, inOrder, planApprovalOf } from '@nexus/cover/onchain/actions/action'
-import { addressField, amountField, choiceField, hashField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, type Message, refusal } from '@nexus/cover/onchain/actions/message'
-import type { Asset } from '@nexus/cover/onchain/asset'
+import { actionCall, defineAction, inOrder, planApprovalOf } from '@nexus/actions/action'
+import type { Asset } from '@nexus/actions/asset'
+import { addressField, amountField, choiceField, hashField } from '@nexus/actions/fields'
+import { amountValue, type Message, refusal } from '@nexus/actions/message'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { encodeFunctionData, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
 import { say } from '../nvm/messages.ts'

@@ -1,4 +1,4 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import type { Address } from 'viem'
 import { isOddToken } from '../money.ts'
 

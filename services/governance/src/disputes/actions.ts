@@ -1,5 +1,5 @@
 /** What anyone can do about evidence. The released commands run the same checks, and send the same calls. */
-import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+
 import {
   type ActionCall,
   type ActionContext,
@@ -8,14 +8,15 @@ import {
   defineAction,
   inOrder,
   planApprovalOf,
-} from '@nexus/cover/onchain/actions/action'
-import { hashField, reasonField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, type Message, refusal } from '@nexus/cover/onchain/actions/message'
-import { hashReason, planReason } from '@nexus/cover/onchain/actions/reasons'
-import { toSender } from '@nexus/cover/onchain/actions/sender'
-import { isApproval } from '@nexus/cover/onchain/approval'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { simulateCall } from '@nexus/cover/onchain/send-calls'
+} from '@nexus/actions/action'
+import { isApproval } from '@nexus/actions/approval'
+import { hashField, reasonField } from '@nexus/actions/fields'
+import { amountValue, type Message, refusal } from '@nexus/actions/message'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { hashReason, planReason } from '@nexus/actions/reasons'
+import { simulateCall } from '@nexus/actions/send-calls'
+import { toSender } from '@nexus/actions/sender'
+import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { prepareCommitteeHold } from './committee-holds.ts'
 import { say } from './messages.ts'
 import { prepareDispute, prepareHold } from './open.ts'

@@ -1,9 +1,10 @@
 /** An operator's hold on all open packs of its committee. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { inputError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'

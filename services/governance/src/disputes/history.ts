@@ -1,8 +1,9 @@
 /** Who objected to a pack and who ruled on it, when, and why. */
+
+import type { Message } from '@nexus/actions/message'
+import type { Readable } from '@nexus/actions/reading'
+import { type HistoryEntry, hashReason, readReasons, withReasons } from '@nexus/actions/reasons'
 import { hearingStateOf } from '@nexus/chain/states'
-import type { Message } from '@nexus/cover/onchain/actions/message'
-import { type HistoryEntry, hashReason, readReasons, withReasons } from '@nexus/cover/onchain/actions/reasons'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { hearingVotes } from '../grievance/hearing.ts'

@@ -1,6 +1,6 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf, isUpheldButHeld } from '@nexus/chain/states'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 

@@ -1,14 +1,14 @@
 /** The calls that open a dispute, or extend one. */
 
+import { amountText, readBalance } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { reading } from '@nexus/actions/reading'
+import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { generationOf } from '@nexus/chain/generations'
 import { approveCall } from '@nexus/chain/token'
-import { amountText, readBalance } from '@nexus/cover/onchain/asset'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { reading } from '@nexus/cover/onchain/reading'
-import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'

@@ -1,8 +1,9 @@
 /** What becomes of the bonds of a dispute that has ended. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { AnchorState } from '@nexus/chain/states'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { explainFailure, revertDataOf } from '@nexus/runtime/failures'

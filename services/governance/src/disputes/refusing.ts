@@ -1,5 +1,5 @@
-import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
-import { reading } from '@nexus/cover/onchain/reading'
+import { type Message, Refusal } from '@nexus/actions/message'
+import { reading } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { say } from './messages.ts'
 

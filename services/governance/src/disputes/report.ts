@@ -1,11 +1,12 @@
 /** All that those who rule, sign or object need to know about one pack. */
+
+import type { Asset } from '@nexus/actions/asset'
+import type { Message } from '@nexus/actions/message'
+import type { HistoryEntry } from '@nexus/actions/reasons'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import type { Message } from '@nexus/cover/onchain/actions/message'
-import type { HistoryEntry } from '@nexus/cover/onchain/actions/reasons'
-import type { Asset } from '@nexus/cover/onchain/asset'
-import { readAccusationReward, readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader, SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readAccusationReward, readBondTerms } from '@nexus/staking/operator-bonds/terms'
 import type { Address, Hex } from 'viem'
 import { readAssetOrUnits } from '../commons/asset.ts'
 import { type CoverAtStake, listCoversAtStake, readEarlyPayoutAt } from './covers.ts'

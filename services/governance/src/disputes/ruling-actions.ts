@@ -1,23 +1,11 @@
 /** Rulings. The holder of the role gives one at once. A seat proposes it and votes yes, or joins the decision that is open. */
+
+import { type ActionContext, type ActionPlan, actionCall, defineAction, inOrder } from '@nexus/actions/action'
+import { addressField, choiceField, flagField, hashField, numberField, reasonField } from '@nexus/actions/fields'
+import { type Message, refusal } from '@nexus/actions/message'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { hashReason, planReason } from '@nexus/actions/reasons'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
-import {
-  type ActionContext,
-  type ActionPlan,
-  actionCall,
-  defineAction,
-  inOrder,
-} from '@nexus/cover/onchain/actions/action'
-import {
-  addressField,
-  choiceField,
-  flagField,
-  hashField,
-  numberField,
-  reasonField,
-} from '@nexus/cover/onchain/actions/fields'
-import { type Message, refusal } from '@nexus/cover/onchain/actions/message'
-import { hashReason, planReason } from '@nexus/cover/onchain/actions/reasons'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { type Hex, isAddressEqual, slice } from 'viem'
 import { type Call, encodeCall } from '../call.ts'

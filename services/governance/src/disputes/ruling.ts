@@ -1,7 +1,8 @@
 /** Who may decide a dispute: the institutions, or a drawn panel once operators have signed the window again. */
+
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'

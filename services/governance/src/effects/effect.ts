@@ -1,4 +1,4 @@
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import type { Address, Hex } from 'viem'
 import type { DecodedCall } from '../decode.ts'
 

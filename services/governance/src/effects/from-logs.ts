@@ -1,5 +1,5 @@
 /** Reads changes from the logs of a simulation. Every log counts: one without a sentence of its own is listed by its name. */
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import {
   type Address,
   ethAddress,

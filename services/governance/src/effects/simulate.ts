@@ -1,5 +1,5 @@
 /** Runs calls with `eth_simulateV1`. It needs no fork, so a browser can do it too. */
-import { isListedAsset, type Unit } from '@nexus/cover/onchain/asset'
+import { isListedAsset, type Unit } from '@nexus/actions/asset'
 import {
   type Address,
   encodeFunctionData,

@@ -1,5 +1,5 @@
 /** English for effects. Commands, MCP tools and e-mails print it, and the pages translate the same sentences. */
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { Amount, CallEffects, Change, Party, Warning } from './effect.ts'
 
 /** Says where the changes come from. */

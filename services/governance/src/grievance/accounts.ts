@@ -1,5 +1,5 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { reading } from '@nexus/cover/onchain/reading'
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import { reading } from '@nexus/actions/reading'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import type { Address } from 'viem'
 import { grievanceContracts } from './contracts.ts'

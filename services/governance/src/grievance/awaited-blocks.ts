@@ -1,4 +1,4 @@
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { caseTerms } from './case.ts'
 import { casesOf } from './case-list.ts'

@@ -1,10 +1,10 @@
 /** What a seller's bond is worth to the buyer of one cover. */
-import type { Asset } from '@nexus/cover/onchain/asset'
-import { amountText } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
+import { amountText } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import type { Address, Hex } from 'viem'

@@ -1,7 +1,7 @@
 /** How much of a respondent's bond is free, and what the respondent must pay beside it. */
-import { hasFunction } from '@nexus/cover/onchain/has-function'
-import type { Readable } from '@nexus/cover/onchain/reading'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { hasFunction } from '@nexus/actions/has-function'
+import type { Readable } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, erc20Abi } from 'viem'
 import { grievanceAssets, viewBond, viewReserved } from './accounts.ts'

@@ -1,4 +1,4 @@
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt } from '@nexus/actions/asset'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { zeroAddress } from 'viem'

@@ -1,9 +1,10 @@
 /** A panel's finding that a pack of a bonded committee is false. It waits, so that it can be overruled. */
+
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import type { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { findingStateOf, type findingStates } from '@nexus/chain/states'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'

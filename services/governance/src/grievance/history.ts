@@ -1,7 +1,8 @@
 /** A complaint's history. It has no reasons: they concern persons, and stay hashes. */
-import { amountValue, type Message } from '@nexus/cover/onchain/actions/message'
-import type { HistoryEntry } from '@nexus/cover/onchain/actions/reasons'
-import type { Unit } from '@nexus/cover/onchain/asset'
+
+import type { Unit } from '@nexus/actions/asset'
+import { amountValue, type Message } from '@nexus/actions/message'
+import type { HistoryEntry } from '@nexus/actions/reasons'
 import { type Address, isAddressEqual, zeroHash } from 'viem'
 import { type CaseView, outcomes } from './case.ts'
 import { say } from './messages.ts'

@@ -1,5 +1,5 @@
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'

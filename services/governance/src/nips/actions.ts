@@ -1,7 +1,7 @@
 /** The steps of an improvement proposal. */
-import { actionCall, defineAction, inOrder } from '@nexus/cover/onchain/actions/action'
-import { type ActionField, idField, reasonField, textField, withHint } from '@nexus/cover/onchain/actions/fields'
-import { refusal } from '@nexus/cover/onchain/actions/message'
+import { actionCall, defineAction, inOrder } from '@nexus/actions/action'
+import { type ActionField, idField, reasonField, textField, withHint } from '@nexus/actions/fields'
+import { refusal } from '@nexus/actions/message'
 import { stringToBytes } from 'viem'
 import { encodeCalls } from '../calls-file.ts'
 import { contractsOf, type Network } from '../contracts.ts'

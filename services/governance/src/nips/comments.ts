@@ -1,7 +1,7 @@
 /** The public review of a proposal: signed comments in the chain's log of documents. */
-import { findDocumentLog, planDocument } from '@nexus/cover/onchain/documents'
-import { decodeCanonical } from '@nexus/cover/terms/canonical-document'
+import { findDocumentLog, planDocument } from '@nexus/actions/documents'
 import { canonicalBytes } from '@nexus/kit/canonical'
+import { decodeCanonical } from '@nexus/kit/canonical-document'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'

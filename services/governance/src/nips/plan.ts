@@ -1,5 +1,5 @@
-import { planDocument } from '@nexus/cover/onchain/documents'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { planDocument } from '@nexus/actions/documents'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'

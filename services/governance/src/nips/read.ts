@@ -1,6 +1,7 @@
 /** Improvement proposals as components of the registry: see docs/how-to/seats.md. */
+
+import { findDocumentLog } from '@nexus/actions/documents'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
-import { findDocumentLog } from '@nexus/cover/onchain/documents'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'

@@ -1,9 +1,10 @@
 /** What rails ask of the NVM: its consent to a proposal, or to the recovery of a quorum. */
+
+import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
+import { idField } from '@nexus/actions/fields'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
-import { idField } from '@nexus/cover/onchain/actions/fields'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Hex, isAddressEqual } from 'viem'

@@ -1,6 +1,7 @@
 /** The deadlines that a decision's calls have of their own. Times are unix seconds. */
+
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import type { Hex } from 'viem'
 import { readNoticeSeconds } from '../committee/start.ts'
 import type { Network } from '../contracts.ts'

@@ -1,5 +1,5 @@
 /** The duties of the seats, and of those whom the commons and the registry of components owe a word. */
-import type { Duty, DutyArea, DutyContext } from '@nexus/cover/onchain/actions/duty'
+import type { Duty, DutyArea, DutyContext } from '@nexus/actions/duty'
 import { giveToCommons, lapseAward, redirectAward, revokeStream, takeTransfer } from '../commons/actions.ts'
 import { findRulingDuties, rulingKinds } from '../commons/costly-rulings.ts'
 import { commonsKinds, findCommonsDuties } from '../commons/duties.ts'

@@ -1,4 +1,4 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Network } from '../contracts.ts'
 import type { DecisionDescription } from './describe.ts'
 import { moduleCall } from './module.ts'

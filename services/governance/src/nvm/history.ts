@@ -1,6 +1,6 @@
 /** Who did what to a decision, when, and why. */
-import type { Message } from '@nexus/cover/onchain/actions/message'
-import { type HistoryEntry, readReasons, withReasons } from '@nexus/cover/onchain/actions/reasons'
+import type { Message } from '@nexus/actions/message'
+import { type HistoryEntry, readReasons, withReasons } from '@nexus/actions/reasons'
 import type { Network } from '../contracts.ts'
 import type { DecisionDescription } from './describe.ts'
 import { say } from './messages.ts'

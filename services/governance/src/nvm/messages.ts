@@ -1,4 +1,4 @@
-import { defineMessages } from '@nexus/cover/onchain/actions/message'
+import { defineMessages } from '@nexus/actions/message'
 
 export const say = defineMessages('nvm', {
   area: 'the decisions of the NVM',

@@ -1,5 +1,5 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, isHash } from 'viem'
 import { governanceOf, type Network } from '../contracts.ts'

@@ -1,4 +1,4 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { bytesToBigInt, type Hex } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { Network } from '../contracts.ts'

@@ -1,12 +1,7 @@
 /** Opens a decision for the seat of the account that acts. Every form that leads to a decision ends here. */
 
-import {
-  type ActionContext,
-  actionCall,
-  type DeclaredAction,
-  defineAction,
-  inOrder,
-} from '@nexus/cover/onchain/actions/action'
+import { type ActionContext, actionCall, type DeclaredAction, defineAction, inOrder } from '@nexus/actions/action'
+import { planDocument } from '@nexus/actions/documents'
 import {
   type ActionField,
   type ActionFields,
@@ -14,9 +9,8 @@ import {
   optionalField,
   reasonField,
   textField,
-} from '@nexus/cover/onchain/actions/fields'
-import { refusal } from '@nexus/cover/onchain/actions/message'
-import { planDocument } from '@nexus/cover/onchain/documents'
+} from '@nexus/actions/fields'
+import { refusal } from '@nexus/actions/message'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Hex } from 'viem'

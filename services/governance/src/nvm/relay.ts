@@ -1,6 +1,6 @@
 /** Sends ballots that seats have signed. Anyone can do this. */
 
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'

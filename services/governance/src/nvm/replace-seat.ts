@@ -1,6 +1,7 @@
 /** The steps by which four seats replace the holder of a lost seat, and by which that holder stops them. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import type { Network } from '../contracts.ts'

@@ -1,7 +1,7 @@
 /** What keeps a seat with its holder, or passes it on. */
-import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
-import { addressField, numberField, optionalField, timeField } from '@nexus/cover/onchain/actions/fields'
-import { refusal, tooEarly } from '@nexus/cover/onchain/actions/message'
+import { actionCall, defineAction } from '@nexus/actions/action'
+import { addressField, numberField, optionalField, timeField } from '@nexus/actions/fields'
+import { refusal, tooEarly } from '@nexus/actions/message'
 import { DAY } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
 import type { Network } from '../contracts.ts'

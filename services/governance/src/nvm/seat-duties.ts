@@ -1,6 +1,7 @@
 /** Terms that end, holders that are replaced, and transactions that go past the NVM. */
+
+import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
-import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
 import { DAY } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import { isAddressEqual } from 'viem'

@@ -1,6 +1,7 @@
 /** The calls that announce and send a break-glass transaction, and the signatures of its owners. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import {

@@ -1,6 +1,7 @@
 /** Where decisions stand, from few reads that a client can batch. A description adds words and a simulation, and costs far more. */
+
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { DAY } from '@nexus/kit/time'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
 import type { ChainReader } from '@nexus/runtime/chain-reader'

@@ -1,5 +1,5 @@
 /** The vote of one seat: by its owner's transaction, or as a signed ballot. */
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'

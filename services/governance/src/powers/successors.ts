@@ -1,11 +1,12 @@
 /** The roles and classes of a later generation's contracts. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { addressAt, type ContractName, placed } from '@nexus/chain/contracts'
 import { generationOf } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Address, decodeFunctionData } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
 import { classTableCalls } from '../class-table.ts'

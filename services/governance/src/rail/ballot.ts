@@ -1,6 +1,7 @@
 /** A member's vote as typed data, which any account can send once it is signed. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Address, type Hex, hashTypedData, parseAbiParameters } from 'viem'
 import type { Network } from '../contracts.ts'
 import { requireSignature, type TypedData } from '../signing/signature.ts'

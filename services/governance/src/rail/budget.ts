@@ -1,7 +1,8 @@
 /** A rail's budget, and what its treasury holds. */
+
+import { type Asset, assetAt, readBalance } from '@nexus/actions/asset'
+import { hasFunction } from '@nexus/actions/has-function'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
-import { type Asset, assetAt, readBalance } from '@nexus/cover/onchain/asset'
-import { hasFunction } from '@nexus/cover/onchain/has-function'
 import { getAbiItem, type Hex, keccak256, stringToHex, toFunctionSelector } from 'viem'
 import { type Network, type RailAddresses, railsOf } from '../contracts.ts'
 import { OPEN_RAIL_WITH_BUDGET } from '../powers/signatures.ts'

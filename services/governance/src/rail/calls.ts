@@ -1,8 +1,9 @@
 /** The calls by which members propose, vote and execute, and by which a guardian objects. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'

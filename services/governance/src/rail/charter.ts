@@ -1,8 +1,8 @@
 /** The charter of a rail: its own text, and the clauses of standards/clauses.md. */
-import { amountText } from '@nexus/cover/onchain/asset'
-import { readDocument } from '@nexus/cover/onchain/documents'
-import { describeWording, type ParameterValue, type WordingDescription } from '@nexus/cover/wording/describe'
+import { amountText } from '@nexus/actions/asset'
+import { readDocument } from '@nexus/actions/documents'
 import { type RailParameter, railParameters } from '@nexus/evidence/packs/clause-rules'
+import { describeWording, type ParameterValue, type WordingDescription } from '@nexus/evidence/wording/describe'
 import { zeroAddress } from 'viem'
 import type { Network } from '../contracts.ts'
 import type { RailView } from './read.ts'

@@ -1,8 +1,9 @@
 /** Who voted on a proposal, when and why, and the other steps that it took. */
+
+import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { type HistoryEntry, withReasons } from '@nexus/cover/onchain/actions/reasons'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, formatUnits, type Log } from 'viem'

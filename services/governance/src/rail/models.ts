@@ -1,5 +1,5 @@
 /** The chain knows which model a feed runs, but not which pack has that model. So a rail enables a pack by its certified models. */
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { loadSectorPack } from '@nexus/cover/playbooks/load'
 import { listPackModels } from '@nexus/cover/playbooks/models'
 import { SECTOR_NAMES } from '@nexus/cover/playbooks/sectors'

@@ -1,6 +1,7 @@
 /** The history of a treasury. */
+
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'

@@ -1,8 +1,9 @@
 /** The money that pools and rounds hold for the treasuries of rails. Anybody can move it there. */
+
+import { assetAt, isListedAsset } from '@nexus/actions/asset'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
 import { type PlannedCollection, planCollection } from '@nexus/cover/onchain/pools/collect'
 import { coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readEvents } from '@nexus/runtime/events'

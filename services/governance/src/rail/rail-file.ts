@@ -1,9 +1,10 @@
 /** The file from which a rail is opened, in its second version. It has no setting without an effect. */
+
+import { findAsset, parseAmount } from '@nexus/actions/asset'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import { findAsset, parseAmount } from '@nexus/cover/onchain/asset'
-import { assembleWording, type EncodedWording } from '@nexus/cover/wording/wording'
 import { findRule } from '@nexus/evidence/packs/clause-rules'
 import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
+import { assembleWording, type EncodedWording } from '@nexus/evidence/wording/wording'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { encodeFunctionData, type Hex } from 'viem'

@@ -1,7 +1,8 @@
 /** The recovery of a rail that can no longer reach its quorum. IQuorumRecovery.sol has the rules. */
+
+import { hasFunction } from '@nexus/actions/has-function'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
-import { hasFunction } from '@nexus/cover/onchain/has-function'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, zeroHash } from 'viem'

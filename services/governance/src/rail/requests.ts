@@ -2,8 +2,9 @@
  * Requests to join a rail. contracts/governance/rail/README.md says why they are nonces of the governor: the key is a tag and the time
  * of the request. Using its first nonce asks, and using its second one withdraws.
  */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, stringToHex } from 'viem'
 import type { Network, Rail } from '../contracts.ts'

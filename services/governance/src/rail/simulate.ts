@@ -1,6 +1,6 @@
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { bondErrorsAbi } from '@nexus/cover/onchain/operator-bonds/errors'
+import { bondErrorsAbi } from '@nexus/staking/operator-bonds/errors'
 import {
   type Address,
   decodeErrorResult,

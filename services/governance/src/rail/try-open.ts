@@ -1,6 +1,6 @@
+import { reading } from '@nexus/actions/reading'
+import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import { reading } from '@nexus/cover/onchain/reading'
-import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { decodeFunctionData } from 'viem'
 import { toAccount } from 'viem/accounts'
 import type { Call } from '../call.ts'

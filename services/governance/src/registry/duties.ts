@@ -1,9 +1,9 @@
 /** The deadlines of components: for their authors, and for the seats. */
 
+import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { capsRegistryOf } from '@nexus/chain/generations'
-import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
 import { DAY } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'

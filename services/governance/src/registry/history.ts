@@ -1,5 +1,5 @@
-import type { Message } from '@nexus/cover/onchain/actions/message'
-import { type HistoryEntry, withReasons } from '@nexus/cover/onchain/actions/reasons'
+import type { Message } from '@nexus/actions/message'
+import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
 import type { Network } from '../contracts.ts'
 import { readOpened } from '../decisions.ts'
 import { say } from '../nvm/messages.ts'

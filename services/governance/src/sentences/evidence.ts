@@ -1,6 +1,6 @@
 /** A call names evidence by a hash. Voters need its reading, and who signed it. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { publishedFeed, unlessUnreadable } from '@nexus/cover/onchain/feed'
+import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { unpackHeader } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'

@@ -1,5 +1,5 @@
 /** Fills a sentence with the arguments of its call. The name of a placeholder says how its value is written. */
-import { amountText, type Unit } from '@nexus/cover/onchain/asset'
+import { amountText, type Unit } from '@nexus/actions/asset'
 import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddress, isHex } from 'viem'

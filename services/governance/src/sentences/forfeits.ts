@@ -1,7 +1,8 @@
 /** Says who gets what the projects of a round forfeit. */
+
+import { hasFunction } from '@nexus/actions/has-function'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { FORFEITS_TO_FUNDERS } from '@nexus/chain/states'
-import { hasFunction } from '@nexus/cover/onchain/has-function'
 import type { Address } from 'viem'
 import type { Network } from '../contracts.ts'
 import { callSentences } from './texts.ts'

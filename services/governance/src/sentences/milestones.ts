@@ -1,5 +1,5 @@
+import { amountText } from '@nexus/actions/asset'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { revertDataOf } from '@nexus/runtime/failures'
 import type { Address } from 'viem'
 import type { Network } from '../contracts.ts'

@@ -1,5 +1,5 @@
 /** Turns what wallets and devices return into the signature that the contracts take: of an account, or of a Safe. */
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import {

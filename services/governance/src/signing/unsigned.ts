@@ -1,5 +1,5 @@
 /** The one export for whoever signs elsewhere: calls to send, and typed data to sign in their place. */
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Address, getTypesForEIP712Domain, hashTypedData } from 'viem'
 import { encodeCall } from '../call.ts'
 import type { Network } from '../contracts.ts'

@@ -1,6 +1,6 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { planAcceptance } from '@nexus/cover/onchain/pools/accept'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { planConsentBond } from '@nexus/governance/grievance/seller-bond'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'

@@ -1,5 +1,5 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import type { MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client } from 'viem'
 import { requireAccepted } from '../findings.ts'
 import { type GroupPurchaseParameters, prepareGroupPurchase } from '../purchase.ts'

@@ -1,5 +1,5 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { planHouseholdPayouts } from '@nexus/cover/onchain/distribution/claims'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { readClaim } from '@nexus/cover/terms/distribution/list'
 import type { Address, Client } from 'viem'
 import type { SendErrorCode } from '../errors.ts'

@@ -1,5 +1,5 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { planFacilityCollection } from '@nexus/cover/onchain/facilities/invest'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'

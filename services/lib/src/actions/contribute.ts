@@ -1,4 +1,4 @@
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { type Contribution, type ContributionRequest, planContribution } from '@nexus/funding/chain/contribution'
 import { requireBalances } from '@nexus/funding/chain/payment'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'

@@ -1,5 +1,5 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import type { DecisionDescription } from '@nexus/governance/nvm/describe'
 import { executionCall } from '@nexus/governance/nvm/execute'
 import type { Client, Hex } from 'viem'

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { createParquetExport, type ParquetExport } from '@nexus/payout/exports/parquet'
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { createStixExport, type StixBundle } from '@nexus/payout/exports/stix'
 import type { Client, Hex } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'

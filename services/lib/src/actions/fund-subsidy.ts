@@ -1,6 +1,6 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import { type PlannedFunding, planFunding } from '@nexus/cover/onchain/pools/subsidy'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'

@@ -2,7 +2,7 @@ import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools
 import { type CoverHolding, readCoverHolding } from '@nexus/cover/onchain/pools/holdings'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import { readCoverWording } from '@nexus/cover/wording/cover'
-import type { WordingDescription } from '@nexus/cover/wording/describe'
+import type { WordingDescription } from '@nexus/evidence/wording/describe'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
 import { connect, type NetworkParameters } from '../connect.ts'

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { type DecisionDescription, readDecisionDescriptions } from '@nexus/governance/nvm/describe'
 import { withPublishedReasons } from '@nexus/governance/nvm/history'
 import type { Client, Hex } from 'viem'

@@ -1,4 +1,4 @@
-import { findAsset } from '@nexus/cover/onchain/asset'
+import { findAsset } from '@nexus/actions/asset'
 import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { openedPools } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'

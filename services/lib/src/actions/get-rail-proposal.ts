@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { type RailProposalDescription, readProposalDescription } from '@nexus/governance/rail/describe'
 import { findProposal, type RailReference, resolveRail } from '@nexus/governance/rail/read'
 import type { Client } from 'viem'

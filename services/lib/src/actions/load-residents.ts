@@ -1,4 +1,4 @@
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { plainPerson } from '@nexus/funding/residents'
 import { type ListedPersons, planChanges, type RegisterChanges } from '@nexus/funding/residents/changes'

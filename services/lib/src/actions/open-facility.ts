@@ -1,6 +1,6 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { type FacilityDraft, type OpenedFacility, planFacility } from '@nexus/cover/onchain/facilities/open'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'

@@ -1,5 +1,5 @@
-import { reading } from '@nexus/cover/onchain/reading'
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { reading } from '@nexus/actions/reading'
+import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
 import { contractsOf } from '@nexus/governance/contracts'

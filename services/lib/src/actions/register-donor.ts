@@ -1,4 +1,4 @@
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { registerAsPerson } from '@nexus/funding/actions/gifts'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'
 import type { Address, Client, Hex } from 'viem'

@@ -1,5 +1,5 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { planOrder } from '@nexus/cover/onchain/facilities/invest'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'

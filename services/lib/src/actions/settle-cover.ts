@@ -1,6 +1,6 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import { planSettlement, type Settlement } from '@nexus/cover/onchain/pools/settlement'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { type Client, zeroAddress } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'

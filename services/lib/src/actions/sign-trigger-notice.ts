@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type LoanAgreement, parseAgreement } from '@nexus/payout/notice/agreement'
 import { type CheckedNotice, draftNotice } from '@nexus/payout/notice/notice'

@@ -1,4 +1,4 @@
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { type CreditChoice, planBallot, planLetterUse } from '@nexus/funding/residents/ballot'
 import { readRoundRegister } from '@nexus/funding/residents/credits'
 import { inputError } from '@nexus/kit/errors'

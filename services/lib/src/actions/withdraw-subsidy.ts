@@ -1,6 +1,6 @@
+import type { SentCall } from '@nexus/actions/send-calls'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import { type PlannedSubsidyWithdrawal, planSubsidyWithdrawal } from '@nexus/cover/onchain/pools/subsidy'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'

@@ -1,7 +1,8 @@
 /** The directory's access to the chain. */
+
+import { reading } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { reading } from '@nexus/cover/onchain/reading'
 import type { Network } from '@nexus/governance/contracts'
 import { systemClock } from '@nexus/runtime/clock'
 import { isMissingBlock, isTimeOut, isTooFast } from '@nexus/runtime/failures'

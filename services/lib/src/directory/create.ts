@@ -1,6 +1,6 @@
+import { reading } from '@nexus/actions/reading'
 import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
-import { reading } from '@nexus/cover/onchain/reading'
 import type { Client } from 'viem'
 import { type Head, openChain } from './chain.ts'
 import { joinDirectories } from './generations.ts'

@@ -1,5 +1,5 @@
 /** The list of decisions. Their state and votes are read from the chain. */
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { type Opened, viewOf } from '@nexus/governance/decisions'
 import type { DecodedCall } from '@nexus/governance/decode'
 import { isOpenDecision } from '@nexus/governance/nvm/effects'

@@ -1,8 +1,8 @@
 /** Decodes what was published under its hash. Anyone can publish any feed or document. */
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { feedSpecOf, unlessUnreadable } from '@nexus/cover/onchain/feed'
 import { combineModes } from '@nexus/cover/onchain/pools/basket'
 import type { CoverPart, CoverParts, OfferedProduct } from '@nexus/cover/onchain/pools/parts'
+import { feedSpecOf, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { decodeAbiParameters, getAbiItem, type Hex, size, zeroHash } from 'viem'

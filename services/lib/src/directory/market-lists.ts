@@ -1,10 +1,10 @@
 /** The lists of offers, pools, holdings and payouts. */
-import { isListedAsset } from '@nexus/cover/onchain/asset'
+import { isListedAsset } from '@nexus/actions/asset'
+import { reading } from '@nexus/actions/reading'
 import { awaitsConsent, poolStateAt } from '@nexus/cover/onchain/pools/describe-pool'
 import { capitalIdsOf, isCoverId, poolHoldings, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { saleEndOf } from '@nexus/cover/onchain/pools/sale'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
-import { reading } from '@nexus/cover/onchain/reading'
 import type { Hex } from 'viem'
 import { capitalOf, type ListContext, type MarketView, type OfferRecord, viewMarket } from './market.ts'
 import { createScale, type MarketItem, parseAccount, searchItems, selectPools, titleOf } from './market-search.ts'

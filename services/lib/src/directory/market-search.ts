@@ -1,5 +1,5 @@
 /** The filters and sort keys that all lists of the market share. */
-import { isListedAsset } from '@nexus/cover/onchain/asset'
+import { isListedAsset } from '@nexus/actions/asset'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { perilOf } from '@nexus/cover/terms/peril'
 import { inputError } from '@nexus/kit/errors'

@@ -1,6 +1,7 @@
 /** The list of funding rounds. Their terms and phase are read from the chain. */
+
+import { reading } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { reading } from '@nexus/cover/onchain/reading'
 import { roundsOn } from '@nexus/funding/chain/network'
 import { phases } from '@nexus/funding/chain/round'
 import { isPosted, readTerms } from '@nexus/funding/chain/terms'

@@ -1,5 +1,5 @@
 /** The facts that the subgraph and the scan both give. Everything that follows from them is computed once, above this interface. */
-import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Unit } from '@nexus/actions/asset'
 import type { Combine } from '@nexus/cover/onchain/pools/basket'
 import type { Subsidy } from '@nexus/cover/onchain/pools/ledger'
 import type { OfferedProduct, PartProduct } from '@nexus/cover/onchain/pools/parts'

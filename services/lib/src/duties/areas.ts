@@ -1,11 +1,11 @@
-import type { DutyArea } from '@nexus/cover/onchain/actions/duty'
+import type { DutyArea } from '@nexus/actions/duty'
 import { holderArea } from '@nexus/cover/onchain/holders/duties'
+import { stakingArea } from '@nexus/governance/committee/staking-area'
 import { disputeDuties } from '@nexus/governance/disputes/duties/area'
 import { complaintArea } from '@nexus/governance/grievance/duties/area'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { paymentsArea } from '@nexus/payments/duties/duties'
-import { stakingArea } from '../staking/area.ts'
 import { roundArea } from './round-area.ts'
 
 export const areas: readonly DutyArea[] = [

@@ -1,7 +1,7 @@
 /** Duties in English, for the SDK, commands and messages. */
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
-import type { ActionField } from '@nexus/cover/onchain/actions/fields'
-import { type Message, messageText } from '@nexus/cover/onchain/actions/message'
+import type { Duty } from '@nexus/actions/duty'
+import type { ActionField } from '@nexus/actions/fields'
+import { type Message, messageText } from '@nexus/actions/message'
 import { kindOf } from './kinds.ts'
 import type { DutyList, UnreadItem } from './list.ts'
 

@@ -1,6 +1,7 @@
 /** The duties of an upgraded network. */
+
+import type { Duty, DutyArea, DutyContext } from '@nexus/actions/duty'
 import { generationOf, listGenerations } from '@nexus/chain/generations'
-import type { Duty, DutyArea, DutyContext } from '@nexus/cover/onchain/actions/duty'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { stringify } from 'viem'

@@ -1,4 +1,4 @@
-import type { Duty, DutyKind } from '@nexus/cover/onchain/actions/duty'
+import type { Duty, DutyKind } from '@nexus/actions/duty'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { areas } from './areas.ts'
 

@@ -1,5 +1,5 @@
-import type { Duty, DutyArea } from '@nexus/cover/onchain/actions/duty'
-import { type Message, messageText } from '@nexus/cover/onchain/actions/message'
+import type { Duty, DutyArea } from '@nexus/actions/duty'
+import { type Message, messageText } from '@nexus/actions/message'
 import { NexusError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { explainFailure } from '@nexus/runtime/failures'

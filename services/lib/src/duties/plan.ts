@@ -1,7 +1,7 @@
+import { type ActionContext, type ActionPlan, planDeclared } from '@nexus/actions/action'
+import type { Duty } from '@nexus/actions/duty'
+import type { FieldTexts } from '@nexus/actions/fields'
 import { listGenerations } from '@nexus/chain/generations'
-import { type ActionContext, type ActionPlan, planDeclared } from '@nexus/cover/onchain/actions/action'
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
-import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
 import { inputError } from '@nexus/kit/errors'
 import { kindOf } from './kinds.ts'
 

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { findAsset } from '@nexus/cover/onchain/asset'
+import { findAsset } from '@nexus/actions/asset'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import { printWarning } from '@nexus/kit/tables/list'

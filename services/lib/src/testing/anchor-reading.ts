@@ -1,6 +1,6 @@
+import { reading } from '@nexus/actions/reading'
+import { sendCalls } from '@nexus/actions/send-calls'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { reading } from '@nexus/cover/onchain/reading'
-import { sendCalls } from '@nexus/cover/onchain/send-calls'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'

@@ -1,9 +1,10 @@
 /** Four bonded operators. Their keys are public, so they belong on local chains only. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { reading } from '@nexus/actions/reading'
+import { type Sender, sendCalls } from '@nexus/actions/send-calls'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { reading } from '@nexus/cover/onchain/reading'
-import { type Sender, sendCalls } from '@nexus/cover/onchain/send-calls'
 import { pqKeyHashOf } from '@nexus/evidence/aep/receipt'
 import { inputError } from '@nexus/kit/errors'
 import { leastQuorum, packAttestation, packHeader, type Report, reportDigest } from '@nexus/kit/report'

@@ -1,6 +1,6 @@
+import { reading } from '@nexus/actions/reading'
+import { createWallet } from '@nexus/actions/send-calls'
 import type { Manifest } from '@nexus/chain/manifest'
-import { reading } from '@nexus/cover/onchain/reading'
-import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { createManifest, findPlannedAddress } from '@nexus/deploy/manifest'
 import { networkSuiteModule } from '@nexus/deploy/modules/network'
 import { bundledAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'

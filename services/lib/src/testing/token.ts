@@ -1,6 +1,6 @@
+import { reading } from '@nexus/actions/reading'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
-import { reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'

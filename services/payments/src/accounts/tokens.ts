@@ -1,9 +1,9 @@
 /** The chain's side of a month's end. */
 
+import { assetAt } from '@nexus/actions/asset'
+import { reading } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import { assetAt } from '@nexus/cover/onchain/asset'
 import { minOf } from '@nexus/cover/onchain/pools/shares'
-import { reading } from '@nexus/cover/onchain/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { KnownOrder } from '../fiat-bridge/book.ts'

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
+import { findAsset } from '@nexus/actions/asset'
 import { readManifest } from '@nexus/chain/manifest'
-import { findAsset } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
 import { address, resolveFrom, url } from '@nexus/runtime/config'
 import { addressIn, openKey } from '@nexus/runtime/keystore'

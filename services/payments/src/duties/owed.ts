@@ -1,7 +1,7 @@
 /** What the buyers of a provider are owed and have no order for, from public events alone. */
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { assetOfPool, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { accountsAt } from '@nexus/cover/runs/groups'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'

@@ -1,8 +1,9 @@
 /** A recovery gives a passkey account away if its owner stays silent. */
+
+import { actionCall, defineAction } from '@nexus/actions/action'
+import { refusal } from '@nexus/actions/message'
+import type { Readable } from '@nexus/actions/reading'
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
-import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
-import { refusal } from '@nexus/cover/onchain/actions/message'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { type Address, BaseError, ContractFunctionExecutionError, parseAbi, zeroHash } from 'viem'
 import { say } from './messages.ts'
 

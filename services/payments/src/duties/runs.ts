@@ -1,11 +1,12 @@
 /** What waits for the officers of groups and for the provider of a run, from the chain alone. */
+
+import { actionCall, defineAction } from '@nexus/actions/action'
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import { amountField, hashField } from '@nexus/actions/fields'
+import { amountValue, refusal } from '@nexus/actions/message'
+import type { Readable } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
-import { amountField, hashField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { assetOfPool, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { accountOf, isSameOfficers, type Officers } from '@nexus/cover/runs/groups'
 import { creditedAssets, foldRuns, type GroupRecord, type RunRecord } from '@nexus/cover/runs/history'
 import { isTaken, readUnfinishedRuns } from '@nexus/cover/runs/late'

@@ -1,5 +1,5 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import type { Readable } from '@nexus/cover/onchain/reading'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { Readable } from '@nexus/actions/reading'
 import { LINES } from '@nexus/cover/runs/formats'
 import { recordsOf } from '@nexus/cover/runs/list'
 import type { RunsView } from '@nexus/cover/runs/view'

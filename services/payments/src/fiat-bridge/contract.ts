@@ -1,11 +1,11 @@
 /** Reads of FiatOrders, and calls to it, for the people who order payments. */
 
+import { hasFunction } from '@nexus/actions/has-function'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
 import { approveCall } from '@nexus/chain/token'
-import { hasFunction } from '@nexus/cover/onchain/has-function'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import {
   type Abi,

@@ -1,4 +1,4 @@
-import type { Sender } from '@nexus/cover/onchain/send-calls'
+import type { Sender } from '@nexus/actions/send-calls'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { zeroAddress } from 'viem'

@@ -1,5 +1,5 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { reading } from '@nexus/cover/onchain/reading'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { reading } from '@nexus/actions/reading'
 import { encodeFunctionData } from 'viem'
 import { type LateRuns, planLateRuns } from '../payouts/runs/late.ts'
 import { ordersAt, readProviderDeposit, toMulticalls } from './contract.ts'

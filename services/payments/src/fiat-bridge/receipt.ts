@@ -1,4 +1,4 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { findOrigin } from '@nexus/cover/runs/check'
 import { accountOf } from '@nexus/cover/runs/groups'
 import { readProgress } from '@nexus/cover/runs/one-line'

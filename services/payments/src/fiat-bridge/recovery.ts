@@ -1,5 +1,5 @@
 /** Gets back the money of payments whose provider is late or silent, or whose "paid" was false. */
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { parseConfig } from '@nexus/runtime/parse-config'
 import { isHash } from 'viem'
 import { planAnswers, planUnpaid } from '../legacy/single-orders/unpaid.ts'

@@ -1,7 +1,8 @@
 /** Buys a cover for each buyer's own account of FiatOrders, as sellers without PayoutRuns do. */
+
+import { reading } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { reading } from '@nexus/cover/onchain/reading'
 import { readChain } from '@nexus/runtime/chain'
 import type { Store } from '@nexus/runtime/sqlite'
 import { encodeFunctionData, type Hex } from 'viem'

@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { erc20Abi } from 'viem'
 import { ordersAt } from '../fiat-bridge/contract.ts'

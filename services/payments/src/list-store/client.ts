@@ -1,5 +1,5 @@
 /** The operators' lists, for those who order and make payments. */
-import type { Readable } from '@nexus/cover/onchain/reading'
+import type { Readable } from '@nexus/actions/reading'
 import type { ListStore } from '@nexus/cover/runs/list'
 import { readLists } from '@nexus/cover/runs/stores'
 import { inputError } from '@nexus/kit/errors'

@@ -1,4 +1,4 @@
-import type { Readable } from '@nexus/cover/onchain/reading'
+import type { Readable } from '@nexus/actions/reading'
 import { readEvents } from '@nexus/runtime/events'
 import { stringify } from 'viem'
 

@@ -1,5 +1,5 @@
 /** Payouts on chain in the ledger. A batch of orders is an import, and each order is a payment that is in no file. */
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'

@@ -1,6 +1,6 @@
 /** What the chain says of many people at once. */
-import { reading } from '@nexus/cover/onchain/reading'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, encodeFunctionData, type Hex, zeroAddress } from 'viem'
 import { ordersAt, readOwed } from '../fiat-bridge/contract.ts'

@@ -1,5 +1,5 @@
 /** Where each payment stands on chain, for those who tell people. It needs no ledger. */
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { LINES } from '@nexus/cover/runs/formats'
 import { isSameOfficers } from '@nexus/cover/runs/groups'
 import type { RunRecord } from '@nexus/cover/runs/history'

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import type { Address } from 'viem'
 import { priceAccounts } from '../legacy/single-orders/draft.ts'
 import { listAccountOwners } from '../legacy/single-orders/owners.ts'

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { readOrderChanges } from '../legacy/single-orders/follow-ledger.ts'
 import { takeInChecks } from '../register/checks.ts'
 import { holdsVault } from '../register/entries.ts'

@@ -1,5 +1,5 @@
 /** What the officers sign for a batch, and the calls that bring it on chain. */
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { openCall } from '@nexus/cover/runs/calls'
 import { runTypedData } from '@nexus/cover/runs/run'
 import { inputError } from '@nexus/kit/errors'

@@ -1,5 +1,5 @@
 /** Who waits for an order. */
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { Address, Hex } from 'viem'
 import { currencyDecimals } from '../currency.ts'
 import { recipientIdOf } from '../fiat-bridge/order.ts'

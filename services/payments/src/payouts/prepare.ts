@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { hasFunction } from '@nexus/cover/onchain/has-function'
+import { hasFunction } from '@nexus/actions/has-function'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'

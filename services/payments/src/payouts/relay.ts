@@ -1,5 +1,5 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { sendCalls } from '@nexus/cover/onchain/send-calls'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { sendCalls } from '@nexus/actions/send-calls'
 import { NexusError } from '@nexus/kit/errors'
 import { type Account, isAddressEqual } from 'viem'
 import type { OpenVault } from '../fiat-bridge/vault-types.ts'

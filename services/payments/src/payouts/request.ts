@@ -1,5 +1,5 @@
 /** What an officer asks for when she orders payments, and what she is told of the money that stays. */
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'

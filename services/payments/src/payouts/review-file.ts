@@ -1,4 +1,4 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
 import { inputError } from '@nexus/kit/errors'
 import type { OrderFile } from '../fiat-bridge/order-file.ts'
 import { addFinding, type Finding } from '../finding.ts'

@@ -1,6 +1,6 @@
 /** The two signatures of a batch. They come from the officers' own wallets, and are only checked and kept here. */
 
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import type { List } from '@nexus/cover/runs/list'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, hashTypedData, isAddressEqual } from 'viem'

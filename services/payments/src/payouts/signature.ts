@@ -1,5 +1,5 @@
-import { reading } from '@nexus/cover/onchain/reading'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, isAddressEqual, isHex, type PublicClient, parseAbi, recoverAddress } from 'viem'
 import { ordersAt } from '../fiat-bridge/contract.ts'

@@ -1,8 +1,8 @@
 /** The texts about orders, for the desk and for `nexus fiat sms`. */
 
+import { reading } from '@nexus/actions/reading'
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'

@@ -1,4 +1,4 @@
-import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import { amountText, readBalance } from '@nexus/actions/asset'
 import { poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { headOf, readChain, standsStill } from '@nexus/runtime/chain'
 import { formatNative } from '@nexus/runtime/chain-profiles'

@@ -1,4 +1,4 @@
-import { readBalance } from '@nexus/cover/onchain/asset'
+import { readBalance } from '@nexus/actions/asset'
 import type { Hex } from 'viem'
 import { recordSales } from '../journal/bridge.ts'
 import { buySingleCovers, takeSingleSales } from '../legacy/single-covers.ts'

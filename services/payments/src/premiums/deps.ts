@@ -1,4 +1,4 @@
-import type { Readable } from '@nexus/cover/onchain/reading'
+import type { Readable } from '@nexus/actions/reading'
 import type { ListStore } from '@nexus/cover/runs/list'
 import type { Calls } from '@nexus/runtime/calls'
 import type { Chain } from '@nexus/runtime/chain'

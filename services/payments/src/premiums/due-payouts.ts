@@ -1,6 +1,6 @@
 /** Tells the officers of payouts and refunds of covers that have no order yet. A keeper does that only for lists. */
 
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText, assetAt } from '@nexus/actions/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses, type PoolCover } from '@nexus/cover/onchain/pools/settle'
 import type { Store } from '@nexus/runtime/sqlite'

@@ -1,6 +1,6 @@
+import { reading } from '@nexus/actions/reading'
 import { approveCall, nextApproval } from '@nexus/chain/token'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { reading } from '@nexus/cover/onchain/reading'
 import { type Address, encodeFunctionData, erc20Abi, maxUint256 } from 'viem'
 import type { SellerDeps } from './deps.ts'
 import type { Sale } from './sale-types.ts'

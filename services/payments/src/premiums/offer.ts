@@ -1,3 +1,4 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { describeOffer, describeOffers, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
@@ -5,7 +6,6 @@ import { checkCoverMeasurement, type Measurement } from '@nexus/cover/onchain/po
 import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { coverAt, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { describeSale, type Sale } from '@nexus/cover/onchain/pools/sale'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { checkSale } from '@nexus/cover/sale/check-sale'
 import { hasOneSigner } from '@nexus/cover/sale/check-signers'
 import { type Finding, findingSummary, findRefusal } from '@nexus/cover/sale/findings'

@@ -1,5 +1,5 @@
 /** What the readers of buyers' payouts share. */
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import { tryAgainError } from '@nexus/kit/errors'
 import { type Chain, headOf } from '@nexus/runtime/chain'

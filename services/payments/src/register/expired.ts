@@ -1,10 +1,10 @@
 /** Whom age may erase. An erased person cannot be paid, so the chain must show that nothing can come to her. */
 
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetAt } from '@nexus/actions/asset'
+import { reading } from '@nexus/actions/reading'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { coverAt, coverPoolsOf, isCoverId, poolHoldings, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
-import { reading } from '@nexus/cover/onchain/reading'
 import { accountOf, isSameOfficers, sourceIdOf } from '@nexus/cover/runs/groups'
 import { findGroup, listOrigins } from '@nexus/cover/runs/history'
 import { unreadList } from '@nexus/cover/runs/list'

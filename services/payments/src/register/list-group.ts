@@ -1,4 +1,4 @@
-import type { Readable } from '@nexus/cover/onchain/reading'
+import type { Readable } from '@nexus/actions/reading'
 import { lower } from '@nexus/cover/runs/bytes'
 import { buildMembers } from '@nexus/cover/runs/formats'
 import { accountOf, listGroupId, type Officers } from '@nexus/cover/runs/groups'

@@ -1,5 +1,5 @@
 /** What an approver must know of orders at published rates. */
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../currency.ts'
 import type { BatchTerms, DraftOrder } from '../payouts/batches.ts'

@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import type { Store } from '@nexus/runtime/sqlite'
 import { bookDay } from '../accounts/calendar.ts'
 import { addDays } from '../day.ts'

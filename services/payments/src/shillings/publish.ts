@@ -1,6 +1,6 @@
 /** INV-RATE-1: the seller fixes, signs and publishes its rates. It keeps a copy beside its journal, which neither a restore nor a writer of the book changes. */
 
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Log } from '@nexus/runtime/log'

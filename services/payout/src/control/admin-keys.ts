@@ -1,6 +1,6 @@
 /** How many keys it takes to act as an admin. A report cannot say so: an earlier block would need an archive node. */
-import type { Readable } from '@nexus/cover/onchain/reading'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import type { Readable } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { type Address, parseAbi } from 'viem'
 import type { Statement } from './operators.ts'
 

@@ -1,5 +1,5 @@
 /** Whether the provider of a payment is also among those who confirm it. */
-import type { Readable } from '@nexus/cover/onchain/reading'
+import type { Readable } from '@nexus/actions/reading'
 import { selectCards } from '@nexus/runtime/network/card'
 import { type Address, isAddressEqual, parseAbi } from 'viem'
 import { describeOperators, foldName } from './operators.ts'

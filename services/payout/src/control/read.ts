@@ -1,6 +1,7 @@
 /** Who runs a network and who holds power in it, at one block. It needs no archive node. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { listGenerations } from '@nexus/chain/generations'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import { type Card, selectCards } from '@nexus/runtime/network/card'
 import { type Address, parseAbi } from 'viem'

@@ -1,5 +1,5 @@
 /** Covers, readings and payouts as Parquet tables. They name no account. */
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { factsOfEarlier } from '../legacy/report.ts'

@@ -1,12 +1,12 @@
 import { INDEX_CLAIM } from '@nexus/evidence/aep/leaves'
 import { proveClaim } from '@nexus/evidence/aep/prove'
 import { unzipPack } from '@nexus/evidence/aep/zip'
+import { signedReport } from '@nexus/evidence/onchain/anchor-call'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { type Head, readChain } from '@nexus/runtime/chain'
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
-import { signedReport } from '../reconstruct/anchor-call.ts'
 import type { PackSource } from '../reconstruct/store.ts'
 import { type AccuseDeps, accuse } from './accuse.ts'
 

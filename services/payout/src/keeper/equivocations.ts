@@ -1,3 +1,4 @@
+import { type SignedReport, signedReport } from '@nexus/evidence/onchain/anchor-call'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { unpackHeader } from '@nexus/kit/report'
@@ -5,9 +6,8 @@ import { type Head, readChain } from '@nexus/runtime/chain'
 import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Transport } from '@nexus/runtime/transport'
-import { type SignedReport, signedReport } from '../reconstruct/anchor-call.ts'
-import { askContradictions } from '../reconstruct/contradictions.ts'
-import { signedBoth } from '../reconstruct/signed-both.ts'
+import { askContradictions } from '@nexus/staking/proofs/contradictions'
+import { signedBoth } from '@nexus/staking/proofs/signed-both'
 import { type AccuseDeps, accuse } from './accuse.ts'
 
 const ASK_SECONDS = 600

@@ -1,12 +1,12 @@
+import { carriedSignatures, operatorsBehind, recovery } from '@nexus/evidence/onchain/anchor-call'
+import { readTransaction } from '@nexus/evidence/onchain/transaction'
 import { verificationError } from '@nexus/kit/errors'
 import { type Report, reportDigest } from '@nexus/kit/report'
 import type { Address } from 'viem'
-import { carriedSignatures, operatorsBehind, recovery } from './anchor-call.ts'
 import type { AnchorFact } from './book.ts'
 import type { ChainFacts } from './chain-facts.ts'
 import { type Configuration, signersOf } from './committee.ts'
 import type { Comparison } from './step.ts'
-import { readTransaction } from './transaction.ts'
 
 export async function configurationOf(facts: ChainFacts, { configVersion }: AnchorFact): Promise<Configuration> {
   const configuration = (await facts.configurations()).find(known => known.configVersion === configVersion)

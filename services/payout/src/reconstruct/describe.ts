@@ -1,8 +1,9 @@
 /** The one description of a payout. The command, the page and the MCP tool only render it. */
+
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Manifest } from '@nexus/chain/manifest'
 import { anchorStateOf } from '@nexus/chain/states'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { payoutAt } from '@nexus/cover/terms/formula'
 import { explainRecorded } from '@nexus/cover/terms/recorded-index'

@@ -1,6 +1,7 @@
 /** Follows a line of a payout run back through her member leaves to the payout of the cover. It runs in Node and in browsers. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { checkRun, findOrigin, type RunCheck } from '@nexus/cover/runs/check'
 import { spendingOf } from '@nexus/cover/runs/funding'
 import { accountOf, type Origin } from '@nexus/cover/runs/groups'

@@ -1,4 +1,4 @@
-import { amountText, type Unit } from '@nexus/cover/onchain/asset'
+import { amountText, type Unit } from '@nexus/actions/asset'
 import type { BasketLimits } from '@nexus/cover/onchain/pools/basket'
 import { type Formula, paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'

@@ -1,11 +1,12 @@
 /** What a pool says that it paid, and on which readings. It reads no purchases and checks nothing: `checkTransaction` does. */
+
+import type { Asset } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import type { Asset } from '@nexus/cover/onchain/asset'
 import type { Combine, Period } from '@nexus/cover/onchain/pools/basket'
 import { type CoverPart, type PartProduct, readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { assetOfPool, coverAt, coverPoolsOf, formulaOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
 import { readEvents } from '@nexus/runtime/events'
 import { hasWindow } from '@nexus/runtime/pools/windows'

@@ -1,4 +1,4 @@
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { CoverSettlement, PaidCover, PayoutDescription } from './describe.ts'
 import type { Reconstruction, StepResult } from './types.ts'

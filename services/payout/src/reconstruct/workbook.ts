@@ -1,6 +1,7 @@
 /** Collects what the workbook of a checked payout needs: amounts from the chain, and the packs that counted. */
+
+import { assetAt } from '@nexus/actions/asset'
 import type { Manifest } from '@nexus/chain/manifest'
-import { assetAt } from '@nexus/cover/onchain/asset'
 import { readCoverDocument } from '@nexus/cover/onchain/pools/document'
 import { paidAssetsOf, payoutAt, WAD } from '@nexus/cover/terms/formula'
 import { namePhase } from '@nexus/cover/wording/phase-name'

@@ -1,6 +1,7 @@
 /** Each rail's own accounts. docs/how-to/reports.md defines each column. */
+
+import { type Asset, assetAt } from '@nexus/actions/asset'
 import { listGenerationsOf } from '@nexus/chain/generations'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { capitalIdsOf, coverPoolsOf, poolIdOf, premiumSharesId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { type Dividend, readDividends, readRoundMoney } from '@nexus/cover/resilience/dividends'

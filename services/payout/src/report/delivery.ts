@@ -1,6 +1,7 @@
 /** Whether money has reached people: through lists of households, and by phone or bank. */
+
+import { type Asset, assetAt, readBalance } from '@nexus/actions/asset'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import { type Asset, assetAt, readBalance } from '@nexus/cover/onchain/asset'
 import { orderIdOf } from '@nexus/cover/runs/order'
 import { toOrder } from '@nexus/cover/runs/run'
 import { isReturnedWhole, readLines, readStates } from '@nexus/cover/runs/states'

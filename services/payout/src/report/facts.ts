@@ -1,6 +1,6 @@
+import type { Asset } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { listGenerations } from '@nexus/chain/generations'
-import type { Asset } from '@nexus/cover/onchain/asset'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import type { Subject } from '@nexus/cover/onchain/subjects'
 import type { ResultUnit } from '@nexus/cover/plan/results/pays'
 import type { Hex } from 'viem'

@@ -1,11 +1,11 @@
 /** What filters need to know of each cover: its place, its feeds and its rails. */
-import { type Asset, assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { readFeed } from '@nexus/cover/onchain/pools/describe-offer'
 import { readPublishedDocument, toOfferFacts } from '@nexus/cover/onchain/pools/document'
 import { readCoverPartsAt } from '@nexus/cover/onchain/pools/parts'
 import { decodePoolTerms } from '@nexus/cover/onchain/pools/pool-terms'
 import { coverIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { checkOfferDocument } from '@nexus/cover/terms/offer-document'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Address, type Hex, isAddressEqual } from 'viem'

@@ -1,4 +1,6 @@
 /** Turns a log of a final block into events. */
+
+import type { Readable } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf, isFinal } from '@nexus/chain/states'
@@ -7,7 +9,6 @@ import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { ReportFlag } from '@nexus/kit/report'

@@ -1,5 +1,5 @@
+import { reading } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
-import { reading } from '@nexus/cover/onchain/reading'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Alarm } from '@nexus/runtime/alarms'

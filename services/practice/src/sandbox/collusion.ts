@@ -1,5 +1,5 @@
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import type { ObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'

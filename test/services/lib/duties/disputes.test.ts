@@ -1,12 +1,13 @@
 /** Each duty about disputed evidence, before the hand-over: the admin rules. The tests build on each other. */
+
+import { type DeclaredAction, planDeclared } from '@nexus/actions/action'
+import { messageText } from '@nexus/actions/message'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
-import { messageText } from '@nexus/cover/onchain/actions/message'
 import { grievanceTerms } from '@nexus/deploy/modules/grievance'
 import { deriveReason } from '@nexus/evidence/relayer/disputes/reason'
 import { collect, hear, hold, holdCommittee, open } from '@nexus/governance/disputes/actions'

@@ -1,6 +1,6 @@
 /** The seats' deadlines in a dispute that runs out, and their arbiters. The tests build on each other. */
-import { type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
-import { messageText } from '@nexus/cover/onchain/actions/message'
+import { type DeclaredAction, planDeclared } from '@nexus/actions/action'
+import { messageText } from '@nexus/actions/message'
 import { open } from '@nexus/governance/disputes/actions'
 import { disputeDuties } from '@nexus/governance/disputes/duties/area'
 import { rule } from '@nexus/governance/disputes/ruling-actions'

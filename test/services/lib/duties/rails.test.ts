@@ -1,11 +1,12 @@
 /** The duties of a rail's members, delegates and guardian, and the actions that end them. The tests build on each other. */
+
+import { type DeclaredAction, planDeclared } from '@nexus/actions/action'
+import type { Duty } from '@nexus/actions/duty'
+import { messageText, Refusal } from '@nexus/actions/message'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
-import { messageText, Refusal } from '@nexus/cover/onchain/actions/message'
 import { railsOf } from '@nexus/governance/contracts'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { operationIdOf } from '@nexus/governance/rail/proposal'

@@ -1,8 +1,8 @@
+import type { Readable } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
-import { readClaimStep } from '@nexus/cover/onchain/operator-bonds/claim'
-import type { Readable } from '@nexus/cover/onchain/reading'
 import { expect } from 'chai'
 import { createPublicClient, custom } from 'viem'
+import { readClaimStep } from '../../../../services/staking/src/operator-bonds/claim.ts'
 import { anchorLie, type Bonded, deploy, listed, startCommittee } from '../../../contracts/cover/bonded.ts'
 import {
   CHALLENGE,

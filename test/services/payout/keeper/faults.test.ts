@@ -1,6 +1,6 @@
+import type { Readable } from '@nexus/actions/reading'
 import { readFinality } from '@nexus/cover/onchain/evidence'
-import type { Readable } from '@nexus/cover/onchain/reading'
-import { anchoredReport } from '@nexus/payout/reconstruct/anchored-report'
+import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
 import { disputesIn } from '../../../../services/payout/src/report/cases.ts'

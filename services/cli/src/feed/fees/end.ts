@@ -1,6 +1,6 @@
-import { amountText } from '@nexus/cover/onchain/asset'
-import { readBudget, readBudgetEndStep } from '@nexus/cover/onchain/fees/budgets'
+import { amountText } from '@nexus/actions/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readBudget, readBudgetEndStep } from '@nexus/staking/fees/budgets'
 import { required } from '../../shared/fields.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
 import { transaction } from '../../shared/transaction.ts'

@@ -1,6 +1,6 @@
-import { amountText } from '@nexus/cover/onchain/asset'
-import { type Budget, listBudgets } from '@nexus/cover/onchain/fees/budgets'
+import { amountText } from '@nexus/actions/asset'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { type Budget, listBudgets } from '@nexus/staking/fees/budgets'
 import { optional } from '../../shared/fields.ts'
 import { rows } from '../../shared/output.ts'
 import { query } from '../../shared/query.ts'

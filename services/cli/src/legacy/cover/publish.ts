@@ -1,7 +1,7 @@
+import { type Asset, amountText, assetAt } from '@nexus/actions/asset'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { coversOf, isCoverPublished } from '@nexus/cover/legacy/cover/read'
 import { coverTemplate } from '@nexus/cover/legacy/cover/template'
-import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { NO_LIMIT } from '@nexus/cover/terms/covers/formula'
 import { type CoverTerms, coverHash, coverMostAssets, coverStruct } from '@nexus/cover/terms/covers/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'

@@ -1,7 +1,7 @@
+import { assetAt, parseAmount } from '@nexus/actions/asset'
 import { type CoverQuote, coverQuoteTypedData } from '@nexus/cover/legacy/cover/quote'
 import { quoteDocument } from '@nexus/cover/legacy/cover/quote-file'
 import { coversOf } from '@nexus/cover/legacy/cover/read'
-import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { coverHash, coverMostAssets } from '@nexus/cover/terms/covers/terms'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'

@@ -1,5 +1,5 @@
+import { amountText } from '@nexus/actions/asset'
 import { readSold, type Sold } from '@nexus/cover/legacy/sales'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'

@@ -1,5 +1,5 @@
+import { type Asset, amountText } from '@nexus/actions/asset'
 import type { CoverView, PartView } from '@nexus/cover/legacy/cover/read'
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import { coverHash, renderCover } from '@nexus/cover/terms/covers/terms'
 import { termsHash } from '@nexus/cover/terms/terms'
 import { unscaleDecimal } from '@nexus/kit/decimal'

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises'
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { planAnswer, planChallenge, playChallenge, readPostStatus } from '@nexus/funding/legacy/challenge'
 import { requireNothingUnderWay } from '@nexus/funding/legacy/posts'
 import { formatUtcSeconds } from '@nexus/kit/time'

@@ -1,4 +1,4 @@
-import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText, assetAt } from '@nexus/actions/asset'
 import type { KnownRound } from '@nexus/funding/legacy/known-round'
 import {
   bondsAt,

@@ -1,7 +1,7 @@
+import { amountText } from '@nexus/actions/asset'
 import { requirePolicyBook } from '@nexus/chain/frozen'
 import { payoutTransactions } from '@nexus/cover/legacy/payouts'
 import { readSold, type Sold } from '@nexus/cover/legacy/sales'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { optional } from '../../shared/fields.ts'

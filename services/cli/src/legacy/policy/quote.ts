@@ -1,7 +1,7 @@
+import { assetAt, parseAmount } from '@nexus/actions/asset'
 import { requirePolicyBook } from '@nexus/chain/frozen'
 import { type Quote, quoteTypedData } from '@nexus/cover/legacy/policy/quote'
 import { quoteDocument } from '@nexus/cover/legacy/policy/quote-file'
-import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { bindableTerms, termsHash } from '@nexus/cover/terms/terms'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'

@@ -1,5 +1,5 @@
+import { amountText } from '@nexus/actions/asset'
 import type { PolicyView } from '@nexus/cover/legacy/policy/read'
-import { amountText } from '@nexus/cover/onchain/asset'
 import type { Knot } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { renderTerms } from '@nexus/cover/terms/terms'

@@ -1,3 +1,5 @@
+import { paymentOf } from '@nexus/actions/approval'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { depositCall, leaveCalls, payOutCall, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
 import {
   type Holding,
@@ -8,8 +10,6 @@ import {
   viewPool,
 } from '@nexus/cover/legacy/pool/read'
 import { readSeasonStart } from '@nexus/cover/legacy/pool/settings'
-import { paymentOf } from '@nexus/cover/onchain/approval'
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'

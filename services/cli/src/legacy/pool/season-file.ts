@@ -1,5 +1,5 @@
+import { findAsset } from '@nexus/actions/asset'
 import type { SeasonPoolPlan } from '@nexus/cover/legacy/pool/settings'
-import { findAsset } from '@nexus/cover/onchain/asset'
 import { evidenceGrades, readingKinds } from '@nexus/cover/terms/terms'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'

@@ -1,5 +1,5 @@
+import { amountText } from '@nexus/actions/asset'
 import { type Holding, type PoolView, readyAssets, type SeasonView } from '@nexus/cover/legacy/pool/read'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { listed, type Row } from '../../shared/output.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { sendPlan } from '@nexus/cover/onchain/send-calls'
+import { sendPlan } from '@nexus/actions/send-calls'
 import { readKey } from '@nexus/edge-bridge/bridge'
 import { signOrder } from '@nexus/edge-bridge/outputs/order'
 import { bridgeFiles } from '@nexus/edge-bridge/setup'

@@ -1,6 +1,7 @@
 /** What a feed measures, and where. Anyone can publish a feed, so only its numbers stay unmarked. */
-import { publishedFeed, unlessUnreadable } from '@nexus/cover/onchain/feed'
+
 import type { Formula } from '@nexus/cover/terms/formula'
+import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Hex } from 'viem'
 import type { Network } from '../../shared/network.ts'

@@ -1,5 +1,5 @@
-import { planDeclared } from '@nexus/cover/onchain/actions/action'
-import { claimLoss } from '@nexus/cover/onchain/operator-bonds/slashing-actions'
+import { planDeclared } from '@nexus/actions/action'
+import { claimLoss } from '@nexus/staking/operator-bonds/slashing-actions'
 import { toCommandPlan } from '../../shared/declared.ts'
 import { required } from '../../shared/fields.ts'
 import { parsePolicyId } from '../../shared/suite.ts'

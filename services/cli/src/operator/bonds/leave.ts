@@ -1,5 +1,5 @@
-import { planDeclared } from '@nexus/cover/onchain/actions/action'
-import { leave as action } from '@nexus/cover/onchain/operator-bonds/leave'
+import { planDeclared } from '@nexus/actions/action'
+import { leave as action } from '@nexus/staking/operator-bonds/leave'
 import { toCommandPlan } from '../../shared/declared.ts'
 import { flag, optional } from '../../shared/fields.ts'
 import { transaction } from '../../shared/transaction.ts'

@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { type Funding, planFunding } from '@nexus/cover/plan/results/fund'
 import { type ResultsPlan, readResultsPlan } from '@nexus/cover/plan/results/read'
 import { resultsPlanText, windowText } from '@nexus/cover/plan/results/words'

@@ -1,4 +1,4 @@
-import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/actions/asset'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { type PeriodReport, readResultsReport, type SiteResult } from '@nexus/cover/plan/results/report'
 import { windowText } from '@nexus/cover/plan/results/words'

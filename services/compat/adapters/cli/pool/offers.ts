@@ -1,4 +1,4 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Asset } from '@nexus/actions/asset'
 import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
 import { withPoolHints } from '../../../../cli/src/pool/hints.ts'
 import type { Network } from '../../../../cli/src/shared/network.ts'

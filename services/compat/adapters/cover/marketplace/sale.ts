@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { Readable } from '../../../../cover/src/onchain/reading.ts'
+import type { Readable } from '../../../../actions/src/reading.ts'
 import { checkPacks } from '../../../../cover/src/sale/check-sale.ts'
 import { RULES, requireNoRefusal } from '../../../../cover/src/sale/findings.ts'
 

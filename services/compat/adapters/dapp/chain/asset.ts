@@ -1,5 +1,5 @@
+import { type Asset, assetAt as readAsset } from '@nexus/actions/asset'
 import type { Manifest } from '@nexus/chain/manifest'
-import { type Asset, assetAt as readAsset } from '@nexus/cover/onchain/asset'
 import type { Address } from 'viem'
 import type { Suite } from '../../../../../dapp/src/chain/open.ts'
 

@@ -1,5 +1,5 @@
+import type { Asset } from '@nexus/actions/asset'
 import { type PoolView, viewPool } from '@nexus/cover/legacy/pool/read'
-import type { Asset } from '@nexus/cover/onchain/asset'
 import type { Address } from 'viem'
 import type { Suite } from '../../../../../dapp/src/chain/open.ts'
 

@@ -1,6 +1,6 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import type { Address } from 'viem'
-import type { PlannedCall } from '../../onchain/planned-call.ts'
 import type { ListedPack } from '../../terms/covers/counted.ts'
 
 /** Evidence of each part's window, in the order in which the registry lists it. */

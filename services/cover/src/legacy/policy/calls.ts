@@ -1,6 +1,6 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import type { Address, Hex } from 'viem'
-import type { PlannedCall } from '../../onchain/planned-call.ts'
 
 const onBook = (book: Address, functionName: string, ...args: readonly unknown[]): PlannedCall => ({
   label: functionName,

@@ -1,7 +1,7 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { Readable } from '@nexus/actions/reading'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
-import type { PlannedCall } from '../../onchain/planned-call.ts'
 import { isPublished, planFeedAndFormula } from '../../onchain/publish.ts'
-import type { Readable } from '../../onchain/reading.ts'
 import { bindableTerms, type TermsDocument, termsHash, termsStruct } from '../../terms/terms.ts'
 
 /** The calls that publish what the chain lacks of a policy's terms: feed, formula, terms. @throws NexusError `feed-unknown` */

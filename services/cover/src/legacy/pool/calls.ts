@@ -1,8 +1,8 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { juniorSharesAbi } from '@nexus/chain/abi/JuniorShares'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import type { Address } from 'viem'
-import type { PlannedCall } from '../../onchain/planned-call.ts'
-import { type Readable, reading } from '../../onchain/reading.ts'
 import type { Holding, PoolView } from './read.ts'
 
 /** Both layers, and pools without seasons, have these functions. */

@@ -1,3 +1,4 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
@@ -9,7 +10,6 @@ import {
   TransactionReceiptNotFoundError,
   zeroAddress,
 } from 'viem'
-import { type Readable, reading } from '../../onchain/reading.ts'
 
 export interface Holder {
   account: Address

@@ -1,12 +1,12 @@
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { juniorSharesAbi } from '@nexus/chain/abi/JuniorShares'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
-import { type Asset, assetAt } from '../../onchain/asset.ts'
-import { type Readable, reading } from '../../onchain/reading.ts'
-import { unlessRefused } from '../../onchain/unless-refused.ts'
 
 export const layers = ['senior', 'junior'] as const
 export type LayerName = (typeof layers)[number]

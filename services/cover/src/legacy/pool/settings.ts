@@ -1,7 +1,7 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type Readable, reading } from '../../onchain/reading.ts'
 
 /** As in SeasonSettings. */
 export interface SeasonSettings {

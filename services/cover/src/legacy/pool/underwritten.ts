@@ -1,6 +1,6 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { type Address, getAddress } from 'viem'
-import { type Readable, reading } from '../../onchain/reading.ts'
 
 /** The names of the manifest's pools whose capital an account may commit. That is no role, so a hand-over does not move it. */
 export async function getUnderwrittenPools({ client, manifest }: Readable, account: Address): Promise<string[]> {

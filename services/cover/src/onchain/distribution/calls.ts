@@ -1,10 +1,10 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { Readable } from '@nexus/actions/reading'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import type { Address } from 'viem'
 import type { Claim, DistributionTerms, ListView } from '../../terms/distribution/list.ts'
 import { proofOf } from '../../terms/distribution/sum-tree.ts'
-import type { PlannedCall } from '../planned-call.ts'
-import type { Readable } from '../reading.ts'
 import { type DistributionAt, factoryOf, type Money, structOf } from './read.ts'
 
 /** The steps before a claim: opening the distribution, and collecting what policies paid. */

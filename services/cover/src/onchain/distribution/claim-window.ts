@@ -1,7 +1,7 @@
+import { hasFunction } from '@nexus/actions/has-function'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import type { DistributionTerms } from '../../terms/distribution/list.ts'
-import { hasFunction } from '../has-function.ts'
-import { type Readable, reading } from '../reading.ts'
 import { type DistributionAt, factoryOf, type Money } from './read.ts'
 
 /** As in IDistribution.sol. */

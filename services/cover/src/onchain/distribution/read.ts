@@ -1,10 +1,10 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, erc20Abi } from 'viem'
 import type { DistributionTerms } from '../../terms/distribution/list.ts'
-import { type Readable, reading } from '../reading.ts'
 
 /** @throws NexusError `no-distributions` */
 export function factoryOf({ distributions }: Manifest): Address {

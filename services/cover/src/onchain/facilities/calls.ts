@@ -1,7 +1,7 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Address, ContractFunctionArgs, ContractFunctionName } from 'viem'
-import type { PlannedCall } from '../planned-call.ts'
 import { facilitiesContract } from './read.ts'
 
 type Abi = typeof facilitiesAbi

@@ -1,13 +1,14 @@
 /** What an investor does: deposit, give or withdraw a standing order, roll, and collect. */
+
+import { type Asset, amountText } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
-import { type Asset, amountText } from '../asset.ts'
 import { brakeError } from '../brake.ts'
-import type { PlannedCall } from '../planned-call.ts'
 import { type Layer, requireLayer } from '../pools/deposit.ts'
 import { planPayment, requireAmount } from '../pools/payment.ts'
-import { type Sender, simulateCall } from '../send-calls.ts'
 import { facilityCall, orderCall } from './calls.ts'
 import { canRoll, encodeLayerId } from './layers.ts'
 import { describeFacility, type FacilityDescription, readHolding, readSeasons, type Season } from './read.ts'

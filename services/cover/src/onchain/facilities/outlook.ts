@@ -1,7 +1,9 @@
 /** What each layer of a facility can expect, from what the sellers of its pools have published. */
+
+import { hasFunction } from '@nexus/actions/has-function'
+import type { Readable } from '@nexus/actions/reading'
 import type { Address } from 'viem'
 import { findWorstReplay, type StatedReplay } from '../../sale/check-price.ts'
-import { hasFunction } from '../has-function.ts'
 import { readClock } from '../history.ts'
 import type { Layer } from '../pools/deposit.ts'
 import { describeOffers } from '../pools/describe-offer.ts'
@@ -11,7 +13,6 @@ import { type Maturity, poolMaturity } from '../pools/maturity.ts'
 import { readOpening } from '../pools/read.ts'
 import type { YearReturn } from '../pools/returns.ts'
 import { WAD } from '../pools/shares.ts'
-import type { Readable } from '../reading.ts'
 import { divideReturns, earnedCoupon, layers, ONE_BPS } from './layers.ts'
 import { type Allocation, type FacilityDescription, type FacilityTerms, facilitiesContract } from './read.ts'
 

@@ -1,15 +1,16 @@
 /** The one description of a facility. Commands and pages render it. */
+
+import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import { type Address, getAddress, type Hex, zeroAddress } from 'viem'
-import { type Asset, assetAt, isListedAsset } from '../asset.ts'
 import { type Brake, readBrake } from '../brake.ts'
 import type { Layer } from '../pools/deposit.ts'
 import { tokenIdText } from '../pools/read.ts'
-import { type Readable, reading } from '../reading.ts'
 import { encodeLayerId, layers, STANDING } from './layers.ts'
 
 export interface Allocation {

@@ -1,11 +1,12 @@
 /** Money that waits for a holder, and the deadlines at which it would go elsewhere. */
+
+import { assetAt, isListedAsset } from '@nexus/actions/asset'
+import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
+import { amountValue } from '@nexus/actions/message'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, getContractAddress, type Hex } from 'viem'
-import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } from '../actions/duty.ts'
-import { amountValue } from '../actions/message.ts'
-import { assetAt, isListedAsset } from '../asset.ts'
 import { readClaimWindow } from '../distribution/claim-window.ts'
 import { moneyOf } from '../distribution/read.ts'
 import { countWaiting } from '../facilities/invest.ts'

@@ -1,4 +1,4 @@
-import { defineMessages } from '../actions/message.ts'
+import { defineMessages } from '@nexus/actions/message'
 
 export const say = defineMessages('holder', {
   title: 'covers, deposits and lists of households',

@@ -1,11 +1,11 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
+import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import type { PlannedCall } from '../planned-call.ts'
-import { type Sender, simulateCall } from '../send-calls.ts'
 import { acceptCall } from './calls.ts'
 import { readOpening } from './read.ts'
 import { findSeller } from './read-seller.ts'
-import { readPoolsVersion } from './version.ts'
 
 /**
  * Plans the manager's consent. There is no call if it has consented already.

@@ -1,9 +1,9 @@
 /** Thirty offers take 120 calls to publish, and a wallet asks for each. Anyone may publish, so Multicall3 can. */
 
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { MULTICALL3 } from '@nexus/runtime/chain-profiles'
 import { encodeFunctionData, parseAbi, size } from 'viem'
-import type { PlannedCall } from '../planned-call.ts'
-import { type Readable, reading } from '../reading.ts'
 
 const abi = parseAbi([
   'function aggregate((address target, bytes callData)[] calls) payable returns (uint256, bytes[])',

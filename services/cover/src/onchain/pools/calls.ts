@@ -1,6 +1,6 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Address, Hex } from 'viem'
-import type { PlannedCall } from '../planned-call.ts'
 import { coverPoolsOf } from './read.ts'
 
 type Chain = Pick<Manifest, 'contracts'>

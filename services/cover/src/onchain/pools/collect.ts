@@ -1,7 +1,7 @@
+import { type Asset, amountText } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { Readable } from '@nexus/actions/reading'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import { type Asset, amountText } from '../asset.ts'
-import type { PlannedCall } from '../planned-call.ts'
-import type { Readable } from '../reading.ts'
 import { collectCall, withdrawSubsidyCall } from './calls.ts'
 import {
   assetOfPool,

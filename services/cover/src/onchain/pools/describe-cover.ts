@@ -1,12 +1,12 @@
 /** The one description of a cover. Commands, pages, MCP tools and messages render it. */
 
+import { type Readable, reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { isFinal } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
 import type { Abi, Hex } from 'viem'
 import { payoutAt } from '../../terms/formula.ts'
-import { type Readable, reading } from '../reading.ts'
-import { unlessRefused } from '../unless-refused.ts'
 import { describeOffer, type KnownFacts, type OfferDescription } from './describe-offer.ts'
 import { type EvidenceState, readEvidenceState, type ShownReading } from './evidence-state.ts'
 import { readFirstVersionEvidence } from './first-version-evidence.ts'

@@ -1,8 +1,9 @@
 /** The terms and amounts of a cover: enough for lists. `describeCover` adds its evidence. */
+
+import type { Readable } from '@nexus/actions/reading'
+import { cachedFeedReader, readFeed } from '@nexus/evidence/onchain/feed'
 import type { Hex } from 'viem'
 import { mostPayoutWad } from '../../terms/most.ts'
-import { cachedFeedReader, readFeed } from '../feed.ts'
-import type { Readable } from '../reading.ts'
 import { type Combine, combineBasket } from './basket.ts'
 import { describeParts, type FeedReader, type PartDescription, type ProductDescription } from './describe-parts.ts'
 import { describePool, type PoolDescription } from './describe-pool.ts'

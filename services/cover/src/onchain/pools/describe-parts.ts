@@ -1,9 +1,10 @@
 /** What each part of an offer insures. */
+
+import type { Readable } from '@nexus/actions/reading'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Hex } from 'viem'
 import type { Formula } from '../../terms/formula.ts'
 import { perilOf } from '../../terms/peril.ts'
-import type { Readable } from '../reading.ts'
 import type { Windows } from './basket.ts'
 import type { CoverPart, CoverParts, PartProduct } from './parts.ts'
 import { formulaOf } from './read.ts'

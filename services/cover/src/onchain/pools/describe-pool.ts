@@ -1,11 +1,12 @@
 /** The one description of a pool. Commands, pages and MCP tools render it. */
+
+import { type Asset, isListedAsset } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
+import { type PoolsVersion, readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, parseAbi, zeroAddress } from 'viem'
-import { type Asset, isListedAsset } from '../asset.ts'
-import { type Readable, reading } from '../reading.ts'
 import type { PremiumShare } from './pool-terms.ts'
 import { capitalIdsOf, coverIdsOf, poolHoldings, premiumSharesId, viewOfferPool } from './read.ts'
 import { findSeller } from './read-seller.ts'
-import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
 /** Amounts are base units of `asset`. Times are unix seconds. */
 export interface PoolDescription {

@@ -1,19 +1,19 @@
-/** Reads an offer's public document from the chain, and checks it against the offer's terms. */
-import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { readEvents } from '@nexus/runtime/events'
-import { type Address, type Hex, hexToBytes } from 'viem'
+import { readPublishedDocument } from '@nexus/actions/published-document'
+import { type Readable } from '@nexus/actions/reading'
+import { type Address, type Hex } from 'viem'
 import {
   checkOfferDocument,
   type DocumentCheck,
   type OfferDocument,
   type OfferFacts,
 } from '../../terms/offer-document.ts'
-import { type Readable, reading } from '../reading.ts'
 import type { BasketLimits, WindowedPeriod } from './basket.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import { type CoverParts, readCoverParts } from './parts.ts'
 import type { Product } from './product.ts'
 import { coverAt, coverIdOf, poolIdOf, readOpening } from './read.ts'
+
+export { readPublishedDocument }
 
 export interface DocumentDescription {
   /** The hash to which the offer commits; null if it has no document. */
@@ -38,27 +38,6 @@ export const toOfferFacts = (manager: Address, { combine, limit, parts }: Covere
     return { from, to, limit: part.limit, feedId: product.feedId, formulaId: product.formulaId, windows }
   }),
 })
-
-/** The bytes with this hash; null if nobody has published them, or not by `toBlock`. */
-export async function readPublishedDocument(
-  { client, manifest }: Readable,
-  products: Address,
-  documentHash: Hex,
-  range: { toBlock?: bigint } = {},
-): Promise<Uint8Array | null> {
-  const [published] = await reading(() =>
-    readEvents(client, {
-      address: products,
-      abi: coverProductsAbi,
-      eventName: 'DocumentPublished',
-      args: { documentHash },
-      fromBlock: BigInt(manifest.deployedAtBlock),
-      ...range,
-      strict: true,
-    }),
-  )
-  return published ? hexToBytes(published.args.document) : null
-}
 
 /** @param current what the cover insures now */
 export async function describeDocument(

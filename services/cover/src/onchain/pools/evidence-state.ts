@@ -1,5 +1,7 @@
 /** The state of a cover's evidence in today's pools: the reading of each part, and the times that follow from it. */
 
+import { createClientReader } from '@nexus/actions/client-reader'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { AnchorState } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
@@ -7,10 +9,8 @@ import { deadlines, FALLBACK_SECONDS, projectWindow, type RulesVersion } from '@
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import type { Address } from 'viem'
 import { payoutAt } from '../../terms/formula.ts'
-import { createClientReader } from '../client-reader.ts'
 import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
 import { readClock } from '../history.ts'
-import { type Readable, reading } from '../reading.ts'
 import { combineBasket, listWindows } from './basket.ts'
 import type { OfferDescription } from './describe-offer.ts'
 import type { PartDescription, ProductDescription } from './describe-parts.ts'

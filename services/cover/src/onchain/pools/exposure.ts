@@ -1,8 +1,8 @@
+import { type Readable, reading } from '@nexus/actions/reading'
+import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { quorumOfBonds } from '../bonds.ts'
-import { publishedFeed, unlessUnreadable } from '../feed.ts'
-import { type Readable, reading } from '../reading.ts'
 import { type OfferedProduct, readCoverParts } from './parts.ts'
 import { coverAt, coverPoolsOf, tokenIdText } from './read.ts'
 

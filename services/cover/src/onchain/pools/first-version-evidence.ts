@@ -1,11 +1,12 @@
 /** The state of a cover's evidence in pools of the first version (docs/released/pools.md). */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { type AnchorState, isFinal } from '@nexus/chain/states'
 import { readWindow, type Window } from '../../terms/covers/counted.ts'
 import { certainFrom } from '../../terms/covers/expected.ts'
 import { payoutAt } from '../../terms/formula.ts'
 import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
 import { readClock, readHistory, readPausedSeconds } from '../history.ts'
-import { type Readable, reading } from '../reading.ts'
 import type { OfferDescription } from './describe-offer.ts'
 import type { EvidenceState } from './evidence-state.ts'
 import { readOpenedBlock } from './read.ts'

@@ -1,7 +1,7 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type Readable, reading } from '../reading.ts'
 import { type CoverDescription, describeCover } from './describe-cover.ts'
 import { coverPoolsOf, isCoverId, poolHoldings, tokenIdText } from './read.ts'
 

@@ -1,7 +1,8 @@
 /** Checks the IDs that users give. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
-import { type Readable, reading } from '../reading.ts'
 import { coverIdOf, coverPoolsOf, isCoverId, isPoolId, poolIdOf, tokenIdText } from './read.ts'
 
 /** The IDs of a pool's tokens differ in their last 16 bits, of which two are capital and one the premium shares. */

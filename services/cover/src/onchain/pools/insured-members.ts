@@ -1,7 +1,8 @@
 /** Compares a list of members with what they hold of a cover. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress, type Hex, isAddressEqual } from 'viem'
-import { type Readable, reading } from '../reading.ts'
 import { coverPoolsOf } from './read.ts'
 import { maxOf } from './shares.ts'
 

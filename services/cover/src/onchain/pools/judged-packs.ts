@@ -1,5 +1,7 @@
 /** Adds to the packs of a history what decides whether they count: their anchors, and proofs that they are false. */
 
+import { createClientReader } from '@nexus/actions/client-reader'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
@@ -8,9 +10,7 @@ import { readEvents } from '@nexus/runtime/events'
 import { readPackTimeline } from '@nexus/runtime/pools/evidence'
 import { type ListedPack, REPLACE_SECONDS, toPackFacts } from '@nexus/runtime/pools/rules'
 import { type Address, getAbiItem, type Hex, zeroAddress } from 'viem'
-import { createClientReader } from '../client-reader.ts'
 import type { ReadingWithin } from '../evidence.ts'
-import { type Readable, reading } from '../reading.ts'
 import type { WindowPack } from './packs.ts'
 
 type JudgedPack = ListedPack & { state: AnchorState }

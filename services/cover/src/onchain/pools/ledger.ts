@@ -1,9 +1,9 @@
+import { type Readable, reading } from '@nexus/actions/reading'
+import type { PoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, zeroAddress } from 'viem'
-import { type Readable, reading } from '../reading.ts'
 import { coverPoolsOf } from './read.ts'
 import { coverStatuses, type PoolCover } from './settle.ts'
 import { WAD } from './shares.ts'
-import type { PoolsVersion } from './version.ts'
 
 /** A sponsor pays a fixed part of each premium of an offer. */
 export interface Subsidy {

@@ -1,8 +1,9 @@
 /** Operators' bonds repay false evidence only for pools that the institutions have listed. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Hex, parseAbi } from 'viem'
-import { type Readable, reading } from '../reading.ts'
 
 const abi = parseAbi(['function listedAt(uint256 poolId) view returns (uint256)'])
 

@@ -1,7 +1,8 @@
 /** What a pool can expect to pay, by the documents of its offers. These are the seller's claims. */
+
+import type { Readable } from '@nexus/actions/reading'
 import type { Hex } from 'viem'
 import { checkPrice, statedLossPpm, type Underpricing } from '../../sale/check-price.ts'
-import type { Readable } from '../reading.ts'
 import { describeOffers, type OfferDescription } from './describe-offer.ts'
 import { describePool } from './describe-pool.ts'
 import { readOpening } from './read.ts'

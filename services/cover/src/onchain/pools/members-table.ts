@@ -1,4 +1,6 @@
 /** The members of a cooperative and their sums insured, from a table as people save it. */
+
+import type { Unit } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { columnName } from '@nexus/kit/tables/header'
 import { hasExtraCells, type ListOptions, openList, tidy } from '@nexus/kit/tables/list'
@@ -6,7 +8,6 @@ import { plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { type Address, getAddress } from 'viem'
 import { ACCOUNT_COLUMNS, accountOf, markOf } from '../../terms/distribution/households.ts'
-import type { Unit } from '../asset.ts'
 import { MAX_LISTED_MEMBERS, type Member } from './buy.ts'
 import { ONLY_PHONES } from './phone-members.ts'
 

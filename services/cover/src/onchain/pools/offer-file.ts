@@ -1,8 +1,10 @@
 /** One offer of a pool file: its schema, and the products that it needs. */
 
 import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
+import { assembleWording, type EncodedWording } from '@nexus/evidence/wording/wording'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
+import type { PoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
 import { requireMatchingFeed } from '../../sheet/check-terms.ts'
@@ -10,13 +12,11 @@ import { encodeOfferDocument } from '../../terms/offer-document.ts'
 import type { TermsDocument } from '../../terms/terms.ts'
 import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
 import { keepApplicable } from '../../wording/select.ts'
-import { assembleWording, type EncodedWording } from '../../wording/wording.ts'
 import { type Combine, combineModes, countWindows, type WindowedPeriod, type Windows } from './basket.ts'
 import { toOfferFacts } from './document.ts'
 import type { OfferTerms } from './pool-terms.ts'
 import { type Basket, basketIdOf, type Product, productIdOf, productOf, windowedProductIdOf } from './product.ts'
 import { requireSharedLimit } from './shared-limit.ts'
-import type { PoolsVersion } from './version.ts'
 
 /** A phase or place of a basket. */
 export interface PartDefinition {

@@ -1,5 +1,5 @@
+import type { Readable } from '@nexus/actions/reading'
 import { findWorstReplay, type StatedReplay, type Underpricing } from '../../sale/check-price.ts'
-import type { Readable } from '../reading.ts'
 import type { OfferDescription } from './describe-offer.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import { readIsListed } from './listing.ts'

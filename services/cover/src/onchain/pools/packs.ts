@@ -1,5 +1,7 @@
 /** Finds the evidence packs that the contracts must be shown. ICoverProducts.sol defines their order. */
 
+import { createClientReader } from '@nexus/actions/client-reader'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
@@ -8,10 +10,8 @@ import { type ProductHistory, type Shortened, shortenHistory } from '@nexus/runt
 import { chooseEvidence, deadlines, isBeforeDeadline } from '@nexus/runtime/pools/rules'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { type Address, type ContractFunctionReturnType, type Hex, zeroHash } from 'viem'
-import { createClientReader } from '../client-reader.ts'
 import { readingsWithin } from '../evidence.ts'
 import { readClock, readHistory } from '../history.ts'
-import { type Readable, reading } from '../reading.ts'
 import { listWindows, type Period, type WindowedPeriod } from './basket.ts'
 import { type CoverParts, type KnownDeployment, readCoverParts } from './parts.ts'
 import { coverAt, coverPoolsOf } from './read.ts'

@@ -1,12 +1,13 @@
 /** What a cover insures: the parts of a basket, or a single product as one part. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { type ContractReader, type PoolsVersion, readPoolsVersionAt } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, zeroHash } from 'viem'
-import { type Readable, reading } from '../reading.ts'
 import { type Combine, combineModes, type Period, type Windows } from './basket.ts'
 import type { Product } from './product.ts'
 import { coverPoolsOf } from './read.ts'
-import { type ContractReader, type PoolsVersion, readPoolsVersionAt } from './version.ts'
 
 export interface PartProduct {
   productId: Hex

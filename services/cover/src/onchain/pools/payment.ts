@@ -1,8 +1,8 @@
+import { paymentOf } from '@nexus/actions/approval'
+import { type Asset, amountText } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Sender, simulateCall, splitApproval } from '@nexus/actions/send-calls'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { paymentOf } from '../approval.ts'
-import { type Asset, amountText } from '../asset.ts'
-import type { PlannedCall } from '../planned-call.ts'
-import { type Sender, simulateCall, splitApproval } from '../send-calls.ts'
 
 /** The contracts keep amounts in 96 bits. */
 const MAX_ASSETS = 2n ** 96n - 1n

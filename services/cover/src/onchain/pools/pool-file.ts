@@ -1,10 +1,13 @@
 /** The pool file of docs/reference/cover-files.md. */
 
+import { type Asset, findAsset } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
+import { type PoolsVersion, readPoolsVersion, takesCumulativeReadings } from '@nexus/runtime/pools/version'
 import { isCumulative } from '@nexus/runtime/pools/windows'
 import type { Address } from 'viem'
 import { z } from 'zod'
@@ -12,10 +15,7 @@ import { addAuthorShares } from '../../marketplace/sale.ts'
 import { originSchema, type PoolOrigin } from '../../programme/origin.ts'
 import type { PricedHistory, RehearsalSource } from '../../rehearsal/result.ts'
 import type { FeedCatalogue } from '../../terms/written.ts'
-import { type Asset, findAsset } from '../asset.ts'
 import { quorumOfBonds } from '../bonds.ts'
-import { findPremiumFees } from '../fees/payments.ts'
-import { type Readable, reading } from '../reading.ts'
 import {
   addressSchema,
   bpsSchema,
@@ -27,7 +27,7 @@ import {
   withPlace,
 } from './offer-file.ts'
 import { type PoolTerms, type PremiumShare, shareKinds } from './pool-terms.ts'
-import { type PoolsVersion, readPoolsVersion, takesCumulativeReadings } from './version.ts'
+import { findPremiumFees } from './premium-fees.ts'
 
 export type { OfferDefinition, PartDefinition, PlannedOffer } from './offer-file.ts'
 

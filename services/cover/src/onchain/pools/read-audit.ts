@@ -1,8 +1,8 @@
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import type { Readable } from '@nexus/actions/reading'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { erc20Abi } from 'viem'
-import { type Asset, assetAt } from '../asset.ts'
-import type { Readable } from '../reading.ts'
 import { auditPools, type PoolAudit } from './audit.ts'
 import { coverPoolsOf, tokenIdText } from './read.ts'
 

@@ -1,8 +1,9 @@
 /** Anyone can name any account as the manager of a pool. It is the pool's seller only once it has consented. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
+import { type PoolsVersion, readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hash, type Hex, isAddressEqual, type PublicClient, zeroAddress } from 'viem'
-import { type Readable, reading } from '../reading.ts'
 import { coverPoolsOf, findOpening } from './read.ts'
-import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
 interface SellerReader {
   manifest: Readable['manifest']

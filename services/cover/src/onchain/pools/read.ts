@@ -1,17 +1,19 @@
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { type Asset, assetAt } from '@nexus/actions/asset'
+import { type Readable, reading } from '@nexus/actions/reading'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { type EventClient, readEvents } from '@nexus/runtime/events'
+import { coverPoolsOf } from '@nexus/runtime/pools/contract'
 import { type Address, type Hash, type Hex, toHex, zeroAddress } from 'viem'
 import { decodeFormula, type Formula } from '../../terms/formula.ts'
 import type { Terms } from '../../terms/terms.ts'
-import { type Asset, assetAt } from '../asset.ts'
-import { type Readable, reading } from '../reading.ts'
-import { unlessRefused } from '../unless-refused.ts'
 import { decodePoolTerms, type PoolTerms } from './pool-terms.ts'
 import { coverStatuses, type PoolCover, type Product } from './settle.ts'
+
+export { coverPoolsOf }
 
 const INDEX_MASK = 0xffffn
 /** The tokens of a pool, by the last 16 bits of their IDs: junior and senior capital, a cover for each offer, and last the premium shares. */
@@ -25,16 +27,6 @@ export const poolIdOf = (coverId: Hex): Hex => tokenIdText(BigInt(coverId) & ~IN
 export const isCoverId = (id: bigint): boolean =>
   id < 2n ** 256n && (id & INDEX_MASK) >= FIRST_COVER && (id & INDEX_MASK) !== INDEX_MASK
 export const premiumSharesId = (poolId: Hex): Hex => tokenIdText(BigInt(poolId) + INDEX_MASK)
-
-/** @throws NexusError `no-cover-pools` */
-export function coverPoolsOf({ contracts }: Pick<Manifest, 'contracts'>): {
-  address: Address
-  abi: typeof coverPoolsAbi
-} {
-  const address = contracts?.['CoverPools']
-  if (address) return { address, abi: coverPoolsAbi }
-  throw inputError('no-cover-pools', 'this chain has no pools with fixed offers: the manifest does not list them')
-}
 
 /** A pool that sells covers at fixed prices. */
 export interface OfferPool {

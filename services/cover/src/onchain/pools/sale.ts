@@ -1,8 +1,9 @@
 /** Whether an offer can be bought now, and how much of it. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { type Address, type Hex, parseAbi } from 'viem'
 import { findPackSuspension, type PackSuspension, readCoverPacks } from '../../marketplace/sale.ts'
-import { type Readable, reading } from '../reading.ts'
 import type { FeedReader } from './describe-parts.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import type { Subsidy } from './ledger.ts'

@@ -1,6 +1,6 @@
 /** How a pool's season has turned out, from the chain alone. */
 
-import { type Readable, reading } from '../reading.ts'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { readCoverLedger } from './ledger.ts'
 import { coverPoolsOf } from './read.ts'
 import { isSeasonOver } from './realised-return.ts'

@@ -1,10 +1,10 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf, isFinal } from '@nexus/chain/states'
 import { type Address, type ContractFunctionReturnType, decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import type { ListedPack } from '../../terms/covers/counted.ts'
-import type { PlannedCall } from '../planned-call.ts'
 
 /** A cover of `CoverPools`, as the contract has it. */
 export type PoolCover = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'coverOf'>

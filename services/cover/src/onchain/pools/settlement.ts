@@ -1,16 +1,16 @@
+import type { Asset } from '@nexus/actions/asset'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { isMarker } from '@nexus/runtime/pools/checkpoints'
+import { type PoolsVersion, readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
-import type { Asset } from '../asset.ts'
-import type { PlannedCall } from '../planned-call.ts'
-import { type Sender, simulateCall } from '../send-calls.ts'
 import { type CoverLedger, firstVersionLedger, holdersRefund, readCoverLedger, toCoverLedger } from './ledger.ts'
 import { type CoverOutcome, coverOutcome } from './outcome.ts'
 import { findPacksOrStep } from './packs.ts'
 import { coverPoolsOf, readOpenCover } from './read.ts'
 import { coverAfter, coverStatuses, type Pack, type PoolCover, settleCall, trySettleCall } from './settle.ts'
 import { payoutOf } from './shares.ts'
-import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
 /** A cover after its settlement. The amounts are those of all holders together. */
 export interface Settlement {

@@ -1,7 +1,7 @@
+import { type Readable as Network, reading } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type Readable as Network, reading } from '../reading.ts'
 import { poolIdOf } from './audit.ts'
 import { readProductsOnFeed } from './products-on-feed.ts'
 

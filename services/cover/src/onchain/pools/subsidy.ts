@@ -1,19 +1,19 @@
 /** What the sponsor of an offer can do: fill its budget, name the seller, and take back what is not spent. */
 
+import type { Asset } from '@nexus/actions/asset'
+import { createClientReader } from '@nexus/actions/client-reader'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import type { Readable } from '@nexus/actions/reading'
+import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
+import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import type { Asset } from '../asset.ts'
-import { createClientReader } from '../client-reader.ts'
-import type { PlannedCall } from '../planned-call.ts'
-import type { Readable } from '../reading.ts'
-import { type Sender, simulateCall } from '../send-calls.ts'
 import { fundSubsidyCall, withdrawSubsidyCall } from './calls.ts'
 import { readCoverLedger, type Subsidy } from './ledger.ts'
 import { planPayment, requireAmount } from './payment.ts'
 import { coverAt, coverIdsOf, coverPoolsOf, poolIdOf, viewOfferPool } from './read.ts'
-import { readPoolsVersion } from './version.ts'
 
 /** Null if the offer has no sponsor. */
 export async function readSubsidy(network: Readable, coverId: Hex): Promise<Subsidy | null> {

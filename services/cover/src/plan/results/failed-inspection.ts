@@ -1,9 +1,9 @@
+import { type Readable, reading } from '@nexus/actions/reading'
 import { readStation } from '@nexus/evidence/stations/records/register'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import type { Window } from '@nexus/kit/observation'
 import type { Hex } from 'viem'
-import { type Readable, reading } from '../../onchain/reading.ts'
 
 /**
  * The time of the last failed inspection that puts a part of a period in doubt, by today's register; null if there is none.

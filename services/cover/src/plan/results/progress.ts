@@ -1,4 +1,6 @@
 /** What a site has achieved so far, by the code that operators run. It is no evidence: a receiver can show more readings later. */
+
+import type { Readable } from '@nexus/actions/reading'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { metricOf, obtainRecords, recordsBytes } from '@nexus/evidence/stations/records/obtain'
@@ -7,7 +9,6 @@ import type { Observation, Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { CAUSES, type Cause } from '../../../../../oracles/sources/stations/v5/meters.ts'
-import type { Readable } from '../../onchain/reading.ts'
 
 /** The time that earned nothing, by its cause. */
 export type LostSeconds = Record<Cause, number> & { replaced?: number }

@@ -1,4 +1,6 @@
 /** Whether the sites of a plan can earn, by the register of stations. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { type RegisteredStation, readStation } from '@nexus/evidence/stations/records/register'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
@@ -6,7 +8,6 @@ import { NexusError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { type Hex, isAddressEqual, zeroHash } from 'viem'
 import { inspectedAt } from '../../../../../oracles/sources/stations/v5/inspection.ts'
-import { type Readable, reading } from '../../onchain/reading.ts'
 import { feedOfSite } from './feed.ts'
 import { RESULTS, type ResultUnit } from './pays.ts'
 import { type Progress, type ProgressDeps, readProgress } from './progress.ts'

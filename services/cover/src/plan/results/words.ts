@@ -1,8 +1,9 @@
 /** A plan for results in plain words. */
+
+import { amountText } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import type { Window } from '@nexus/kit/observation'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { amountText } from '../../onchain/asset.ts'
 import { payoutAt } from '../../terms/formula.ts'
 import { periodText } from '../../terms/offer-document.ts'
 import { MONEY_DECIMALS, RESULT_DECIMALS } from './pays.ts'

@@ -1,4 +1,4 @@
-import type { Duty, DutyArea, DutyContext } from '@nexus/cover/onchain/actions/duty'
+import type { Duty, DutyArea, DutyContext } from '@nexus/actions/duty'
 import { isAddressEqual } from 'viem'
 import { collect, hear, hold, holdCommittee, open } from '../actions.ts'
 import { listRulingDecisions } from '../decisions.ts'

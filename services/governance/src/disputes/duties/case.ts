@@ -1,5 +1,5 @@
+import type { DutyContext } from '@nexus/actions/duty'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
-import type { DutyContext } from '@nexus/cover/onchain/actions/duty'
 import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { readFinding } from '../../grievance/finding.ts'

@@ -1,4 +1,4 @@
-import type { DutyKind } from '@nexus/cover/onchain/actions/duty'
+import type { DutyKind } from '@nexus/actions/duty'
 import { proposeCommittee } from '../../committee/actions.ts'
 import { collect, hear, hold, open } from '../actions.ts'
 import { extend, liftHold, overrule, rule } from '../ruling-actions.ts'

@@ -1,5 +1,5 @@
 /** An operator learns what becomes of the packs that it signed, and checks those that it did not. */
-import { type Duty, toDuty } from '@nexus/cover/onchain/actions/duty'
+import { type Duty, toDuty } from '@nexus/actions/duty'
 import { isAddressEqual } from 'viem'
 import { eventsNamed, readSignedPacks } from '../log.ts'
 import { say } from '../messages.ts'

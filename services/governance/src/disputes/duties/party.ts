@@ -1,8 +1,9 @@
 /** The duties of whoever paid the bond of a dispute. */
+
+import { type Duty, toDuty } from '@nexus/actions/duty'
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import { type Duty, toDuty } from '@nexus/cover/onchain/actions/duty'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { eventsNamed } from '../log.ts'

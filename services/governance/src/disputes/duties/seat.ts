@@ -1,9 +1,10 @@
 /** The duties of those who rule. A lie pays if nobody acts, and a bribed panel takes honest bonds. */
+
+import { type Duty, toDuty } from '@nexus/actions/duty'
+import type { Message } from '@nexus/actions/message'
+import { readReasons } from '@nexus/actions/reasons'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
-import { type Duty, toDuty } from '@nexus/cover/onchain/actions/duty'
-import type { Message } from '@nexus/cover/onchain/actions/message'
-import { readReasons } from '@nexus/cover/onchain/actions/reasons'
-import { readBondLedger } from '@nexus/cover/onchain/operator-bonds/ledger'
+import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import type { Hex } from 'viem'
 import { listProposedCommittees } from '../../committee/proposed.ts'
 import { readAnsweringBonds, readFindingHoldEnd } from '../../grievance/finding.ts'

@@ -1,8 +1,9 @@
 /** The steps that anyone can take: drawing a panel, counting its votes, closing. */
+
+import { type ActionCall, actionCall, defineAction, inOrder } from '@nexus/actions/action'
+import { optionalField } from '@nexus/actions/fields'
+import { type Message, refusal } from '@nexus/actions/message'
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
-import { type ActionCall, actionCall, defineAction, inOrder } from '@nexus/cover/onchain/actions/action'
-import { optionalField } from '@nexus/cover/onchain/actions/fields'
-import { type Message, refusal } from '@nexus/cover/onchain/actions/message'
 import { findMissingRound } from '../awaited-draw.ts'
 import { type CaseStanding, caseStanding } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'

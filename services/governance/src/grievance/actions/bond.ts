@@ -1,7 +1,7 @@
 /** The bond from which a respondent pays what complaints award. */
-import { defineAction } from '@nexus/cover/onchain/actions/action'
-import { addressField, optionalField, timeField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
+import { defineAction } from '@nexus/actions/action'
+import { addressField, optionalField, timeField } from '@nexus/actions/fields'
+import { amountValue, refusal } from '@nexus/actions/message'
 import { readGrievanceToken } from '../accounts.ts'
 import { canCommit } from '../bonds.ts'
 import { grievanceContracts } from '../contracts.ts'

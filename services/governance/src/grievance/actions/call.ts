@@ -1,9 +1,10 @@
 /** Plans one call of the grievance contracts. The contracts own the rules, which differ between releases, so a check asks them. */
+
+import { type ActionCall, type ActionContext, actionCall, inOrder } from '@nexus/actions/action'
+import { paymentOf } from '@nexus/actions/approval'
+import { amountValue, type Message, refusal } from '@nexus/actions/message'
+import { say as sayCommon } from '@nexus/actions/messages'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
-import { type ActionCall, type ActionContext, actionCall, inOrder } from '@nexus/cover/onchain/actions/action'
-import { amountValue, type Message, refusal } from '@nexus/cover/onchain/actions/message'
-import { say as sayCommon } from '@nexus/cover/onchain/actions/messages'
-import { paymentOf } from '@nexus/cover/onchain/approval'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Abi, decodeErrorResult, encodeFunctionData, type Hex } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'

@@ -1,12 +1,5 @@
-import {
-  type ActionField,
-  amountField,
-  hashField,
-  idField,
-  optionalField,
-  textField,
-} from '@nexus/cover/onchain/actions/fields'
-import type { Message } from '@nexus/cover/onchain/actions/message'
+import { type ActionField, amountField, hashField, idField, optionalField, textField } from '@nexus/actions/fields'
+import type { Message } from '@nexus/actions/message'
 import type { Hex } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'
 import { say } from '../messages.ts'

@@ -1,8 +1,8 @@
 /** The steps of a hearing on evidence, once it is requested. */
-import { actionCall, defineAction, inOrder } from '@nexus/cover/onchain/actions/action'
-import { choiceField, textField, withHint } from '@nexus/cover/onchain/actions/fields'
-import { type Message, refusal } from '@nexus/cover/onchain/actions/message'
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
+import { actionCall, defineAction, inOrder } from '@nexus/actions/action'
+import { choiceField, textField, withHint } from '@nexus/actions/fields'
+import { type Message, refusal } from '@nexus/actions/message'
+import { hashReason } from '@nexus/actions/reasons'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Hex, isAddressEqual, stringToBytes } from 'viem'
 import { grievanceContracts } from '../contracts.ts'

@@ -1,10 +1,11 @@
 /** Carrying out a ruling, and collecting its money. */
+
+import { actionCall, defineAction, inOrder } from '@nexus/actions/action'
+import { assetAt } from '@nexus/actions/asset'
+import { addressField, textField } from '@nexus/actions/fields'
+import { amountValue, refusal, tooEarly } from '@nexus/actions/message'
+import { hashReason } from '@nexus/actions/reasons'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
-import { actionCall, defineAction, inOrder } from '@nexus/cover/onchain/actions/action'
-import { addressField, textField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal, tooEarly } from '@nexus/cover/onchain/actions/message'
-import { hashReason } from '@nexus/cover/onchain/actions/reasons'
-import { assetAt } from '@nexus/cover/onchain/asset'
 import { zeroAddress } from 'viem'
 import { grievanceContracts } from '../contracts.ts'
 import { say } from '../messages.ts'

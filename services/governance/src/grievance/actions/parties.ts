@@ -1,5 +1,5 @@
 /** What the two sides of a complaint do. */
-import { defineAction } from '@nexus/cover/onchain/actions/action'
+import { defineAction } from '@nexus/actions/action'
 import {
   addressField,
   choiceField,
@@ -8,8 +8,8 @@ import {
   idField,
   optionalField,
   timeField,
-} from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
+} from '@nexus/actions/fields'
+import { amountValue, refusal } from '@nexus/actions/message'
 import { isAddressEqual, zeroHash } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'
 import { readShortfall } from '../bonds.ts'

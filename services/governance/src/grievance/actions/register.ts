@@ -1,8 +1,8 @@
 /** Joining and leaving the register of arbiters. */
-import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
-import { type ActionField, addressField, flagField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, Refusal } from '@nexus/cover/onchain/actions/message'
-import { assetAt } from '@nexus/cover/onchain/asset'
+import { actionCall, defineAction } from '@nexus/actions/action'
+import { assetAt } from '@nexus/actions/asset'
+import { type ActionField, addressField, flagField } from '@nexus/actions/fields'
+import { amountValue, Refusal } from '@nexus/actions/message'
 import { type Hex, isHash, pad } from 'viem'
 import { ARBITRATION, listCredentials } from '../../credentials.ts'
 import { arbiterBond } from '../case.ts'

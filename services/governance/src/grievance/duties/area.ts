@@ -1,4 +1,4 @@
-import type { Duty, DutyArea, DutyContext } from '@nexus/cover/onchain/actions/duty'
+import type { Duty, DutyArea, DutyContext } from '@nexus/actions/duty'
 import { readGrievanceToken } from '../accounts.ts'
 import { commitBond, giveNotice, keepBond, postBond } from '../actions/bond.ts'
 import { recuseFromHearing } from '../actions/hearing.ts'

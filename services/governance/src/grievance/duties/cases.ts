@@ -1,7 +1,8 @@
 /** The duties in one complaint. */
-import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
-import { amountValue, type Message } from '@nexus/cover/onchain/actions/message'
-import type { Unit } from '@nexus/cover/onchain/asset'
+
+import type { Unit } from '@nexus/actions/asset'
+import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
+import { amountValue, type Message } from '@nexus/actions/message'
 import { isAddressEqual } from 'viem'
 import { caseStepOf } from '../actions/advance.ts'
 import { onCase } from '../actions/fields.ts'

@@ -1,6 +1,7 @@
 /** The duties in one hearing on evidence: of its arbiters, and of whoever requested it. */
-import type { Duty, DutyContext } from '@nexus/cover/onchain/actions/duty'
-import type { Unit } from '@nexus/cover/onchain/asset'
+
+import type { Unit } from '@nexus/actions/asset'
+import type { Duty, DutyContext } from '@nexus/actions/duty'
 import { type Hex, isAddressEqual } from 'viem'
 import { onHearing } from '../actions/fields.ts'
 import { readHearingStep } from '../actions/hearing.ts'

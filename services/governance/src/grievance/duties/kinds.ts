@@ -1,5 +1,5 @@
-import type { DeclaredAction } from '@nexus/cover/onchain/actions/action'
-import type { DutyKind, DutyRole } from '@nexus/cover/onchain/actions/duty'
+import type { DeclaredAction } from '@nexus/actions/action'
+import type { DutyKind, DutyRole } from '@nexus/actions/duty'
 import { advanceCase } from '../actions/advance.ts'
 import { releaseBond } from '../actions/bond.ts'
 import { advanceHearing, commitVote, revealVote } from '../actions/hearing.ts'

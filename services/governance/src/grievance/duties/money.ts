@@ -1,7 +1,8 @@
 /** Money to collect, and stakes and bonds whose time has come. */
-import { type Duty, type DutyContext, toDuty } from '@nexus/cover/onchain/actions/duty'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
-import type { Unit } from '@nexus/cover/onchain/asset'
+
+import type { Unit } from '@nexus/actions/asset'
+import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
+import { amountValue } from '@nexus/actions/message'
 import { type Address, isAddressEqual } from 'viem'
 import { owedTo } from '../accounts.ts'
 import { describeBond } from '../bonds.ts'

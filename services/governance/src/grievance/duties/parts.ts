@@ -1,7 +1,8 @@
 /** Finds an account's parts in complaints and hearings, with one request. */
+
+import type { DutyContext } from '@nexus/actions/duty'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
-import type { DutyContext } from '@nexus/cover/onchain/actions/duty'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAbiItem, type Hex, isAddressEqual } from 'viem'
 import { ARBITRATION } from '../../credentials.ts'

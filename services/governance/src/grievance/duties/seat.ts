@@ -1,7 +1,8 @@
 /** An arbiter's duty on a panel. Complaints and hearings have the same. */
-import { type Duty, type DutyKind, toDuty } from '@nexus/cover/onchain/actions/duty'
-import { amountValue, type Message } from '@nexus/cover/onchain/actions/message'
-import type { Unit } from '@nexus/cover/onchain/asset'
+
+import type { Unit } from '@nexus/actions/asset'
+import { type Duty, type DutyKind, toDuty } from '@nexus/actions/duty'
+import { amountValue, type Message } from '@nexus/actions/message'
 import type { SeatView } from '../case.ts'
 import type { HearingView } from '../hearing.ts'
 import { say } from '../messages.ts'

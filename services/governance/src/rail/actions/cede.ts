@@ -1,7 +1,8 @@
 /** The calls by which a rail buys reinsurance. */
+
+import { amountText } from '@nexus/actions/asset'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { approveCall } from '@nexus/chain/token'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { buyCall } from '@nexus/cover/onchain/pools/calls'
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'

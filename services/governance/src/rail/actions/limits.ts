@@ -1,7 +1,8 @@
 /** What would make a proposal fail after its vote is refused before it. */
+
+import { amountText } from '@nexus/actions/asset'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { amountText } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'

@@ -1,6 +1,7 @@
 /** The calls by which a rail admits and removes members. */
+
+import { refusal } from '@nexus/actions/message'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { refusal } from '@nexus/cover/onchain/actions/message'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, toFunctionSelector } from 'viem'
 import type { Call } from '../../call.ts'

@@ -1,12 +1,12 @@
 /** Turns a ready-made proposal into its calls. */
 
+import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
-import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { type Abi, decodeFunctionData, encodeFunctionData, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'

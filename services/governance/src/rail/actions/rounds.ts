@@ -1,11 +1,11 @@
 /** The calls by which a rail opens, funds and reviews a round. */
 
+import { unlessRefused } from '@nexus/actions/unless-refused'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { inputError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
 import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, parseAbi, zeroHash } from 'viem'

@@ -1,7 +1,7 @@
 /** Says in words what the calls of a rail do. The sentences hold no text of a proposer. */
 
+import { amountText, type Unit } from '@nexus/actions/asset'
 import { listGenerations } from '@nexus/chain/generations'
-import { amountText, type Unit } from '@nexus/cover/onchain/asset'
 import { decodeLayerId } from '@nexus/cover/onchain/facilities/layers'
 import { describeFacility, isFacility } from '@nexus/cover/onchain/facilities/read'
 import { coverIdOf, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'

@@ -1,8 +1,9 @@
 /** What an account does about its own membership and its own vote. */
+
+import { type ActionContext, type ActionPlan, defineAction } from '@nexus/actions/action'
+import { addressField, numberField, optionalField, withHint } from '@nexus/actions/fields'
+import { type Message, refusal } from '@nexus/actions/message'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { type ActionContext, type ActionPlan, defineAction } from '@nexus/cover/onchain/actions/action'
-import { addressField, numberField, optionalField, withHint } from '@nexus/cover/onchain/actions/fields'
-import { type Message, refusal } from '@nexus/cover/onchain/actions/message'
 import { isAddressEqual } from 'viem'
 import type { Rail } from '../../contracts.ts'
 import { say } from '../messages.ts'

@@ -1,8 +1,8 @@
 /** What members, the guardian and anybody else do with a proposal. */
-import { type ActionCall, type ActionContext, defineAction } from '@nexus/cover/onchain/actions/action'
-import { choiceField, idField, optionalField, reasonField } from '@nexus/cover/onchain/actions/fields'
-import { type Message, Refusal } from '@nexus/cover/onchain/actions/message'
-import type { Sender } from '@nexus/cover/onchain/send-calls'
+import { type ActionCall, type ActionContext, defineAction } from '@nexus/actions/action'
+import { choiceField, idField, optionalField, reasonField } from '@nexus/actions/fields'
+import { type Message, Refusal } from '@nexus/actions/message'
+import type { Sender } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { planObjection, readVotingPower, type Support, stepCall, voteCall } from '../calls.ts'
 import { describeRailProposal, type RailProposalDescription } from '../describe.ts'

@@ -1,8 +1,8 @@
 /** Making a proposal. */
-import { type ActionCall, type ActionContext, defineAction } from '@nexus/cover/onchain/actions/action'
-import { type ActionField, addressesField, optionalField, reasonField } from '@nexus/cover/onchain/actions/fields'
-import { refusal } from '@nexus/cover/onchain/actions/message'
-import type { Sender } from '@nexus/cover/onchain/send-calls'
+import { type ActionCall, type ActionContext, defineAction } from '@nexus/actions/action'
+import { type ActionField, addressesField, optionalField, reasonField } from '@nexus/actions/fields'
+import { refusal } from '@nexus/actions/message'
+import type { Sender } from '@nexus/actions/send-calls'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
 import type { Call } from '../../call.ts'
 import { parseCalls } from '../../calls-file.ts'

@@ -1,9 +1,10 @@
 /** How money gets into a treasury. */
+
+import { actionCall, defineAction } from '@nexus/actions/action'
+import { type Asset, findAsset, readBalance } from '@nexus/actions/asset'
+import { type ActionField, amountField, optionalField } from '@nexus/actions/fields'
+import { amountValue, refusal } from '@nexus/actions/message'
 import { transferCall } from '@nexus/chain/token'
-import { actionCall, defineAction } from '@nexus/cover/onchain/actions/action'
-import { type ActionField, amountField, optionalField } from '@nexus/cover/onchain/actions/fields'
-import { amountValue, refusal } from '@nexus/cover/onchain/actions/message'
-import { type Asset, findAsset, readBalance } from '@nexus/cover/onchain/asset'
 import { isAddress } from 'viem'
 import type { Network, Rail } from '../../contracts.ts'
 import { readLoggedProposals } from '../activity.ts'

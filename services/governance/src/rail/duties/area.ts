@@ -1,6 +1,6 @@
 /** The duties of the members of rails, of their delegates and envoys, and of guardians. */
-import { type Duty, type DutyArea, type DutyContext, toDuty } from '@nexus/cover/onchain/actions/duty'
-import { amountValue } from '@nexus/cover/onchain/actions/message'
+import { type Duty, type DutyArea, type DutyContext, toDuty } from '@nexus/actions/duty'
+import { amountValue } from '@nexus/actions/message'
 import type { Rail } from '../../contracts.ts'
 import { type LoggedProposal, mayBeOpen, readLoggedProposals } from '../activity.ts'
 import { numberOf } from '../declared/common.ts'

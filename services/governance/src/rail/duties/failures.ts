@@ -1,6 +1,7 @@
 /** Apply repeats no failed proposal. So a season would go without its pool or layer, unless somebody hears of the failure. */
+
+import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { type Duty, type DutyContext, toDuty } from '@nexus/cover/onchain/actions/duty'
 import { isAddressEqual } from 'viem'
 import { expiryOf, type LoggedProposal } from '../activity.ts'
 import { numberOf } from '../declared/common.ts'

@@ -1,4 +1,4 @@
-import type { Duty, DutyKind } from '@nexus/cover/onchain/actions/duty'
+import type { Duty, DutyKind } from '@nexus/actions/duty'
 import type { Network } from '../../contracts.ts'
 import { changeLines } from '../../watch/lines.ts'
 import { delegate, undelegate } from '../declared/membership.ts'

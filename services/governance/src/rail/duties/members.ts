@@ -1,6 +1,7 @@
 /** What memberships that begin and end ask of a member. */
+
+import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { type Duty, type DutyContext, toDuty } from '@nexus/cover/onchain/actions/duty'
 import { readEvents } from '@nexus/runtime/events'
 import type { Rail } from '../../contracts.ts'
 import { type LoggedProposal, type Membership, railsBy } from '../activity.ts'

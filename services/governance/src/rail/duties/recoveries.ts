@@ -1,7 +1,8 @@
 /** What the recovery of a quorum asks of those who had votes when it was requested. */
+
+import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { type Duty, type DutyContext, toDuty } from '@nexus/cover/onchain/actions/duty'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { type Rail, railsOf } from '../../contracts.ts'

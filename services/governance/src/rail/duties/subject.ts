@@ -1,5 +1,5 @@
 /** What a proposal is about, in our own words: its most dangerous call, and the money that it moves. */
-import { amountValue, type Message } from '@nexus/cover/onchain/actions/message'
+import { amountValue, type Message } from '@nexus/actions/message'
 import type { Address } from 'viem'
 import type { Network } from '../../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../../decode.ts'

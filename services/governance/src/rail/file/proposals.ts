@@ -1,6 +1,7 @@
 /** The proposals that come from a rail's file. Their texts name the file and each motion, so the chain is the only record. */
+
+import { readDocument } from '@nexus/actions/documents'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { readDocument } from '@nexus/cover/onchain/documents'
 import { type Hex, isHash } from 'viem'
 import type { Network, Rail } from '../../contracts.ts'
 import { type Created, createdProposals } from '../list.ts'

@@ -1,5 +1,5 @@
 /** A client for one look at the chain. It asks each question once, and joins those of all its readers into few requests. */
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { EventFilter } from '@nexus/runtime/late-events'
 import type { Call } from '@nexus/runtime/multicall-batches'

@@ -1,5 +1,5 @@
 /** Turns what was gathered into the notices that a recipient has not had yet. */
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import type { Duty } from '@nexus/actions/duty'
 import { indented } from '@nexus/governance/watch/lines'
 import type { News } from '@nexus/governance/watch/read-news'
 import { printable } from '@nexus/kit/printable'

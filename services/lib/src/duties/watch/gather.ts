@@ -1,5 +1,5 @@
 /** Reads all that concerns one recipient. */
-import type { Duty } from '@nexus/cover/onchain/actions/duty'
+import type { Duty } from '@nexus/actions/duty'
 import { seatsOf } from '@nexus/governance/awaited-votes'
 import { findReleasedNotices, isForInstitutions } from '@nexus/governance/legacy/watch/watch'
 import { readSeats } from '@nexus/governance/seats'

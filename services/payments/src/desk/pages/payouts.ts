@@ -1,6 +1,6 @@
 /** Payouts on chain: from the money that people are owed to the two signatures. */
 
-import { amountText } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/actions/asset'
 import { moneyText } from '../../currency.ts'
 import { checkLimits } from '../../limits.ts'
 import { listPending } from '../../payouts/batches.ts'

@@ -1,8 +1,9 @@
 /** Gets back the money of lines whose provider is silent, or whose "paid" was false. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { requireRun } from '@nexus/cover/runs/history'
 import { readStates } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'

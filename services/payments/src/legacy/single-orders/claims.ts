@@ -1,7 +1,8 @@
 /** Which tokens of a person's own account are promised at which rate. */
+
+import { reading } from '@nexus/actions/reading'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
-import { reading } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'

@@ -1,5 +1,5 @@
 /** Single orders, for the money in people's own accounts. */
-import { reading } from '@nexus/cover/onchain/reading'
+import { reading } from '@nexus/actions/reading'
 import { type Address, type LocalAccount, zeroHash } from 'viem'
 import { ordersAt } from '../../fiat-bridge/contract.ts'
 import { railOf } from '../../fiat-bridge/files.ts'

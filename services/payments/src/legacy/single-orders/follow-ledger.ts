@@ -1,5 +1,5 @@
-import { assetAt, isListedAsset } from '@nexus/cover/onchain/asset'
-import { reading } from '@nexus/cover/onchain/reading'
+import { assetAt, isListedAsset } from '@nexus/actions/asset'
+import { reading } from '@nexus/actions/reading'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { IS_TRANSFERRED } from '../../book/transfers.ts'

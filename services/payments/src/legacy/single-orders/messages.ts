@@ -1,7 +1,7 @@
 /** What the officers sign for a batch's single orders, and the calls that bring them on chain. */
 
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { Store } from '@nexus/runtime/sqlite'
 import { concat, encodeFunctionData, type Hex, keccak256, type TypedDataDefinition, zeroHash } from 'viem'
 import { orderTypedData } from '../../fiat-bridge/order.ts'

@@ -1,8 +1,8 @@
 /** Gets back the money of single orders whose provider is silent, or whose "paid" was false. */
 
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { reading } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { reading } from '@nexus/cover/onchain/reading'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { httpTransport } from '@nexus/runtime/transport'
 import { decodeFunctionData, encodeFunctionData } from 'viem'

@@ -1,6 +1,6 @@
 /** What every approver checks of a run, in a browser too. */
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { openCall } from '@nexus/cover/runs/calls'
 import { checkRun } from '@nexus/cover/runs/check'
 import { loadList } from '@nexus/cover/runs/list'

@@ -1,7 +1,7 @@
 /** Makes the ledger say what the chain says of the programme's runs. A run that has not changed costs nothing. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { assetAt } from '@nexus/cover/onchain/asset'
-import { reading } from '@nexus/cover/onchain/reading'
+import { assetAt } from '@nexus/actions/asset'
+import { reading } from '@nexus/actions/reading'
 import { LINES } from '@nexus/cover/runs/formats'
 import { lastRunOf, readBasis } from '@nexus/cover/runs/funding'
 import { isSameOfficers, type Officers } from '@nexus/cover/runs/groups'

@@ -1,7 +1,8 @@
 /** Anybody can enrol a group for two officers, give it money, and add to its cover. None of that may stop their runs. */
+
+import { type Readable, reading } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { perOwner } from '@nexus/cover/runs/cache'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 

@@ -1,6 +1,6 @@
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { dueFunctionOf, readUnfinishedRuns } from '@nexus/cover/runs/late'
 import { readProviderDeposit } from '../../fiat-bridge/contract.ts'
 

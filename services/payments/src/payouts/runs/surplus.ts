@@ -1,7 +1,8 @@
 /** What a group's cover has paid for nobody, as when a stranger added to it, belongs to its seller. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, reading } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { type Address, isAddressEqual } from 'viem'

@@ -1,5 +1,5 @@
 /** The groups and runs of a programme. */
-import type { Readable } from '@nexus/cover/onchain/reading'
+import type { Readable } from '@nexus/actions/reading'
 import { isSameOfficers, type Officers, type Origin } from '@nexus/cover/runs/groups'
 import { type RunsReader, runsOf } from '@nexus/cover/runs/reader'
 import type { RunsView } from '@nexus/cover/runs/view'

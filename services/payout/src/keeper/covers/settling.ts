@@ -1,4 +1,4 @@
-import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Head } from '@nexus/runtime/chain'
 import type { Submit } from '@nexus/runtime/submit'

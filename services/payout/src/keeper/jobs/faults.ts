@@ -1,10 +1,10 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { unpackHeader } from '@nexus/kit/report'
 import { type Chain, readChain } from '@nexus/runtime/chain'
 import { isHex } from 'viem'
-import { anchoredReport } from '../../reconstruct/anchored-report.ts'
 import { DAY, eventsOf, HOUR, type Job, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
 

@@ -1,7 +1,7 @@
 /** Derives what a cover of the second version was due at a settlement. It never asks a contract for that. */
 
+import { createClientReader } from '@nexus/actions/client-reader'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { createClientReader } from '@nexus/cover/onchain/client-reader'
 import { combineBasket, listWindows } from '@nexus/cover/onchain/pools/basket'
 import type { CoverPart, CoverParts, PartProduct } from '@nexus/cover/onchain/pools/parts'
 import { payoutAt } from '@nexus/cover/terms/formula'

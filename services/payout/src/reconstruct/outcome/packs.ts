@@ -1,10 +1,10 @@
 /** The packs of a cover's windows, as they stood at each settlement. It reads events and today's state, so the node needs no old state. */
 
+import { createClientReader } from '@nexus/actions/client-reader'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
-import { createClientReader } from '@nexus/cover/onchain/client-reader'
 import type { Period } from '@nexus/cover/onchain/pools/basket'
 import { historyHash } from '@nexus/cover/terms/covers/counted'
 import { readEvents } from '@nexus/runtime/events'

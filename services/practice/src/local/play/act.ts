@@ -1,7 +1,8 @@
 /** How the demo's people act: by the declared actions and commands that everybody has. */
+
+import { type DeclaredAction, planDeclared } from '@nexus/actions/action'
+import type { FieldTexts } from '@nexus/actions/fields'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { type DeclaredAction, planDeclared } from '@nexus/cover/onchain/actions/action'
-import type { FieldTexts } from '@nexus/cover/onchain/actions/fields'
 import { governanceOf } from '@nexus/governance/contracts'
 import { stateNames } from '@nexus/governance/decision'
 import type { Hex } from 'viem'

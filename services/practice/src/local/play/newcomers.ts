@@ -2,7 +2,7 @@
 import { cpSync, existsSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
-import { publishCard, readCards } from '@nexus/governance/committee/cards'
+import { publishCard, readCards } from '@nexus/staking/committee/cards'
 import { endow } from '../commons/endow.ts'
 import { editConfig } from '../edit-config.ts'
 import { writeKeystore } from '../keys.ts'

@@ -1,0 +1,86 @@
+/** An action that a person takes, declared once. Its command, its form and its confirmation come from the declaration. */
+import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { Address, Hex, TypedDataDefinition } from 'viem'
+import { type Payment, paymentOf } from './approval.ts'
+import { type ActionFields, type ActionInput, type FieldTexts, parseFields } from './fields.ts'
+import { amountValue, type Message, messageText, refusal } from './message.ts'
+import { say } from './messages.ts'
+import type { PlannedCall } from './planned-call.ts'
+import { reading } from './reading.ts'
+
+export interface ActionCall extends PlannedCall {
+  /** What the confirmation says of it. */
+  sentence: Message
+  /** The action counts without it. Such calls come last. */
+  isOptional?: true
+  /** For a call that others can make much dearer before it is mined. */
+  gas?: bigint
+}
+
+export interface ActionPlan {
+  calls: readonly ActionCall[]
+  /** What the person should know before sending. */
+  warnings?: readonly Message[]
+  /** For machines: the `effects` of a command's JSON. */
+  effects?: Record<string, unknown>
+}
+
+export interface ActionContext {
+  chain: ChainReader
+  /** Who acts. */
+  account: Address
+  /** For an action that needs the account's signature beside its transactions. Not every account has one. */
+  signer?: ActionSigner | undefined
+}
+
+export interface ActionSigner {
+  signMessage(parameters: { message: string }): Promise<Hex>
+  signTypedData(typedData: TypedDataDefinition<Record<string, unknown>, string>): Promise<Hex>
+}
+
+export interface DeclaredAction<Fields extends ActionFields = ActionFields, Plan extends ActionPlan = ActionPlan> {
+  /** The area, a dot and a verb, such as `rail.vote`. */
+  name: string
+  /** Of the button and the form. */
+  title: Message
+  /** What it does. */
+  about: Message
+  /** Who may act. `plan` refuses anybody else. */
+  who: Message
+  /** Shown once its calls are mined. */
+  done: Message
+  fields: Fields
+  /** Checks the account and the chain's state, and sends nothing. @throws Refusal */
+  plan(context: ActionContext, input: ActionInput<Fields>): Promise<Plan>
+}
+
+export const defineAction = <Fields extends ActionFields, Plan extends ActionPlan>(
+  action: DeclaredAction<Fields, Plan>,
+): DeclaredAction<Fields, Plan> => action
+
+/** Parses the fields, and plans the calls. @throws Refusal, and the errors of `reading` */
+export const planDeclared = <Fields extends ActionFields, Plan extends ActionPlan>(
+  context: ActionContext,
+  action: DeclaredAction<Fields, Plan>,
+  texts: FieldTexts,
+): Promise<Plan> => reading(async () => action.plan(context, await parseFields(context.chain, action.fields, texts)))
+
+/** A call with its sentence. */
+export const actionCall = (sentence: Message, call: Omit<ActionCall, 'sentence' | 'label'>): ActionCall => ({
+  ...call,
+  label: messageText(sentence),
+  sentence,
+})
+
+/** The approval that a payment needs, if any. @throws Refusal `not-enough` */
+export async function planApprovalOf({ chain, account }: ActionContext, payment: Payment): Promise<ActionCall[]> {
+  const { asset, spender, assets } = payment
+  const amount = amountValue(assets, asset)
+  const { balance, approval } = await paymentOf(chain, account, payment)
+  if (balance < assets) throw refusal('not-enough', say('lacksMoney', { amount, balance: amountValue(balance, asset) }))
+  return approval ? [actionCall(say('approve', { amount, spender: { account: spender } }), approval)] : []
+}
+
+/** Each call after the first can only be simulated once those before it are mined. */
+export const inOrder = (calls: readonly ActionCall[]): ActionCall[] =>
+  calls.map((call, n) => (n === 0 ? call : { ...call, afterOthers: true }))

@@ -1,5 +1,0 @@
-import { addressField, optionalField, withHint } from '../actions/fields.ts'
-import { say } from './messages.ts'
-
-/** An operator's key stays on its server, so others act for it. */
-export const operatorField = optionalField(withHint(addressField(say('operatorField')), say('operatorHint')))

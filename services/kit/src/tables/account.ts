@@ -1,0 +1,17 @@
+import { validate } from 'ox/Address'
+import type { Address } from 'viem'
+import { excerpt, Refusal } from './refusal.ts'
+
+/** In small letters. Mixed letters are a checksum, which has to fit. */
+export function accountOf(text: string, line: number): Address {
+  const refuse = (what: string) => new Refusal('bad-account', `line ${line}: ${what}`, { line })
+  if (text === '') throw refuse('the account is empty: fill it in, or remove the row')
+  const digits = /^0x([\da-f]{40})$/i.exec(text)?.[1]
+  if (digits === undefined)
+    throw refuse(`"${excerpt(text)}" is no account such as 0x52908400098527886E0F7030069857D2E4169EE7`)
+  const account: Address = `0x${digits.toLowerCase()}`
+  const isMixed = digits !== digits.toLowerCase() && digits !== digits.toUpperCase()
+  if (isMixed && !validate(`0x${digits}`)) throw refuse(`"${text}" has a typing error: its checksum is wrong`)
+  if (/^0x0+$/.test(account)) throw refuse('the account is zero, which belongs to nobody')
+  return account
+}

@@ -1,0 +1,14 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+
+/** @throws NexusError `no-cover-pools` */
+export function coverPoolsOf({ contracts }: Pick<Manifest, 'contracts'>): {
+  address: Address
+  abi: typeof coverPoolsAbi
+} {
+  const address = contracts?.['CoverPools']
+  if (address) return { address, abi: coverPoolsAbi }
+  throw inputError('no-cover-pools', 'this chain has no pools with fixed offers: the manifest does not list them')
+}

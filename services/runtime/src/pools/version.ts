@@ -1,0 +1,50 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import type { Address, PublicClient } from 'viem'
+import { explainFailure, revertDataOf } from '../failures.ts'
+import { coverPoolsOf } from './contract.ts'
+
+/** docs/released/pools.md lists the differences. */
+export type PoolsVersion = 1 | 2
+
+export type ContractReader = Pick<PublicClient, 'readContract'>
+
+/**
+ * The first version has no `version()`, so the call reverts. A request that fails in any other way throws.
+ * @throws NexusError `unknown-version`, `no-contract`, `chain-unavailable`, `chain-refused`
+ */
+export async function readPoolsVersionAt(client: ContractReader, address: Address): Promise<PoolsVersion> {
+  let version: bigint
+  try {
+    version = await client.readContract({ address, abi: coverPoolsAbi, functionName: 'version' })
+  } catch (error) {
+    // `reading` would take every internal error of an endpoint for a revert.
+    if (revertDataOf(error) === '0x') return 1
+    throw explainFailure(error)
+  }
+  if (version === 2n) return 2
+  throw inputError('unknown-version', `the pools at ${address} are of version ${version}: update Nexus to use them`, {
+    address,
+    version,
+  })
+}
+
+/** @throws NexusError `no-cover-pools`, and those of `readPoolsVersionAt` */
+export const readPoolsVersion = async (network: {
+  client: ContractReader
+  manifest: Pick<Manifest, 'contracts'>
+}): Promise<PoolsVersion> => readPoolsVersionAt(network.client, coverPoolsOf(network.manifest).address)
+
+/** Whether the network's products can pay early. Those of earlier releases have no `rulesVersion()`. */
+export async function takesCumulativeReadings(network: Parameters<typeof readPoolsVersion>[0]): Promise<boolean> {
+  const { client, manifest } = network
+  try {
+    const address = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' })
+    return (await client.readContract({ address, abi: coverProductsAbi, functionName: 'rulesVersion' })) >= 3n
+  } catch (error) {
+    if (revertDataOf(error) === '0x') return false
+    throw explainFailure(error)
+  }
+}
