@@ -21,9 +21,9 @@ const SECTIONS = [
   ['Relayer', 'services/evidence/src/relayer/config.ts', 'relayerSchema'],
   ['Observatory', 'services/evidence/src/observatory/config.ts', 'observatorySchema'],
   ['Keeper', 'services/payout/src/keeper/config.ts', 'keeperSchema'],
-  ['Payment bridge', 'services/payments/src/fiat-bridge/config.ts', 'bridgeSchema'],
-  ['Payment member', 'services/payments/src/fiat-bridge/config.ts', 'memberSchema'],
-  ['Gas payer', 'services/payments/src/passkeys/config.ts', 'settingsSchema'],
+  ['Payment bridge', 'services/payments/src/formats/config/bridge.ts', 'bridgeSchema'],
+  ['Payment member', 'services/payments/src/formats/config/bridge.ts', 'memberSchema'],
+  ['Gas payer', 'services/payments/src/payouts/passkeys/config.ts', 'settingsSchema'],
   ['Gateway and receiver', 'services/edge-bridge/src/config.ts', 'bridgeSchema'],
   ['Warning', 'services/edge-bridge/src/warnings/config.ts', 'warningSchema'],
 ] as const

@@ -1,4 +1,4 @@
-import { findParts, partText } from '@nexus/payments/cash/qr-parts'
+import { findParts, partText } from '@nexus/payments/formats/cash/qr-parts'
 import { useState } from 'react'
 import { Camera } from './camera.tsx'
 import { useCell } from './context.ts'

@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Breach } from '@nexus/payments/cash/log'
-import type { Book } from '@nexus/payments/cash/phone'
+import type { Breach } from '@nexus/payments/transfers/cash/log'
+import type { Book } from '@nexus/payments/transfers/cash/phone'
 import { createContext, useContext } from 'react'
 import type { Stored } from './storage.ts'
 import type { Words } from './words.ts'

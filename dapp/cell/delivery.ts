@@ -1,7 +1,7 @@
 /** Sends reports to the office whenever there is a connection. */
 import { tryAgainError } from '@nexus/kit/errors'
-import { documentId } from '@nexus/payments/cash/documents'
-import { type Book, makeReport } from '@nexus/payments/cash/phone'
+import { documentId } from '@nexus/payments/formats/cash/documents'
+import { type Book, makeReport } from '@nexus/payments/transfers/cash/phone'
 import { useEffect, useRef } from 'react'
 import type { Cell } from './context.ts'
 

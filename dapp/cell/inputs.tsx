@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { MAX_DOCUMENT_BYTES } from '@nexus/payments/cash/documents'
+import { MAX_DOCUMENT_BYTES } from '@nexus/payments/formats/cash/documents'
 import { useState } from 'react'
 import { Camera } from './camera.tsx'
 import { useCell } from './context.ts'

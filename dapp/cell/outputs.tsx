@@ -1,5 +1,5 @@
-import { type CashDocument, documentId } from '@nexus/payments/cash/documents'
-import { splitDocument } from '@nexus/payments/cash/qr-parts'
+import { type CashDocument, documentId } from '@nexus/payments/formats/cash/documents'
+import { splitDocument } from '@nexus/payments/formats/cash/qr-parts'
 import { encodeQR } from 'qr'
 import { useEffect, useState } from 'react'
 import { useCell } from './context.ts'

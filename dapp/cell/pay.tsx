@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { replay, voucherUnits } from '@nexus/payments/cash/log'
-import { type Book, bookTitle, pay, type Scanned, scan } from '@nexus/payments/cash/phone'
+import { replay, voucherUnits } from '@nexus/payments/transfers/cash/log'
+import { type Book, bookTitle, pay, type Scanned, scan } from '@nexus/payments/transfers/cash/phone'
 import { useState } from 'react'
 import { useCell } from './context.ts'
 import { CodeInput } from './inputs.tsx'

@@ -1,5 +1,5 @@
-import { hashText, shortId } from '@nexus/payments/cash/codes'
-import { addList, unsealList } from '@nexus/payments/cash/phone'
+import { hashText, shortId } from '@nexus/payments/formats/cash/codes'
+import { addList, unsealList } from '@nexus/payments/transfers/cash/phone'
 import { useEffect, useState } from 'react'
 import { useCell } from './context.ts'
 import { FileInput } from './inputs.tsx'

@@ -1,5 +1,5 @@
-import { newPhone, type Phone } from '@nexus/payments/cash/phone'
-import type { Part } from '@nexus/payments/cash/qr-parts'
+import type { Part } from '@nexus/payments/formats/cash/qr-parts'
+import { newPhone, type Phone } from '@nexus/payments/transfers/cash/phone'
 import { openDB } from 'idb'
 
 export interface Stored extends Phone {

@@ -1,5 +1,5 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { CashList } from '@nexus/payments/cash/documents'
+import type { CashList } from '@nexus/payments/formats/cash/documents'
 import { moment, money, utcDay } from '../src/words/formats.ts'
 import ar from './words/ar.json'
 import en from './words/en.json'

@@ -1,8 +1,8 @@
 /** The gas payer that the section `gasPayer` adds to your node. */
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
-import { chainOf } from '@nexus/payments/passkeys/config'
-import { accountsAddress } from '@nexus/payments/passkeys/deploy'
-import { DEFAULT_MAX_GWEI } from '@nexus/payments/passkeys/role'
+import { chainOf } from '@nexus/payments/payouts/passkeys/config'
+import { accountsAddress } from '@nexus/payments/payouts/passkeys/deploy'
+import { DEFAULT_MAX_GWEI } from '@nexus/payments/payouts/passkeys/role'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { chainProfile } from '@nexus/runtime/chain-profiles'
 import { address } from '@nexus/runtime/config'

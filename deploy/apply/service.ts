@@ -1,9 +1,9 @@
 /** One service of your node. */
 import { createHash } from 'node:crypto'
 import { watcher } from '@nexus/governance/watch/role'
+import { paymentMember, payments } from '@nexus/payments/bridge/role'
 import { desk } from '@nexus/payments/desk/role'
-import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
-import { gasPayer } from '@nexus/payments/passkeys/role'
+import { gasPayer } from '@nexus/payments/payouts/passkeys/role'
 import { allNamedFiles, namedFiles, readSettings } from '@nexus/runtime/backup/named-files'
 import type { Role } from '@nexus/runtime/node/role'
 import { type Folder, names } from './folder.ts'

@@ -8,8 +8,8 @@ import {
   readProviderDeposit,
   toMulticalls,
   withdrawCall,
-} from '@nexus/payments/fiat-bridge/contract'
-import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
+} from '@nexus/payments/store/onchain/contract'
+import { knownOrders } from '@nexus/payments/store/onchain/known-orders'
 import { type Address, encodeFunctionData, isAddressEqual } from 'viem'
 import type { Network } from '../network/network.ts'
 import { readRuns } from './work.ts'

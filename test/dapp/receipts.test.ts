@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { railHex } from '@nexus/payments/fiat-bridge/order'
-import { orderFileText } from '@nexus/payments/fiat-bridge/order-file'
+import { railHex } from '@nexus/payments/formats/orders/order'
+import { orderFileText } from '@nexus/payments/payouts/order-file'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'

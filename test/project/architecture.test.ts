@@ -38,6 +38,10 @@ describe('the five systems', () => {
     expect(below('funding')).not.to.include('cover')
   })
 
+  it('read gauges and warn without payments', () => {
+    expect(below('edge-bridge')).not.to.include('payments')
+  })
+
   it('govern without cover, except for pools, playbooks and disputes', () => {
     const allowed = {
       pools: [

@@ -1,5 +1,5 @@
 import { Buffer } from '@nexus/lib/browser/buffer'
-import { decodeOrder, encodeOrder, type SignedOrder } from '@nexus/payments/passkeys/order'
+import { decodeOrder, encodeOrder, type SignedOrder } from '@nexus/payments/payouts/passkeys/order'
 import { bytesToHex, keccak256 } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { sentenceOf } from '../wallet/messages.ts'

@@ -1,5 +1,5 @@
 import { Buffer } from '@nexus/lib/browser/buffer'
-import { decodeOrder } from '@nexus/payments/passkeys/order'
+import { decodeOrder } from '@nexus/payments/payouts/passkeys/order'
 import { type Hex, hexToBytes } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useRead } from '../ui/read.ts'

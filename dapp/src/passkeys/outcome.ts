@@ -1,4 +1,4 @@
-import { decodeOrder, digestOf } from '@nexus/payments/passkeys/order'
+import { decodeOrder, digestOf } from '@nexus/payments/payouts/passkeys/order'
 import { readEvents } from '@nexus/runtime/events'
 import type { Suite } from '../chain/open.ts'
 import type { Outcome, Sent, SentOrder } from '../wallet/sent.ts'

@@ -1,4 +1,4 @@
-import { addressOf, digestOf, encodeOrder, nextBlockTime } from '@nexus/payments/passkeys/order'
+import { addressOf, digestOf, encodeOrder, nextBlockTime } from '@nexus/payments/payouts/passkeys/order'
 import { type Address, getAddress, isAddress, keccak256, numberToHex, zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { failureOf } from '../wallet/failure.ts'

@@ -1,4 +1,4 @@
-import type { Order } from '@nexus/payments/fiat-bridge/order'
+import type { Order } from '@nexus/payments/formats/orders/order'
 import type { OrderState } from '../receipt/orders.ts'
 
 /** Groups of payments; those that need somebody come first. */

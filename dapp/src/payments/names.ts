@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
 import { readRecords } from '@nexus/kit/tables/records'
-import { maskAccount } from '@nexus/payments/same-person'
+import { maskAccount } from '@nexus/payments/formats/same-person'
 
 /** Finds who is paid by an order. */
 export type NameOf = (order: { orderId: string; order: { payee: string } }) => string | undefined

@@ -1,6 +1,6 @@
 import type { Asset } from '@nexus/actions/asset'
-import type { Order } from '@nexus/payments/fiat-bridge/order'
-import { compareRate, findPeg, formatRate, MAX_PERCENT } from '@nexus/payments/review/compare-rate'
+import type { Order } from '@nexus/payments/formats/orders/order'
+import { compareRate, findPeg, formatRate, MAX_PERCENT } from '@nexus/payments/policies/shillings/compare-rate'
 import { useState } from 'react'
 import { AmountField } from '../ui/amount.tsx'
 import { Facts } from '../ui/lists.tsx'

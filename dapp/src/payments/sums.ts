@@ -1,6 +1,6 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '@nexus/payments/currency'
-import { currencyCode, type Order } from '@nexus/payments/fiat-bridge/order'
+import { currencyDecimals } from '@nexus/payments/formats/currency'
+import { currencyCode, type Order } from '@nexus/payments/formats/orders/order'
 import * as formats from '../words/formats.ts'
 
 export interface Summed {

@@ -1,4 +1,4 @@
-import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
+import { readReceiptCode } from '@nexus/payments/formats/orders/receipt-code'
 import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Lookup } from '../ui/form.tsx'

@@ -2,8 +2,8 @@
 
 import type { EventPlace } from '@nexus/cover/runs/history'
 import { findReplacement, readProgress } from '@nexus/cover/runs/one-line'
-import { findLine, lineCodeOf } from '@nexus/payments/fiat-bridge/line-receipt'
-import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
+import { readReceiptCode } from '@nexus/payments/formats/orders/receipt-code'
+import { findLine, lineCodeOf } from '@nexus/payments/payouts/line-receipt'
 import { checkLine, findLinePayout } from '@nexus/payout/reconstruct/line'
 import type { Suite } from '../chain/open.ts'
 import { readRuns } from '../chain/runs.ts'

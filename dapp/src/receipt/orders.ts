@@ -1,6 +1,6 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import type { Order } from '@nexus/payments/fiat-bridge/order'
-import { receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
+import type { Order } from '@nexus/payments/formats/orders/order'
+import { receiptCodeOf } from '@nexus/payments/formats/orders/receipt-code'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 

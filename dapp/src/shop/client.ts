@@ -1,4 +1,4 @@
-import { type ShopListing, shopListing } from '@nexus/payments/premiums/shop-api'
+import { type ShopListing, shopListing } from '@nexus/payments/policies/premiums/shop-api'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { keepOnce } from '../ui/read.ts'

@@ -1,6 +1,6 @@
 import type { Readable } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import type { ShopLeaf } from '@nexus/payments/premiums/shop-api'
+import type { ShopLeaf } from '@nexus/payments/policies/premiums/shop-api'
 import type { Hex } from 'viem'
 
 /** A member's sum insured, or 0 if her leaf is in no batch of this cover. */

@@ -1,6 +1,6 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { type ShopLeaf, type ShopSale, shopSale } from '@nexus/payments/premiums/shop-api'
+import { type ShopLeaf, type ShopSale, shopSale } from '@nexus/payments/policies/premiums/shop-api'
 import { useEffect, useState } from 'react'
 import { type Address, getAddress } from 'viem'
 import { useLive } from '../ui/live.tsx'

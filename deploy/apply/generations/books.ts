@@ -1,7 +1,7 @@
 /** Tells each generation's book where the others are. */
 import { generationOf } from '@nexus/chain/generations'
-import { findLinkedBook } from '@nexus/payments/book/place'
-import { formatLinks, linksFile } from '@nexus/payments/other-books/links'
+import { formatLinks, linksFile } from '@nexus/payments/people/other-books/links'
+import { findLinkedBook } from '@nexus/payments/store/place'
 import { names } from '../folder.ts'
 import { BRIDGE, findVault } from '../payments/services.ts'
 import type { NetworkFile } from '../schema.ts'

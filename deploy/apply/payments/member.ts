@@ -1,8 +1,8 @@
 /** An operator's member of the payment committee, in your node or in a partner's. */
 import type { Manifest } from '@nexus/chain/manifest'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
-import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
-import { feedOf } from '@nexus/payments/fiat-bridge/order'
+import { feedOf } from '@nexus/payments/formats/orders/order'
+import { ordersAt } from '@nexus/payments/store/onchain/contract'
 import { address } from '@nexus/runtime/config'
 import type { Hex } from 'viem'
 import { z } from 'zod'

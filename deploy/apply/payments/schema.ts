@@ -1,7 +1,7 @@
 /** The section `payments` of the network file. Its fields keep the names and rules that they have in the bridge. */
 
-import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
-import { premiumsSchema } from '@nexus/payments/premiums/config'
+import { bridgeSchema } from '@nexus/payments/formats/config/bridge'
+import { premiumsSchema } from '@nexus/payments/formats/config/premiums'
 import { signerSchema } from '@nexus/runtime/signer/schema'
 import { z } from 'zod'
 

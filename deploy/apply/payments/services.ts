@@ -2,9 +2,9 @@
 
 import { generationOf } from '@nexus/chain/generations'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
-import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
-import { recipientKeys } from '@nexus/payments/fiat-bridge/vault-entry'
-import { listKey } from '@nexus/payments/list-store/protocol'
+import { bridgeSchema } from '@nexus/payments/formats/config/bridge'
+import { listKey } from '@nexus/payments/payouts/list-store/protocol'
+import { recipientKeys } from '@nexus/payments/people/vault/entry'
 import { listenSchema, parseConfig } from '@nexus/runtime/config'
 import { type Hex, zeroAddress } from 'viem'
 import { portOffsets } from '../addresses.ts'

@@ -1,6 +1,6 @@
 import { generationFolder, listGenerations, withEarlier } from '@nexus/chain/generations'
 import { type Manifest, manifestSchema } from '@nexus/chain/manifest'
-import { bridgeSchema } from '@nexus/payments/fiat-bridge/config'
+import { bridgeSchema } from '@nexus/payments/formats/config/bridge'
 import { CARDS_FILE } from '@nexus/runtime/network/card'
 import { version } from '@nexus/runtime/version'
 import { getAddress } from 'viem'

@@ -5,7 +5,7 @@ import { addressAt, placed } from '@nexus/chain/contracts'
 import { generationOf, listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { findOpening, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { type ReceiptCode, readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
+import { type ReceiptCode, readReceiptCode, receiptCodeOf } from '@nexus/payments/formats/orders/receipt-code'
 import { readEvents } from '@nexus/runtime/events'
 import {
   type Address,

@@ -62,5 +62,11 @@ export function recordAlarm(alarm: Alarm): boolean {
 /** @returns whether there was one */
 export const clearAlarm = (code: string, subject: string): boolean => raised.delete(keyOf(code, subject))
 
+/** Raises an alarm, or clears it if there is no message. */
+export function setAlarm({ account }: { account: string }, code: string, message: string | null): void {
+  if (message === null) clearAlarm(code, account)
+  else raiseAlarm({ code, subject: account, message })
+}
+
 export const listAlarms = (): (Alarm & { remedy: string })[] =>
   [...raised.values()].map(alarm => ({ ...alarm, remedy: remedyOf(alarm) }))

@@ -1,4 +1,4 @@
-import { addressOf } from '@nexus/payments/passkeys/order'
+import { addressOf } from '@nexus/payments/payouts/passkeys/order'
 import { placed, safeArtifact } from '@nexus/runtime/create2'
 import type { HardhatEthersSigner } from '@nomicfoundation/hardhat-ethers/types'
 import { expect } from 'chai'

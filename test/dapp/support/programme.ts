@@ -6,8 +6,8 @@ import {
   orderTypedData,
   railHex,
   recipientIdOf,
-} from '@nexus/payments/fiat-bridge/order'
-import { receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
+} from '@nexus/payments/formats/orders/order'
+import { receiptCodeOf } from '@nexus/payments/formats/orders/receipt-code'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { ownArtifact } from '@nexus/runtime/create2'

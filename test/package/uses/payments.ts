@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { cpSync, readdirSync, readFileSync } from 'node:fs'
-import { addList, makeReport, newPhone, pay, scan, unsealList } from '@nexus/payments/cash/phone'
+import { addList, makeReport, newPhone, pay, scan, unsealList } from '@nexus/payments/transfers/cash/phone'
 import { printedCodes } from '@nexus/practice/local/cut-off/field'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { expect } from 'chai'
@@ -34,7 +34,7 @@ const paidReport = (messageId: string) => `<?xml version="1.0" encoding="UTF-8"?
 export const withProviders: readonly Use[] = [
   {
     title: 'keeps the restore journal in a bucket',
-    loads: ['services/payments/src/journal/bucket-worker.js'],
+    loads: ['services/payments/src/store/journal/bucket-worker.js'],
     async run({ at, defer, env, nexus, write }) {
       const s3 = await startS3Sandbox(at())
       defer(async () => s3.close())

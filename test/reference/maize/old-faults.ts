@@ -38,15 +38,15 @@ export const OLD_FAULTS: Record<string, OldFault> = {
     troubles: [],
     patches: [
       [
-        'payments/src/register/identity',
+        'payments/src/people/register/identity',
         'const scope = plainWords(cooperative)',
         "const scope = (id === '1' ? 'all' : cooperative)",
       ],
-      ['payments/src/register/identity', 'known.to !== listed.to &&', 'false &&'],
+      ['payments/src/people/register/identity', 'known.to !== listed.to &&', 'false &&'],
       ['payments/src/policies/admission', 'if (other !== undefined)', 'if (false)'],
       ['payments/src/policies/plan', 'if (isMistyped)', 'if (true)'],
       ['payments/src/policies/plan', 'replaced = findReplaced(found)', 'replaced = []'],
-      ['payments/src/premiums/subsidy', 'left -= sale.sumAmount', 'continue'],
+      ['payments/src/policies/premiums/subsidy', 'left -= sale.sumAmount', 'continue'],
     ],
     caughtAt: "2027: compare the farmers' money",
     because: /the phone/,

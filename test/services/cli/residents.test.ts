@@ -5,10 +5,10 @@ import { readSecret } from '@nexus/funding/residents/open'
 import { registerCall } from '@nexus/funding/residents/register'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareLoadResidents } from '@nexus/lib/actions/load-residents'
-import { hasRegisterCode } from '@nexus/payments/passkeys/registers'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { type Address, toHex, zeroHash } from 'viem'
+import { hasRegisterCode } from '../../../services/payments/src/payouts/passkeys/registers.ts'
 import { type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
 const DAY = 86_400

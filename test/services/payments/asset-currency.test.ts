@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { openLink, readConnection } from '@nexus/payments/connection'
+import { openLink, readConnection } from '@nexus/payments/transfers/connections/connection'
 import { serveStellarPlatform } from '@nexus/practice/sandbox/stellar-platform'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'

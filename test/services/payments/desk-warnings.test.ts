@@ -1,4 +1,4 @@
-import { countStates, importOf, openLedger, paymentsOf } from '@nexus/payments/ledger'
+import { countStates, importOf, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { openDesk, PASSWORD, type TestBrowser, type TestDesk } from './desk-world.ts'

@@ -1,7 +1,7 @@
-import { invite, type Role } from '@nexus/payments/approvers'
 import { addDesk } from '@nexus/payments/desk/desk'
 import { formProof } from '@nexus/payments/desk/routes'
 import type { Settings } from '@nexus/payments/desk/settings'
+import { invite, type Role } from '@nexus/payments/store/approvers'
 import { silentLog } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createServer } from '@nexus/runtime/server'

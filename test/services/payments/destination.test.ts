@@ -1,4 +1,4 @@
-import { readAccount, readPhone } from '@nexus/payments/destination'
+import { readAccount, readPhone } from '@nexus/kit/destination'
 import { expect } from 'chai'
 
 const kenyan = '+254712345678'

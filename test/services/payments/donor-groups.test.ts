@@ -1,4 +1,4 @@
-import { countPeople, readTraits, type Traits } from '@nexus/payments/report/people'
+import { countPeople, readTraits, type Traits } from '@nexus/payments/accounts/report/people'
 import { expect } from 'chai'
 
 describe("the groups of a donor's report (INV-PAY-42)", () => {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { openLedger } from '@nexus/payments/ledger'
+import { openLedger } from '@nexus/payments/store/ledger'
 import { openPostgres } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import { startPostgres, type TestDatabase } from '../../support/postgres.ts'

@@ -20,8 +20,8 @@ import { silentLog } from '@nexus/runtime/log'
 import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
 import { zeroAddress, zeroHash } from 'viem'
-import type { Sale } from '../../../services/payments/src/premiums/sale-types.ts'
-import { listProviders } from '../../../services/payments/src/provider-kind.ts'
+import type { Sale } from '../../../services/payments/src/policies/premiums/sale-types.ts'
+import { listProviders } from '../../../services/payments/src/transfers/connections/provider-kind.ts'
 
 const [AMINA, BARAKA, NOBODY] = ['+254712345650', '+254712345651', '+254712345652']
 
@@ -111,18 +111,21 @@ describe('a provider that is added by the manual alone', () => {
     rmSync(folder, { recursive: true })
   })
   const open = async () => ({
-    store: (await load('ledger')).openLedger(null),
-    template: (await load('template')).readTemplate('acme'),
-    connection: (await load('connection')).readConnection(at('acme.json')),
+    store: (await load('store/ledger')).openLedger(null),
+    template: (await load('formats/template')).readTemplate('acme'),
+    connection: (await load('transfers/connections/connection')).readConnection(at('acme.json')),
   })
 
   it('collects a premium, says why another failed, and refunds', async () => {
     const { store, template, connection } = await open()
-    const { addSale, changeSale, findSales } = await load('premiums/sales')
-    const { followMoney } = await load('premiums/money')
+    const { addSale, changeSale, findSales } = await load('policies/premiums/sales')
+    const { followMoney } = await load('policies/premiums/money')
     let nowMs = 0
     const clock = { nowMs: () => nowMs }
-    const provider = (await load('capabilities')).openPremiums(connection, template, { transport, clock: clock.nowMs })
+    const provider = (await load('transfers/connections/capabilities')).openPremiums(connection, template, {
+      transport,
+      clock: clock.nowMs,
+    })
     const buyers = { get: (payee: string) => ({ to: payee.replace('0x', '+') }) }
     const config = { confirmMs: 10_000, requestMs: 900_000 }
     async function follow(): Promise<Sale[]> {
@@ -134,7 +137,7 @@ describe('a provider that is added by the manual alone', () => {
 
     const [paid, declined] = await follow()
     expect([paid?.state, declined?.state, ...acme.shillings.values()]).to.deep.equal(['paid', 'declined', 300, 20])
-    expect((await load('failure')).explainFailure(declined?.reason).cause).to.equal('low-balance')
+    expect((await load('transfers/connections/failure')).explainFailure(declined?.reason).cause).to.equal('low-balance')
 
     changeSale(store, paid, { state: 'refunding' }, nowMs)
     expect([(await follow())[0]?.state, acme.shillings.get(AMINA)]).to.deep.equal(['refunded', 800])
@@ -144,10 +147,10 @@ describe('a provider that is added by the manual alone', () => {
   it('pays everyone once', async () => {
     const { store, template, connection } = await open()
     const list = Buffer.from(`id,phone,amount\nA,${AMINA},4500\nB,${BARAKA},1200.50\nC,${NOBODY},900`)
-    const read = (await load('people')).readPeople(list, template)
-    const { importPeople } = await load('import')
-    const { markApproved } = await load('approval')
-    const { syncPayments } = await load('sync')
+    const read = (await load('people/lists/people')).readPeople(list, template)
+    const { importPeople } = await load('transfers/import')
+    const { markApproved } = await load('transfers/approval')
+    const { syncPayments } = await load('transfers/sync')
     const now = new Date().toISOString()
     store.atomically(() =>
       importPeople(store, { ...read, template, purpose: 'Drought', file: 'f.csv', by: 'officer', at: now }),
@@ -175,7 +178,7 @@ describe('the core of payments', () => {
         .filter(line => banned.test(line))
         .map(line => `${file}: ${line.trim()}`),
     )
-    expect(files).to.include(path.normalize('services/payments/src/sync.ts'))
+    expect(files).to.include(path.normalize('services/payments/src/transfers/sync.ts'))
     expect(found).to.deep.equal([])
   })
 

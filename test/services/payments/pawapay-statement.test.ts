@@ -2,12 +2,16 @@ import { gzipSync } from 'node:zlib'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
-import { fetchStatement, openPremiums, readStatement } from '../../../services/payments/src/capabilities.ts'
-import { describeFailure, explainFailure } from '../../../services/payments/src/failure.ts'
-import { openLedger, paymentsOf } from '../../../services/payments/src/ledger.ts'
-import type { Statement, Transfer } from '../../../services/payments/src/statement.ts'
-import { syncPayments } from '../../../services/payments/src/sync.ts'
-import { readTemplate } from '../../../services/payments/src/template.ts'
+import { readTemplate } from '../../../services/payments/src/formats/template.ts'
+import { openLedger, paymentsOf } from '../../../services/payments/src/store/ledger.ts'
+import {
+  fetchStatement,
+  openPremiums,
+  readStatement,
+} from '../../../services/payments/src/transfers/connections/capabilities.ts'
+import { describeFailure, explainFailure } from '../../../services/payments/src/transfers/connections/failure.ts'
+import type { Statement, Transfer } from '../../../services/payments/src/transfers/connections/statement.ts'
+import { syncPayments } from '../../../services/payments/src/transfers/sync.ts'
 import { openPawaPay, type PawaPayWorld } from './pawapay-world.ts'
 
 const template = readTemplate('pawapay')

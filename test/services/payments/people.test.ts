@@ -1,6 +1,6 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
-import { readPeople } from '@nexus/payments/people'
-import { readTemplate } from '@nexus/payments/template'
+import { readTemplate } from '@nexus/payments/formats/template'
+import { readPeople } from '@nexus/payments/people/lists/people'
 import { expect } from 'chai'
 import { zipOf } from '../../oracles/support/zip.ts'
 

@@ -1,10 +1,10 @@
-import { approve } from '@nexus/payments/approval'
-import { importPeople } from '@nexus/payments/import'
-import { readPeople } from '@nexus/payments/people'
-import { stateRate } from '@nexus/payments/rates'
-import { adoptRules } from '@nexus/payments/rules/adopt'
-import { send } from '@nexus/payments/send'
-import { readTemplate, type Template } from '@nexus/payments/template'
+import { readTemplate, type Template } from '@nexus/payments/formats/template'
+import { readPeople } from '@nexus/payments/people/lists/people'
+import { stateRate } from '@nexus/payments/store/rates'
+import { approve } from '@nexus/payments/transfers/approval'
+import { importPeople } from '@nexus/payments/transfers/import'
+import { adoptRules } from '@nexus/payments/transfers/rules/adopt'
+import { send } from '@nexus/payments/transfers/send'
 import type { Store } from '@nexus/runtime/sqlite'
 
 export const noon = (day: string): string => `${day}T12:00:00.000Z`

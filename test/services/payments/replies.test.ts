@@ -1,9 +1,9 @@
-import { importFees } from '@nexus/payments/fees'
-import { openLedger, paymentsOf } from '@nexus/payments/ledger'
-import { type ReplyRequest, readReply } from '@nexus/payments/replies'
+import { importFees } from '@nexus/payments/store/fees'
+import { openLedger, paymentsOf } from '@nexus/payments/store/ledger'
+import { type ReplyRequest, readReply } from '@nexus/payments/transfers/replies/replies'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { namesRepeatedPayment } from '../../../services/payments/src/replies/paid-twice.ts'
+import { namesRepeatedPayment } from '../../../services/payments/src/transfers/replies/paid-twice.ts'
 import { iban, payByBank } from './iso20022/bank-world.ts'
 import { noon, programme } from './programme-world.ts'
 

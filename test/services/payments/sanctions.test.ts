@@ -1,20 +1,25 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { createScreen, decidePayee, screeningsMigration, screenPayees } from '@nexus/payments/fiat-bridge/screen'
-import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
-import { importPeople } from '@nexus/payments/import'
-import { importOf, openLedger, paymentsOf } from '@nexus/payments/ledger'
-import { readPeople } from '@nexus/payments/people'
-import { decideHit, hitsWarning, listHits } from '@nexus/payments/sanctions/hits'
-import { screenBeforeSend, screenImport } from '@nexus/payments/screen-import'
-import { openScreening } from '@nexus/payments/screening'
-import { approve, send } from '@nexus/payments/send'
-import { readTemplate } from '@nexus/payments/template'
+import { readTemplate } from '@nexus/payments/formats/template'
+import { readPeople } from '@nexus/payments/people/lists/people'
+import { openScreening } from '@nexus/payments/people/sanctions/screening'
+import { createVaultKey, openVault } from '@nexus/payments/people/vault/vault'
+import { importOf, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
+import { importPeople } from '@nexus/payments/transfers/import'
+import { decideHit, hitsWarning, listHits } from '@nexus/payments/transfers/screening/hits'
+import { screenBeforeSend, screenImport } from '@nexus/payments/transfers/screening/screen-import'
+import { approve, send } from '@nexus/payments/transfers/send'
 import { type Listed, serveSanctions } from '@nexus/practice/sandbox/sanctions'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { watchman } from '../../../services/payments/src/sanctions/watchman.ts'
+import {
+  createScreen,
+  decidePayee,
+  screeningsMigration,
+  screenPayees,
+} from '../../../services/payments/src/bridge/screen.ts'
+import { watchman } from '../../../services/payments/src/people/sanctions/watchman.ts'
 import { at } from './iso20022/bank-world.ts'
 
 const later = (days: number) => new Date(Date.parse(at) + days * 86_400_000).toISOString()

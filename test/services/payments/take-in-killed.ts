@@ -1,11 +1,11 @@
 /** Takes a vault and its orders into a ledger, and dies by SIGKILL right after the second write of one kind. */
 
 import { connect } from '@nexus/lib/connect'
-import { openVault } from '@nexus/payments/fiat-bridge/vault'
-import { openLedger } from '@nexus/payments/ledger'
 import { followOrders } from '@nexus/payments/payouts/follow'
-import { shareChecks } from '@nexus/payments/register/checks'
-import { syncRegister } from '@nexus/payments/register/sync'
+import { shareChecks } from '@nexus/payments/people/register/checks'
+import { syncRegister } from '@nexus/payments/people/register/sync'
+import { openVault } from '@nexus/payments/people/vault/vault'
+import { openLedger } from '@nexus/payments/store/ledger'
 import { createClient, http } from 'viem'
 
 const { url, manifest, files, ledger, keyFile, fatal } = JSON.parse(process.argv[2] ?? '')

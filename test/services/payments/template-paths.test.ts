@@ -1,4 +1,4 @@
-import { readTemplate } from '@nexus/payments/template'
+import { readTemplate } from '@nexus/payments/formats/template'
 import { expect } from 'chai'
 
 describe("the providers' templates", () => {

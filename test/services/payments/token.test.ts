@@ -1,4 +1,4 @@
-import type { Ask } from '@nexus/payments/counterpart'
+import type { Ask } from '@nexus/payments/formats/counterpart'
 import { expect } from 'chai'
 import { encodeAbiParameters, type Hex, numberToHex, toFunctionSelector } from 'viem'
 import { tokenPayments, tokenSchema } from '../../../services/payments/providers/token/counterpart.ts'

@@ -8,6 +8,6 @@ export async function examineJournal(named: string | undefined): Promise<Finding
   const own = path.join(nexusHome(), 'payments')
   if (named === undefined && !existsSync(path.join(own, 'payments.db'))) return []
   const { existingLedger } = await import('../pay/shared.ts')
-  const { examineLedgerJournal } = await import('@nexus/payments/journal/doctor')
+  const { examineLedgerJournal } = await import('@nexus/payments/bridge/journal/doctor')
   return [examineLedgerJournal(existingLedger({ ledger: named ?? own }))]
 }

@@ -1,12 +1,12 @@
 /** Whom the orders pay, by the approver's own copy of the vault. */
 import { csvLines, csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals, moneyText } from '@nexus/payments/currency'
-import { currencyCode } from '@nexus/payments/fiat-bridge/order'
-import type { OpenVault } from '@nexus/payments/fiat-bridge/vault'
-import { countNames, type NameResult } from '@nexus/payments/name-check'
-import type { DraftOrder } from '@nexus/payments/payouts/batches'
-import { maskAccount } from '@nexus/payments/same-person'
+import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
+import { countNames, type NameResult } from '@nexus/payments/formats/name-check'
+import { currencyCode } from '@nexus/payments/formats/orders/order'
+import { maskAccount } from '@nexus/payments/formats/same-person'
+import type { OpenVault } from '@nexus/payments/people/vault/vault'
+import type { DraftOrder } from '@nexus/payments/store/batches'
 import type { Row } from '../shared/output.ts'
 
 const MAX_SHOWN = 20

@@ -1,4 +1,4 @@
-import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
+import { paymentMember, payments } from '@nexus/payments/bridge/role'
 import type { Command } from 'commander'
 import { connectionField, ledgerOptions, screenOptions } from '../pay/fields.ts'
 import { action, build, group } from '../shared/define.ts'
@@ -37,7 +37,7 @@ const service = (name: string, role: typeof payments | typeof paymentMember, des
     description,
     example: `--config ${name}.json`,
     options: {
-      config: required('file', 'Configuration (JSON), described in services/payments/src/fiat-bridge/README.md'),
+      config: required('file', 'Configuration (JSON), described in services/payments/src/bridge/README.md'),
       json: flag('Once it is ready, print its address and URL as one JSON document'),
     },
     run: ({ config, json }) =>

@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { type Complaint, claimText, noSuchComplaint } from '@nexus/payments/complaints/complaints'
-import type { SalesClient } from '@nexus/payments/premiums/client'
+import { type Complaint, claimText, noSuchComplaint } from '@nexus/payments/policies/complaints/complaints'
+import type { SalesClient } from '@nexus/payments/policies/premiums/client'
 import { lines, nameOf, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'

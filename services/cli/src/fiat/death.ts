@@ -1,6 +1,6 @@
 /** Deaths and heirs, as options of `nexus fiat import`. */
 import { inputError } from '@nexus/kit/errors'
-import { attempt } from '@nexus/payments/ledger'
+import { readTemplate } from '@nexus/payments/formats/template'
 import {
   describeEarlyDeath,
   findDeath,
@@ -9,10 +9,10 @@ import {
   requireInsured,
   requireValidHeir,
   undoDeath,
-} from '@nexus/payments/payees/deaths'
-import { readTypedPhone } from '@nexus/payments/payees/typed-phone'
-import { scopedId } from '@nexus/payments/register/identity'
-import { readTemplate } from '@nexus/payments/template'
+} from '@nexus/payments/people/payees/deaths'
+import { readTypedPhone } from '@nexus/payments/people/payees/typed-phone'
+import { scopedId } from '@nexus/payments/people/register/identity'
+import { attempt } from '@nexus/payments/store/ledger'
 import { lines, nameOf, now } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'

@@ -1,6 +1,6 @@
 import { tryAgainError } from '@nexus/kit/errors'
-import { moneyText } from '@nexus/payments/currency'
-import type { OrderReport } from '@nexus/payments/fiat-bridge/reconcile'
+import type { OrderReport } from '@nexus/payments/bridge/reconcile'
+import { moneyText } from '@nexus/payments/formats/currency'
 import { httpTransport, jsonOf } from '@nexus/runtime/transport'
 import { count } from '../pay/shared.ts'
 import { emit, type Row, rows } from '../shared/output.ts'

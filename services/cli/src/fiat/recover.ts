@@ -1,5 +1,5 @@
-import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
-import { planDenial, planPack, planRecovery } from '@nexus/payments/fiat-bridge/recovery'
+import { planDenial, planPack, planRecovery } from '@nexus/payments/bridge/recovery'
+import { ordersAt } from '@nexus/payments/store/onchain/contract'
 import { count } from '../pay/shared.ts'
 import { required, requiredList } from '../shared/fields.ts'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'

@@ -1,6 +1,6 @@
 import { ExitCode, inputError } from '@nexus/kit/errors'
-import { decidePayee, screenPayees } from '@nexus/payments/register/screen'
-import { openScreening } from '@nexus/payments/screening'
+import { openScreening } from '@nexus/payments/people/sanctions/screening'
+import { decidePayee, screenPayees } from '@nexus/payments/transfers/screening/screen-payees'
 import { hitLines, readDecision, type ScreenOptions } from '../pay/screen.ts'
 import { count, lines, now } from '../pay/shared.ts'
 import { emit } from '../shared/output.ts'

@@ -2,18 +2,18 @@ import path from 'node:path'
 import { type Asset, assetAt } from '@nexus/actions/asset'
 import type { Readable } from '@nexus/actions/reading'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { findLinkedBook, usualVault } from '@nexus/payments/book/place'
-import { openBook } from '@nexus/payments/book/set-up'
+import { knowsVault, syncRegister } from '@nexus/payments/people/register/sync'
+import { openBook } from '@nexus/payments/people/vault/set-up-book'
 import {
   type IndexedVault,
   type OpenVault,
   openVault,
   type Vault,
   type VaultEntry,
-} from '@nexus/payments/fiat-bridge/vault'
-import { hasLedger, openLedger } from '@nexus/payments/ledger'
-import { isEncrypted } from '@nexus/payments/personal'
-import { knowsVault, syncRegister } from '@nexus/payments/register/sync'
+} from '@nexus/payments/people/vault/vault'
+import { isEncrypted } from '@nexus/payments/store/encryption/personal'
+import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
+import { findLinkedBook, usualVault } from '@nexus/payments/store/place'
 import { placeText } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address } from 'viem'

@@ -1,11 +1,16 @@
 import path from 'node:path'
 import { csvText } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
-import { findTextedOrders } from '@nexus/payments/payouts/batches'
+import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
 import { readOrderNews, writeOrderTexts } from '@nexus/payments/payouts/texts'
-import { adoptOrderOutbox, openOrderOutbox, orderTextId, releaseOrderTexts } from '@nexus/payments/sms/order-outbox'
-import { isNew, isSent, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
-import { languageOf, smsLanguages } from '@nexus/payments/sms/text'
+import {
+  adoptOrderOutbox,
+  openOrderOutbox,
+  orderTextId,
+  releaseOrderTexts,
+} from '@nexus/payments/policies/sms/order-outbox'
+import { findTextedOrders } from '@nexus/payments/store/batches'
+import { isNew, isSent, type Sent, sendAll, writeAll } from '@nexus/payments/store/outbox'
 import { httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
 import { count, lines, using, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { DEFAULT_MAX_GWEI, DEFAULT_PORT, gasPayer } from '@nexus/payments/passkeys/role'
+import { DEFAULT_MAX_GWEI, DEFAULT_PORT, gasPayer } from '@nexus/payments/payouts/passkeys/role'
 import { chainProfile, currencyName } from '@nexus/runtime/chain-profiles'
 import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
 import type { Command } from 'commander'
@@ -32,7 +32,7 @@ const init = action({
       throw inputError('usage', `invalid --max-gwei "${maxGwei}": expected a number above 0, such as 0.5`)
     if (accounts !== undefined && !isAddress(accounts))
       throw inputError('usage', `invalid --accounts "${accounts}": expected 0x and 40 hex digits`)
-    const { createGasPayer } = await import('@nexus/payments/passkeys/create')
+    const { createGasPayer } = await import('@nexus/payments/payouts/passkeys/create')
     const rpcUrls = splitRpcUrls(requireRpc(options))
     const manifest = manifestOf(options)
     const currency = currencyName(manifest.chainId)

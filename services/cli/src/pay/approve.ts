@@ -1,21 +1,21 @@
 import { createInterface } from 'node:readline/promises'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { printable } from '@nexus/kit/printable'
+import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
+import { paysCash } from '@nexus/payments/formats/template'
+import { listingTable, overviewOf } from '@nexus/payments/payouts/review/listing'
+import { reviewImport, reviewWarnings } from '@nexus/payments/payouts/review/review'
+import { importOf } from '@nexus/payments/store/ledger'
+import { rateText } from '@nexus/payments/store/rates'
 import {
   type ApprovalCheck,
   approveImport as approveInLedger,
   requireApprovable,
   requireNoLogin,
   requirePassed,
-} from '@nexus/payments/approval'
-import { currencyDecimals, moneyText } from '@nexus/payments/currency'
-import { importOf } from '@nexus/payments/ledger'
-import { needsLimitCheck } from '@nexus/payments/limit-findings'
-import { listingTable, overviewOf } from '@nexus/payments/listing'
-import { rateText } from '@nexus/payments/rates'
-import { reviewImport, reviewWarnings } from '@nexus/payments/review/review'
-import { hitsWarning } from '@nexus/payments/sanctions/hits'
-import { paysCash } from '@nexus/payments/template'
+} from '@nexus/payments/transfers/approval'
+import { needsLimitCheck } from '@nexus/payments/transfers/limit-findings'
+import { hitsWarning } from '@nexus/payments/transfers/screening/hits'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import {
@@ -100,8 +100,8 @@ export async function approveImport(
 /** @throws NexusError `not-allowed` */
 async function askLimits(number: number, file: string, options: TrialOptions): Promise<void> {
   const [{ readConnection }, { checkLimits }] = await Promise.all([
-    import('@nexus/payments/connection'),
-    import('@nexus/payments/limits'),
+    import('@nexus/payments/transfers/connections/connection'),
+    import('@nexus/payments/transfers/limits'),
   ])
   const connection = readConnection(file)
   const store = openLedgerOf(options)

@@ -2,8 +2,8 @@ import { statSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/tables/refusal'
-import { attempt, countStates } from '@nexus/payments/ledger'
-import { adviceIn, FILE_REJECTED, isFileRejected } from '@nexus/payments/reasons'
+import { attempt, countStates } from '@nexus/payments/store/ledger'
+import { adviceIn, FILE_REJECTED, isFileRejected } from '@nexus/payments/transfers/replies/reasons'
 import { sizeOf } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { count, lines, reasonLines, statesText, type TrialOptions, withLedgerOf } from './shared.ts'
@@ -23,8 +23,8 @@ function naming<T>(work: () => T): T {
 export async function readBankFiles(files: readonly string[], options: TrialOptions): Promise<void> {
   for (const file of files) await sizeOf(file)
   // Only this command needs the XML parser.
-  const { readAnswerFiles } = await import('@nexus/payments/answer-files')
-  const { chunksOf } = await import('@nexus/payments/iso20022/xml')
+  const { readAnswerFiles } = await import('@nexus/payments/transfers/replies/answer-files')
+  const { chunksOf } = await import('@nexus/payments/formats/iso20022/xml')
   const answers = files.map(name => ({ name, chunks: () => chunksOf(name), savedAt: statSync(name).mtimeMs }))
   const { read, imports, advice, rejected } = withLedgerOf(options, store =>
     attempt(store, options.dryRun === true, () => {

@@ -1,9 +1,17 @@
 import { csvText } from '@nexus/kit/csv'
-import { type Connection, openLink, readConnection } from '@nexus/payments/connection'
-import { findingText } from '@nexus/payments/finding'
-import { countStates, eachPayment, importOf, keepName, namesOf, type Payment, paymentsOf } from '@nexus/payments/ledger'
-import { checkLimits, findLimitSetter } from '@nexus/payments/limits'
-import { askNames, countNames, type NameCheck, type NameCounts } from '@nexus/payments/name-check'
+import { findingText } from '@nexus/payments/formats/finding'
+import { askNames, countNames, type NameCheck, type NameCounts } from '@nexus/payments/formats/name-check'
+import {
+  countStates,
+  eachPayment,
+  importOf,
+  keepName,
+  namesOf,
+  type Payment,
+  paymentsOf,
+} from '@nexus/payments/store/ledger'
+import { type Connection, openLink, readConnection } from '@nexus/payments/transfers/connections/connection'
+import { checkLimits, findLimitSetter } from '@nexus/payments/transfers/limits'
 import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'

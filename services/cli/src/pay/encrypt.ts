@@ -1,4 +1,4 @@
-import { encryptLedger, ledgerKeyFile, succeedLedger } from '@nexus/payments/ledger'
+import { encryptLedger, ledgerKeyFile, succeedLedger } from '@nexus/payments/store/ledger'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import { type Input, optional } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'

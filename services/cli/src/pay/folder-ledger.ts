@@ -1,6 +1,6 @@
 import path from 'node:path'
-import { hasLedger, openLedger } from '@nexus/payments/ledger'
-import { folderNotes } from '@nexus/payments/notes'
+import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
+import { folderNotes } from '@nexus/payments/store/notes'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import { folderOf, type LedgerOptions, openLedgerOf } from './shared.ts'

@@ -1,5 +1,5 @@
-import { describeJournalGap, findJournal } from '@nexus/payments/journal/journal'
-import { describeHeld, restartJournal } from '@nexus/payments/journal/payments'
+import { describeJournalGap, findJournal } from '@nexus/payments/store/journal/journal'
+import { describeHeld, restartJournal } from '@nexus/payments/store/journal/payments'
 import type { Store } from '@nexus/runtime/sqlite'
 import { emit } from '../shared/output.ts'
 import { count, type LedgerOptions, withLedgerOf } from './shared.ts'

@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { windowsEncodings } from '@nexus/kit/tables/windows'
-import { COLUMNS, type Column, headerKey, usualHeader, wordOf } from '@nexus/payments/lists/columns'
-import type { Mapping } from '@nexus/payments/lists/header'
+import { COLUMNS, type Column, headerKey, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
+import type { Mapping } from '@nexus/payments/people/lists/header'
 import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
 
 function parseColumn(text: string): [Column, string] {

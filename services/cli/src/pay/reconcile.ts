@@ -1,6 +1,6 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { currencyDecimals, moneyText } from '@nexus/payments/currency'
+import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
 import { sizeOf } from '../shared/files.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { count, type LedgerOptions, reading, withLedgerOf } from './shared.ts'
@@ -11,8 +11,8 @@ const MAX_PROBLEMS = 20
 export async function reconcileFiles(files: readonly string[], options: LedgerOptions): Promise<void> {
   if (files.length === 0) throw inputError('usage', 'name the statements of the bank: nexus pay reconcile FILES')
   for (const file of files) await sizeOf(file)
-  const { reconcile } = await import('@nexus/payments/iso20022/reconcile')
-  const { chunksOf } = await import('@nexus/payments/iso20022/xml')
+  const { reconcile } = await import('@nexus/payments/transfers/iso20022/reconcile')
+  const { chunksOf } = await import('@nexus/payments/formats/iso20022/xml')
   const all = withLedgerOf(options, store =>
     reading(files.join(', '), () => reconcile(store, files.map(chunksOf), Date.now())),
   )

@@ -1,9 +1,15 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { attempt } from '@nexus/payments/ledger'
-import { adviceIn, type Reason } from '@nexus/payments/reasons'
-import { MATCH_BY, type ReplyApplied, type ReplyChoice, type ReplyQuestion, readReply } from '@nexus/payments/replies'
+import { attempt } from '@nexus/payments/store/ledger'
+import { adviceIn, type Reason } from '@nexus/payments/transfers/replies/reasons'
+import {
+  MATCH_BY,
+  type ReplyApplied,
+  type ReplyChoice,
+  type ReplyQuestion,
+  readReply,
+} from '@nexus/payments/transfers/replies/replies'
 import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'

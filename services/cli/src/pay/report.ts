@@ -1,8 +1,8 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import type { LedgerReport } from '@nexus/payments/report/describe'
-import { ledgerReportFiles } from '@nexus/payments/report/files'
+import type { LedgerReport } from '@nexus/payments/accounts/report/describe'
+import { ledgerReportFiles } from '@nexus/payments/accounts/report/files'
 import {
   amountText,
   paidTwiceFacts,
@@ -10,8 +10,8 @@ import {
   reportSections,
   reportTitle,
   UNKNOWN,
-} from '@nexus/payments/report/lines'
-import { readTraits, type Traits } from '@nexus/payments/report/people'
+} from '@nexus/payments/accounts/report/lines'
+import { readTraits, type Traits } from '@nexus/payments/accounts/report/people'
 import { type Input, optional, optionalRepeated } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { emit, rows } from '../shared/output.ts'
@@ -55,7 +55,7 @@ export async function writeReport(number: string | undefined, options: Input<typ
     currency,
     at: now(),
   }
-  const { describeLedger } = await import('@nexus/payments/report/describe') // on demand: cash needs curves
+  const { describeLedger } = await import('@nexus/payments/accounts/report/describe') // on demand: cash needs curves
   const report = withLedgerOf(options, store => describeLedger(store, request))
   if (out) {
     await mkdir(out, { recursive: true })

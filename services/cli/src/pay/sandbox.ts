@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { isBank, readTemplate } from '@nexus/payments/template'
+import { isBank, readTemplate } from '@nexus/payments/formats/template'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'

@@ -1,9 +1,14 @@
 import { ExitCode, inputError, tryAgainError } from '@nexus/kit/errors'
-import { eachPayment } from '@nexus/payments/ledger'
-import { personKey } from '@nexus/payments/same-person'
-import type { Decision } from '@nexus/payments/sanctions/decision'
-import { decideHit, type Hit, listHits } from '@nexus/payments/sanctions/hits'
-import { countScreened, heldTexts, screenBeforeSend, screenImport } from '@nexus/payments/screen-import'
+import { personKey } from '@nexus/payments/formats/same-person'
+import type { Decision } from '@nexus/payments/people/sanctions/decision'
+import { eachPayment } from '@nexus/payments/store/ledger'
+import { decideHit, type Hit, listHits } from '@nexus/payments/transfers/screening/hits'
+import {
+  countScreened,
+  heldTexts,
+  screenBeforeSend,
+  screenImport,
+} from '@nexus/payments/transfers/screening/screen-import'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'

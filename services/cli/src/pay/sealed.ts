@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { createSecretFile } from '@nexus/payments/key-file'
 import {
   completeIdentity,
   fingerprint,
@@ -13,7 +12,8 @@ import {
   readRecipients,
   sealList,
   unsealedName,
-} from '@nexus/payments/sealed'
+} from '@nexus/payments/formats/sealed'
+import { createSecretFile } from '@nexus/payments/store/key-file'
 import { nexusHome } from '@nexus/runtime/home'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import type { Input } from '../shared/fields.ts'

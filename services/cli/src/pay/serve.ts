@@ -1,11 +1,11 @@
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { findBook } from '@nexus/payments/book/place'
 import { desk } from '@nexus/payments/desk/role'
 import type { Settings } from '@nexus/payments/desk/settings'
-import { shareLedger } from '@nexus/payments/desk/shared-ledger'
 import { inviteFirstAdministrator, inviteFromTerminal, revoke } from '@nexus/payments/desk/team'
-import { hasLedger, ledgerKeyFile, openLedger } from '@nexus/payments/ledger'
+import { hasLedger, ledgerKeyFile, openLedger } from '@nexus/payments/store/ledger'
+import { findBook } from '@nexus/payments/store/place'
+import { shareLedger } from '@nexus/payments/store/shared-ledger'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
 import { listenHost } from '@nexus/runtime/listen-address'
@@ -26,7 +26,7 @@ const joinLink = (url: string, secret: string): string => `${url.replace(/\/+$/,
 async function findOwnBook(options: ServeOptions, settings: Settings | undefined) {
   const bridge = settings?.readProgramme?.().bridge
   if (!bridge) return undefined
-  const { openBook } = await import('@nexus/payments/book/set-up')
+  const { openBook } = await import('@nexus/payments/people/vault/set-up-book')
   const book = findBook(bridge)
   // A desk of an earlier release has no "listen". It keeps its ledger, which knows its team and who was paid.
   const ledger = options.ledger === undefined && settings?.listen ? book : folderOf(options)
@@ -67,7 +67,7 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const settings = read && !book ? { ...read, readProgramme: undefined } : read
   if (!book) prepareLedger(options, settings)
   const vault = settings?.payouts?.privateVault
-  if (vault && (await import('@nexus/payments/book/set-up')).beginBook(folderOf(options), vault))
+  if (vault && (await import('@nexus/payments/people/vault/set-up-book')).beginBook(folderOf(options), vault))
     console.error(
       `new vault key: ${printable(vault.keyFile)}. Back it up: without it and the ledger, nobody can be paid`,
     )
@@ -84,7 +84,7 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const withLedger = shareLedger(book ?? (() => openLedgerOf(options)))
   const onError = (error: unknown) => log.error(errorFields(error), 'following payments failed')
   const background = addDesk(server, { withLedger, now, settings, onError })
-  const { addCashRoutes } = await import('@nexus/payments/cash/routes')
+  const { addCashRoutes } = await import('@nexus/payments/transfers/cash/routes')
   addCashRoutes(server, { withLedger, now, loadApp })
   const url = await server.listen({ host, port }).catch(cause => {
     throw inputError('not-started', `the page cannot start at ${host}:${port}: ${cause.message}`, { host, port }, cause)

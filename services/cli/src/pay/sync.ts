@@ -1,9 +1,9 @@
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { ExitCode } from '@nexus/kit/errors'
-import { readConnection } from '@nexus/payments/connection'
-import type { AnswerFile } from '@nexus/payments/counterpart'
-import { moneyText } from '@nexus/payments/currency'
+import type { AnswerFile } from '@nexus/payments/formats/counterpart'
+import { moneyText } from '@nexus/payments/formats/currency'
+import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { readUpload } from './exchange.ts'
@@ -15,7 +15,7 @@ const MAX_PROBLEMS = 100
 
 /** Sends, fetches and reconciles through a connection. */
 export async function syncImports(text: string | undefined, options: Input<typeof syncOptions>): Promise<void> {
-  const { syncPayments } = await import('@nexus/payments/sync') // it needs the XML parser
+  const { syncPayments } = await import('@nexus/payments/transfers/sync') // it needs the XML parser
   const { out } = options
   const request = {
     connection: readConnection(options.connection),

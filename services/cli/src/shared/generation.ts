@@ -5,7 +5,7 @@ import { generationFolder, generationOf, listGenerations, parseGenerationFolder 
 import type { Manifest } from '@nexus/chain/manifest'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { findNamedGeneration, type Network } from '@nexus/lib/find-generations'
-import { usualVault } from '@nexus/payments/book/place'
+import { usualVault } from '@nexus/payments/store/place'
 import { z } from 'zod'
 import { invocation } from './define.ts'
 

@@ -1,8 +1,8 @@
+import { readPhone } from '@nexus/kit/destination'
 import { readLimited } from '@nexus/kit/read-file'
+import { languageOf } from '@nexus/kit/sms-languages'
 import { formatLines, openList } from '@nexus/kit/tables/list'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { readPhone } from '@nexus/payments/destination'
-import { languageOf } from '@nexus/payments/sms/text'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { WarningConfig } from './config.ts'
 

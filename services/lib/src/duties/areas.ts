@@ -5,7 +5,7 @@ import { disputeDuties } from '@nexus/governance/disputes/duties/area'
 import { complaintArea } from '@nexus/governance/grievance/duties/area'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
-import { paymentsArea } from '@nexus/payments/duties/duties'
+import { paymentsArea } from '@nexus/payments/payouts/duties/duties'
 import { roundArea } from './round-area.ts'
 
 export const areas: readonly DutyArea[] = [

@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
-import { hasLedger, openLedger } from '@nexus/payments/ledger'
-import { chooseTemplate } from '@nexus/payments/lists/choose-template'
-import type { Template } from '@nexus/payments/template'
+import type { Template } from '@nexus/payments/formats/template'
+import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
+import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
 import type { Store } from '@nexus/runtime/sqlite'
 
 export interface LedgerParameters {

@@ -1,13 +1,19 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import { jsonOf } from '@nexus/runtime/transport'
-import { type Ask, type Counterpart, fileIdOf } from '../../src/counterpart.ts'
-import { currencyDecimals } from '../../src/currency.ts'
-import { failureCodeIn } from '../../src/failure-code.ts'
-import { NO_HISTORY } from '../../src/history.ts'
-import { memoryNotes } from '../../src/notes.ts'
-import type { Memory } from '../../src/provider.ts'
-import { CONFIRMED_AFTER_MS, firstReportAt, isDone, type Outcome, statusReport } from '../../src/status-report.ts'
+import { type Ask, type Counterpart, fileIdOf } from '../../src/formats/counterpart.ts'
+import { currencyDecimals } from '../../src/formats/currency.ts'
+import { NO_HISTORY } from '../../src/store/history.ts'
+import { memoryNotes } from '../../src/store/notes.ts'
+import { failureCodeIn } from '../../src/transfers/connections/failure-code.ts'
+import type { Memory } from '../../src/transfers/connections/provider.ts'
+import {
+  CONFIRMED_AFTER_MS,
+  firstReportAt,
+  isDone,
+  type Outcome,
+  statusReport,
+} from '../../src/transfers/connections/status-report.ts'
 import type { PawapaySettings } from './client.ts'
 import { type Row, rowsOf, wallets } from './messages.ts'
 import { findPayout, forEachRow, requestPayout } from './payouts.ts'

@@ -1,5 +1,5 @@
-import type { Ask } from '../../src/counterpart.ts'
-import type { PlannedPayment } from '../../src/provider.ts'
+import type { Ask } from '../../src/formats/counterpart.ts'
+import type { PlannedPayment } from '../../src/transfers/connections/provider.ts'
 import { forEachRow } from './payouts.ts'
 import { amountProblem, findWallet, readActiveConf, WALLET_PROBLEMS } from './phone-companies.ts'
 

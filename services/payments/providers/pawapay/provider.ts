@@ -1,5 +1,5 @@
 import { requirePrivate } from '@nexus/runtime/private-file'
-import type { Provider } from '../../src/provider.ts'
+import type { Provider } from '../../src/transfers/connections/provider.ts'
 import { type PawapaySettings, pawaPayAsker, pawapaySchema } from './client.ts'
 import { pawaPay } from './counterpart.ts'
 import { pawaPayDeposits } from './deposits.ts'

@@ -1,5 +1,5 @@
-import type { Ask } from '../../src/counterpart.ts'
-import type { History } from '../../src/history.ts'
+import type { Ask } from '../../src/formats/counterpart.ts'
+import type { History } from '../../src/store/history.ts'
 import { findPayout, forEachRow } from './payouts.ts'
 
 /** So many payments of a file are looked up, with their retries. */

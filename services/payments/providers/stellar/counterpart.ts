@@ -3,8 +3,8 @@ import { parseRetryAfter } from '@nexus/evidence/packs/retry-after'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type Ask, type Counterpart, fileIdOf, unclear } from '../../src/counterpart.ts'
-import { isDone, type Outcome, statusReport } from '../../src/status-report.ts'
+import { type Ask, type Counterpart, fileIdOf, unclear } from '../../src/formats/counterpart.ts'
+import { isDone, type Outcome, statusReport } from '../../src/transfers/connections/status-report.ts'
 import { PAGE, readPayments } from './payments.ts'
 
 /** The settings of each disbursement on a Stellar Disbursement Platform. Its dashboard and API show the IDs. */

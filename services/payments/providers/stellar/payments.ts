@@ -3,8 +3,8 @@ import { readRecords } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type Ask, unclear } from '../../src/counterpart.ts'
-import { sentRows } from '../../src/sent-rows.ts'
+import { type Ask, unclear } from '../../src/formats/counterpart.ts'
+import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
 
 /** The largest page that the platform gives. */
 export const PAGE = 100

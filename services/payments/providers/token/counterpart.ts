@@ -28,10 +28,10 @@ import {
   RpcRequestError,
 } from 'viem'
 import { z } from 'zod'
-import { type Ask, type Counterpart, fileIdOf, unclear } from '../../src/counterpart.ts'
-import { currencyDecimals } from '../../src/currency.ts'
-import { sentRows } from '../../src/sent-rows.ts'
-import { isDone, type Outcome, statusReport } from '../../src/status-report.ts'
+import { type Ask, type Counterpart, fileIdOf, unclear } from '../../src/formats/counterpart.ts'
+import { currencyDecimals } from '../../src/formats/currency.ts'
+import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
+import { isDone, type Outcome, statusReport } from '../../src/transfers/connections/status-report.ts'
 import { authorizationTypes, NO_END, nonceOf, tokenAbi } from './authorization.ts'
 
 export const tokenSchema = z

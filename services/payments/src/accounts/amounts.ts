@@ -1,6 +1,6 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '../currency.ts'
-import { UNKNOWN } from '../report/lines.ts'
+import { currencyDecimals } from '../formats/currency.ts'
+import { UNKNOWN } from './report/lines.ts'
 
 export const sum = (rows: readonly { amount: bigint }[]): bigint => rows.reduce((total, row) => total + row.amount, 0n)
 

@@ -1,5 +1,5 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import type { OpenVault } from '../fiat-bridge/vault-types.ts'
+import type { OpenVault } from '../people/vault/types.ts'
 
 export interface AccountsDeps {
   store: Store

@@ -1,8 +1,8 @@
 /** Matches the book with the provider's statements by the ID of each transfer, never by its amount. */
 import { hash } from 'node:crypto'
 import type { Store } from '@nexus/runtime/sqlite'
-import { addDays } from '../day.ts'
-import { addMonths, monthEndMs, monthStartMs, toDay, toMonth } from './calendar.ts'
+import { addDays } from '../formats/day.ts'
+import { addMonths, monthEndMs, monthStartMs, toDay, toMonth } from '../store/calendar.ts'
 import { listStatements, type StatementRecord } from './post-statement.ts'
 
 export const DIFFERENCES = {

@@ -1,6 +1,6 @@
 import type { Store, Value } from '@nexus/runtime/sqlite'
-import { personal } from '../personal.ts'
-import { addMonths, toMonth } from './calendar.ts'
+import { addMonths, toMonth } from '../store/calendar.ts'
+import { personal } from '../store/encryption/personal.ts'
 import type { Account, EntryKind } from './chart.ts'
 import { inPages, PAGE } from './paging.ts'
 

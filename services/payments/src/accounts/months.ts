@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { listMonths, monthText, requireMonth, toDay, toMonth } from './calendar.ts'
+import { listMonths, monthText, requireMonth, toDay, toMonth } from '../store/calendar.ts'
 import { lastClosedMonth } from './entries.ts'
 
 export interface Month {

@@ -1,9 +1,9 @@
 /** What officers say of differences. */
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { personal } from '../personal.ts'
+import { monthText } from '../store/calendar.ts'
+import { personal } from '../store/encryption/personal.ts'
 import { fromJson, toJson } from './amounts.ts'
-import { monthText } from './calendar.ts'
 import type { Bookable } from './chart.ts'
 import { type Difference, findDifferences } from './differences.ts'
 import { lastClosedMonth, post, postingMonth } from './entries.ts'

@@ -1,10 +1,10 @@
 /** Only an officer's note can name a person. Documents take her name from the vault each time. */
 import type { Store } from '@nexus/runtime/sqlite'
-import type { KeptEntry } from '../fiat-bridge/vault-types.ts'
-import { plainWords } from '../lists/letters.ts'
-import { personal } from '../personal.ts'
+import { plainWords } from '../formats/letters.ts'
+import { knownName } from '../people/register/identity.ts'
+import type { KeptEntry } from '../people/vault/types.ts'
 import { policiesOf } from '../policies/policies.ts'
-import { knownName } from '../register/identity.ts'
+import { personal } from '../store/encryption/personal.ts'
 
 /** Without the country's code or a leading zero. */
 const PHONE_DIGITS = 9

@@ -1,9 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { requireDay } from '../day.ts'
-import { plainText } from '../same-person.ts'
+import { requireDay } from '../formats/day.ts'
+import { plainText } from '../formats/same-person.ts'
+import { addMonths, toDay, toMonth } from '../store/calendar.ts'
 import { sum } from './amounts.ts'
-import { addMonths, toDay, toMonth } from './calendar.ts'
 import type { AccountsDeps } from './deps.ts'
 import { findEntries, post } from './entries.ts'
 

@@ -1,11 +1,11 @@
 import { addressIn } from '@nexus/runtime/keystore'
 import { getAddress } from 'viem'
-import { fetchStatement, readStatement } from '../capabilities.ts'
-import { connectionName, readConnection } from '../connection.ts'
-import type { BridgeConfig } from '../fiat-bridge/config.ts'
-import type { Network } from '../fiat-bridge/known-orders.ts'
-import type { Statement, StatementQuery } from '../statement.ts'
-import { readTemplate } from '../template.ts'
+import type { BridgeConfig } from '../formats/config/bridge.ts'
+import { readTemplate } from '../formats/template.ts'
+import type { Network } from '../store/onchain/known-orders.ts'
+import { fetchStatement, readStatement } from '../transfers/connections/capabilities.ts'
+import { connectionName, readConnection } from '../transfers/connections/connection.ts'
+import type { Statement, StatementQuery } from '../transfers/connections/statement.ts'
 import { addBalances, readTokenBalances, type TokenBalances } from './tokens.ts'
 
 /** What a close reads outside the book. A null statement means that the provider has none in this form. */

@@ -1,7 +1,7 @@
 /** A month's figures, from its entries. Amounts are in the currency's smallest unit. Null means unknown, never zero. */
-import { plainText } from '../same-person.ts'
+import { plainText } from '../formats/same-person.ts'
+import { monthEndMs, monthStartMs } from '../store/calendar.ts'
 import { abs, fromJson, sum } from './amounts.ts'
-import { monthEndMs, monthStartMs } from './calendar.ts'
 import { ACCOUNTS, type Account, accountName, type EntryKind } from './chart.ts'
 import type { AccountsDeps } from './deps.ts'
 import type { Difference } from './differences.ts'

@@ -7,8 +7,8 @@ import { minOf } from '@nexus/cover/onchain/pools/shares'
 import { NexusError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
-import { ordersAt } from '../fiat-bridge/contract.ts'
-import type { Network } from '../fiat-bridge/known-orders.ts'
+import { ordersAt } from '../store/onchain/contract.ts'
+import type { Network } from '../store/onchain/known-orders.ts'
 
 export interface Holding {
   symbol: string

@@ -1,6 +1,6 @@
-import { bookNowMs } from '../accounts/calendar.ts'
 import type { AccountsDeps } from '../accounts/deps.ts'
 import { bridgeSources, type Sources } from '../accounts/sources.ts'
+import { bookNowMs } from '../store/calendar.ts'
 import { connectPayouts } from './payouts.ts'
 import { openPeople, requireProgramme } from './programme.ts'
 import type { Visit } from './routes.ts'

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { FastifyInstance } from '@nexus/runtime/server'
+import type { WithLedger } from '../store/shared-ledger.ts'
 import { type Background, createBackground } from './background.ts'
 import { readStylesheet } from './layout.ts'
 import { addApproval } from './pages/approval.ts'
@@ -34,7 +35,6 @@ import { addUpload } from './pages/upload.ts'
 import { createRoutes } from './routes.ts'
 import { createSessions } from './sessions.ts'
 import { defaultSettings, type Settings } from './settings.ts'
-import type { WithLedger } from './shared-ledger.ts'
 
 export interface DeskDeps {
   /** Must keep the ledger open until asynchronous work has ended, as `shareLedger` does. */

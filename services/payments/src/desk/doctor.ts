@@ -7,8 +7,8 @@ import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import { signerCheck } from '@nexus/runtime/doctor/signer'
 import type { Finding } from '@nexus/runtime/finding'
 import { openKey } from '@nexus/runtime/keystore'
-import { readBridgeConfig } from '../fiat-bridge/config.ts'
-import { readJson } from '../template.ts'
+import { readBridgeConfig } from '../formats/config/bridge.ts'
+import { readJson } from '../formats/template.ts'
 import { deskSchema } from './settings.ts'
 
 function readNeeds(file: string): Needs {

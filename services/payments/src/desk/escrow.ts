@@ -2,8 +2,8 @@
 import { stateOf } from '@nexus/cover/onchain/evidence'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
-import { AWAITS_RETURN } from '../fiat-bridge/book.ts'
-import type { Network } from '../fiat-bridge/known-orders.ts'
+import type { Network } from '../store/onchain/known-orders.ts'
+import { AWAITS_RETURN } from '../store/orders.ts'
 
 /** The number of the committee's last answer that is on chain, while any is open. Only the newest can lack its anchor. */
 export async function readConfirmedSequence(store: Store, network: Network): Promise<number> {

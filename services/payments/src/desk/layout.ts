@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { html, type Markup, nothing } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
-import { type Login, ROLES, type Role } from '../approvers.ts'
+import { type Login, ROLES, type Role } from '../store/approvers.ts'
 import { button, type Forms } from './forms.ts'
 import { type Content, text, when } from './parts.ts'
 

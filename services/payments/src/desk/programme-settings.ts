@@ -1,8 +1,8 @@
 import { inputError } from '@nexus/kit/errors'
-import { type Connection, readConnection } from '../connection.ts'
-import { type BridgeConfig, readBridgeConfig } from '../fiat-bridge/config.ts'
-import type { PremiumsConfig } from '../premiums/config.ts'
-import { isBank, readTemplate, type TableTemplate } from '../template.ts'
+import { type BridgeConfig, readBridgeConfig } from '../formats/config/bridge.ts'
+import type { PremiumsConfig } from '../formats/config/premiums.ts'
+import { isBank, readTemplate, type TableTemplate } from '../formats/template.ts'
+import { type Connection, readConnection } from '../transfers/connections/connection.ts'
 
 export interface Programme {
   bridge: BridgeConfig

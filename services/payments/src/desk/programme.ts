@@ -2,8 +2,8 @@
 import { inputError } from '@nexus/kit/errors'
 import { localUrl } from '@nexus/runtime/listen-address'
 import { httpTransport } from '@nexus/runtime/transport'
-import type { OpenVault } from '../fiat-bridge/vault-types.ts'
-import { connectSales, type PolicyClient } from '../premiums/client.ts'
+import type { OpenVault } from '../people/vault/types.ts'
+import { connectSales, type PolicyClient } from '../policies/premiums/client.ts'
 import { type Programme, sellsNothing } from './programme-settings.ts'
 import type { Visit } from './routes.ts'
 

@@ -1,9 +1,9 @@
 /** Decisions about unclear payments: one login proposes, and another agrees. */
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { decide } from '../decisions.ts'
-import { heardOf } from '../heard.ts'
-import { personal } from '../personal.ts'
+import { personal } from '../store/encryption/personal.ts'
+import { heardOf } from '../store/heard.ts'
+import { decide } from '../transfers/replies/decisions.ts'
 
 export const RESULTS = ['paid', 'unpaid'] as const
 

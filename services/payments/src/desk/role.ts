@@ -1,6 +1,6 @@
 import type { FileRules } from '@nexus/runtime/backup/named-files'
 import type { Role } from '@nexus/runtime/node/role'
-import { connectionFiles, findBookFile, templateFiles } from '../fiat-bridge/role.ts'
+import { connectionFiles, findBookFile, templateFiles } from '../bridge/role.ts'
 
 /** The book is backed up with whichever service names its vault. */
 const files: FileRules = {

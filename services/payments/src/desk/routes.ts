@@ -5,7 +5,8 @@ import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
-import { findLogin, type Login, type Role } from '../approvers.ts'
+import { findLogin, type Login, type Role } from '../store/approvers.ts'
+import type { WithLedger } from '../store/shared-ledger.ts'
 import { type Kind, logAccess } from './access-log.ts'
 import type { Background } from './background.ts'
 import { button, createForms, type Forms, hidden, MAX_UPLOAD_BYTES, parseMultipart, Submission } from './forms.ts'
@@ -14,7 +15,6 @@ import { pageMessage } from './messages.ts'
 import { actions, type Content, linkButton, text } from './parts.ts'
 import type { Sessions } from './sessions.ts'
 import type { Settings } from './settings.ts'
-import type { WithLedger } from './shared-ledger.ts'
 
 export interface Desk {
   withLedger: WithLedger

@@ -2,7 +2,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { SheetQuestion } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/sqlite'
-import { type ListQuestion, Question } from '../lists/question.ts'
+import { type ListQuestion, Question } from '../people/lists/question.ts'
 import { type ListResult, readSaleList, type SaleList, sellList } from '../policies/sell-list.ts'
 import type { Job } from './jobs.ts'
 import { ABSENT_HEADER, type List, type ListSummary, listVersion, readList, type SaleTerms } from './lists.ts'

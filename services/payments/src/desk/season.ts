@@ -2,8 +2,8 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
-import type { PolicyKey } from '../shillings/offer-rates.ts'
-import { policyMoney } from '../shillings/policy-money.ts'
+import type { PolicyKey } from '../policies/shillings/offer-rates.ts'
+import { policyMoney } from '../policies/shillings/policy-money.ts'
 
 export interface OfferMoney {
   paidAmount: bigint

@@ -1,6 +1,6 @@
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import type { Login } from '../approvers.ts'
+import type { Login } from '../store/approvers.ts'
 
 export const MIN_PASSWORD = 12
 const MINUTE_MS = 60_000

@@ -1,8 +1,17 @@
 /** Who gets access. INV-PAY-30: an administrator alone cannot give one person a second login. */
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { endAccess, findInvitation, findLogin, invite, join, type Login, listLogins, type Role } from '../approvers.ts'
-import { plainText } from '../same-person.ts'
+import { plainText } from '../formats/same-person.ts'
+import {
+  endAccess,
+  findInvitation,
+  findLogin,
+  invite,
+  join,
+  type Login,
+  listLogins,
+  type Role,
+} from '../store/approvers.ts'
 import { logAccess, TERMINAL } from './access-log.ts'
 
 const MAX_NAME = 60

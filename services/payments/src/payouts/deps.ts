@@ -1,7 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
-import type { Network } from '../fiat-bridge/known-orders.ts'
-import type { Vault } from '../fiat-bridge/vault-types.ts'
+import type { Vault } from '../people/vault/types.ts'
+import type { Network } from '../store/onchain/known-orders.ts'
 
 export interface PayoutDeps {
   store: Store

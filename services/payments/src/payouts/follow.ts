@@ -1,9 +1,9 @@
 import { reading } from '@nexus/actions/reading'
-import { readOrderChanges } from '../legacy/single-orders/follow-ledger.ts'
-import { takeInChecks } from '../register/checks.ts'
-import { holdsVault } from '../register/entries.ts'
-import type { Template } from '../template.ts'
+import type { Template } from '../formats/template.ts'
+import { takeInChecks } from '../people/register/checks.ts'
+import { holdsVault } from '../people/register/entries.ts'
 import type { PayoutDeps } from './deps.ts'
+import { readOrderChanges } from './legacy/follow-ledger.ts'
 import { readRunChanges } from './runs/follow.ts'
 
 export type { PayoutDeps }

@@ -1,6 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import { type Departure, recordDepartures } from '../journal/journal.ts'
-import type { DraftOrder } from './batches.ts'
+import type { DraftOrder } from '../store/batches.ts'
+import { type Departure, recordDepartures } from '../store/journal/journal.ts'
 
 /**
  * INV-PAY-14. No order is held for what the journal knows: the escrow has each amount once, whichever copy of the ledger orders it.

@@ -4,9 +4,9 @@ import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
-import { ordersAt } from '../fiat-bridge/contract.ts'
-import type { Network } from '../fiat-bridge/known-orders.ts'
-import type { Template } from '../template.ts'
+import type { Template } from '../formats/template.ts'
+import { ordersAt } from '../store/onchain/contract.ts'
+import type { Network } from '../store/onchain/known-orders.ts'
 
 /** A person's newest payee, with her `recipientKey` and the payee of a cash voucher that may be paid. */
 export interface DraftPayee {

@@ -1,8 +1,8 @@
 import type { Store, Value } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
-import { addToSearch, removeFromSearch } from '../farmer/search-index.ts'
-import { personal } from '../personal.ts'
-import { isOtherName } from '../register/identity.ts'
+import { isOtherName } from '../people/register/identity.ts'
+import { addToSearch, removeFromSearch } from '../people/register/search-index.ts'
+import { personal } from '../store/encryption/personal.ts'
 import type { Reason } from './reasons.ts'
 import { insertRow } from './rows.ts'
 

@@ -1,5 +1,5 @@
-import { explainFailure } from '../failure.ts'
-import type { FailureCause } from '../failure-causes.ts'
+import { explainFailure } from '../transfers/connections/failure.ts'
+import type { FailureCause } from '../transfers/connections/failure-causes.ts'
 import type { Reason } from './reasons.ts'
 
 const OF_PROVIDER: Partial<Record<FailureCause, Reason>> = {

@@ -1,17 +1,17 @@
 /** Adds what the book lacks of a policy after an upgrade or a restore. It moves no money. */
 
 import type { Hex } from 'viem'
-import { bookNowMs } from '../accounts/calendar.ts'
-import { releaseSale } from '../journal/bridge.ts'
-import { readPlace } from '../premiums/catalogue.ts'
-import type { SellerDeps } from '../premiums/deps.ts'
-import { findUnclaimed, recoverBatches } from '../premiums/groups/recover.ts'
-import { findInsured } from '../premiums/holdings.ts'
-import type { Sale } from '../premiums/sale-types.ts'
-import { type Change, changeSale, findSales, policySales } from '../premiums/sales.ts'
+import { bookNowMs } from '../store/calendar.ts'
 import { addEvent } from './events.ts'
+import { releaseSale } from './journal.ts'
 import { changePolicy } from './policies.ts'
 import { splitPremium } from './premium.ts'
+import { readPlace } from './premiums/catalogue.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import { findUnclaimed, recoverBatches } from './premiums/groups/recover.ts'
+import { findInsured } from './premiums/holdings.ts'
+import type { Sale } from './premiums/sale-types.ts'
+import { type Change, changeSale, findSales, policySales } from './premiums/sales.ts'
 import { isDoubtful, updateStatus } from './status.ts'
 
 const PAGE = 500

@@ -1,5 +1,5 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import type { SaleState } from '../premiums/sale-types.ts'
+import type { SaleState } from './premiums/sale-types.ts'
 import type { Reason } from './reasons.ts'
 
 export interface PolicyEvent {

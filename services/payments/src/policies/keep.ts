@@ -1,19 +1,19 @@
 /** Writes what was decided about a row. Call these in the transaction that decided it. */
 
 import type { Hex } from 'viem'
-import { bookNowMs } from '../accounts/calendar.ts'
-import { readPlace } from '../premiums/catalogue.ts'
-import type { SellerDeps } from '../premiums/deps.ts'
-import { findPersonSales, phoneKeyOf } from '../premiums/person.ts'
-import type { Sale } from '../premiums/sale-types.ts'
-import { addSale, changeSale } from '../premiums/sales.ts'
-import { insuredName, isStranger } from '../register/identity.ts'
-import { findPolicyRate } from '../shillings/offer-rates.ts'
+import { insuredName, isStranger } from '../people/register/identity.ts'
+import { bookNowMs } from '../store/calendar.ts'
 import { newPolicy } from './adopt.ts'
 import { revokeSales } from './cancel.ts'
 import { addEvent } from './events.ts'
 import type { Plan, Row } from './plan.ts'
 import { addPolicy, changePolicy, getPolicy, policiesOf } from './policies.ts'
+import { readPlace } from './premiums/catalogue.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import { findPersonSales, phoneKeyOf } from './premiums/person.ts'
+import type { Sale } from './premiums/sale-types.ts'
+import { addSale, changeSale } from './premiums/sales.ts'
+import { findPolicyRate } from './shillings/offer-rates.ts'
 import { isBought } from './status.ts'
 
 /** Puts a buyer into the vault. What it already knows of her at this number stays. @returns her entry */

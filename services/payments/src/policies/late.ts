@@ -1,10 +1,11 @@
 /** A premium that arrives after its sale was declined. */
-import type { SellerDeps } from '../premiums/deps.ts'
-import type { Sale } from '../premiums/sale-types.ts'
-import { type Change, changeSale, policySales } from '../premiums/sales.ts'
+
 import { admit } from './admission.ts'
 import { isRevoked } from './cancel.ts'
 import { getPolicy } from './policies.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import type { Sale } from './premiums/sale-types.ts'
+import { type Change, changeSale, policySales } from './premiums/sales.ts'
 import type { Objection } from './reasons.ts'
 import { boughtAmount, isBought, isLive } from './status.ts'
 import { readTerms } from './terms.ts'

@@ -1,8 +1,8 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import type { IndexedVault } from '../fiat-bridge/vault.ts'
-import type { ProblemRow } from '../people.ts'
-import { isEncrypted } from '../personal.ts'
-import { isBank, type Template } from '../template.ts'
+import { isBank, type Template } from '../formats/template.ts'
+import type { ProblemRow } from '../people/lists/people.ts'
+import type { IndexedVault } from '../people/vault/vault.ts'
+import { isEncrypted } from '../store/encryption/personal.ts'
 import { keepRefusal } from './refusals.ts'
 
 interface ImportedList {

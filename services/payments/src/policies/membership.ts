@@ -1,8 +1,8 @@
-import { findDeath } from '../payees/deaths.ts'
-import type { SellerDeps } from '../premiums/deps.ts'
-import type { Sale } from '../premiums/sale-types.ts'
-import { insuredName } from '../register/identity.ts'
+import { findDeath } from '../people/payees/deaths.ts'
+import { insuredName } from '../people/register/identity.ts'
 import { applicationsNaming } from './applications.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import type { Sale } from './premiums/sale-types.ts'
 import type { Objection, Reason } from './reasons.ts'
 
 type MemberDeps = Pick<SellerDeps, 'store' | 'buyers'>

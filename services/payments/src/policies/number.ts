@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { latinDigits } from '../lists/letters.ts'
+import { latinDigits } from '../formats/letters.ts'
 
 /** Damm's quasigroup. Its check digit catches every wrong digit, and every swap of two neighbours. */
 const DAMM = [

@@ -1,11 +1,6 @@
 /** Compares a row with what the book has of its person. Only the difference is done. */
 import type { Hex } from 'viem'
-import { moneyText } from '../currency.ts'
-import type { SellerDeps } from '../premiums/deps.ts'
-import { findPersonSales, isPhoneId, isSelfSold, phoneKeyOf } from '../premiums/person.ts'
-import type { Sale } from '../premiums/sale-types.ts'
-import { isEnded } from '../premiums/sales.ts'
-import type { Buyer, SalesRequest } from '../premiums/sales-request.ts'
+import { moneyText } from '../formats/currency.ts'
 import {
   hasCollision,
   insuredName,
@@ -14,9 +9,14 @@ import {
   OWN_IDS,
   ownEntries,
   STRANGER,
-} from '../register/identity.ts'
+} from '../people/register/identity.ts'
 import { CONFIRM } from './admission.ts'
 import { BEING_BOUGHT, isCancellable, isRevoked } from './cancel.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import { findPersonSales, isPhoneId, isSelfSold, phoneKeyOf } from './premiums/person.ts'
+import type { Sale } from './premiums/sale-types.ts'
+import { isEnded } from './premiums/sales.ts'
+import type { Buyer, SalesRequest } from './premiums/sales-request.ts'
 import type { Objection } from './reasons.ts'
 import { boughtAmount, isBought, isDoubtful, isLive, isPending } from './status.ts'
 import { isElsewhere, type Terms } from './terms.ts'

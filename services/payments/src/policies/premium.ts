@@ -1,5 +1,5 @@
-import type { Offer } from '../premiums/offer.ts'
-import type { Sale } from '../premiums/sale-types.ts'
+import type { Offer } from './premiums/offer.ts'
+import type { Sale } from './premiums/sale-types.ts'
 
 const PPM_BPS = 1_000_000n * 10_000n
 

@@ -1,8 +1,8 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import { policySales } from '../premiums/sales.ts'
 import { applicationsOf, removeApplication } from './applications.ts'
 import { policyEvents } from './events.ts'
 import { changePolicy, policiesOf } from './policies.ts'
+import { policySales } from './premiums/sales.ts'
 
 /** It stays in the accounts, and no longer says whose it is. A receipt would lead to her phone. */
 export function erasePolicy(store: Store, number: string): void {

@@ -1,10 +1,9 @@
 /** Keeps the rows that got no sale, and drops them once their people are admitted. */
-import { bookNowMs } from '../accounts/calendar.ts'
-import { readPhone } from '../destination.ts'
-import { plainWords } from '../lists/letters.ts'
-import type { SellerDeps } from '../premiums/deps.ts'
-import type { Buyer, SalesRequest } from '../premiums/sales-request.ts'
-import { isOtherName, readScope } from '../register/identity.ts'
+
+import { readPhone } from '@nexus/kit/destination'
+import { plainWords } from '../formats/letters.ts'
+import { isOtherName, readScope } from '../people/register/identity.ts'
+import { bookNowMs } from '../store/calendar.ts'
 import {
   type Application,
   applicationsOf,
@@ -13,6 +12,8 @@ import {
   saveApplication,
 } from './applications.ts'
 import { isDeparture } from './membership.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import type { Buyer, SalesRequest } from './premiums/sales-request.ts'
 import type { Objection } from './reasons.ts'
 
 export type RefusedRow = Buyer & Objection

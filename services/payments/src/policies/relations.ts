@@ -1,10 +1,11 @@
 /** Which policies are a buyer's, under whatever ID. Every lookup uses an index. */
-import { personal } from '../personal.ts'
-import type { SellerDeps } from '../premiums/deps.ts'
-import { deriveRecipientId, isRegistered, phoneKeyOf } from '../premiums/person.ts'
-import type { Buyer } from '../premiums/sales-request.ts'
-import { insuredName, isOtherName, ownEntries } from '../register/identity.ts'
+
+import { insuredName, isOtherName, ownEntries } from '../people/register/identity.ts'
+import { personal } from '../store/encryption/personal.ts'
 import { findPolicies, type Policy, policiesOf } from './policies.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import { deriveRecipientId, isRegistered, phoneKeyOf } from './premiums/person.ts'
+import type { Buyer } from './premiums/sales-request.ts'
 
 /** Her ID is spelled as in the vault, and her number is in E.164. */
 export type Applicant = Omit<Buyer, 'sumAmount'>

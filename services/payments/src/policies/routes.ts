@@ -1,10 +1,10 @@
 import type { FastifyInstance } from '@nexus/runtime/server'
 import type { z } from 'zod'
-import type { SellerDeps } from '../premiums/deps.ts'
-import type { Enqueue } from '../premiums/enqueue.ts'
-import { startSales } from '../premiums/start.ts'
 import { cancelPolicy, confirmApplication, correctPolicy } from './actions.ts'
 import { removeApplication } from './applications.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import type { Enqueue } from './premiums/enqueue.ts'
+import { startSales } from './premiums/start.ts'
 import { keepRefusal } from './refusals.ts'
 import {
   applicationRequest,

@@ -1,6 +1,6 @@
 import type { Store, Value } from '@nexus/runtime/sqlite'
-import { personal } from '../personal.ts'
-import { personalColumns } from '../personal-columns.ts'
+import { personal } from '../store/encryption/personal.ts'
+import { personalColumns } from '../store/encryption/personal-columns.ts'
 
 type Table = 'policies' | 'applications' | 'sales'
 

@@ -5,11 +5,11 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import type { Calls } from '@nexus/runtime/calls'
 import type { Store } from '@nexus/runtime/sqlite'
-import { type Order, recipientIdOf } from '../fiat-bridge/order.ts'
-import type { Vault } from '../fiat-bridge/vault-types.ts'
-import type { Officers } from '../payees/waiting.ts'
-import type { Sale } from '../premiums/sale-types.ts'
-import { findSales } from '../premiums/sales.ts'
+import { type Order, recipientIdOf } from '../formats/orders/order.ts'
+import type { Officers } from '../people/payees/waiting.ts'
+import type { Vault } from '../people/vault/types.ts'
+import type { Sale } from './premiums/sale-types.ts'
+import { findSales } from './premiums/sales.ts'
 
 const PAGE = 1_000
 const TERMS = [

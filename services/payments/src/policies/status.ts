@@ -1,6 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Sale, SaleState } from '../premiums/sale-types.ts'
 import { changePolicy, getPolicy, type Policy } from './policies.ts'
+import type { Sale, SaleState } from './premiums/sale-types.ts'
 import type { Reason } from './reasons.ts'
 
 const PENDING: Partial<Record<SaleState, Reason>> = {

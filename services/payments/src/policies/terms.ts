@@ -1,8 +1,8 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
-import { isOtherPeril, placeKey, readPlace } from '../premiums/catalogue.ts'
-import type { SellerDeps } from '../premiums/deps.ts'
-import type { Offer } from '../premiums/offer.ts'
+import { isOtherPeril, placeKey, readPlace } from './premiums/catalogue.ts'
+import type { SellerDeps } from './premiums/deps.ts'
+import type { Offer } from './premiums/offer.ts'
 import { type Applicant, findRelations } from './relations.ts'
 
 /** The offers that a decision needs. They are read first, so that it fits into one transaction. */

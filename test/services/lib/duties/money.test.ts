@@ -3,7 +3,6 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
 import { buyCover, collect, deposit, openPool, settleCover } from '@nexus/lib/actions'
 import { anchorReading, deployNexus, getTokenBalance, mintTokens } from '@nexus/lib/testing'
-import { depositCalls } from '@nexus/payments/fiat-bridge/contract'
 import {
   currencyHex,
   type Order,
@@ -11,7 +10,8 @@ import {
   orderTypedData,
   railHex,
   recipientIdOf,
-} from '@nexus/payments/fiat-bridge/order'
+} from '@nexus/payments/formats/orders/order'
+import { depositCalls } from '@nexus/payments/store/onchain/contract'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'

@@ -1,12 +1,16 @@
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { fileIdOf, unclear } from '../../../../services/payments/src/counterpart.ts'
-import { currencyDecimals } from '../../../../services/payments/src/currency.ts'
-import type { Report } from '../../../../services/payments/src/deposits.ts'
-import type { Account, Provider } from '../../../../services/payments/src/provider.ts'
-import { sentRows } from '../../../../services/payments/src/sent-rows.ts'
-import { isDone, type Outcome, statusReport } from '../../../../services/payments/src/status-report.ts'
+import { fileIdOf, unclear } from '../../../../services/payments/src/formats/counterpart.ts'
+import { currencyDecimals } from '../../../../services/payments/src/formats/currency.ts'
+import type { Report } from '../../../../services/payments/src/transfers/connections/deposits.ts'
+import type { Account, Provider } from '../../../../services/payments/src/transfers/connections/provider.ts'
+import { sentRows } from '../../../../services/payments/src/transfers/connections/sent-rows.ts'
+import {
+  isDone,
+  type Outcome,
+  statusReport,
+} from '../../../../services/payments/src/transfers/connections/status-report.ts'
 
 const settings = z.strictObject({ till: z.string() })
 type Settings = z.infer<typeof settings>

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { StatementSync } from 'node:sqlite'
-import { readBridgeConfig } from '../../../../services/payments/src/fiat-bridge/config.ts'
+import { readBridgeConfig } from '../../../../services/payments/src/formats/config/bridge.ts'
 import { join } from './world.ts'
 
 const [, , file = '', fatal = ''] = process.argv

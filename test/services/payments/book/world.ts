@@ -2,11 +2,11 @@ import path from 'node:path'
 import { silentLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { zeroAddress } from 'viem'
-import { joinBook } from '../../../../services/payments/src/book/bridge.ts'
-import { bridgeMigrations } from '../../../../services/payments/src/fiat-bridge/bridge.ts'
-import { openDatabase } from '../../../../services/payments/src/fiat-bridge/database.ts'
-import { orClose } from '../../../../services/payments/src/ledger.ts'
-import { readTemplate, type Template } from '../../../../services/payments/src/template.ts'
+import { joinBook } from '../../../../services/payments/src/bridge/book/bridge.ts'
+import { bridgeMigrations } from '../../../../services/payments/src/bridge/bridge.ts'
+import { openDatabase } from '../../../../services/payments/src/bridge/database.ts'
+import { readTemplate, type Template } from '../../../../services/payments/src/formats/template.ts'
+import { orClose } from '../../../../services/payments/src/store/ledger.ts'
 
 export type Config = Parameters<typeof joinBook>[1]
 

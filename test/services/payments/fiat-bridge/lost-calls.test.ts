@@ -1,5 +1,4 @@
 import { bookMigration, createBook } from '@nexus/payments/fiat-bridge/book'
-import { reopenLostCalls } from '@nexus/payments/fiat-bridge/lost-calls'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { headOf } from '@nexus/runtime/chain'
 import { transactionsSchema } from '@nexus/runtime/config'
@@ -10,6 +9,7 @@ import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
+import { reopenLostCalls } from '../../../../services/payments/src/bridge/lost-calls.ts'
 import { ACCEPTING, manualClock, simulatedChain } from '../../runtime/support.ts'
 
 const ORDERS: Hex = `0x${'c0'.repeat(20)}`

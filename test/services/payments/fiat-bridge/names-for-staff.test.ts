@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
+import { createVaultKey, openVault } from '@nexus/payments/people/vault/vault'
 import { expect } from 'chai'
 import { readNames } from '../../../../dapp/src/payments/names.ts'
 import { nexus } from '../../../support/nexus.ts'

@@ -1,11 +1,11 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
 import { addOrder, applyEvent } from '@nexus/payments/fiat-bridge/book'
-import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
-import { createNotices } from '@nexus/payments/fiat-bridge/notices'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { createNotices } from '../../../../services/payments/src/bridge/notices.ts'
 import { orderOf, word } from './world.ts'
 
 const NOW = 1_800_000_000

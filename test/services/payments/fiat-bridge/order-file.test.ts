@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 import { readBytes } from '../../../../services/cli/src/shared/files.ts'
-import { nextPartName, orderFileText, splitOrders } from '../../../../services/payments/src/fiat-bridge/order-file.ts'
+import { nextPartName, orderFileText, splitOrders } from '../../../../services/payments/src/payouts/order-file.ts'
 import { orderOf, word } from './world.ts'
 
 describe('files of orders', () => {

@@ -1,7 +1,7 @@
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { bridgeMigrations } from '../../../../services/payments/src/fiat-bridge/migrations.ts'
-import { createPace } from '../../../../services/payments/src/fiat-bridge/pace.ts'
+import { bridgeMigrations } from '../../../../services/payments/src/bridge/migrations.ts'
+import { createPace } from '../../../../services/payments/src/bridge/pace.ts'
 
 describe("a bridge's looks at the chain", () => {
   it('slow down to one a minute, and an approval in the book brings the next at once', () => {

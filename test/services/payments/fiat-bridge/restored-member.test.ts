@@ -1,7 +1,7 @@
-import { memberMigrations } from '@nexus/payments/fiat-bridge/member'
+import { memberMigrations } from '@nexus/payments/bridge/member'
 import { openPostgres } from '@nexus/runtime/postgres'
 import { expect } from 'chai'
-import { isRetiredSequence, retireForgottenSequences } from '../../../../services/payments/src/journal/member.ts'
+import { isRetiredSequence, retireForgottenSequences } from '../../../../services/payments/src/bridge/journal/member.ts'
 import { startPostgres } from '../../../support/postgres.ts'
 
 describe('a payment member on PostgreSQL', () => {

@@ -1,5 +1,5 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
-import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
+import { paymentMember, payments } from '@nexus/payments/bridge/role'
 import { accounts } from '@nexus/practice/local/accounts'
 import { createBackup } from '@nexus/runtime/backup/create'
 import { restoreBackup } from '@nexus/runtime/backup/restore'
@@ -9,14 +9,10 @@ import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { buildReturns } from '../../../../services/cover/src/runs/formats.ts'
 import { readTokenBalances } from '../../../../services/payments/src/accounts/tokens.ts'
-import {
-  draftVerdict,
-  requestedMessage,
-  sealVerdict,
-} from '../../../../services/payments/src/fiat-bridge/runs/protocol.ts'
-import { planUnpaidLines, planVerdict } from '../../../../services/payments/src/fiat-bridge/runs/unpaid.ts'
-import { hear } from '../../../../services/payments/src/heard.ts'
-import { findRefusal } from '../../../../services/payments/src/shillings/account-orders.ts'
+import { draftVerdict, requestedMessage, sealVerdict } from '../../../../services/payments/src/bridge/runs/protocol.ts'
+import { planUnpaidLines, planVerdict } from '../../../../services/payments/src/bridge/runs/unpaid.ts'
+import { findRefusal } from '../../../../services/payments/src/policies/shillings/account-orders.ts'
+import { hear } from '../../../../services/payments/src/store/heard.ts'
 import { eventually, getJson } from '../../../support/process.ts'
 import { seller } from '../premiums/seller.ts'
 import { alarm, DAY, type RunsBridge, startRunsBridge, TOKEN } from './runs-world.ts'

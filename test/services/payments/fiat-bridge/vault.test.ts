@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
+import { createVaultKey, openVault } from '@nexus/payments/people/vault/vault'
 import { expect } from 'chai'
 
 const entry = (person: string, name: string, to = 'DE02120300000000202051') => ({

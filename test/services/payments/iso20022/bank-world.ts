@@ -1,13 +1,13 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { importPeople } from '@nexus/payments/import'
-import { bankSettings } from '@nexus/payments/iso20022/settings'
-import { openLedger, paymentsOf } from '@nexus/payments/ledger'
-import { readPeople } from '@nexus/payments/people'
-import { approve, send } from '@nexus/payments/send'
+import { readPeople } from '@nexus/payments/people/lists/people'
+import { openLedger, paymentsOf } from '@nexus/payments/store/ledger'
+import { importPeople } from '@nexus/payments/transfers/import'
+import { approve, send } from '@nexus/payments/transfers/send'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
 import type { Store } from '@nexus/runtime/sqlite'
+import { bankSettings } from '../../../../services/payments/src/formats/iso20022/settings.ts'
 
 export const at = '2026-03-02T08:00:00.000Z'
 export const account = {

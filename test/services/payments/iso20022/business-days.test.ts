@@ -1,5 +1,10 @@
-import { businessDays, executionDate, targetHolidays, weekendOf } from '@nexus/payments/iso20022/business-days'
 import { expect } from 'chai'
+import {
+  businessDays,
+  executionDate,
+  targetHolidays,
+  weekendOf,
+} from '../../../../services/payments/src/formats/iso20022/business-days.ts'
 
 describe('the day on which a bank pays', () => {
   const at = (sentAt: string, settings = {}, currency = 'EUR') =>

@@ -1,18 +1,23 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
-import { fileRail } from '@nexus/payments/fiat-bridge/files'
-import { importPeople } from '@nexus/payments/import'
-import { ibanProblem, isSepa, storedIbanProblem, usesIban } from '@nexus/payments/iso20022/iban'
-import { reconcile } from '@nexus/payments/iso20022/reconcile'
-import { applyBankFile } from '@nexus/payments/iso20022/results'
-import { paymentsOf } from '@nexus/payments/ledger'
-import { approve, send } from '@nexus/payments/send'
-import { isBank, readTemplate } from '@nexus/payments/template'
+import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
+import { isBank, readTemplate } from '@nexus/payments/formats/template'
+import { paymentsOf } from '@nexus/payments/store/ledger'
+import { importPeople } from '@nexus/payments/transfers/import'
+import { reconcile } from '@nexus/payments/transfers/iso20022/reconcile'
+import { approve, send } from '@nexus/payments/transfers/send'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import {
+  ibanProblem,
+  isSepa,
+  storedIbanProblem,
+  usesIban,
+} from '../../../../services/payments/src/formats/iso20022/iban.ts'
+import { applyBankFile } from '../../../../services/payments/src/transfers/iso20022/results.ts'
+import { fileRail } from '../../../../services/payments/src/transfers/rail/files.ts'
 import { account, at, importForBank, newLedger, settings } from './bank-world.ts'
 
 /** Its international check digits fit. Its Belgian ones would be 34. */

@@ -1,7 +1,7 @@
-import { reconcile } from '@nexus/payments/iso20022/reconcile'
-import { applyBankFile } from '@nexus/payments/iso20022/results'
+import { reconcile } from '@nexus/payments/transfers/iso20022/reconcile'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { applyBankFile } from '../../../../services/payments/src/transfers/iso20022/results.ts'
 import { at, bankAnswers, iban, newLedger, payByBank } from './bank-world.ts'
 
 const DAY = 86_400_000

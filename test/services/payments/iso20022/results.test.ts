@@ -1,7 +1,7 @@
-import { applyBankFile } from '@nexus/payments/iso20022/results'
-import { paymentsOf } from '@nexus/payments/ledger'
+import { paymentsOf } from '@nexus/payments/store/ledger'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { applyBankFile } from '../../../../services/payments/src/transfers/iso20022/results.ts'
 import { bankAnswers, iban, newLedger, payByBank, settings } from './bank-world.ts'
 import { hasSchemas, schemaErrors } from './schema.ts'
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { type Connection, readConnection } from '@nexus/payments/connection'
-import { isBank, readTemplate, type Template } from '@nexus/payments/template'
+import { isBank, readTemplate, type Template } from '@nexus/payments/formats/template'
+import { type Connection, readConnection } from '@nexus/payments/transfers/connections/connection'
 import { bank } from '@nexus/practice/sandbox/bank/answers'
 import type { Institution, Taken } from '@nexus/practice/sandbox/bank/institution'
 import { provider } from '@nexus/practice/sandbox/bank/provider'

@@ -1,9 +1,9 @@
 import { expect } from 'chai'
 import { type Hex, toHex } from 'viem'
+import { chooseOffer, findChoiceWarning } from '../../../../services/payments/src/policies/premiums/catalogue.ts'
+import type { SellerDeps } from '../../../../services/payments/src/policies/premiums/deps.ts'
+import type { Offer } from '../../../../services/payments/src/policies/premiums/offer.ts'
 import { isElsewhere } from '../../../../services/payments/src/policies/terms.ts'
-import { chooseOffer, findChoiceWarning } from '../../../../services/payments/src/premiums/catalogue.ts'
-import type { SellerDeps } from '../../../../services/payments/src/premiums/deps.ts'
-import type { Offer } from '../../../../services/payments/src/premiums/offer.ts'
 
 /** It has only the fields that the choice reads. */
 const createOffer = (n: number, place: string, peril?: string) =>

@@ -2,9 +2,9 @@ import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { expect } from 'chai'
 import { toHex, zeroAddress, zeroHash } from 'viem'
-import { applyEvent } from '../../../../services/payments/src/fiat-bridge/book.ts'
-import type { SellerDeps } from '../../../../services/payments/src/premiums/deps.ts'
-import { createPayoutWatch } from '../../../../services/payments/src/premiums/due-payouts.ts'
+import type { SellerDeps } from '../../../../services/payments/src/policies/premiums/deps.ts'
+import { createPayoutWatch } from '../../../../services/payments/src/policies/premiums/due-payouts.ts'
+import { applyEvent } from '../../../../services/payments/src/store/orders.ts'
 import { type Farmers, openFarmers } from './farmer-world.ts'
 
 const DROUGHT = { payoutWad: (WAD * 4n) / 10n, outcome: 'payout', isClosed: true } as const

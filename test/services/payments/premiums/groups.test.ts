@@ -1,6 +1,6 @@
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { getCover, settleCover } from '@nexus/lib/actions'
-import { shopSale } from '@nexus/payments/premiums/shop-api'
+import { shopSale } from '@nexus/payments/policies/premiums/shop-api'
 import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
 import { writeKeystore } from '@nexus/practice/local/keys'

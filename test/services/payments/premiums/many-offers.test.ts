@@ -1,8 +1,8 @@
-import { connectSales } from '@nexus/payments/premiums/client'
-import { createVoice } from '@nexus/payments/sms/phrases'
-import { buy } from '@nexus/payments/ussd/buy'
+import { connectSales } from '@nexus/payments/policies/premiums/client'
 import { expect } from 'chai'
 import { toHex } from 'viem'
+import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
+import { buy } from '../../../../services/payments/src/policies/ussd/buy.ts'
 
 describe('a seller with thirty districts', () => {
   it("lists this season's offers on the phone without reading each, and refuses a chosen one that is sold out", async () => {

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
-import { readContacts, readMembers } from '@nexus/payments/premiums/members'
-import { readTemplate } from '@nexus/payments/template'
+import { readTemplate } from '@nexus/payments/formats/template'
+import { readContacts, readMembers } from '@nexus/payments/policies/premiums/members'
+import { readPayees } from '@nexus/payments/transfers/read-payees'
 import { expect } from 'chai'
 
 const NUMBERED = Buffer.from('Member No.,Line,Sum Insured (KSh)\n17,0712345041,9000\n')

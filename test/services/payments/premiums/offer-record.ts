@@ -1,6 +1,6 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
-import type { OfferPhase, OfferRecord } from '../../../../services/payments/src/offers/records.ts'
-import { inEachLanguage } from '../../../../services/payments/src/sms/phrases.ts'
+import { inEachLanguage } from '../../../../services/payments/src/formats/sms/phrases.ts'
+import type { OfferPhase, OfferRecord } from '../../../../services/payments/src/policies/offers/records.ts'
 
 const seconds = (day: string) => Date.parse(day) / 1_000
 const PERIOD = { startsAt: seconds('2027-03-15'), endsAt: seconds('2027-04-15') }

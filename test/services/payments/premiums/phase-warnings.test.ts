@@ -1,8 +1,8 @@
 import { expect } from 'chai'
 import { zeroAddress, zeroHash } from 'viem'
-import { findOrders } from '../../../../services/payments/src/fiat-bridge/book.ts'
-import { overviewOf } from '../../../../services/payments/src/listing.ts'
 import { recordBatch } from '../../../../services/payments/src/payouts/record.ts'
+import { overviewOf } from '../../../../services/payments/src/payouts/review/listing.ts'
+import { findOrders } from '../../../../services/payments/src/store/orders.ts'
 import { type Farmers, openFarmers } from './farmer-world.ts'
 
 describe("the approver's list of a later phase", () => {

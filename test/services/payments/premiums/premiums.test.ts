@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync
 import { DatabaseSync } from 'node:sqlite'
 import { brakeAbi } from '@nexus/cover/onchain/brake'
 import { deposit, fundSubsidy, getCover, openPool, withdrawSubsidy } from '@nexus/lib/actions'
-import { openVault } from '@nexus/payments/fiat-bridge/vault'
+import { openVault } from '@nexus/payments/people/vault/vault'
 import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
 import { until } from '@nexus/practice/local/poll'

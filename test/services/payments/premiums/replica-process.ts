@@ -1,10 +1,10 @@
 /** Starts a book's replica, and may erase a person. A bucket blocks its caller, so the test that serves one runs this as a process. */
 import { silentLog } from '@nexus/runtime/log'
-import { bookVault } from '../../../../services/payments/src/book/people.ts'
-import { openReplicaFiles } from '../../../../services/payments/src/book/replica/files.ts'
-import { openReplica } from '../../../../services/payments/src/book/replica/replica.ts'
-import { openSharedLedger } from '../../../../services/payments/src/ledger.ts'
-import { eraseFromRegister } from '../../../../services/payments/src/register/erase.ts'
+import { eraseFromRegister } from '../../../../services/payments/src/people/register/erase.ts'
+import { openReplicaFiles } from '../../../../services/payments/src/people/replica/files.ts'
+import { openReplica } from '../../../../services/payments/src/people/replica/replica.ts'
+import { bookVault } from '../../../../services/payments/src/people/vault/book-vault.ts'
+import { openSharedLedger } from '../../../../services/payments/src/store/ledger.ts'
 
 const [keyFile = '', book = '', journal = '', person] = process.argv.slice(2)
 const store = openSharedLedger(book, keyFile)

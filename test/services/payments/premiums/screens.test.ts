@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs'
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { formula } from '@nexus/cover/terms/formula'
-import { describeResult, describeTriggers } from '@nexus/payments/sms/cover'
-import { createVoice } from '@nexus/payments/sms/phrases'
-import { smsLanguages } from '@nexus/payments/sms/text'
-import { choose, paginate } from '@nexus/payments/ussd/screens'
+import { smsLanguages } from '@nexus/kit/sms-languages'
 import { expect } from 'chai'
+import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
+import { describeResult, describeTriggers } from '../../../../services/payments/src/policies/sms/cover.ts'
+import { choose, paginate } from '../../../../services/payments/src/policies/ussd/screens.ts'
 
 const read = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
 
 describe('the screens of a basic phone', () => {
-  const phrases: Record<string, Record<string, string>> = read('services/payments/src/sms/phrases.json')
+  const phrases: Record<string, Record<string, string>> = read('services/payments/src/formats/sms/phrases.json')
   const places = (language: string) =>
     Object.entries(phrases[language] ?? {}).map(([key, text]) => [key, text.match(/\{\w+\}/g)?.sort()])
 

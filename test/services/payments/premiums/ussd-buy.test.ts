@@ -1,10 +1,10 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
+import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
 import { policiesOf } from '../../../../services/payments/src/policies/policies.ts'
-import { createQueue } from '../../../../services/payments/src/premiums/routes.ts'
-import { createVoice } from '../../../../services/payments/src/sms/phrases.ts'
-import { buy } from '../../../../services/payments/src/ussd/buy.ts'
+import { createQueue } from '../../../../services/payments/src/policies/premiums/routes.ts'
+import { buy } from '../../../../services/payments/src/policies/ussd/buy.ts'
 import { type Office, openOffice, WEST } from './office.ts'
 
 const PHONE = '0712000150'

@@ -1,10 +1,10 @@
 import { chmodSync, copyFileSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { openLedger } from '@nexus/payments/ledger'
-import { ledgerIdentity } from '@nexus/payments/ledger-identity'
-import { completeIdentity, openSealed, readIdentities, readRecipients, sealList } from '@nexus/payments/sealed'
+import { completeIdentity, openSealed, readIdentities, readRecipients, sealList } from '@nexus/payments/formats/sealed'
+import { openLedger } from '@nexus/payments/store/ledger'
 import { armor, generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { expect } from 'chai'
+import { ledgerIdentity } from '../../../../services/payments/src/store/ledger-identity.ts'
 import { foundIn } from './search.ts'
 import { HOUSEHOLD_DATA, households, useFolder } from './world.ts'
 

@@ -1,13 +1,14 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { outboxMigrations, release, sendAll, writeAll } from '@nexus/payments/sms/outbox'
-import { languageOf, type SmsEvent, smsLanguages, smsText } from '@nexus/payments/sms/text'
+import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
+import { outboxMigrations, release, sendAll, writeAll } from '@nexus/payments/store/outbox'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
 import { type Delivery, httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
 import { readReply } from '@nexus/runtime/notify/sms-replies'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { type SmsEvent, smsText } from '../../../../services/payments/src/formats/sms/text.ts'
 
 const LINK = 'https://pay.example.org/#/r/1GN5S8K2M1XYT'
 const events: SmsEvent[] = ['sent', 'late', 'paid', 'returned']

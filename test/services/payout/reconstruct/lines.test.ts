@@ -1,7 +1,7 @@
 import { cpSync } from 'node:fs'
 import path from 'node:path'
 import { writeManifest } from '@nexus/chain/manifest'
-import { readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
+import { readReceiptCode, receiptCodeOf } from '@nexus/payments/formats/orders/receipt-code'
 import { readPeople } from '@nexus/payout/report/delivery'
 import { makeReport } from '@nexus/payout/report/report'
 import { runLayout } from '@nexus/practice/local/layout'

@@ -1,5 +1,5 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { countStates, type ImportRow, importOf, paymentsOf, totalOf } from '@nexus/payments/ledger'
+import { countStates, type ImportRow, importOf, paymentsOf, totalOf } from '@nexus/payments/store/ledger'
 import type { Store } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
 import { withLedgerOf } from '../../pay/shared.ts'

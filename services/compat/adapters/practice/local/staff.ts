@@ -2,8 +2,7 @@ import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { scaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '@nexus/payments/currency'
-import { railOf } from '@nexus/payments/fiat-bridge/files'
+import { currencyDecimals } from '@nexus/payments/formats/currency'
 import {
   currencyHex,
   exchange,
@@ -13,12 +12,13 @@ import {
   type Recipient,
   railHex,
   recipientIdOf,
-} from '@nexus/payments/fiat-bridge/order'
-import { openVault } from '@nexus/payments/fiat-bridge/vault'
-import { readTemplate } from '@nexus/payments/template'
+} from '@nexus/payments/formats/orders/order'
+import { readTemplate } from '@nexus/payments/formats/template'
+import { openVault } from '@nexus/payments/people/vault/vault'
 import type { ChainClock } from '@nexus/runtime/localchain/clock'
 import { encodeFunctionData, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { railOf } from '../../../../payments/src/transfers/rail/files.ts'
 import { accounts } from '../../../../practice/src/local/accounts.ts'
 import type { RunLayout } from '../../../../practice/src/local/layout.ts'
 import type { Listed } from '../../../../practice/src/local/payments/lists.ts'

@@ -1,8 +1,8 @@
 /** A general ledger takes the month's totals, as from any subledger. An auditor follows them in the list of entries. */
 import { csvLines, csvText } from '@nexus/kit/csv'
 import type { Store } from '@nexus/runtime/sqlite'
+import { lastDay } from '../../store/calendar.ts'
 import { decimalWriter } from '../amounts.ts'
-import { lastDay } from '../calendar.ts'
 import { ACCOUNTS, type Account, accountName, ENTRY_KINDS } from '../chart.ts'
 import { monthEntries, type Total } from '../entries.ts'
 import { receiptMasker } from '../privacy.ts'

@@ -1,7 +1,7 @@
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { html, type Markup, nothing } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
-import { monthText } from '../calendar.ts'
+import { monthText } from '../../store/calendar.ts'
 import type { MonthSummary } from '../summary.ts'
 import { monthSections, periodText, type Section, statusText } from './sections.ts'
 

@@ -1,10 +1,9 @@
 import { sentence } from '@nexus/cover/sheet/language'
 import { inputError } from '@nexus/kit/errors'
 import { html, type Markup, nothing } from '@nexus/kit/markup'
-import { findOffer } from '../../offers/records.ts'
+import { findOffer } from '../../policies/offers/records.ts'
 import { getPolicy } from '../../policies/policies.ts'
-import { policySales } from '../../premiums/sales.ts'
-import { UNKNOWN } from '../../report/lines.ts'
+import { policySales } from '../../policies/premiums/sales.ts'
 import { figureWriter } from '../amounts.ts'
 import {
   describePolicy,
@@ -16,6 +15,7 @@ import {
   toTerms,
 } from '../bordereaux.ts'
 import type { AccountsDeps } from '../deps.ts'
+import { UNKNOWN } from '../report/lines.ts'
 import { printablePage, sectionTable } from './print.ts'
 import { grossAmount, insuredOf } from './tables.ts'
 

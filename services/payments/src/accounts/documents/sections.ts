@@ -1,11 +1,11 @@
 /** The words and figures of a month, which the desk, the command and the documents show alike. */
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { UNKNOWN } from '../../report/lines.ts'
+import { lastDay } from '../../store/calendar.ts'
 import { figureWriter, withThousands } from '../amounts.ts'
-import { lastDay } from '../calendar.ts'
 import { accountName } from '../chart.ts'
 import { DIFFERENCES, type Difference } from '../differences.ts'
 import type { Note } from '../notes.ts'
+import { UNKNOWN } from '../report/lines.ts'
 import type { MonthSummary } from '../summary.ts'
 
 export interface Section {

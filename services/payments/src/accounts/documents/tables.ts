@@ -1,11 +1,11 @@
 /** The bordereaux as tables. A bigint is an amount, and null an unknown one. */
 import { csvLines, csvText } from '@nexus/kit/csv'
-import { currencyDecimals } from '../../currency.ts'
-import { knownName } from '../../register/identity.ts'
-import { UNKNOWN } from '../../report/lines.ts'
+import { currencyDecimals } from '../../formats/currency.ts'
+import { knownName } from '../../people/register/identity.ts'
 import { decimalWriter } from '../amounts.ts'
 import type { PolicyRows, PremiumRow, RowsPage } from '../bordereaux.ts'
 import type { AccountsDeps } from '../deps.ts'
+import { UNKNOWN } from '../report/lines.ts'
 
 type Cell = string | bigint | null
 

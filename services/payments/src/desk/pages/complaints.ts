@@ -1,16 +1,23 @@
 /** Lists, records and answers complaints. The bridge sends their texts. */
+
+import { readPhone } from '@nexus/kit/destination'
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { bookNowMs } from '../../accounts/calendar.ts'
-import { complaintTextId, isFromDead } from '../../complaints/complaints.ts'
-import { type Complaint, countComplaints, IS_OPEN, MAX_ANSWER, openComplaintRecords } from '../../complaints/records.ts'
-import { readPhone } from '../../destination.ts'
-import { type Farmer, findProfile } from '../../farmer/farmer.ts'
-import { readStanding } from '../../farmer/standing.ts'
+import { languageOf } from '@nexus/kit/sms-languages'
+import { complaintTextId, isFromDead } from '../../policies/complaints/complaints.ts'
+import {
+  type Complaint,
+  countComplaints,
+  IS_OPEN,
+  MAX_ANSWER,
+  openComplaintRecords,
+} from '../../policies/complaints/records.ts'
+import { type Farmer, findProfile } from '../../policies/farmer/farmer.ts'
+import { readStanding } from '../../policies/farmer/standing.ts'
 import { parsePolicyNumber } from '../../policies/number.ts'
-import { policySales } from '../../premiums/sales.ts'
-import { isSent } from '../../sms/outbox.ts'
-import { languageOf } from '../../sms/text.ts'
+import { policySales } from '../../policies/premiums/sales.ts'
+import { bookNowMs } from '../../store/calendar.ts'
+import { isSent } from '../../store/outbox.ts'
 import { button } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
 import {

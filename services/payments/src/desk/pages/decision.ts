@@ -1,10 +1,9 @@
 /** Both officers decide, in their wallets, a payout on which the provider contradicts itself. */
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { moneyText } from '../../currency.ts'
-import { type KnownOrder, orderOfPayment } from '../../fiat-bridge/book.ts'
-import { currencyCode } from '../../fiat-bridge/order.ts'
-import { decisionTypedData, RESULT_WORDS } from '../../payees/decision-message.ts'
+import { moneyText } from '../../formats/currency.ts'
+import { currencyCode } from '../../formats/orders/order.ts'
+import type { Officer } from '../../payouts/messages.ts'
 import {
   dropDecision,
   lastDecision,
@@ -13,9 +12,10 @@ import {
   proposeDecision,
   requireProposal,
   signDecision,
-} from '../../payees/payout-decisions.ts'
-import type { Officer } from '../../payouts/messages.ts'
-import { signingChain } from '../../payouts/signature.ts'
+} from '../../payouts/payout-decisions.ts'
+import { decisionTypedData, RESULT_WORDS } from '../../people/payees/decision-message.ts'
+import { signingChain } from '../../store/onchain/signature.ts'
+import { type KnownOrder, orderOfPayment } from '../../store/orders.ts'
 import { button } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
 import {

@@ -1,13 +1,13 @@
 /** One policy on a farmer's page. */
 import { html } from '@nexus/kit/markup'
-import { moneyText } from '../../currency.ts'
-import { describeFailure } from '../../failure.ts'
-import type { PolicyFile } from '../../farmer/farmer.ts'
-import type { Payout } from '../../farmer/payouts.ts'
-import { periodText } from '../../farmer/sentence.ts'
-import type { OfferPhase } from '../../offers/records.ts'
-import type { Sale, SaleState } from '../../premiums/sale-types.ts'
-import { sumOf } from '../../shillings/amounts.ts'
+import { moneyText } from '../../formats/currency.ts'
+import type { PolicyFile } from '../../policies/farmer/farmer.ts'
+import type { Payout } from '../../policies/farmer/payouts.ts'
+import { periodText } from '../../policies/farmer/sentence.ts'
+import type { OfferPhase } from '../../policies/offers/records.ts'
+import type { Sale, SaleState } from '../../policies/premiums/sale-types.ts'
+import { sumOf } from '../../policies/shillings/amounts.ts'
+import { describeFailure } from '../../transfers/connections/failure.ts'
 import {
   actions,
   badge,

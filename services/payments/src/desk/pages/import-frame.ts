@@ -1,12 +1,12 @@
 /** What the pages of one import share. */
 
 import { html } from '@nexus/evidence/aep/html'
-import { moneyText } from '../../currency.ts'
-import { type Finding, findingText } from '../../finding.ts'
-import { type ImportRow, importOf, type Payment, type PaymentState } from '../../ledger.ts'
-import { findBatch, toBookTime } from '../../payouts/batches.ts'
-import type { Repeat } from '../../repeats.ts'
-import { maskAccount } from '../../same-person.ts'
+import { moneyText } from '../../formats/currency.ts'
+import { type Finding, findingText } from '../../formats/finding.ts'
+import { maskAccount } from '../../formats/same-person.ts'
+import { findBatch, toBookTime } from '../../store/batches.ts'
+import { type ImportRow, importOf, type Payment, type PaymentState } from '../../store/ledger.ts'
+import type { Repeat } from '../../transfers/repeats.ts'
 import { button } from '../forms.ts'
 import { readDeskImport, type Sum, type Sums, sumImport } from '../imports.ts'
 import type { Page, Step } from '../layout.ts'

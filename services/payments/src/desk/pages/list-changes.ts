@@ -1,9 +1,9 @@
 /** How an officer corrects an uploaded list, of payments or of members. */
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { COLUMNS, type Column, wordOf } from '../../lists/columns.ts'
-import type { Mapping } from '../../lists/header.ts'
-import type { Correction } from '../../people-table.ts'
+import { COLUMNS, type Column, wordOf } from '../../people/lists/columns.ts'
+import type { Mapping } from '../../people/lists/header.ts'
+import type { Correction } from '../../people/lists/people-table.ts'
 import { button, choiceButton, hidden, type Submission } from '../forms.ts'
 import { type Answers, type List, listPath } from '../lists.ts'
 import { type Content, capital, card, count, facts, folded, link, quiet, table, text, when } from '../parts.ts'

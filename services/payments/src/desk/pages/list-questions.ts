@@ -2,7 +2,7 @@
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
 import { excerpt } from '@nexus/kit/tables/refusal'
-import type { FieldChoice, ListQuestion } from '../../lists/question.ts'
+import type { FieldChoice, ListQuestion } from '../../people/lists/question.ts'
 import { button, type Choice, type Submission } from '../forms.ts'
 import { type Answers, type List, listPath } from '../lists.ts'
 import { pageMessage } from '../messages.ts'

@@ -1,7 +1,6 @@
 /** One month: its reconciliation, figures and documents. */
 import { html } from '@nexus/kit/markup'
 import { figureWriter } from '../../accounts/amounts.ts'
-import { monthEndMs, monthText, toDay } from '../../accounts/calendar.ts'
 import { accountName, BOOKABLE } from '../../accounts/chart.ts'
 import { readMonth } from '../../accounts/close.ts'
 import { type MonthFile, monthFiles } from '../../accounts/documents/files.ts'
@@ -20,6 +19,7 @@ import {
   walletSection,
 } from '../../accounts/documents/sections.ts'
 import type { MonthSummary } from '../../accounts/summary.ts'
+import { monthEndMs, monthText, toDay } from '../../store/calendar.ts'
 import { openAccounts } from '../accounts.ts'
 import { button, type Choice, hidden } from '../forms.ts'
 import type { Page } from '../layout.ts'

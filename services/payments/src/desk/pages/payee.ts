@@ -2,7 +2,8 @@
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import { isHash } from 'viem'
-import { readBirthDate } from '../../lists/birth-date.ts'
+import { maskAccount } from '../../formats/same-person.ts'
+import { readBirthDate } from '../../people/lists/birth-date.ts'
 import {
   describeEarlyDeath,
   nameHeir,
@@ -11,12 +12,11 @@ import {
   recordDeath,
   requireInsured,
   undoDeath,
-} from '../../payees/deaths.ts'
-import { changeNumber } from '../../payees/numbers.ts'
-import { readTypedPhone } from '../../payees/typed-phone.ts'
-import { findWaitingChange } from '../../payees/waiting.ts'
-import { insuredName } from '../../register/identity.ts'
-import { maskAccount } from '../../same-person.ts'
+} from '../../people/payees/deaths.ts'
+import { changeNumber } from '../../people/payees/numbers.ts'
+import { readTypedPhone } from '../../people/payees/typed-phone.ts'
+import { findWaitingChange } from '../../people/payees/waiting.ts'
+import { insuredName } from '../../people/register/identity.ts'
 import { button } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
 import { actions, type Content, capital, card, facts, folded, linkButton, note, quiet, text, when } from '../parts.ts'

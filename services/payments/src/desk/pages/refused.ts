@@ -1,8 +1,8 @@
 /** Refused payments are corrected in their list, and go through approval again. */
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
-import type { Payment } from '../../ledger.ts'
-import { columnsOf } from '../../lists/columns.ts'
+import { columnsOf } from '../../people/lists/columns.ts'
+import type { Payment } from '../../store/ledger.ts'
 import { button } from '../forms.ts'
 import { countStillRefused, STILL_REFUSED } from '../imports.ts'
 import type { Page } from '../layout.ts'

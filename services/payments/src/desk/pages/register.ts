@@ -1,11 +1,11 @@
 /** The programme's people: what is owed, each person's history, and who is left out. */
 
-import { moneyText } from '../../currency.ts'
-import { balances, balanceText } from '../../owed/balances.ts'
-import { type KeptHeld, listHeld } from '../../owed/held.ts'
-import { type Exclusion, endExclusion, exclude, listExclusions } from '../../register/exclusions.ts'
-import { type RegisterEvent, readHistory } from '../../register/history.ts'
-import { maskAccount } from '../../same-person.ts'
+import { moneyText } from '../../formats/currency.ts'
+import { maskAccount } from '../../formats/same-person.ts'
+import { type Exclusion, endExclusion, exclude, listExclusions } from '../../people/register/exclusions.ts'
+import { type RegisterEvent, readHistory } from '../../people/register/history.ts'
+import { balances, balanceText } from '../../store/owed/balances.ts'
+import { type KeptHeld, listHeld } from '../../store/owed/held.ts'
 import { button, choiceButton } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
 import {

@@ -1,10 +1,10 @@
 /** The programme's rules, and the exchange rates that rules and reports use. */
 
 import { html } from '@nexus/evidence/aep/html'
-import { bookDay } from '../../accounts/calendar.ts'
-import { ROLES } from '../../approvers.ts'
-import { type Rate, statedRates, stateRate } from '../../rates.ts'
-import { adoptRules, currentRules } from '../../rules/adopt.ts'
+import { ROLES } from '../../store/approvers.ts'
+import { bookDay } from '../../store/calendar.ts'
+import { type Rate, statedRates, stateRate } from '../../store/rates.ts'
+import { adoptRules, currentRules } from '../../transfers/rules/adopt.ts'
 import { button } from '../forms.ts'
 import type { Page } from '../layout.ts'
 import { actions, type Content, card, day, folded, PAGE_ROWS, paginate, quiet, table, text, when } from '../parts.ts'

@@ -1,8 +1,9 @@
 /** Where an officer uploads a cooperative's list. */
-import { bookNowMs, toDay } from '../../accounts/calendar.ts'
-import { listOffers } from '../../offers/records.ts'
+
+import { readScope, scopedId } from '../../people/register/identity.ts'
+import { listOffers } from '../../policies/offers/records.ts'
 import { parse, salesRequest } from '../../policies/requests.ts'
-import { readScope, scopedId } from '../../register/identity.ts'
+import { bookNowMs, toDay } from '../../store/calendar.ts'
 import { button, type Choice } from '../forms.ts'
 import type { Page } from '../layout.ts'
 import { addList, KEPT_DAYS } from '../lists.ts'

@@ -1,7 +1,7 @@
 /** The routes that need no session: a link to join, and signing in and out. */
 import { html } from '@nexus/evidence/aep/html'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from '@nexus/runtime/server'
-import { findInvitation, findLogin, type Login } from '../../approvers.ts'
+import { findInvitation, findLogin, type Login } from '../../store/approvers.ts'
 import { type Kind, logAccess } from '../access-log.ts'
 import { button, createForms, type Submission } from '../forms.ts'
 import type { Page } from '../layout.ts'

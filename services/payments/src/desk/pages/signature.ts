@@ -1,7 +1,7 @@
 /** Asks for signatures of an officer's own wallet. data/wallet.js is the browser's half. */
 import { html } from '@nexus/kit/markup'
 import { type Address, getTypesForEIP712Domain, type TypedDataDomain, toHex } from 'viem'
-import { bigintJson } from '../../payouts/batches.ts'
+import { bigintJson } from '../../store/batches.ts'
 import { button, type Forms, hidden } from '../forms.ts'
 import { actions, type Content, folded, link } from '../parts.ts'
 import type { Download, Visit } from '../routes.ts'

@@ -1,5 +1,5 @@
 import { html } from '@nexus/evidence/aep/html'
-import { type Login, listLogins, ROLES, type Role } from '../../approvers.ts'
+import { type Login, listLogins, ROLES, type Role } from '../../store/approvers.ts'
 import { readLog } from '../access-log.ts'
 import { button, choiceButton } from '../forms.ts'
 import type { Page } from '../layout.ts'

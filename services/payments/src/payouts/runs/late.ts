@@ -2,7 +2,7 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { dueFunctionOf, readUnfinishedRuns } from '@nexus/cover/runs/late'
-import { readProviderDeposit } from '../../fiat-bridge/contract.ts'
+import { readProviderDeposit } from '../../store/onchain/contract.ts'
 
 /** How many runs get each step. */
 export type LateRuns = Record<'returned' | 'bonds' | 'debts', number>

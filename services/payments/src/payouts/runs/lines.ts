@@ -7,7 +7,7 @@ import { type FundedRun, toOrder } from '@nexus/cover/runs/run'
 import { runSchema, sourceSchema } from '@nexus/cover/runs/schema'
 import { type Hex, isAddress, isHex } from 'viem'
 import { z } from 'zod'
-import type { DraftOrder } from '../batches.ts'
+import type { DraftOrder } from '../../store/batches.ts'
 
 /** A run with its place. It has the same size for any number of lines. */
 export interface RunDraft extends FundedRun {

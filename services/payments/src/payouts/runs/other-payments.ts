@@ -5,8 +5,8 @@ import { recipientIdOf } from '@nexus/cover/runs/order'
 import { isReturnedWhole, readLines } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Hex } from 'viem'
-import type { Network } from '../../fiat-bridge/known-orders.ts'
-import { readOrders } from '../chain.ts'
+import { readOrders } from '../../store/onchain/chain.ts'
+import type { Network } from '../../store/onchain/known-orders.ts'
 import type { OtherPayments } from '../price.ts'
 
 export function openOtherPayments(network: Network, view: RunsView, officers: Officers): OtherPayments {

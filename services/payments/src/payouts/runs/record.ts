@@ -5,7 +5,7 @@ import { readReference } from '@nexus/cover/runs/order'
 import { runIdOf } from '@nexus/cover/runs/run'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Hex, zeroHash } from 'viem'
-import { alteredRow, bigintJson, eachOrder, listPending } from '../batches.ts'
+import { alteredRow, bigintJson, eachOrder, listPending } from '../../store/batches.ts'
 import { type RunDraft, runDraftSchema, toDraftOrder } from './lines.ts'
 
 export interface BatchRun extends RunDraft {

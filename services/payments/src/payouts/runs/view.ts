@@ -3,8 +3,8 @@ import type { Readable } from '@nexus/actions/reading'
 import { isSameOfficers, type Officers, type Origin } from '@nexus/cover/runs/groups'
 import { type RunsReader, runsOf } from '@nexus/cover/runs/reader'
 import type { RunsView } from '@nexus/cover/runs/view'
-import type { Vault } from '../../fiat-bridge/vault-types.ts'
-import { openLists } from '../../list-store/client.ts'
+import type { Vault } from '../../people/vault/types.ts'
+import { openLists } from '../list-store/client.ts'
 
 /** A reader remembers the lists that it has verified. */
 const readers = new WeakMap<Readable, RunsReader>()

@@ -2,7 +2,10 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { csvText } from '@nexus/kit/csv'
-import { readCode } from '@nexus/payments/cash/codes'
+import { readCode } from '@nexus/payments/formats/cash/codes'
+import { splitDocument } from '@nexus/payments/formats/cash/qr-parts'
+import { addDays } from '@nexus/payments/formats/day'
+import { openLedger } from '@nexus/payments/store/ledger'
 import {
   addList,
   makeReport,
@@ -14,10 +17,7 @@ import {
   releaseLocally,
   scan,
   unsealList,
-} from '@nexus/payments/cash/phone'
-import { splitDocument } from '@nexus/payments/cash/qr-parts'
-import { addDays } from '@nexus/payments/day'
-import { openLedger } from '@nexus/payments/ledger'
+} from '@nexus/payments/transfers/cash/phone'
 import type { NetworkDeps } from '../network.ts'
 import type { Progress } from '../progress.ts'
 import { type Command, type Flags, openShell } from '../shell.ts'

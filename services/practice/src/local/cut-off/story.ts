@@ -1,6 +1,6 @@
 import path from 'node:path'
-import type { ListStatus } from '@nexus/payments/cash/status'
-import type { LedgerReport } from '@nexus/payments/report/describe'
+import type { LedgerReport } from '@nexus/payments/accounts/report/describe'
+import type { ListStatus } from '@nexus/payments/transfers/cash/status'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { stopCommandWorker } from '../command-worker.ts'
 import { runLayout } from '../layout.ts'

@@ -1,9 +1,9 @@
 /** Runs everything that pays people by bank and phone on one machine: `node run-services.ts FILE`, with a `Services` in the file. */
 import { readFileSync } from 'node:fs'
-import { startBridge } from '@nexus/payments/fiat-bridge/bridge'
-import { readBridgeConfig, readMemberConfig } from '@nexus/payments/fiat-bridge/config'
-import { startMember } from '@nexus/payments/fiat-bridge/member'
-import { isBank, readTemplate } from '@nexus/payments/template'
+import { startBridge } from '@nexus/payments/bridge/bridge'
+import { startMember } from '@nexus/payments/bridge/member'
+import { readBridgeConfig, readMemberConfig } from '@nexus/payments/formats/config/bridge'
+import { isBank, readTemplate } from '@nexus/payments/formats/template'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
 import { bank } from '../../sandbox/bank/answers.ts'
 import { provider } from '../../sandbox/bank/provider.ts'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '@nexus/payments/currency'
+import { currencyDecimals } from '@nexus/payments/formats/currency'
 import { bookedAfter, faultOf, RETURNED_AFTER } from './faults.ts'
 import { type AnswerFile, dateOf, type Institution } from './institution.ts'
 import { type Booking, fileRefusal, notification, type Status, statement, statusReport } from './messages.ts'

@@ -1,5 +1,5 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '@nexus/payments/currency'
+import { currencyDecimals } from '@nexus/payments/formats/currency'
 import type { Order } from './orders.ts'
 
 const escaped = (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')

@@ -1,6 +1,6 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '@nexus/payments/currency'
-import { type Element, readXml } from '@nexus/payments/iso20022/xml'
+import { currencyDecimals } from '@nexus/payments/formats/currency'
+import { type Element, readXml } from '@nexus/payments/formats/iso20022/xml'
 
 /** A payment that a customer ordered. */
 export interface Order {

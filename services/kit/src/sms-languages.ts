@@ -1,0 +1,20 @@
+/** The languages in which people get text messages. */
+export type SmsLanguage = 'en' | 'fr' | 'es' | 'sw' | 'ar' | 'am'
+
+/** As spreadsheets name them, in small letters. */
+const names: Readonly<Record<SmsLanguage, readonly string[]>> = {
+  en: ['en', 'eng', 'english'],
+  fr: ['fr', 'fra', 'french', 'français', 'francais'],
+  es: ['es', 'spa', 'spanish', 'español', 'espanol'],
+  sw: ['sw', 'swa', 'swahili', 'kiswahili'],
+  ar: ['ar', 'ara', 'arabic', 'العربية'],
+  am: ['am', 'amh', 'amharic', 'አማርኛ'],
+}
+
+export const smsLanguages = Object.keys(names) as SmsLanguage[] // the keys of a constant
+
+/** A language by its code, such as `sw` or `fr-SN`, or by its name. Undefined for one in which there are no messages. */
+export function languageOf(text: string): SmsLanguage | undefined {
+  const plain = text.trim().toLowerCase()
+  return smsLanguages.find(one => names[one].includes(plain) || names[one].includes(plain.split(/[-_]/)[0] ?? ''))
+}

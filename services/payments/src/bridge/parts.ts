@@ -1,0 +1,137 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
+import type { Call } from '@nexus/runtime/calls'
+import { connectChain } from '@nexus/runtime/chain'
+import type { Clock } from '@nexus/runtime/clock'
+import type { Frame } from '@nexus/runtime/frame'
+import type { openKey } from '@nexus/runtime/keystore'
+import type { Log } from '@nexus/runtime/log'
+import { createRegistry } from '@nexus/runtime/registry'
+import { createRetries } from '@nexus/runtime/retries'
+import { createSender } from '@nexus/runtime/sender'
+import { createSubmit } from '@nexus/runtime/submit'
+import { httpTransport } from '@nexus/runtime/transport'
+import type { Hex } from 'viem'
+import type { BridgeConfig } from '../formats/config/bridge.ts'
+import type { Template } from '../formats/template.ts'
+import { paysVouchers, readTemplate } from '../formats/template.ts'
+import { openScreening } from '../people/sanctions/screening.ts'
+import { mayStart } from '../policies/premiums/buy.ts'
+import { ledgerHistory } from '../store/history.ts'
+import { requireFirstAccount } from '../store/onchain/former-accounts.ts'
+import { orderOfPayment } from '../store/orders.ts'
+import { railView } from '../store/transfers.ts'
+import { voucherRail } from '../transfers/cash/rail.ts'
+import { openDelivery } from '../transfers/rail/delivery.ts'
+import { fileRail } from '../transfers/rail/files.ts'
+import { reportDecisions } from './alarms.ts'
+import { bookRail } from './book/rail.ts'
+import { guardBook } from './payees/bridge.ts'
+import { openWitness } from './payees/witness.ts'
+import { createScreen } from './screen.ts'
+import { openStores, type Stores } from './stores.ts'
+
+type Keeper = Pick<Frame, 'keep'>
+
+interface Deps {
+  account: Awaited<ReturnType<typeof openKey>>['account']
+  clock: Clock
+  log: Log
+}
+
+function openRail({ keep }: Keeper, config: BridgeConfig, { store, vault, terms }: Stores, template: Template) {
+  const { folder } = config.payments
+  const accountOf = (payment: string) => {
+    const known = orderOfPayment(store, payment)
+    return known && vault.get(known.order.payee)?.to
+  }
+  const exchange = { template, purpose: config.purpose, folder, accountOf }
+  const watched = { ...exchange, onDecisions: reportDecisions }
+  if (!terms) {
+    const rail = paysVouchers(template) ? voucherRail(store, watched) : fileRail(store, watched)
+    return { rail, history: ledgerHistory(store), witness: undefined }
+  }
+  const witness = keep('answers', openWitness(railView(store), exchange))
+  const rail = witness.guardRail(bookRail(store, vault, terms, { ...watched, beforeFile: witness.expect }))
+  return { rail, history: witness.history, witness }
+}
+
+export function openParts({ keep }: Keeper, config: BridgeConfig, { account, clock, log }: Deps) {
+  const { chainId, fiatOrders, payoutRuns, fromBlock } = config.chain
+  const template = readTemplate(config.payments.template)
+  const { formerAccounts } = config
+  const address = requireFirstAccount(config, account.address)
+  const stores = openStores({ keep }, config, { address, template, clock, log })
+  const { own, store, vault, calls, seals } = stores
+  const chain = connectChain(config.chain, undefined, { log })
+  const provider = account.address.toLowerCase() as Hex // still hex
+  const registry = createRegistry(chain, store, { address: config.chain.registry, fromBlock, log })
+  const { rail, history, witness } = openRail({ keep }, config, stores, template)
+  const screening = template.screening === undefined ? undefined : keep('screening', openScreening(template.screening))
+  const screen = screening && createScreen(store, screening, () => clock.nowMs())
+  const delivery = keep('delivery', openDelivery(config.payments, log, undefined, history))
+  const signing = { client: chain.client, chainId, contract: fiatOrders }
+  const guard =
+    witness &&
+    guardBook({
+      store,
+      own,
+      vault,
+      witness,
+      chain: signing,
+      payoutRuns,
+      officers: config.premiums,
+      provider,
+      formerAccounts,
+      log,
+    })
+  const errors = [...fiatOrdersAbi, ...payoutRunsAbi, ...evidenceRegistryAbi, ...coverPoolsAbi]
+  const sender = createSender({
+    chain,
+    account,
+    calls,
+    clock,
+    log,
+    config: config.transactions,
+    errors,
+    mayStart(key) {
+      if (!mayStart({ store, calls, clock, seals, replica: stores.replica }, key)) return false
+      guard?.anchorPurchase(key)
+      return true
+    },
+  })
+  const queue = createSubmit(
+    sender,
+    createRetries(clock, config.retryMs, () => false),
+  )
+  /** Each call is made once. The book shows it later, when it is permanent. */
+  const submit = (call: Call) => {
+    const last = sender.get(call.key)
+    if (last?.state !== 'confirmed' || !last.success) queue(call)
+  }
+  const isUnderWay = (key: string) => ['queued', 'sent', 'mined'].includes(sender.get(key)?.state ?? '')
+  const transport = keep('transport', httpTransport(config.tls))
+  return {
+    ...stores,
+    config,
+    account,
+    provider,
+    clock,
+    log,
+    template,
+    chain,
+    registry,
+    rail,
+    witness,
+    screen,
+    delivery,
+    guard,
+    sender,
+    submit,
+    isUnderWay,
+    transport,
+  }
+}
+export type Parts = ReturnType<typeof openParts>

@@ -1,0 +1,147 @@
+/** A bridge's work on PayoutRuns. Its loops wake after each look at the chain, and make no request for a finished run. */
+
+import type { Head } from '@nexus/runtime/chain'
+import type { Frame } from '@nexus/runtime/frame'
+import type { Metrics } from '@nexus/runtime/metrics'
+import type { Hex } from 'viem'
+import { openBridgeLists } from '../../payouts/list-store/client.ts'
+import { isFormerAccount } from '../../store/onchain/former-accounts.ts'
+import type { Admission, WaitCause } from '../admission.ts'
+import type { Shortfall } from '../bonds.ts'
+import type { Parts } from '../parts.ts'
+import { sparingly } from '../sparingly.ts'
+import { createAttempts, reportRuns } from './attempts.ts'
+import type { RunDeps } from './deps.ts'
+import { createDispatch, type Dispatch } from './dispatch.ts'
+import { type FollowedRun, followRuns, isFinished } from './events.ts'
+import { projectRun } from './project.ts'
+import { createSettlement, listRefused } from './settle.ts'
+import { createTaker } from './take.ts'
+import { createTallies, type Tally } from './tally.ts'
+import { createVerdicts } from './verdicts.ts'
+
+interface Options {
+  payoutRuns: Hex
+  admission: Admission
+  metrics: Metrics
+  stir(): void
+}
+
+/** A look at the chain can be late, while the provider takes a large file. */
+const IDLE_MS = 300_000
+const NONE: ReadonlySet<number> = new Set()
+
+export function serveRuns(
+  { repeat }: Pick<Frame, 'repeat'>,
+  parts: Parts,
+  { payoutRuns, admission, metrics, stir }: Options,
+) {
+  const { config, own, store, chain, account, provider, transport, sender } = parts
+  const lists = openBridgeLists(config, { account, transport, client: chain.client })
+  const runs = followRuns(chain, own, { payoutRuns, fromBlock: config.chain.fromBlock, lists })
+  let seen: { head: Head; finalBlock: bigint } | undefined
+  const deps: RunDeps = {
+    ...parts,
+    runs,
+    lists,
+    admission,
+    stir,
+    nowSeconds: () => seen?.head.timestamp ?? 0,
+    isCalled: key => parts.isUnderWay(key) || sender.get(key)?.success === true,
+    submit(call) {
+      if (!sender.get(call.key)) stir()
+      parts.submit(call)
+    },
+  }
+  const taker = createTaker(deps)
+  const settlement = createSettlement(deps)
+  const verdicts = createVerdicts(deps)
+  const readTally = createTallies(deps)
+  const readRefused = sparingly(() => listRefused(deps))
+  const [paying, confirming] = [createAttempts(deps), createAttempts(deps)]
+  const dispatches = new Map<Hex, Dispatch>()
+  /** Of the unfinished runs, once the book shows their last event. */
+  const tallies = new WeakMap<FollowedRun, Tally>()
+  const gauge = metrics.gauge('runs', 'Payout runs by state.', ['state'])
+  let shortfalls: Shortfall[] = []
+
+  const listRuns = () => runs.list(provider, ...(config.formerAccounts ?? []))
+  const isFormer = ({ run }: FollowedRun) => isFormerAccount(config, run.provider)
+
+  /** Only a run's provider can take it or return its lines. */
+  function describeStranded(record: FollowedRun, refused: readonly number[] = []): string[] {
+    const { runId, state } = record
+    const count = refused.length + (tallies.get(record)?.unanswered ?? 0)
+    const about = `the run ${runId} names a revoked key`
+    if (state === 'open')
+      return [`${about}: after its last day for sending, run \`nexus fiat recover\` and order again`]
+    return count > 0
+      ? [
+          `${about}, and ${count} of its lines are not paid: return those that the provider has refused or never got with \`nexus fiat unpaid\``,
+        ]
+      : []
+  }
+
+  /** @returns whether it has more to do at once */
+  async function pay(record: FollowedRun, refused: readonly number[]): Promise<boolean> {
+    const { runId } = record
+    await projectRun(store, runs.view, record)
+    if (isFinished(record)) {
+      dispatches.delete(runId)
+      if (refused.length > 0) await settlement.giveBack(record, await readTally(record), NONE, refused)
+      return false
+    }
+    const tally = await readTally(record)
+    settlement.report(record, tally)
+    const dispatch = dispatches.get(runId) ?? createDispatch(deps, taker.verify)
+    dispatches.set(runId, dispatch)
+    tallies.set(record, tally)
+    if (await dispatch.step(record, tally)) return true
+    await settlement.giveBack(record, tally, dispatch.refused, refused)
+    if (refused.length === 0) await settlement.releaseBond(record)
+    return false
+  }
+
+  /** Beside the payments: members of the committee can take their time. */
+  const confirmLoop = repeat('verdicts', IDLE_MS, async () => {
+    for (const record of listRuns())
+      await confirming.attempt(record, async () => {
+        await verdicts.follow(record)
+        const tally = tallies.get(record)
+        if (tally) await verdicts.propose(record, tally)
+      })
+    return undefined
+  })
+
+  const payLoop = repeat('runs', IDLE_MS, async () => {
+    if (!seen) return undefined
+    if (await runs.sync(seen.finalBlock)) stir()
+    const records = listRuns()
+    const refused = readRefused()
+    const wanted: FollowedRun[] = []
+    let hasMore = false
+    for (const record of records)
+      await paying.attempt(record, async () => {
+        if (record.state !== 'open') hasMore = (await pay(record, refused.get(record.runId) ?? [])) || hasMore
+        else if (!isFormer(record) && (await taker.isWanted(record))) wanted.push(record)
+      })
+    confirmLoop.wake()
+    const stranded = records.filter(isFormer).flatMap(one => describeStranded(one, refused.get(one.runId)))
+    reportRuns(deps, records, [...paying.listLasting(), ...confirming.listLasting(), ...stranded])
+    gauge.reset()
+    for (const record of records)
+      gauge.inc({ state: record.state === 'taken' && isFinished(record) ? 'finished' : record.state })
+    shortfalls = await taker.take(wanted)
+    return hasMore ? 0 : undefined
+  })
+
+  return {
+    see(head: Head, finalBlock: bigint): void {
+      seen = { head, finalBlock }
+      payLoop.wake()
+    },
+    shortfalls: () => shortfalls,
+    listWaiting: (): WaitCause[] =>
+      [...dispatches.values()].flatMap(({ waiting }) => Array.from(waiting.values(), ({ cause }) => cause)),
+  }
+}

@@ -1,0 +1,54 @@
+import type { Frame } from '@nexus/runtime/frame'
+import { openBridgeLists } from '../payouts/list-store/client.ts'
+import type { BridgeParts } from '../policies/premiums/seller.ts'
+import { startSeller } from '../policies/premiums/seller.ts'
+import { openRateCopies } from '../policies/shillings/copies.ts'
+import { createPublisher, type PublishedRates, serveRates } from '../policies/shillings/publish.ts'
+import type { Parts } from './parts.ts'
+
+/** Starts the sale of covers, if this bridge sells. @returns the rates that it promises its buyers */
+export function startSelling(
+  frame: Frame,
+  parts: Parts,
+  { server, metrics }: Pick<BridgeParts, 'server' | 'metrics'>,
+): PublishedRates | undefined {
+  const { config, store, vault, account, template, clock, log } = parts
+  if (!config.premiums) return undefined
+  const { formerAccounts } = config
+  const { chainId } = config.chain
+  const copies = frame.keep('rates', openRateCopies(config, vault))
+  const rates = createPublisher({
+    store,
+    account,
+    formerAccounts,
+    chainId,
+    currency: template.currency,
+    copies,
+    clock,
+    log,
+  })
+  serveRates(server, store, rates)
+  frame.repeat('rates', config.premiums.confirmMs, async () => void (await rates.check()))
+  const { seals, chain, sender, calls } = parts
+  const { payoutRuns } = config.chain
+  const lists = openBridgeLists(config, { account, transport: parts.transport, client: chain.client })
+  const shared = {
+    replica: parts.replica,
+    runs: payoutRuns && { address: payoutRuns, lists },
+    seals,
+    rates,
+    vault,
+    store,
+    chain,
+    account: account.address,
+    sender,
+    calls,
+    clock,
+    log,
+    template,
+    server,
+    metrics,
+  }
+  startSeller(frame, shared, config, config.premiums)
+  return rates
+}

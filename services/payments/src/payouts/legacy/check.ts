@@ -1,0 +1,32 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import type { AccountClaims } from '../../policies/shillings/claims.ts'
+import { spend } from '../../policies/shillings/spend.ts'
+import type { DraftOrder } from '../../store/batches.ts'
+import { readAllOwed } from '../../store/onchain/chain.ts'
+import type { Network } from '../../store/onchain/known-orders.ts'
+import { openClaims } from './claims.ts'
+
+/** Compares orders of one token with what their accounts are owed now. @returns a problem or null for each */
+export async function checkOrders(
+  store: Store,
+  network: Network,
+  orders: readonly DraftOrder[],
+): Promise<(string | null)[]> {
+  const asset = orders[0]?.order.asset
+  if (!asset) return []
+  const owed = await readAllOwed(
+    network,
+    orders.map(({ recipient }) => recipient),
+    asset,
+  )
+  const readClaims = await openClaims(store, network, asset)
+  const accounts = new Map<Hex, AccountClaims>()
+  const problems: (string | null)[] = []
+  for (const [n, { order }] of orders.entries()) {
+    const account = accounts.get(order.recipientId) ?? (await readClaims(order.recipientId, owed[n] ?? 0n))
+    accounts.set(order.recipientId, account)
+    problems.push(spend(account, order))
+  }
+  return problems
+}

@@ -1,0 +1,60 @@
+/** The operators' lists, for those who order and make payments. */
+import type { Readable } from '@nexus/actions/reading'
+import type { ListStore } from '@nexus/cover/runs/list'
+import { readLists } from '@nexus/cover/runs/stores'
+import { inputError } from '@nexus/kit/errors'
+import { findListCache } from '@nexus/runtime/home'
+import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import type { BridgeConfig } from '../../formats/config/bridge.ts'
+import type { Vault } from '../../people/vault/types.ts'
+import { readCommittee } from '../../store/onchain/read-committee.ts'
+import { openDiskCache } from './disk-cache.ts'
+import { downloadWith } from './download.ts'
+import { type ListDomain, type ListSigner, listKey } from './protocol.ts'
+import { uploadList } from './upload.ts'
+
+/** For commands, the SDK and the desk. @param vault the one that the provider's bridge reads. Only `publish` needs it */
+export function openLists({ client, manifest }: Readable, vault?: Pick<Vault, 'recipientKey'>): ListStore {
+  const { publicStores = [], listStores = [] } = manifest
+  const folder = findListCache()
+  const { get } = readLists(
+    { publicStores: [...publicStores, ...listStores] },
+    { cache: folder ? openDiskCache(folder) : undefined },
+  )
+  return {
+    get,
+    async publish(list) {
+      const members = manifest.listStores ?? [] // a desk keeps its manifest up to date
+      if (!vault)
+        throw inputError('usage', 'the operators take a list only from somebody who has the vault: give --vault')
+      if (members.length === 0)
+        throw inputError(
+          'no-list-stores',
+          'the manifest has no "listStores": add the URLs of the members of the payment committee',
+        )
+      const committee = await readCommittee(client, manifest.registry)
+      const transport = httpTransport()
+      await uploadList({ transport, domain: manifest, account: listKey(vault), members, committee }, list).finally(
+        transport.close,
+      )
+    },
+  }
+}
+
+export function openBridgeLists(
+  { chain, members, listStores = [] }: Pick<BridgeConfig, 'members' | 'listStores'> & { chain: ListDomain },
+  {
+    account,
+    transport,
+    client,
+  }: { account: ListSigner; transport: Transport; client: Pick<Readable['client'], 'readContract'> },
+): ListStore {
+  const { get } = readLists({ publicStores: [...members, ...listStores] }, { download: downloadWith(transport) })
+  return {
+    get,
+    async publish(list) {
+      const committee = await readCommittee(client, chain.registry)
+      await uploadList({ transport, domain: chain, account, members, committee }, list)
+    },
+  }
+}

@@ -1,0 +1,75 @@
+import type { ListStore } from '@nexus/cover/runs/list'
+import { readLists } from '@nexus/cover/runs/stores'
+import { type Clock, systemClock } from '@nexus/runtime/clock'
+import type { Frame } from '@nexus/runtime/frame'
+import { errorFields, type Log } from '@nexus/runtime/log'
+import type { Loop } from '@nexus/runtime/loop'
+import type { FastifyInstance } from '@nexus/runtime/server'
+import type { Store } from '@nexus/runtime/sqlite'
+import { httpTransport } from '@nexus/runtime/transport'
+import type { MemberConfig } from '../../formats/config/bridge.ts'
+import { openBlobs } from './blobs.ts'
+import { downloadWith } from './download.ts'
+import type { ListDomain, ListSigner } from './protocol.ts'
+import { createListPublisher } from './publisher.ts'
+import { addListRoutes } from './routes.ts'
+
+export interface MemberLists extends ListStore {
+  /** Takes lists in, serves them, and copies them to the public store. Call it before the server listens. */
+  serve(server: FastifyInstance, frame: Pick<Frame, 'keep' | 'repeat'>): void
+}
+
+type Config = Pick<MemberConfig, 'lists'> & {
+  chain: ListDomain
+  providers: readonly Pick<MemberConfig['providers'][number], 'address'>[]
+}
+
+const PUBLISH_EVERY_MS = 600_000
+/** What a member fetches has a quota too, since another operator could serve lists without end. */
+const FETCHED = 'other stores'
+
+/** An operator's lists. `get` fetches and keeps those that it missed. `publish` stores a list at this operator only. */
+export function openMemberLists(
+  { chain, providers, lists = {} }: Config,
+  { store, account, log, clock = systemClock }: { store: Store; account: ListSigner; log: Log; clock?: Clock },
+): MemberLists {
+  const blobs = openBlobs(store, clock, lists.maxMegabytesPerDay)
+  const transport = httpTransport()
+  let publisher: Loop | undefined
+  const onStored = () => publisher?.wake()
+
+  function keepFetched(hash: string, bytes: Uint8Array): void {
+    try {
+      blobs.keep(bytes, FETCHED)
+      onStored()
+    } catch (error) {
+      log.warn({ hash, ...errorFields(error) }, 'a fetched list is used, but not kept')
+    }
+  }
+  const { get } = readLists(
+    { publicStores: [...(lists.stores ?? []), ...(lists.publish ? [lists.publish.publicUrl] : [])] },
+    { download: downloadWith(transport), cache: { get: blobs.read, set: keepFetched } },
+  )
+
+  return {
+    get,
+    async publish({ head, chunks }) {
+      for (const bytes of [...chunks, head]) blobs.keep(bytes, account.address.toLowerCase())
+      onStored()
+    },
+    serve(server, { keep, repeat }) {
+      keep('requests for lists', transport)
+      const mayStore = (signer: string) =>
+        [...providers.map(({ address }) => address), ...(lists.publishers ?? [])].some(
+          one => one.toLowerCase() === signer,
+        )
+      addListRoutes(server, { domain: chain, account, blobs, mayStore, onStored })
+      if (lists.publish)
+        publisher = repeat(
+          'publish',
+          PUBLISH_EVERY_MS,
+          createListPublisher({ clock, log, database: store }, blobs, lists.publish),
+        )
+    },
+  }
+}

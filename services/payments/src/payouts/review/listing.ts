@@ -1,0 +1,179 @@
+import { csvLines, csvText } from '@nexus/kit/csv'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { Store } from '@nexus/runtime/sqlite'
+import { currencyDecimals, moneyText } from '../../formats/currency.ts'
+import { countNames, type NameResult } from '../../formats/name-check.ts'
+import { maskAccount, personKey, plainText, targetKey } from '../../formats/same-person.ts'
+import { readNewest } from '../../people/register/entries.ts'
+import { isOtherName as isOtherPerson } from '../../people/register/identity.ts'
+import { readReference } from '../../policies/shillings/reference.ts'
+import { eachOrder, findBatch } from '../../store/batches.ts'
+import { eachPayment, type ImportRow, importOf, nameBook, type Payment } from '../../store/ledger.ts'
+import { findUnusual } from './unusual.ts'
+
+/** A payment as the second person sees it before the approval. */
+export interface Listed {
+  row: number
+  name: string
+  /** With its first and last characters, to compare it with a list on paper. */
+  to: string
+  amount: string
+  /** The change since the last payment to this person, or empty. */
+  change: string
+}
+
+/** What the web page adds to the list. */
+export interface View {
+  /** By row: what an officer typed in place of the file's cells. */
+  typed: ReadonlyMap<number, readonly string[]>
+  /** Whether a number that changed is shown in full: the change can be in the hidden digits. */
+  showsChangedNumbers: boolean
+  /** By person: the number that the register had before, for those who were never paid. */
+  earlierNumbers?: ReadonlyMap<string, string | undefined> | undefined
+}
+
+const UNUSUAL = 'unusual amount'
+const TYPED_URGENCY = Number.MAX_VALUE / 2
+
+type Earlier = [number: number, currency: string, amount: string, name: string, destination: string, bank: string]
+
+/** The last approved payment of each person before an import. As text it takes a third of the memory. */
+function lastPayments(store: Store, before: number): Map<string, string> {
+  const last = new Map<string, string>()
+  const columns = 'row, person, name, destination, bank, amount'
+  const sql = 'SELECT * FROM imports WHERE approvedAt IS NOT NULL AND number < ? ORDER BY number'
+  for (const { number, currency } of store.all<ImportRow>(sql, before))
+    for (const { person, amount, name, destination, bank } of eachPayment(store, number, { columns }))
+      last.set(personKey(person), JSON.stringify([number, currency, amount, name, destination, bank] satisfies Earlier))
+  return last
+}
+
+/** Rows that pay a cover at its published rate. Nobody types their amounts, and each phase pays another. */
+const findPromisedRows = (store: Store, number: number): Set<number> =>
+  new Set(
+    findBatch(store, number) &&
+      eachOrder(store, number).flatMap(({ row, order }) => (readReference(order) > 0 ? [row] : [])),
+  )
+
+/** `urgency` orders the approver's list: a new number, then typed cells, then a new amount by how many times it differs, then a new name. 0 is no warning. */
+function compare(
+  payment: Payment,
+  currency: string,
+  before: Earlier,
+  { isFull, isPromised }: { isFull: boolean; isPromised: boolean },
+): { change: string; urgency: number } {
+  const [number, paidIn, amount, name, destination, bank] = before
+  const isOtherNumber = targetKey(destination, bank) !== targetKey(payment.destination, payment.bank)
+  const isOtherAmount = paidIn !== currency || (!isPromised && amount !== payment.amount)
+  // A provider that takes no names may have had a list without them.
+  const isOtherName = isOtherNumber
+    ? isOtherPerson(name, payment.name)
+    : name !== '' && payment.name !== '' && plainText(name) !== plainText(payment.name)
+  const changes = [
+    isOtherNumber && `another number than ${isFull ? destination : maskAccount(destination)}`,
+    isOtherAmount && `another amount than ${moneyText(BigInt(amount), paidIn)}`,
+    isOtherName && 'another name than',
+  ].filter(Boolean)
+  if (changes.length === 0) return { change: '', urgency: 0 }
+  const ratio = Number(payment.amount) / Number(amount)
+  const urgency = isOtherNumber ? Number.MAX_VALUE : isOtherAmount ? 1 + Math.max(ratio, 1 / ratio) : 1
+  return { change: changes.map(change => `${change} in import ${number}`).join('; '), urgency }
+}
+
+/** The payments of an import beside what was approved before. A new number can be a correction, or somebody else's. */
+export function* listImport(
+  store: Store,
+  number: number,
+  view?: View,
+  columns = '*',
+): Generator<Listed & { payment: Payment; urgency: number }> {
+  const last = lastPayments(store, number)
+  const { currency, approvedAt } = importOf(store, number)
+  // Orders take their numbers from the register.
+  const accounts = approvedAt === null && !findBatch(store, number) ? readNewest(store) : undefined
+  const isFull = view?.showsChangedNumbers === true
+  const promised = findPromisedRows(store, number)
+  const unusual = findUnusual(store, number).amounts
+  for (const payment of eachPayment(store, number, { columns })) {
+    const { row, person, name, destination, amount } = payment
+    const before = last.get(personKey(person))
+    let { change, urgency } = before
+      ? compare(payment, currency, JSON.parse(before), { isFull, isPromised: promised.has(row) })
+      : { change: last.size === 0 ? '' : 'new', urgency: 0 }
+    const registered = before ? undefined : (view?.earlierNumbers?.get(person) ?? accounts?.get(personKey(person))?.to)
+    if (registered && registered !== destination) {
+      change = `another number than ${isFull ? registered : maskAccount(registered)} before`
+      urgency = Number.MAX_VALUE
+    }
+    // A person's own last amount says more than those of the others.
+    if (unusual.has(amount) && !hasOtherAmount({ change })) {
+      change = change ? `${change}; ${UNUSUAL}` : UNUSUAL
+      urgency = Math.max(urgency, TYPED_URGENCY / 2)
+    }
+    const to = isFull && change.startsWith('another number') ? destination : maskAccount(destination)
+    const rank = view?.typed.has(row) ? Math.max(urgency, TYPED_URGENCY) : urgency
+    yield { row, name: name || person, to, amount, change, payment, urgency: rank }
+  }
+}
+
+export const isWarning = ({ change }: Listed): boolean => change.startsWith('another') || change.endsWith(UNUSUAL)
+export const hasOtherAmount = ({ change }: Pick<Listed, 'change'>): boolean => change.includes('another amount')
+export const hasOtherPayee = ({ change }: Pick<Listed, 'change'>): boolean => /another (number|name)/.test(change)
+
+/**
+ * The list for the second person: payments with a changed number, amount or name come first, because they need it most.
+ * `warnings` counts them; `otherPayees` and `otherAmounts` count each kind.
+ * @param offset how many to skip, for a later page
+ */
+export function overviewOf(store: Store, number: number, maxShown: number, offset = 0, view?: View) {
+  const nameOf = nameBook(store)
+  const end = offset + maxShown
+  let first: { one: Listed; urgency: number }[] = []
+  const trim = () => first.sort((a, b) => b.urgency - a.urgency).slice(0, end)
+  const results: (NameResult | undefined)[] = []
+  let [total, people, warnings, otherPayees, otherAmounts] = [0n, 0, 0, 0, 0]
+  for (const { payment, urgency, ...one } of listImport(
+    store,
+    number,
+    view,
+    'row, person, name, destination, bank, amount',
+  )) {
+    people++
+    total += BigInt(one.amount)
+    results.push(nameOf(payment)?.result)
+    if (isWarning(one)) warnings++
+    if (hasOtherPayee(one)) otherPayees++
+    if (hasOtherAmount(one)) otherAmounts++
+    if (first.push({ one, urgency }) > 2 * end) first = trim()
+  }
+  const list = trim()
+    .slice(offset)
+    .map(({ one }) => one)
+  const { currency } = importOf(store, number)
+  return { people, total, currency, names: countNames(results), list, warnings, otherPayees, otherAmounts }
+}
+
+/** How many people an import pays, and how much in all. */
+export function sumImport(store: Store, number: number): { people: number; total: bigint } {
+  const groups = store.all<{ amount: string; count: number }>(
+    'SELECT amount, count(*) AS count FROM payments WHERE import = ? GROUP BY amount',
+    number,
+  )
+  return {
+    people: groups.reduce((sum, { count }) => sum + count, 0),
+    total: groups.reduce((sum, { amount, count }) => sum + BigInt(amount) * BigInt(count), 0n),
+  }
+}
+
+/** Everybody whom an import pays, as a table. With a view, it also has each person's ID. */
+export function listingTable(store: Store, number: number, view?: View): string {
+  const { currency } = importOf(store, number)
+  const decimals = currencyDecimals(currency)
+  const rows = listImport(store, number, view).map(({ row, name, to, amount, change, payment }) => {
+    const changes = [change, ...(view?.typed.get(row) ?? [])].filter(Boolean).join('; ')
+    const cells = [`${row}`, name, to, unscaleDecimal(BigInt(amount), decimals), changes]
+    return csvLines([view ? [...cells, payment.person] : cells])
+  })
+  const header = ['Row', 'Name', 'Number', `Amount (${currency})`, 'Changed']
+  return [csvText([view ? [...header, 'ID'] : header]), ...rows].join('')
+}

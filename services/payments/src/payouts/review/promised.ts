@@ -1,0 +1,68 @@
+/** What an approver must know of orders at published rates. */
+import { amountText } from '@nexus/actions/asset'
+import type { Store } from '@nexus/runtime/sqlite'
+import { moneyText } from '../../formats/currency.ts'
+import { shortAmount, toAmount } from '../../policies/shillings/amounts.ts'
+import { compareRate, formatRate, isFar, MAX_PERCENT } from '../../policies/shillings/compare-rate.ts'
+import { findDayRate } from '../../policies/shillings/day-rate.ts'
+import type { OfferRate } from '../../policies/shillings/offer-rates.ts'
+import { restIn } from '../../policies/shillings/rate-rule.ts'
+import type { BatchTerms, DraftOrder } from '../../store/batches.ts'
+import type { Reference } from './reference-rate.ts'
+
+export interface PromisedOrder extends DraftOrder {
+  rate: OfferRate
+}
+
+/** @param stated a recent rate of the market, if the book has one @returns `far`: why a payment of today's value cannot be approved */
+export function reviewPromised(
+  store: Store,
+  orders: Iterable<PromisedOrder>,
+  { asset, currency }: Pick<BatchTerms, 'asset'> & { currency: string },
+  stated: Reference | null,
+): { texts: string[]; warnings: string[]; far: string | undefined } {
+  const show = (rate: number | string) => `1 ${asset.symbol} = ${formatRate(Number(rate))} ${currency}`
+  const money = (amount: bigint) => moneyText(amount, currency)
+  const warnings = new Set<string>()
+  const sums = { short: 0n, rest: 0n, gain: 0n }
+  const dayRates = new Set<string | undefined>()
+  const assetsByRate = new Map<string, bigint>()
+  let far: string | undefined
+  for (const { orderId, order, rate } of orders) {
+    assetsByRate.set(show(rate.rate), (assetsByRate.get(show(rate.rate)) ?? 0n) + order.assets)
+    const reference = stated ?? {
+      rate: Number(rate.rate),
+      text: `the offer's rate, ${show(rate.rate)}`,
+      maxPercent: MAX_PERCENT,
+    }
+    const describe = (value: number) =>
+      `${show(value)} is more than ${MAX_PERCENT} % ${value < reference.rate ? 'below' : 'above'} ${reference.text}`
+    const dayRate = findDayRate(store, orderId)
+    dayRates.add(dayRate)
+    if (dayRate) sums.gain += toAmount(order.assets, { ...rate, rate: dayRate }) - order.amount
+    if (dayRate && isFar(Number(dayRate), reference))
+      warnings.add(`The day's rate ${describe(Number(dayRate))}: check it`)
+    if (rate.seller !== order.provider.toLowerCase())
+      warnings.add(
+        `${rate.seller} signed the rate ${show(rate.rate)}, and is not the provider: check that both have agreed to it`,
+      )
+    const short = shortAmount([order], rate)
+    sums.short += short
+    sums.rest += restIn(order, rate)
+    if (short === 0n) continue
+    // Whole units can take up to one from her amount.
+    const { rate: paid } = compareRate([order], asset, currency, null)
+    const unrounded = paid + 10 ** asset.decimals / Number(order.assets)
+    if (unrounded < reference.rate && isFar(unrounded, reference))
+      far ??= `Today's value at ${describe(Number(paid.toPrecision(4)))}`
+  }
+  if (sums.short > 0n) warnings.add(`This pays only today's value: ${money(sums.short)} of your promise stay owed`)
+  if (sums.rest > 0n) warnings.add(`${money(sums.rest)} are the rest of earlier payouts, which you pay without tokens`)
+  const texts = [...assetsByRate].map(([rate, assets]) => `${rate} as published, for ${amountText(assets, asset)}`)
+  if (dayRates.has(undefined)) texts.push("no day's rate was given to value your gain or loss")
+  else if (dayRates.size > 0)
+    texts.push(
+      `at the day's rate of ${[...dayRates].join(' or ')} you ${sums.gain < 0n ? `lose ${money(-sums.gain)}` : `gain ${money(sums.gain)}`}`,
+    )
+  return { texts, warnings: [...warnings], far }
+}

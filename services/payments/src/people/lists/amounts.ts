@@ -1,0 +1,88 @@
+import { markOf } from '@nexus/cover/terms/distribution/households'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { type DecimalMark, plainNumber } from '@nexus/kit/tables/numbers'
+import { Refusal } from '@nexus/kit/tables/refusal'
+import { currencyDecimals, moneyText } from '../../formats/currency.ts'
+import { isBank, type Template } from '../../formats/template.ts'
+import { readCurrency } from './currencies.ts'
+import { Question } from './question.ts'
+
+/** Most people get one of a few amounts. */
+const MAX_AMOUNTS = 1_000
+
+/** Splits `KSh. 4,500/=` into its number and the currencies that the rest can mean. Other words stay with the number, which makes it none. */
+export function splitAmount(text: string): { number: string; codes: readonly string[] } {
+  const bare = text.replace(/ ?\/[=-]$/, '')
+  const [, before = '', number = '', after = ''] = /^((?:\p{L}\.|[^\d.,+-])*)(.*\d)(\D*)$/u.exec(bare) ?? []
+  const unit = `${before} ${after}`.trim()
+  const codes = unit === '' ? [] : readCurrency(unit)
+  // (4,500 KES) and 4,500 KES- are negative.
+  return codes.length === 0 || /[()−-]/.test(unit) ? { number: bare, codes } : { number, codes }
+}
+
+/** `٤٥٫٥٠٠` is 45.5 dinars. In a currency without thousandths, the sign may have been typed for a comma, which it looks like. */
+export const isArabicDecimal = (text: string, currency: string): boolean =>
+  text.includes('٫') && currencyDecimals(currency) >= 3
+
+/**
+ * Reads amounts exactly; gives a text that says what is wrong with the others.
+ * @param lines each amount of the list, with its first row
+ * @throws Refusal if the decimal mark is not clear
+ */
+export function amountReader(
+  lines: ReadonlyMap<string, number>,
+  template: Template,
+  given: DecimalMark | undefined,
+): (text: string, multiplier: string) => bigint | string {
+  const { currency } = template
+  const { maxAmount } = isBank(template) ? template : template.file
+  const decimals = currencyDecimals(currency)
+  const max = maxAmount === undefined ? null : scaleDecimal(maxAmount, decimals)
+  const cells = [...lines]
+    .map(([text, line]) => ({ value: splitAmount(text).number, line }))
+    .filter(({ value }) => /^[\d.,' ]+$/.test(value))
+  // 4,500 can only be 4500 in a currency without thousandths.
+  const hasOnlyGroups = decimals < 3 && cells.every(({ value }) => /^([\d' ]+|\d{1,3}(,\d{3})+)$/.test(value))
+  const mark = given ?? (hasOnlyGroups ? '.' : findMark(cells))
+  const thousands = new RegExp(`^[1-9]\\d{0,2}[${mark}]\\d{3}$`)
+  const read = (text: string) => {
+    const bare = splitAmount(text).number
+    const number = plainNumber(bare, mark)
+    if (number === null) return text === '' ? 'the amount is missing' : 'the amount is no number'
+    if (/[1-9]/.test((number.split('.')[1] ?? '').slice(decimals)))
+      return `the amount has more than ${decimals} decimals, which ${currency} does not have: round it`
+    // One mistyped 45,00 must not turn each 4,500 into 4.50.
+    if (given === undefined && decimals < 3 && thousands.test(bare))
+      return `"${mark}" can mark thousands here, and marks decimals in other rows: write the amount without it`
+    const amount = scaleDecimal(number, decimals)
+    return amount > 0n ? amount : 'the amount must be above zero'
+  }
+  const amounts = new Map<string, bigint | string>()
+  return (text, multiplier) => {
+    const base = amounts.get(text) ?? read(text)
+    if (amounts.size < MAX_AMOUNTS) amounts.set(text, base)
+    const amount = typeof base === 'string' || multiplier === '' ? base : multiply(base, multiplier, currency)
+    if (typeof amount === 'string' || max === null || amount <= max) return amount
+    return `the provider pays at most ${moneyText(max, currency)} at once`
+  }
+}
+
+export const MULTIPLIER = /^(?!0*(?:[.,]0*)?$)(\d+)(?:[.,](\d{1,2}))?$/
+
+function multiply(amount: bigint, multiplier: string, currency: string): bigint | string {
+  const [, whole, fraction = ''] = MULTIPLIER.exec(multiplier) ?? []
+  if (whole === undefined) return 'the multiplier must be a number above zero, with at most two decimals'
+  const hundredths = amount * BigInt(whole + fraction.padEnd(2, '0'))
+  return hundredths % 100n === 0n ? hundredths / 100n : `the multiplier gives more decimals than ${currency} has`
+}
+
+function findMark(cells: readonly { value: string; line: number }[]): DecimalMark {
+  try {
+    return markOf(cells, 'amount')
+  } catch (cause) {
+    if (!(cause instanceof Refusal)) throw cause
+    const { code, message, details } = cause
+    const advice = ', or say with --decimal-mark what stands before the decimals'
+    throw new Question({ about: 'decimalMark', code, message, choices: ['.', ','] }, advice, details)
+  }
+}

@@ -1,0 +1,20 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Mapping } from './header.ts'
+
+export const keptMappings = (store: Store): Map<string, Mapping> =>
+  new Map(
+    store
+      .all<{ signature: string; mapping: string }>('SELECT signature, mapping FROM column_mappings')
+      .map(({ signature, mapping }) => [signature, JSON.parse(mapping)]),
+  )
+
+export function keepMapping(store: Store, signature: string, mapping: Mapping, by: string, at: string): void {
+  store.run('DELETE FROM column_mappings WHERE signature = ?', signature)
+  store.run(
+    'INSERT INTO column_mappings (signature, mapping, chosenBy, chosenAt) VALUES (?, ?, ?, ?)',
+    signature,
+    JSON.stringify(mapping),
+    by,
+    at,
+  )
+}

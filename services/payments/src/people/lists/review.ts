@@ -1,0 +1,118 @@
+import type { ListWarning } from '@nexus/kit/tables/sheets'
+import { plainWords, wordSet } from '../../formats/letters.ts'
+import { headerKey } from './columns.ts'
+import type { Header } from './header.ts'
+import { findUsualStatus, isDepartureRemark, isOrdinaryStatus, readDeparture } from './status.ts'
+
+/*
+ * The programs that collect lists export rejected rows too:
+ * - KoboToolbox has `_validation_status`: a label, or a code such as `validation_status_on_hold` (`ValidationStatusCopyField` in kobotoolbox/formpack).
+ * - ODK Central has `ReviewState`: empty, `edited`, `approved`, `hasIssues` or `rejected` (getodk/central-backend).
+ * - 121 has `status`, and pays those who are `included` (`RegistrationStatusEnum` in global-121/121-platform).
+ */
+const isPassed = wordSet(
+  ', approved, validation_status_approved, edited, received, approuvé, approuvée, aprobado, aprobada, موافق عليه, تمت الموافقة, معتمد, مقبول',
+)
+/** These hold a row, even if all rows have them. */
+const isHeld = wordSet(
+  'rejected, not approved, on hold, has issues, hasIssues, declined, paused, suspended, deleted, ineligible, not eligible, excluded, cancelled, canceled',
+  'rejeté, rejetée, refusé, refusée, non approuvé, suspendu, inéligible, non éligible, rechazado, rechazada, no aprobado, en espera, suspendido',
+  'no elegible, مرفوض, غير موافق عليه, معلق, موقوف',
+)
+const is121Status = wordSet(
+  'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded, duplicate',
+)
+
+const isYes = wordSet('yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, ndiyo, ndio, نعم')
+const isNo = wordSet('no, n, false, 0, non, faux, falso, hapana, لا')
+/** Not a consent to photos or to another interview. */
+const isConsent = (header: string): boolean =>
+  /consent|موافقه/.test(header) &&
+  !/photo|foto|pictur|video|record|market|research/.test(header) &&
+  /^(informed )?\S+( given)?$|data|shar|pay|donnee|dato|بيانات/.test(header)
+
+const isRemarks = wordSet(
+  'remark, remarks, comment, comments, note, notes, maoni, observations, observaciones, ملاحظات',
+)
+
+export interface Review {
+  /** Why a row's review or status keeps it from being paid, or null. */
+  (fields: readonly string[]): string | null
+  /** The columns that it understands. */
+  places: number[]
+  warnings: ListWarning[]
+}
+
+/** @param list the whole text, which shows the usual status */
+export function reviewReader(header: Header, list = ''): Review {
+  const { names, places, mapping } = header
+  const keys = names.map(headerKey)
+  const checks: { place: number; where: string; passes: (text: string) => boolean }[] = []
+  for (const [place, key] of keys.entries()) {
+    if (/^(submission)?validationstatus(uid|label)?$/.test(key)) checks.push({ place, where: 'Kobo', passes: isPassed })
+    if (/^(system)?reviewstate$/.test(key)) checks.push({ place, where: 'ODK', passes: isPassed })
+  }
+  const isNotNo = (text: string) => !isNo(text) && !isHeld(text)
+  // In a column that the officer chose, an unknown word holds the row too.
+  for (const place of places.eligible)
+    checks.push({ place, where: 'the list', passes: mapping.eligible ? isYes : isNotNo })
+  const isIncluded = (text: string) => (mapping.excluded ? text.trim() === '' || isNo(text) : !isYes(text))
+  for (const place of places.excluded) checks.push({ place, where: 'the list', passes: isIncluded })
+  for (const [place, name] of names.entries()) {
+    if (mapping.eligible !== '' && isConsent(plainWords(name)))
+      checks.push({ place, where: 'the list', passes: isNotNo })
+    if (keys[place] === 'duplicatestatus')
+      checks.push({ place, where: '121', passes: text => plainWords(text) !== 'duplicate' })
+  }
+  const is121 = keys.includes('referenceid') || keys.includes('paymentamountmultiplier')
+  const passes121 = (text: string) => plainWords(text) === 'included'
+  const warnings: ListWarning[] = []
+  for (const place of places.status) {
+    const usual = is121 ? undefined : findUsualStatus(list, header, place)
+    const passes = (text: string) => isOrdinaryStatus(text) || (plainWords(text) === usual && isNotNo(text))
+    checks.push(is121 ? { place, where: '121', passes: passes121 } : { place, where: 'the list', passes })
+    if (usual !== undefined && passes(usual))
+      warnings.push({
+        code: 'unknown-status',
+        message: `most rows have the same unknown word in "${names[place]}", and count as active: check that they are`,
+      })
+  }
+  const understood = checks.map(({ place }) => place)
+  const isHarmless = (text: string) => !isDepartureRemark(text)
+  for (const [place, name] of names.entries())
+    if (isRemarks(name) && mapping.status !== '') checks.push({ place, where: 'the list', passes: isHarmless })
+  const verdicts = checks.map(({ place, where, passes }) => {
+    const known = new Map<string, string | null>()
+    return (fields: readonly string[]) => {
+      const text = fields[place] ?? ''
+      if (!known.has(text))
+        known.set(
+          text,
+          passes(text) ? null : explain(text, where, names[place] ?? '', !is121 && places.status.includes(place)),
+        )
+      return known.get(text) ?? null
+    }
+  })
+  const review = (fields: readonly string[]) =>
+    verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null)
+  return Object.assign(review, { places: understood, warnings })
+}
+
+/** The departure that `explain` has named, from a status or a remark. */
+export const departureIn = (problem: string) => readDeparture(/ says "(\w+)": /.exec(problem)?.[1] ?? '')
+
+/** Quotes known words only: a cell may hold anything, also a name. */
+function explain(text: string, where: string, header: string, isStatus: boolean): string {
+  const word = text.trim().replace('validation_status_', '').replaceAll('_', ' ')
+  const departure = readDeparture(text)
+  if (departure) {
+    const step = departure === 'deceased' ? 'record the death' : 'leave them out in the register'
+    return `${header} says "${departure}": if that is wrong, change it and import the new list. If this person is registered already, also ${step}`
+  }
+  if (isStatus && !isHeld(word))
+    return `${header} is not the usual one: if this person is to be paid, change it to "active". If the column means something else, rename it`
+  const state = [isHeld, is121Status, isYes, isNo].some(isKnown => isKnown(word))
+    ? `is "${word}"`
+    : `is not "${where === '121' ? 'included' : 'approved'}"`
+  return `${header} ${state} in ${where}: if this person is to be paid, change it there and import the new list`
+}

@@ -1,0 +1,160 @@
+import { readRecords } from '@nexus/kit/tables/records'
+import { excerpt } from '@nexus/kit/tables/refusal'
+import { latinDigits } from '../../formats/letters.ts'
+import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
+import { type Column, columnsOf, resembles, usualHeader, wordOf } from './columns.ts'
+import { type Header, NAME_PARTS } from './header.ts'
+import { findOtherPhones, isForPayment } from './other-phones.ts'
+import { type FieldChoice, Question } from './question.ts'
+
+const MAX_SAMPLES = 3
+const MAX_SUGGESTED = 5
+
+/** The columns that are read for a template. */
+export const usedColumns = (template: Template): Column[] => [
+  ...new Set<Column>([
+    ...columnsOf(template),
+    'name',
+    ...NAME_PARTS,
+    'multiplier',
+    'currency',
+    'country',
+    'status',
+    'eligible',
+    'excluded',
+    ...(isBank(template) ? (['bic', 'clearing', 'town'] as const) : []),
+    ...(!isBank(template) && usesValue(template, 'network') ? (['network'] as const) : []),
+    'phone',
+    'place',
+    'language',
+    'birthDate',
+    'nationality',
+    'nationalId',
+  ]),
+]
+
+/** Lists often have several of these. Each column of currency, country and status is checked; of the others, the first counts. */
+function takesSeveral(column: Column, template: Template): boolean {
+  if (column === 'phone') return isBank(template) || !paysPhones(template)
+  if (column === 'country') return !isBank(template)
+  if (column === 'place') return !paysCash(template)
+  return ['currency', 'status', 'eligible', 'excluded', 'language', 'network', 'clearing', 'nationalId'].includes(
+    column,
+  )
+}
+
+interface Doubt {
+  code: 'no-column' | 'which-column'
+  columns: readonly Column[]
+  message: string
+  advice: string
+}
+
+/** Makes sure that each column has one place. @throws Question about `columns` */
+export function requireSettled(text: string, header: Header, template: Template, amount: string | undefined): void {
+  const doubt = findDoubt(text, header, template, amount)
+  if (!doubt) return
+  const { names, places } = header
+  const fields = usedColumns(template).map((column): FieldChoice => {
+    const found = places[column].map(place => names[place] ?? '')
+    // A form that sends this back must not decide unasked that amounts are multiplied.
+    const isFactor = column === 'multiplier' && places.amount.length > 0 && header.mapping.multiplier === undefined
+    const isOpen = isFactor || doubt.columns.includes(column) || (found.length > 1 && !takesSeveral(column, template))
+    return {
+      column,
+      label: wordOf(column),
+      isRequired: columnsOf(template).includes(column) && (found.length > 0 || header.missing.includes(column)),
+      chosen: isOpen ? null : (found[0] ?? null),
+      candidates: found.length > 0 ? found : suggest(header, column),
+    }
+  })
+  const { code, message, advice } = doubt
+  throw new Question({ about: 'columns', code, message, headers: sampleColumns(text, header), fields }, advice)
+}
+
+const quote = (names: readonly string[], word: string): string =>
+  names.map(name => `"${excerpt(name)}"`).join(` ${word} `)
+const option = (column: Column, header = 'HEADER'): string => `--column "${usualHeader(column)}=${header}"`
+const suggest = ({ names }: Header, column: Column): string[] =>
+  names.filter(name => resembles(name, column)).slice(0, MAX_SUGGESTED)
+
+function findDoubt(text: string, header: Header, template: Template, amount: string | undefined): Doubt | null {
+  const { names, places, mapping, missing } = header
+  const used = usedColumns(template)
+  const named = (column: Column) => places[column].map(place => names[place] ?? '')
+  const absent = used.find(column => mapping[column] && places[column].length === 0)
+  if (absent) {
+    const message = `no column is called ${quote([mapping[absent] ?? ''], '')}`
+    return { code: 'no-column', columns: [absent], message, advice: ': spell it as in the header' }
+  }
+  const [first] = missing
+  if (first) {
+    const likely = suggest(header, first)
+    const advice = [
+      `: call it "${usualHeader(first)}" in the header, or choose it with ${option(first)}`,
+      likely.length > 0 && ` (${quote(likely, 'or')}?)`,
+      missing.includes('amount') && '. If everybody gets the same, add --amount',
+      first === 'person' && '. Give each person an ID that never changes: it keeps anybody from being paid twice',
+    ]
+    const message = `no column of the ${missing.map(wordOf).join(', ')}`
+    return { code: 'no-column', columns: missing, message, advice: advice.filter(Boolean).join('') }
+  }
+  const which = (column: Column, message: string, advice: string): Doubt => ({
+    code: 'which-column',
+    columns: [column],
+    message,
+    advice,
+  })
+  const double = used.find(column => places[column].length > 1 && !takesSeveral(column, template))
+  if (double) {
+    const message = `${quote(named(double), 'and')} can both be the ${wordOf(double)}`
+    return which(double, message, `: choose one with ${option(double)}`)
+  }
+  const rivals =
+    names.some(isForPayment) && !named('phone').some(isForPayment)
+      ? findOtherPhones(text, header, template).filter(isForPayment)
+      : []
+  if (rivals.length > 0) {
+    const message = `${quote([...named('phone'), ...rivals], 'and')} have different phone numbers`
+    return which('phone', message, `: choose the one to pay, such as ${option('phone', rivals[0])}`)
+  }
+  const [amountPlace] = places.amount
+  if (amountPlace === undefined) return null
+  const clash = used.find(
+    column => ['person', 'phone', 'account'].includes(column) && places[column][0] === amountPlace,
+  )
+  if (clash) return which('amount', `${quote(named('amount'), '')} cannot be the ${wordOf(clash)} and the amount`, '')
+  if (amount !== undefined && hasCell(text, header, amountPlace, /\S/)) {
+    const message = `the list has amounts in ${quote(named('amount'), '')}, and there is an amount for everybody too`
+    return which('amount', message, `: leave out --amount, or add ${option('amount', '')}`)
+  }
+  const [factor] = places.multiplier
+  if (amount !== undefined || factor === undefined || mapping.multiplier !== undefined) return null
+  if (!hasCell(text, header, factor, /^(?!1?$|1[.,]0+$)/)) return null
+  return which(
+    'multiplier',
+    `${quote(named('amount'), '')} may or may not include ${quote(named('multiplier'), '')}`,
+    `: to multiply, add ${option('multiplier', names[factor])}; if it does, add ${option('multiplier', '')}`,
+  )
+}
+
+function hasCell(text: string, header: Header, place: number, pattern: RegExp): boolean {
+  let isFound = false
+  readRecords(text, header, (fields, line) => {
+    isFound ||= line > header.headerLine && pattern.test(latinDigits(fields[place] ?? '').trim())
+  })
+  return isFound
+}
+
+function sampleColumns(text: string, header: Header): { name: string; samples: string[] }[] {
+  const columns = header.names.map(name => ({ name, samples: [] as string[] }))
+  readRecords(text, header, (fields, line) => {
+    if (line === header.headerLine) return
+    for (const [place, { samples }] of columns.entries()) {
+      if (samples.length === MAX_SAMPLES) continue
+      const sample = excerpt(fields[place]?.trim() ?? '')
+      if (sample !== '' && !samples.includes(sample)) samples.push(sample)
+    }
+  })
+  return columns.filter(({ name }) => name !== '')
+}

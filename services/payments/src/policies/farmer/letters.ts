@@ -1,0 +1,181 @@
+/** The words of each text to a farmer. Null stands for none. */
+
+import { languageOf } from '@nexus/kit/sms-languages'
+import { preferGsm } from '@nexus/kit/sms-length'
+import type { Hex } from 'viem'
+import type { PremiumsConfig } from '../../formats/config/premiums.ts'
+import { createVoice, type Voice } from '../../formats/sms/phrases.ts'
+import { splitMessage } from '../../formats/sms/split.ts'
+import { findContact } from '../../people/payees/deaths.ts'
+import { insuredName } from '../../people/register/identity.ts'
+import { orderOf } from '../../store/orders.ts'
+import type { PinPrompt } from '../../transfers/connections/deposits.ts'
+import type { Application } from '../applications.ts'
+import type { OfferRecord } from '../offers/records.ts'
+import { findPolicies, type Policy } from '../policies.ts'
+import type { Sale } from '../premiums/sale-types.ts'
+import { policySales } from '../premiums/sales.ts'
+import { payoutAmount } from '../shillings/amounts.ts'
+import { policyMoney } from '../shillings/policy-money.ts'
+import { findReceiptCode, readPayout } from './payouts.ts'
+import { manualPinText, phaseSentences, standingSentences, standingText } from './sentence.ts'
+import {
+  applicationStanding,
+  type Book,
+  insuredFact,
+  payoutFact,
+  readStanding,
+  refundFacts,
+  type Standing,
+} from './standing.ts'
+import type { Letter } from './text-queue.ts'
+
+export interface Writer extends Book {
+  sms: Omit<PremiumsConfig['sms'], 'gateway'>
+  nowMs: number
+}
+
+const voiceFor = ({ sms }: Writer, language = ''): Voice => createVoice(languageOf(language) ?? sms.language)
+
+/** Writes to her newest number or her heir's. @param compose gets the seller's name with her policy number */
+function write(
+  writer: Writer,
+  { person, number }: Pick<Policy, 'person' | 'number'>,
+  compose: (voice: Voice, from: string) => string[],
+): Letter | null {
+  const contact = findContact(writer.store, writer.vault, person)
+  if (!contact) return null
+  const voice = voiceFor(writer, contact.language)
+  const from = `${writer.sms.seller}, ${voice.say('policy', { policy: number })}`
+  return { person, phone: contact.phone ?? contact.to, messages: splitMessage(compose(voice, from), `${from}:`) }
+}
+
+/** An heir never bought the cover, and would take money without a reason for fraud. Empty for anybody else. */
+export function heirText({ vault }: Book, voice: Voice, person: string): string {
+  const entries = vault.entries(person)
+  if (!entries.at(-1)?.isHeir) return ''
+  const name = insuredName(entries)
+  return voice.say('asHeir', { name: name && ` (${name})` })
+}
+
+/** A line has no account on chain, so this code is her only way to find it. */
+export function receiptText({ store }: Book, voice: Voice, orderId: Hex): string {
+  const code = findReceiptCode(store, orderId)
+  return code && voice.say('receipt', { code })
+}
+
+const withQuestions = (voice: Voice, ask: string, sentences: string[]): string[] =>
+  sentences.some(one => one.includes(ask)) ? sentences : [...sentences, voice.say('questions', { ask })]
+
+/** Of a first purchase or a top-up. The triggers come late, so that only they run over into a second message. */
+export function confirmationLetter(writer: Writer, policy: Policy, sale: Sale, offer: OfferRecord): Letter | null {
+  const { ask, pages } = writer.sms
+  const { payer, paidAmount, sumAmount, totalAmount, currency } = sale
+  const insured = insuredFact(policy, offer, policySales(writer.store, policy.number))
+  const isBelowSum = policy.rate !== null && payoutAmount(policy.sumAmount, offer.maxPayoutWad) < policy.sumAmount
+  return write(writer, policy, (voice, from) => [
+    `${from}:`,
+    payer ? voice.say('prepaid', { payer }) : voice.say('youPaid', { money: voice.money(paidAmount, currency) }),
+    (totalAmount ?? 0n) > sumAmount ? voice.say('toppedUp', { money: voice.money(sumAmount, currency) }) : '',
+    ...standingSentences(voice, { ...policy, facts: [insured] }, ask),
+    voice.say('decides'),
+    offer.hasOneSigner ? voice.say('oneSigner') : '',
+    isBelowSum ? voice.say('percentOf', { sum: voice.money(policy.sumAmount, currency) }) : '',
+    ...phaseSentences(voice, offer),
+    `${voice.say('questions', { ask })}${pages ? `. ${pages}/#/cover/${offer.cover}` : ''}`,
+  ])
+}
+
+export const manualPinLetter = (writer: Writer, policy: Policy, sale: Sale, prompt: PinPrompt): Letter | null =>
+  write(writer, policy, (voice, from) => [
+    `${from}:`,
+    ...standingSentences(voice, readStanding(writer, policy, writer.nowMs), writer.sms.ask),
+    policy.status === 'insured' ? voice.say('costs', { price: voice.money(sale.priceAmount, sale.currency) }) : '',
+    manualPinText(voice, prompt),
+  ])
+
+/** She has paid, and waits for her batch. */
+export function waitingLetter(writer: Writer, policy: Policy): Letter | null {
+  const { ask } = writer.sms
+  const standing = readStanding(writer, policy, writer.nowMs)
+  return write(writer, policy, (voice, from) =>
+    withQuestions(voice, ask, [`${from}:`, ...standingSentences(voice, standing, ask)]),
+  )
+}
+
+/** Of a sale that was declined, cancelled or refunded. Of one that another has replaced, she hears only the refund. */
+export function endedLetter(writer: Writer, policy: Policy, sale: Sale): Letter | null {
+  const { ask } = writer.sms
+  const standing = readStanding(writer, policy, writer.nowMs)
+  const isCurrent =
+    sale.cause !== 'replaced' &&
+    policySales(writer.store, policy.number).at(-1)?.id === sale.id &&
+    standing.facts.some(({ kind }) => kind === 'not-insured' || kind === 'top-up-failed')
+  const tell = (facts: Standing['facts']) =>
+    write(writer, policy, (voice, from) =>
+      withQuestions(voice, ask, [`${from}:`, ...standingSentences(voice, { ...standing, facts }, ask)]),
+    )
+  if (isCurrent) return tell(standing.facts)
+  const [refund] = refundFacts(sale)
+  const letter = refund && tell([refund])
+  if (!letter) return null
+  // The money goes back to the phone that paid, which may have been a stranger's.
+  const phone = writer.vault.get(sale.payee)?.to ?? letter.phone
+  return phone !== letter.phone || policy.reason === 'replaced'
+    ? { ...letter, phone }
+    : tell([refund, standing.facts[0]])
+}
+
+export function applicationLetter(writer: Writer, application: Application): Letter {
+  const { person, phone, language } = application
+  const text = standingText(voiceFor(writer, language), applicationStanding(application), writer.sms.ask)
+  return { person, phone, messages: [preferGsm(`${writer.sms.seller}: ${text}`)] }
+}
+
+/** Her money first, then the readings that decided it. */
+export function resultLetter(writer: Writer, policy: Policy, offer: OfferRecord): Letter | null {
+  const { ask } = writer.sms
+  const phases = offer.phases.filter(({ reading }) => reading)
+  return write(writer, policy, (voice, from) =>
+    withQuestions(voice, ask, [
+      ...standingSentences(voice, readStanding(writer, policy, writer.nowMs), ask),
+      heirText(writer, voice, policy.person),
+      `${from}: ${policy.name}.`,
+      ...phaseSentences(voice, { phases }),
+    ]),
+  )
+}
+
+/**
+ * Of an order that was paid or came back. It is one message, because the bridge, the desk and the command share one ID for it.
+ * @returns undefined if the book does not have the order in this state, or it pays no policy
+ */
+export function orderLetter(writer: Writer, orderId: Hex, state: 'paid' | 'returned'): Letter | null | undefined {
+  const { store, sms } = writer
+  const known = orderOf(store, orderId)
+  const paid = findPolicies(store, 'recipientId = ? ORDER BY createdMs', known?.order.recipientId ?? '').flatMap(
+    policy => {
+      const money = policyMoney(store, policy)
+      const order = money.orders.find(one => one.orderId === orderId && one.state === state)
+      return order ? { policy, money, order } : []
+    },
+  )
+  if (!known || !paid[0]) return undefined
+  const { policy, money, order } = paid[0]
+  if (order.isReplaced) return null
+  const facts: Standing['facts'] = [
+    payoutFact({ ...readPayout(store, order, writer.nowMs), amount: known.order.amount }),
+  ]
+  if (state === 'paid' && money.restAmount > 0n) facts.push({ kind: 'rest', amount: money.restAmount })
+  const number = paid.map(one => one.policy.number).join(', ')
+  const letter = write(writer, { ...policy, number }, (voice, from) =>
+    withQuestions(voice, sms.ask, [
+      ...standingSentences(voice, { ...policy, facts }, sms.ask),
+      heirText(writer, voice, policy.person),
+      `${from}.`,
+      facts[0].kind === 'paid' ? voice.say('notReceived', { ask: sms.ask }) : '',
+      state === 'paid' ? receiptText(writer, voice, orderId) : '',
+    ]),
+  )
+  return letter && { ...letter, messages: [letter.messages.join(' ')] }
+}

@@ -1,0 +1,121 @@
+/** The book's copy of each sold offer, so that pages, menus and documents never ask the chain. Times are the chain's, in unix seconds. */
+import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
+import type { SmsLanguage } from '@nexus/kit/sms-languages'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Address, Hex } from 'viem'
+import type { PhaseWords } from '../sms/cover.ts'
+
+/** What settlements have made due so far. The assets are those of all holders together. */
+export interface OfferResult {
+  /** 10^18 is the whole sum insured. */
+  payoutWad: bigint
+  refundAssets: bigint
+  compensationAssets: bigint
+  soldAssets: bigint
+}
+
+export interface PhaseReading {
+  aepId: Hex
+  isFinal: boolean
+  isDisputed: boolean
+  anchoredAt: number
+  /** Of the whole sum insured, before the phases are combined. */
+  payoutWad: bigint
+}
+
+export interface OfferPhase {
+  startsAt: number
+  /** Exclusive. */
+  endsAt: number
+  /** Of the whole sum insured. */
+  maxPayoutWad: bigint
+  /** Null until there is one that can pay. */
+  reading: PhaseReading | null
+  words: Record<SmsLanguage, PhaseWords>
+}
+
+export interface OfferRecord extends OfferResult {
+  cover: Hex
+  pool: Hex
+  place: string
+  asset: Address
+  assetDecimals: number
+  assetSymbol: string
+  premiumPpm: number
+  subsidyBps: number
+  maxPayoutWad: bigint
+  saleEndsAt: number
+  startsAt: number
+  /** Exclusive. */
+  endsAt: number
+  phases: OfferPhase[]
+  /** One key signs for half of its gauges or more. */
+  hasOneSigner?: true
+  outcome: CoverOutcome
+  readAt: number
+  /** Its result is in a final block. Only compensation can still be added. */
+  isClosed: boolean
+}
+
+export interface DatedResult extends OfferResult {
+  /** From 1. */
+  number: number
+  readAt: number
+  seenAtMs: number
+}
+
+const toJson = (value: object): string => JSON.stringify(value, (_, one) => (typeof one === 'bigint' ? `${one}` : one))
+const fromJson = <T>(text: string): T =>
+  JSON.parse(text, (key, one) => (key.endsWith('Wad') || key.endsWith('Assets') ? BigInt(one) : one))
+
+type Row = { record: string; isClosed: number }
+const toRecord = ({ record, isClosed }: Row): OfferRecord => ({
+  ...fromJson<OfferRecord>(record),
+  isClosed: isClosed === 1,
+})
+
+/** Undefined if the bridge has not read it yet: its payout is then unknown, not zero. */
+export function findOffer(store: Store, cover: Hex): OfferRecord | undefined {
+  const row = store.get<Row>('SELECT record, isClosed FROM offers WHERE cover = ?', cover)
+  return row && toRecord(row)
+}
+
+export const listOffers = (store: Store): OfferRecord[] =>
+  store.all<Row>('SELECT record, isClosed FROM offers ORDER BY cover').map(toRecord)
+
+/** Oldest first. Each is a total, and only a reorganisation makes one lower than the last. */
+export const listOfferResults = (store: Store, cover: Hex): DatedResult[] =>
+  store
+    .all<Omit<DatedResult, keyof OfferResult> & { result: string }>(
+      'SELECT number, result, readAt, seenAtMs FROM offer_results WHERE cover = ? ORDER BY number',
+      cover,
+    )
+    .map(({ result, ...dates }) => ({ ...fromJson<OfferResult>(result), ...dates }))
+
+const AMOUNTS = ['payoutWad', 'refundAssets', 'compensationAssets'] as const
+
+/** Keeps an offer, and appends its result if that has changed. @param block the head after it was read */
+export function saveOffer(store: Store, offer: OfferRecord, nowMs: number, block = 0): void {
+  const { isClosed, ...record } = offer
+  const { cover, payoutWad, refundAssets, compensationAssets, soldAssets, readAt } = record
+  store.atomically(() => {
+    store.run(
+      `INSERT INTO offers (cover, record, isClosed, changedBlock) VALUES (?, ?, ?, ?) ON CONFLICT (cover)
+       DO UPDATE SET record = excluded.record, isClosed = excluded.isClosed, changedBlock = excluded.changedBlock`,
+      cover,
+      toJson(record),
+      isClosed ? 1 : 0,
+      block,
+    )
+    const last = listOfferResults(store, cover).at(-1)
+    if (AMOUNTS.every(amount => offer[amount] === (last?.[amount] ?? 0n))) return
+    store.run(
+      'INSERT INTO offer_results (cover, number, result, readAt, seenAtMs) VALUES (?, ?, ?, ?, ?)',
+      cover,
+      (last?.number ?? 0) + 1,
+      toJson({ payoutWad, refundAssets, compensationAssets, soldAssets }),
+      readAt,
+      nowMs,
+    )
+  })
+}

@@ -1,0 +1,57 @@
+import { setAlarm } from '@nexus/runtime/alarms'
+import type { Frame } from '@nexus/runtime/frame'
+import { errorFields } from '@nexus/runtime/log'
+import { httpGateway, readGateway } from '@nexus/runtime/notify/sms'
+import { type Sent, sendAll } from '../../store/outbox.ts'
+import type { Complaints } from '../complaints/complaints.ts'
+import { type NewsDeps, queueApplicationNews, queueOrderNews, queueResultNews, queueSaleNews } from '../farmer/news.ts'
+import { pruneTexts, sendQueued } from '../farmer/text-queue.ts'
+import { adoptOrderOutbox } from '../sms/order-outbox.ts'
+import type { SellerDeps } from './deps.ts'
+
+/** Starts the seller's loops that text farmers. @throws NexusError for a gateway that cannot be used */
+export function startTexts(repeat: Frame['repeat'], deps: SellerDeps, complaints: Complaints): void {
+  const { store, buyers: vault, provider, clock, log } = deps
+  const { sms, confirmMs, lateMs } = deps.config
+  const gateway = readGateway(sms.gateway)
+  let problem = 'it does not answer'
+  const deliver = httpGateway(gateway, process.env, found => {
+    problem = found
+  })
+  adoptOrderOutbox(store, vault.keyFile)
+  const waiting = new Set<string>()
+  const repeatSending = (name: string, send: () => Promise<Sent>) =>
+    repeat(name, confirmMs, async () => {
+      const { sent, left, refused, unknown } = await send()
+      if (refused + unknown > 0) log.warn({ refused, unknown }, 'the gateway did not confirm some SMS')
+      if (left > 0) waiting.add(name)
+      else waiting.delete(name)
+      setAlarm(deps, 'premium-texts', waiting.size > 0 ? `buyers wait for their SMS: ${problem}` : null)
+      return sent > 0 && left + unknown === 0 ? 0 : undefined
+    })
+  const texts = repeatSending('texts', () => sendQueued({ store, vault }, deliver, gateway.knowsCopies))
+  repeatSending('replies', () => {
+    const open = complaints.countOpen()
+    const advice = 'see Complaints on the desk, or nexus fiat sales --complaints'
+    setAlarm(deps, 'complaints-open', open > 0 ? `${open} without an answer: ${advice}` : null)
+    return sendAll(store, complaints.messages(), deliver, gateway.knowsCopies)
+  })
+
+  const onError = (error: unknown) => log.warn(errorFields(error), 'a text cannot be written yet')
+  const repeatNews = (name: string, everyMs: number, queue: (news: NewsDeps) => Promise<void>) =>
+    repeat(name, everyMs, async () => {
+      await queue({ store, vault, provider, sms, lateMs, onError, nowMs: clock.nowMs() })
+      texts.wake()
+      return undefined
+    })
+  const toldResults = new Set<string>()
+  repeatNews('sale-news', confirmMs, queueSaleNews)
+  repeatNews('results', confirmMs, news => queueResultNews(news, toldResults))
+  repeatNews('paid', confirmMs, queueOrderNews)
+  repeatNews('refusals', Math.ceil(lateMs / 4), queueApplicationNews)
+  repeat('retention', Math.ceil(lateMs / 4), async () => {
+    complaints.prune()
+    pruneTexts({ store, vault })
+    return undefined
+  })
+}

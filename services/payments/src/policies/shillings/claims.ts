@@ -1,0 +1,64 @@
+/** Which of an account's tokens are promised at which rate. What has come and gone is read from the chain, so a restored book orders nothing twice. */
+
+import { holdersRefund, readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
+import { coverAt } from '@nexus/cover/onchain/pools/read'
+import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
+import type { Hex } from 'viem'
+import type { ChainOrder } from '../../store/onchain/chain.ts'
+import type { Network } from '../../store/onchain/known-orders.ts'
+import type { OfferResult } from '../offers/records.ts'
+import { isNear, sumOf, toAmount } from './amounts.ts'
+import { namesOffer, type OfferRate } from './offer-rates.ts'
+
+/** An earlier order or line of one person. */
+export type PastOrder = Pick<ChainOrder, 'order' | 'state'>
+
+/** What one offer has brought into an account, and no order has taken. */
+export interface Claim {
+  rate: OfferRate
+  assets: bigint
+  /** Promised. After a payment of today's value, it is more than the tokens are worth. */
+  amount: bigint
+  /** The offer's orders, oldest first. */
+  orders: PastOrder[]
+}
+
+export interface AccountClaims {
+  claims: Claim[]
+  /** All other tokens, which are paid at the day's rate. */
+  dayAssets: bigint
+  /** The book does not have one of her rates as it was signed, so she gets no order. */
+  isAltered: boolean
+}
+
+export const RATE_ALTERED =
+  "the book does not have the offer's rate as the seller signed it: start the bridge, which repairs it"
+
+export async function readResult(network: Network, coverId: Hex): Promise<OfferResult> {
+  const cover = await coverAt(network, coverId)
+  return { ...cover, refundAssets: holdersRefund(cover, await readCoverLedger(network, coverId, cover, 2)) }
+}
+
+/** @param promised by the offer's result. It counts in place of the tokens' worth once they have all arrived */
+export function toClaim(rate: OfferRate, collected: bigint, promised: bigint, history: readonly PastOrder[]): Claim {
+  const orders = history.filter(({ order }) => namesOffer(order, rate))
+  const live = orders.filter(({ state }) => state !== 'returned').map(({ order }) => order)
+  const worth = toAmount(collected, rate)
+  const due = isNear(worth, promised, rate) ? promised : worth
+  return {
+    rate,
+    orders,
+    assets: maxOf(0n, collected - sumOf(live, 'assets')),
+    amount: maxOf(0n, due - sumOf(live, 'amount')),
+  }
+}
+
+/** Tokens that left by an order without a reference, or that a provider owes, take their promise along. Those of the oldest offer left first. */
+export function fitClaims(claims: readonly Claim[], owed: bigint): Claim[] {
+  let missing = maxOf(0n, sumOf(claims, 'assets') - owed)
+  return claims.map(claim => {
+    const gone = minOf(missing, claim.assets)
+    missing -= gone
+    return { ...claim, assets: claim.assets - gone, amount: maxOf(0n, claim.amount - toAmount(gone, claim.rate)) }
+  })
+}

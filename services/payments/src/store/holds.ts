@@ -1,0 +1,68 @@
+/** Orders that cannot be confirmed yet. They wait apart, so that they hold up no others. */
+import type { Hex } from '@nexus/kit/canonical'
+import type { Store } from '@nexus/runtime/sqlite'
+
+export { holdsMigration } from './tables/bridge.ts'
+
+export const holdReasons = {
+  silent: 'too few members of the committee answer',
+  denied: 'members of the committee do not see them paid',
+  contradictory: "the provider's answers contradict each other",
+} as const
+export type HoldReason = keyof typeof holdReasons
+
+const FIRST_PAUSE_MS = 250
+/** A member asks its provider once a minute. */
+const MAX_PAUSE_MS = 60_000
+
+export function holdOrders(store: Store, orderIds: Iterable<Hex>, reason: HoldReason, nowMs: number): void {
+  store.atomically(() => {
+    for (const orderId of orderIds) {
+      const tries =
+        store.get<{ tries: number }>('SELECT tries FROM held_orders WHERE order_id = ?', orderId)?.tries ?? 0
+      const dueMs = nowMs + Math.ceil(Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 1.25 ** tries))
+      store.run(
+        `INSERT INTO held_orders (order_id, reason, since_ms, due_ms, tries) VALUES (?, ?, ?, ?, ?)
+         ON CONFLICT (order_id) DO UPDATE SET reason = excluded.reason, due_ms = excluded.due_ms, tries = excluded.tries`,
+        orderId,
+        reason,
+        nowMs,
+        dueMs,
+        tries + 1,
+      )
+    }
+  })
+}
+
+export function releaseOrders(store: Store, orderIds: readonly Hex[]): void {
+  store.atomically(() => {
+    for (const orderId of orderIds) store.run('DELETE FROM held_orders WHERE order_id = ?', orderId)
+  })
+}
+
+/** A pause that ends too far ahead was set by a wrong clock, and is over. */
+export const readHolds = (store: Store, nowMs: number): Map<Hex, 'due' | 'paused'> =>
+  new Map(
+    store
+      .all<{ order_id: Hex; due_ms: number }>('SELECT order_id, due_ms FROM held_orders')
+      .map(({ order_id, due_ms }) => [order_id, due_ms > nowMs && due_ms <= nowMs + MAX_PAUSE_MS ? 'paused' : 'due']),
+  )
+
+/** A member that has not heard from the provider yet denies a payout too, for a while. */
+export const DENIED_MS = 30 * 60_000
+
+export interface Doubt {
+  reason: Exclude<HoldReason, 'silent'>
+  /** It will not pass by itself, so the officers must decide. */
+  isLasting: boolean
+}
+
+/** Why a payout may not have arrived, whatever the provider said last. */
+export function findDoubt(store: Store, orderId: Hex, nowMs: number): Doubt | undefined {
+  const hold = store.get<{ reason: Doubt['reason']; since_ms: number }>(
+    `SELECT reason, since_ms FROM held_orders JOIN fiat_orders USING (order_id)
+     WHERE order_id = ? AND (reason = 'contradictory' OR reason = 'denied' AND state = 'sent')`,
+    orderId,
+  )
+  return hold && { reason: hold.reason, isLasting: hold.reason !== 'denied' || hold.since_ms <= nowMs - DENIED_MS }
+}

@@ -1,0 +1,46 @@
+import { inputError } from '@nexus/kit/errors'
+import { isBank, paysCash, paysPhones, readTemplate, type Template, usesValue } from '../formats/template.ts'
+import { templateProvider } from './connections/provider-kind.ts'
+
+/** The code of any other currency begins with its country's. */
+const SHARED: Readonly<Record<string, string>> = {
+  EUR: 'AD AT BE BG CY DE EE ES FI FR GF GP GR HR IE IT LT LU LV MC ME MQ MT NL PT RE SI SK SM VA XK YT',
+  USD: 'EC FM MH PA PR PW SV TL',
+  XAF: 'CF CG CM GA GQ TD',
+  XCD: 'AG AI DM GD KN LC MS VC',
+  XOF: 'BF BJ CI GW ML NE SN TG',
+  XPF: 'NC PF WF',
+}
+
+const usesCurrency = (country: string, currency: string): boolean =>
+  currency.startsWith(country) || (SHARED[currency]?.includes(country) ?? false)
+
+/**
+ * As `readTemplate`, but another country does not inherit a currency that is not its own: 150,000 UGX would be paid as 150,000 KES.
+ * @throws NexusError `which-currency`, and those of `readTemplate`
+ */
+export function chooseTemplate(provider: string, changes: NonNullable<Parameters<typeof readTemplate>[1]>): Template {
+  let template = readTemplate(provider, changes)
+  if (!isBank(template) && templateProvider(template)?.paysOneAsset) {
+    // These pay dollars in every country. A file in another currency says so, since it can leave from a computer without the ledger.
+    if (template.currency === 'USD') return template
+    if (!usesValue(template, 'currency'))
+      template = {
+        ...template,
+        file: { ...template.file, columns: [...template.file.columns, { name: 'currency', value: 'currency' }] },
+      }
+  }
+  const { country } = changes
+  if (country === undefined || changes.currency !== undefined || isBank(template)) return template
+  const { currency } = template
+  const isOnChain = !paysCash(template) && !paysPhones(template) && !usesValue(template, 'bank')
+  const own = readTemplate(provider)
+  // A template that pays a foreign currency at home, such as dollars in Kenya, is not bound to a country.
+  if (!isBank(own) && !usesCurrency(own.country, currency)) return template
+  if (isOnChain || usesCurrency(country, currency) || (!isBank(own) && own.country === country)) return template
+  throw inputError(
+    'which-currency',
+    `the template pays in ${currency}, which is not the currency of ${country}. Say in which currency the amounts are: add --currency and its code ("currency" in a settings file), even if it is ${currency}`,
+    { country, currency },
+  )
+}

@@ -1,0 +1,165 @@
+import path from 'node:path'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { type ListWarning, SheetQuestion } from '@nexus/kit/tables/sheets'
+import type { Store } from '@nexus/runtime/sqlite'
+import { moneyText } from '../formats/currency.ts'
+import type { Finding } from '../formats/finding.ts'
+import { paysCash, type Template } from '../formats/template.ts'
+import { type Column, columnsOf } from '../people/lists/columns.ts'
+import type { Header, Mapping } from '../people/lists/header.ts'
+import { keepMapping, keptMappings } from '../people/lists/mappings.ts'
+import { type ListChoices, type Problem, readList, targetColumn } from '../people/lists/people.ts'
+import { readTable, type Table } from '../people/lists/people-table.ts'
+import { type ListQuestion, Question } from '../people/lists/question.ts'
+import { usedColumns } from '../people/lists/settle-columns.ts'
+import { readSheet } from '../people/lists/sheets.ts'
+import { attempt } from '../store/ledger.ts'
+import { checkApproval } from './approval.ts'
+import { type Imported, type ImportRequest, importPeople } from './import.ts'
+
+export interface ListRequest
+  extends Omit<ListChoices, 'kept'>,
+    Pick<ImportRequest, 'template' | 'by' | 'at' | 'firstDay' | 'list' | 'rests' | 'confirmed'> {
+  bytes: Uint8Array
+  /** Its name, which is the purpose unless one is given. */
+  file: string
+  purpose?: string | undefined
+  retry?: boolean | undefined
+  /** What the account at the provider holds, in the currency's smallest unit. */
+  balance?: bigint | null | undefined
+  /** Leaves the ledger as it is. */
+  isTrial?: boolean | undefined
+}
+
+/** A row with a problem, as the officer needs it to type a correction. It has personal data, unlike the problem. */
+export interface Fix {
+  row: number
+  /** The cell to correct, and its text. Null if no cell can be, as in a rejected row. */
+  column: Column | null
+  value: string
+  name: string
+  /** The ID, the number, the amount and so on. */
+  cells: Partial<Record<Column, string>>
+}
+
+export interface ListImported extends Imported {
+  kind: 'imported'
+  purpose: string
+  /** Null if the file has one sheet. */
+  sheet: string | null
+  /** About other sheets, and columns that are not read. */
+  warnings: ListWarning[]
+  /** The header of each column that was read. */
+  columns: Mapping
+  /** For the first 1,000 problems. */
+  fixes: Fix[]
+  /** The programme's rules that it does not pass now. Nobody can approve it until it does. */
+  breaches: Finding[]
+}
+
+/** `error` is the question as a command asks it. */
+export type ListOutcome = ListImported | { kind: 'question'; question: ListQuestion; error: NexusError }
+
+const MAX_FIXES = 1_000
+
+/**
+ * Imports a list of people as the organisation has it, or asks what the file leaves open. Call it again with the answers and corrections: the new
+ * import replaces the one that waits. The ledger keeps chosen columns for the next file with these headers.
+ * @param ledger or a function that makes a new one once the list has been read, so that a wrong file leaves no empty ledger
+ * @throws NexusError such as `other-currency`, `other-country`, `balance-too-low` and `not-a-table`
+ */
+export function importList(ledger: Store | (() => Store), request: ListRequest): ListOutcome {
+  try {
+    return readAndImport(ledger, request)
+  } catch (cause) {
+    const error = refusalAsInputError(cause, { file: request.file })
+    const question = cause instanceof Question || cause instanceof SheetQuestion ? cause.question : askPurpose(cause)
+    if (question && error instanceof NexusError) return { kind: 'question', question, error }
+    throw error
+  }
+}
+
+function readAndImport(ledger: Store | (() => Store), request: ListRequest): ListImported {
+  const { bytes, template, by, at, firstDay } = request
+  const kept = typeof ledger === 'function' ? undefined : keptMappings(ledger)
+  const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, { ...request, kept })
+  const store = typeof ledger === 'function' ? ledger() : ledger
+  const { header } = table
+  const file = path.basename(request.file)
+  const purpose = request.purpose?.trim() || path.basename(file, path.extname(file))
+  // A copy would make the list of all IDs, which only corrections need.
+  const whole = Object.assign(read, {
+    template,
+    purpose,
+    isPurposeGiven: Boolean(request.purpose?.trim()),
+    file,
+    by,
+    at,
+    retry: request.retry === true,
+    firstDay,
+    list: request.list,
+    rests: request.rests,
+    confirmed: request.confirmed,
+    source: {
+      sheet,
+      cooperative: request.cooperative ?? null,
+      numbers: paysCash(template) ? '' : (usedHeaders(header, template)[targetColumn(template)] ?? ''),
+      otherPhones,
+    },
+  })
+  const done = attempt(store, request.isTrial === true, () => {
+    const imported = importPeople(store, whole)
+    requireBalance(imported.total, request.balance ?? null, template.currency)
+    if (Object.keys(request.columns ?? {}).length > 0) keepMapping(store, header.signature, header.mapping, by, at)
+    const check = imported.number === null ? null : checkApproval(store, imported.number, at)
+    return { ...imported, breaches: check?.findings.filter(finding => finding.check === 'rule') ?? [] }
+  })
+  const fixes = listFixes(table, done.problems.slice(0, MAX_FIXES), template)
+  return { kind: 'imported', ...done, purpose, sheet, warnings, columns: usedHeaders(header, template), fixes }
+}
+
+/** The rows as the file has them, before corrections. */
+export function originalTable(store: Store, request: ListRequest): Table {
+  const { bytes, template, amount } = request
+  return readTable(readSheet(bytes, template, { ...request, kept: keptMappings(store) }), template, { amount })
+}
+
+export const usedHeaders = ({ names, places }: Header, template: Template): Mapping =>
+  Object.fromEntries(
+    usedColumns(template).flatMap(column => places[column].slice(0, 1).map(place => [column, names[place]])),
+  )
+
+function listFixes({ eachRow }: Table, problems: readonly Problem[], template: Template): Fix[] {
+  if (problems.length === 0) return []
+  const columns = new Map(problems.map(({ row, column = null }) => [row, column]))
+  const fixes: Fix[] = []
+  eachRow(({ row, cell }) => {
+    const column = columns.get(row)
+    if (column === undefined) return
+    const cells = Object.fromEntries(columnsOf(template).map(one => [one, cell(one)]))
+    fixes.push({ row, column, value: column ? cell(column) : '', name: cell('name') || cell('person'), cells })
+  })
+  return fixes
+}
+
+function askPurpose(error: unknown): ListQuestion | null {
+  if (!(error instanceof NexusError) || error.code !== 'which-purpose') return null
+  const [purpose, number, people] = [
+    `${error.details['purpose']}`,
+    Number(error.details['import']),
+    Number(error.details['people']),
+  ]
+  const message = `${people} of these people are in import ${number} already. Is this "${purpose}", corrected, or another payout?`
+  return { about: 'purpose', code: error.code, message, purpose, import: number, people }
+}
+
+function requireBalance(units: bigint, balance: bigint | null, currency: string): void {
+  if (balance === null || units <= balance) return
+  const [total, short] = [units, units - balance].map(one => moneyText(one, currency))
+  throw inputError(
+    'balance-too-low',
+    `${total} are to be paid, and the balance is ${short} too low. Nothing was imported: pay in the rest first, or import fewer people`,
+    { total, short },
+  )
+}

@@ -1,0 +1,216 @@
+import type { Store } from '@nexus/runtime/sqlite'
+import { moneyText } from '../formats/currency.ts'
+import { personKey, plainText, retypedKey, targetKey } from '../formats/same-person.ts'
+import { indexByKey } from '../people/lists/key-index.ts'
+import type { PeopleRead, Person, Problem } from '../people/lists/people.ts'
+import { isOtherName, isScoped, memberId, OWN_IDS, readScope, STRANGER } from '../people/register/identity.ts'
+import { eachPayment, type ImportRow, type Payment } from '../store/ledger.ts'
+import type { HeldRow } from '../store/owed/held.ts'
+import { countRest, findParts, type PartPayment } from '../store/owed/parts.ts'
+
+type Earlier = Pick<Payment, 'id' | 'import' | 'row' | 'person' | 'destination' | 'bank' | 'amount' | 'state'>
+const COLUMNS = 'id, import, row, person, destination, bank, amount, state'
+
+/** The place of the first person with each ID and each number. The ledger is read past them page by page: both would not fit into memory. */
+const indexPeople = (people: readonly Person[]) => ({
+  byPerson: indexByKey(people, ({ person }) => personKey(person)),
+  byTarget: indexByKey(people, ({ to, bank }) => targetKey(to, bank)),
+})
+
+export interface Plan {
+  planned: Person[]
+  /** The refused payment that a row replaces. */
+  replaced: Map<number, string>
+  known: number
+  missing: number
+  problems: Problem[]
+  /** The payment whose rest a row pays. */
+  completed: Map<number, string>
+  /** Rows that are not paid, and that no payment covers. */
+  held: HeldRow[]
+  /** The imports that have people of this list. */
+  earlier: Set<number>
+}
+
+/** INV-PAY-1: who of a list gets a new payment, beside the other imports of the same purpose. */
+export function planPayments(
+  store: Store,
+  imports: readonly ImportRow[],
+  request: PeopleRead & { template: { currency: string }; retry: boolean; rests?: boolean | undefined },
+): Plan {
+  const { people, template, retry } = request
+  const plan: Plan = {
+    planned: [],
+    replaced: new Map(),
+    known: 0,
+    missing: 0,
+    problems: [],
+    completed: new Map(),
+    held: request.held ?? [],
+    earlier: new Set(),
+  }
+  if (imports.length === 0) return { ...plan, planned: people }
+  const parts = findParts(store)
+  const completing = new Set(
+    store.all<Earlier>('SELECT id FROM payments WHERE completes IS NOT NULL').map(({ id }) => id),
+  )
+  /** By a person's place: her payment that has a rest. */
+  const rests = new Map<number, PartPayment>()
+  const strangers = new Map<number, Problem['kind']>()
+  const findTwin = cashTwinFinder(store, people)
+  const { byPerson, byTarget } = indexPeople(people)
+  /** By a person's place: what differs from the payment that stands, or '' if nothing does. */
+  const changes = new Array<string | undefined>(people.length)
+  const refusals = new Map<number, { id: string; isSameNumber: boolean }>()
+  /** By a number's place: a payment to it under another ID. */
+  const taken = new Map<number, string>()
+  /** The IDs that have left the list, and whether a payment to each stands. */
+  const unlisted = new Map<string, boolean>()
+  const scopes = new Set(people.values().map(({ person }) => readScope(person)))
+  let byMember: ((id: string) => number) | undefined
+  /** By a person's place: a payment in her name under another ID, with her member ID or refused at her number. */
+  const aliases = new Map<number, Earlier>()
+  const leftToEscrow = new Set(
+    store.all<{ payment: string }>('SELECT payment FROM cash_left_to_escrow').map(row => row.payment),
+  )
+  for (const { number, currency } of imports)
+    for (const payment of eachPayment(store, number, { columns: COLUMNS })) {
+      const [key, target] = [personKey(payment.person), targetKey(payment.destination, payment.bank)]
+      const [place, owner] = [byPerson(key), byTarget(target)]
+      const person = people[place]
+      const part = parts.get(payment.id)
+      const isRefused = payment.state === 'refused' && !leftToEscrow.has(payment.id) && !part
+      // Rows of two lists can share an ID. After a refusal, and at one cash cell, a name that has a word in common is a correction.
+      const isCash = payment.destination.startsWith('cash at ')
+      const isStranger =
+        person &&
+        (owner !== place || isCash) &&
+        isOtherPerson(store, payment, person.name, isRefused || owner === place)
+      const twin = (person && !isStranger) || isRefused ? -1 : findTwin(payment)
+      for (const other of isRefused ? [] : [twin, owner])
+        if (other >= 0 && other !== place) taken.set(other, `row ${payment.row} of import ${number}`)
+      if (isStranger) {
+        strangers.set(place, payment.state === 'imported' ? 'duplicate' : 'changed after approval')
+        continue
+      }
+      if (!person && isRefused && hasName(store, payment, people[owner])) aliases.set(owner, payment)
+      if (!scopes.has(readScope(key))) {
+        byMember ??= indexByKey(people, one => memberId(one.person))
+        const member = byMember(memberId(key))
+        if (hasName(store, payment, people[member])) aliases.set(member, payment)
+      }
+      if (person) plan.earlier.add(number)
+      if (person && part && countRest(part) > 0n) rests.set(place, part)
+      if (completing.has(payment.id)) continue
+      if (!person) unlisted.set(key, !isRefused || unlisted.get(key) === true)
+      else if (leftToEscrow.has(payment.id))
+        changes[place] = 'this voucher was left to the escrow: pay it with `nexus fiat`'
+      else if (isRefused)
+        refusals.set(place, { id: payment.id, isSameNumber: targetKey(person.to, person.bank) === target })
+      else changes[place] ??= describeChange(payment, currency, person, template.currency)
+    }
+  plan.held = plan.held.filter(({ person }) => !unlisted.has(personKey(person)))
+  if (unlisted.size > 0) for (const id of request.ids) unlisted.delete(personKey(id))
+  const gone = new Set(unlisted.entries().flatMap(([key, stands]) => (stands ? [retypedKey(key)] : [])))
+  for (const key of unlisted.keys()) if (scopes.size === 0 || scopes.has(readScope(key))) plan.missing++
+  for (const person of people) {
+    const { row } = person
+    const place = byPerson(personKey(person.person))
+    const [change, refused] = [changes[place], refusals.get(place)]
+    const other = taken.get(byTarget(targetKey(person.to, person.bank)))
+    const rest = rests.get(place)
+    const kind = strangers.get(place)
+    const alias = refused ? undefined : aliases.get(place)
+    if (kind && change === undefined && !refused) {
+      plan.problems.push({ row, kind, column: 'person', problem: `${STRANGER}. ${OWN_IDS}` })
+      if (!other) plan.held.push({ row, person: person.person, amount: person.amount, kind: 'duplicate' })
+    } else if (rest && request.rests && change === '' && !isWaiting(rest, imports)) {
+      plan.planned.push({ ...person, amount: countRest(rest) })
+      plan.completed.set(row, rest.id)
+    } else if (change === '') plan.known++
+    else if (change !== undefined) plan.problems.push({ row, kind: 'changed after approval', problem: change })
+    else if (other) {
+      const problem = `the number of ${other}, which has another ID: correct the ID or the number`
+      plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
+    } else if (alias && (!scopes.has(readScope(alias.person)) || unlisted.get(personKey(alias.person)))) {
+      const problem = `the person of row ${alias.row} of import ${alias.import}, by her name with her member ID or earlier number: use the ID and --cooperative of that import. A namesake needs an ID and a number of her own`
+      plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
+    } else if (!refused && gone.size > 0 && gone.has(retypedKey(person.person))) {
+      const problem =
+        'another spelling of an ID that has a payment and has left the list: correct the ID, or list both people'
+      plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
+    } else if (refused?.isSameNumber && !retry) plan.known++
+    else {
+      plan.planned.push(person)
+      if (refused) plan.replaced.set(row, refused.id)
+    }
+  }
+  return plan
+}
+
+const isWaiting = ({ completions }: PartPayment, imports: readonly ImportRow[]): boolean =>
+  completions.some(one => one.state === 'imported' && imports.some(({ number }) => number === one.import))
+
+const readDetails = (store: Store, { id }: Earlier) =>
+  store.get<{ name: string; phone: string }>('SELECT name, phone FROM payments WHERE id = ?', id) ?? {
+    name: '',
+    phone: '',
+  }
+
+function hasName(store: Store, payment: Earlier, person: Person | undefined): boolean {
+  if (!person?.name) return false
+  const { name } = readDetails(store, payment)
+  return name !== '' && !isOtherName(name, person.name)
+}
+
+function isOtherPerson(store: Store, payment: Earlier, name: string, mayBeCorrected: boolean): boolean {
+  const known = readDetails(store, payment).name
+  const sharesWord = plainText(known)
+    .split(' ')
+    .some(word => plainText(name).split(' ').includes(word))
+  return isOtherName(known, name) && !(mayBeCorrected && sharesWord)
+}
+
+/** Cash has no number that would show a person under a new ID. @returns a function that finds her place by her name, with her phone or member ID */
+function cashTwinFinder(store: Store, people: readonly Person[]): (payment: Earlier) => number {
+  const isCash = (to = '') => to.startsWith('cash at ')
+  let byName: Map<string, [number, Person][]> | undefined
+  return payment => {
+    if (!isCash(payment.destination) && !isCash(people[0]?.to)) return -1
+    byName ??= Map.groupBy(people.entries(), ([, { name }]) => plainText(name))
+    const { name, phone } = readDetails(store, payment)
+    const isTwin = ([, one]: [number, Person]) =>
+      (one.phone ?? one.to) === (phone || payment.destination) ||
+      ((isScoped(one.person) || isScoped(payment.person)) && memberId(one.person) === memberId(payment.person))
+    return name === '' ? -1 : (byName.get(plainText(name))?.find(isTwin)?.[0] ?? -1)
+  }
+}
+
+/** Says what is different from the payment that the person has already. */
+function describeChange(payment: Earlier, paidIn: string, { amount, to, bank }: Person, currency: string): string {
+  const stays = `import ${payment.import} stays as it is (${payment.state})`
+  if (paidIn !== currency || BigInt(payment.amount) !== amount)
+    return `the amount was ${moneyText(BigInt(payment.amount), paidIn)} and is ${moneyText(amount, currency)} now: ${stays}`
+  return targetKey(payment.destination, payment.bank) === targetKey(to, bank)
+    ? ''
+    : `the ${payment.destination.startsWith('cash at ') ? 'cell or provider' : 'number'} is another one now: ${stays}`
+}
+
+/** How many of these people are in the imports, by their number or ID, and the last import of the first of them. */
+export function findListed(
+  store: Store,
+  imports: readonly ImportRow[],
+  people: readonly Person[],
+): { count: number; first: ImportRow } | null {
+  if (imports.length === 0) return null
+  const { byPerson, byTarget } = indexPeople(people)
+  const found = new Array<ImportRow | undefined>(people.length)
+  for (const one of imports)
+    for (const { person, destination, bank } of eachPayment(store, one.number, {
+      columns: 'row, person, destination, bank',
+    }))
+      for (const place of [byPerson(personKey(person)), byTarget(targetKey(destination, bank))])
+        if (place >= 0) found[place] = one
+  const first = found.find(Boolean)
+  return first ? { count: found.filter(Boolean).length, first } : null
+}

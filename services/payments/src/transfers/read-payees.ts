@@ -1,0 +1,51 @@
+import { existsSync, mkdirSync } from 'node:fs'
+import path from 'node:path'
+import { writeFileDurably } from '@nexus/kit/durable'
+import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
+import { paysCash, type Template } from '../formats/template.ts'
+import { type Column, columnsOf } from '../people/lists/columns.ts'
+import type { Mapping } from '../people/lists/header.ts'
+import { type ListChoices, readList, readProblemRows } from '../people/lists/people.ts'
+import { usedHeaders } from './import-list.ts'
+
+/**
+ * Reads a list of people for a vault, whose folder keeps the chosen columns as a ledger does.
+ * @returns also `keepColumns`, to call once the people are in the vault, with the columns that the officer did not choose
+ * @throws Refusal
+ */
+export function readPayees(folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) {
+  if (paysCash(template))
+    throw inputError('wrong-template', 'for cash, import the table of `nexus pay cash escrow` with --template voucher')
+  const file = path.join(folder, 'columns.json')
+  const kept = readMappings(file)
+  const { read, table, sheet, warnings } = readList(bytes, template, { ...choices, kept })
+  // A name is part of a payee's hash. Where the provider takes none, one more column must not make a new payee.
+  if (!columnsOf(template).includes('name'))
+    for (const person of read.people) {
+      if (person.name) person.listedName = person.name
+      person.name = ''
+    }
+  async function keepColumns(inferred: readonly Column[] = []): Promise<void> {
+    const isChosen = ([column]: [string, string]) => !inferred.some(one => one === column)
+    if (!Object.entries(choices.columns ?? {}).some(isChosen)) return
+    kept.set(table.header.signature, Object.fromEntries(Object.entries(table.header.mapping).filter(isChosen)))
+    mkdirSync(folder, { recursive: true, mode: 0o700 }) // a seller's vault can be on another computer
+    await writeFileDurably(file, [JSON.stringify(Object.fromEntries(kept))], 0o600)
+  }
+  const problemRows = () => readProblemRows(table, read.problems, choices.cooperative)
+  return { read, problemRows, sheet, warnings, columns: usedHeaders(table.header, template), keepColumns }
+}
+
+function readMappings(file: string): Map<string, Mapping> {
+  try {
+    return new Map(existsSync(file) ? Object.entries(JSON.parse(readLimited(file).toString())) : [])
+  } catch (cause) {
+    throw inputError(
+      'vault-damaged',
+      `${file} cannot be read: delete it, and choose the columns again`,
+      { file },
+      cause,
+    )
+  }
+}

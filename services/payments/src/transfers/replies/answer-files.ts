@@ -1,0 +1,107 @@
+import { Refusal } from '@nexus/kit/tables/refusal'
+import { tableText } from '@nexus/kit/tables/table-text'
+import type { Store } from '@nexus/runtime/sqlite'
+import { paymentIdsIn } from '../../store/history.ts'
+import type { Payment } from '../../store/ledger.ts'
+import { applyBankFile, type BankResults } from '../iso20022/results.ts'
+import { isDecisions, takeDecisions } from './decisions.ts'
+import { namesRepeatedPayment } from './paid-twice.ts'
+import { applyResults } from './results.ts'
+
+/** A file of a bank or provider, or of decisions. Only one is in memory at a time. */
+export interface Answers {
+  name: string
+  chunks(): Iterable<Uint8Array>
+  /** When it was saved, in milliseconds. It orders results that have no time in them. */
+  savedAt?: number
+}
+
+const MAX_PROBLEMS = 100
+const isTable = ({ name }: Answers): boolean => /\.(csv|xlsx)$/i.test(name)
+/** A reader may use one buffer for all chunks. */
+const bytesIn = (file: Answers): Uint8Array => Buffer.concat(Array.from(file.chunks(), chunk => Buffer.from(chunk)))
+const textIn = (bytes: Uint8Array): string => tableText(bytes, 'windows-1252') // no name counts here
+
+/** Takes over one answer of a bank or provider, whichever imports it is about. Decisions are no such answer. @throws Refusal */
+export const readAnswerFile = (store: Store, file: Answers): BankResults =>
+  isTable(file) ? readResults(store, bytesIn(file)) : applyBankFile(store, file.chunks())
+
+/**
+ * Takes over answers and decisions. A provider's results are read in the order of time, because the later word counts. Call it in a transaction.
+ * @returns what each file brought, in the order given
+ * @throws Refusal with the name of the file in `details.file`
+ */
+export function readAnswerFiles(store: Store, files: readonly Answers[]): BankResults[] {
+  const entries = files.map(file => ({ file, ...naming(file, () => describe(file)) }))
+  const inTime = entries.filter(({ kind }) => kind === 'results').sort((a, b) => a.at - b.at)
+  const read = new Map<(typeof entries)[number], BankResults>()
+  for (const given of entries) {
+    const entry = given.kind === 'results' ? (inTime.shift() ?? given) : given
+    const { file, kind } = entry
+    read.set(
+      entry,
+      naming(file, () => (kind === 'decisions' ? readDecisions(store, file) : readAnswerFile(store, file))),
+    )
+  }
+  return entries.flatMap(entry => read.get(entry) ?? [])
+}
+
+function describe(file: Answers): { kind: 'bank' | 'decisions' | 'results'; at: number } {
+  if (!isTable(file)) return { kind: 'bank', at: 0 }
+  const text = textIn(bytesIn(file))
+  if (isDecisions(text)) return { kind: 'decisions', at: 0 }
+  const [, asked] = /\basked\b.*\r?\n.*(\d{4}-\d\d-\d\dT[\d:.]+Z)/.exec(text.slice(0, 2_000)) ?? [] // see `statusReport`
+  return { kind: 'results', at: asked === undefined ? (file.savedAt ?? 0) : Date.parse(asked) }
+}
+
+function naming<T>({ name }: Answers, work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    throw error instanceof Refusal ? new Refusal(error.code, error.message, { ...error.details, file: name }) : error
+  }
+}
+
+function readDecisions(store: Store, file: Answers): BankResults {
+  const { problems, ...decided } = takeDecisions(store, bytesIn(file))
+  return { ...decided, others: 0, problems: problems.slice(0, MAX_PROBLEMS), problemCount: problems.length }
+}
+
+function readResults(store: Store, bytes: Uint8Array): BankResults {
+  const find = (id: string) =>
+    store.get<Pick<Payment, 'id' | 'import' | 'state' | 'answer'>>(
+      'SELECT id, import, state, answer FROM payments WHERE id = ? AND part IS NOT NULL',
+      id,
+    )
+  const named = [...paymentIdsIn(textIn(bytes))].flatMap(id => find(id) ?? [])
+  const imports = [...new Set(named.map(payment => payment.import))].sort((a, b) => a - b)
+  if (imports.length === 0)
+    throw new Refusal(
+      'no-match',
+      'no row has the reference of a payment that this ledger sent: check the ledger, or give the number of the import before the file',
+    )
+  const applied = imports.map(number => applyResults(store, number, bytes))
+  const [first, ...others] = applied.map(({ unmatched }) => new Set(unmatched))
+  const foreign = [...(first ?? [])].filter(row => others.every(rows => rows.has(row)))
+  const problems = [
+    ...applied.flatMap(one => one.problems),
+    ...applied.flatMap(one =>
+      one.contradictions.map(row => `row ${row}: refused now, but paid before. Ask the provider`),
+    ),
+    ...foreign.map(row => `row ${row}: this ledger sent nothing with this reference`),
+  ]
+  // The list is cut, and these must stay.
+  problems.sort((a, b) => Number(namesRepeatedPayment(b)) - Number(namesRepeatedPayment(a)))
+  const changed = named.filter(before => {
+    const now = find(before.id)
+    return now?.state !== before.state || now.answer !== before.answer
+  }).length
+  return {
+    changed,
+    known: named.length - changed,
+    others: 0,
+    problems: problems.slice(0, MAX_PROBLEMS),
+    problemCount: problems.length,
+    imports,
+  }
+}

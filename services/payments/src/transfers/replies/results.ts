@@ -1,0 +1,77 @@
+import { Refusal } from '@nexus/kit/tables/refusal'
+import type { Store } from '@nexus/runtime/sqlite'
+import { isBank } from '../../formats/template.ts'
+import { sourceOf } from '../../store/heard.ts'
+import { importOf } from '../../store/ledger.ts'
+import { templateProvider } from '../connections/provider-kind.ts'
+import { amountReader } from './amounts.ts'
+import type { Applied } from './applied.ts'
+import { usualColumn } from './choice.ts'
+import { findHeader, readHeader, replyRows, replyText } from './table.ts'
+import { byReference, type Taken, takeReply } from './take.ts'
+
+export type { Applied } from './applied.ts'
+
+/**
+ * INV-PAY-3: takes over what the provider answered, in the form of its template. Only a clear "refused" makes room for another payment.
+ * @param reasonOf how much of a reason the ledger may keep
+ * @throws Refusal
+ */
+export function applyResults(
+  store: Store,
+  number: number,
+  bytes: Uint8Array,
+  reasonOf = (reason: string): string => reason,
+): Applied {
+  const reported = applyOwnReport(store, number, bytes, reasonOf)
+  if (reported) return reported
+  const { unmatched, unanswered, contradictions, problems } = takeResults(store, number, bytes, { reasonOf })
+  return { unmatched, unanswered, contradictions, problems }
+}
+
+/** The same, with all that was found. @param options.text the decoded file, if the caller has it */
+export function takeResults(
+  store: Store,
+  number: number,
+  bytes: Uint8Array,
+  options: { text?: string; reasonOf?: (reason: string) => string },
+): Taken {
+  const { layout } = importOf(store, number)
+  if (isBank(layout))
+    throw new Refusal('not-a-bank-file', `import ${number} was paid by a bank: give its answers, which are XML files`)
+  const { text = replyText(bytes), reasonOf = reason => reason } = options
+  const { results, currency } = layout
+  const needed = [results.reference, results.status, ...(results.amount === undefined ? [] : [results.amount])]
+  const dialect = findHeader(text, needed)
+  if (!dialect)
+    throw new Refusal('no-column', `the results need the columns ${needed.map(name => `"${name}"`).join(', ')}`)
+  const header = readHeader(text, needed)
+  const fee = results.fee ?? usualColumn(header, 'fee')
+  const receipt = results.receipt ?? usualColumn(header, 'receipt')
+  const taken = takeReply(store, {
+    number,
+    currency,
+    eachRow: replyRows(text, dialect, { ...results, key: results.reference, fee, receipt }, true),
+    words: results,
+    amounts: results.amount === undefined ? null : amountReader(currency, false),
+    match: byReference(store, number),
+    source: sourceOf(bytes),
+    reasonOf,
+  })
+  if (taken.answered > 0) return taken
+  throw new Refusal(
+    'no-match',
+    `no row has the reference of a payment of import ${number}: look whether these are the results of another import`,
+  )
+}
+
+/** @returns null unless the import's provider reads this file itself @throws Refusal */
+export function applyOwnReport(
+  store: Store,
+  number: number,
+  bytes: Uint8Array,
+  reasonOf = (reason: string): string => reason,
+): Applied | null {
+  const { layout, currency, importedAt } = importOf(store, number)
+  return templateProvider(layout)?.applyReport?.(store, { number, currency, importedAt }, bytes, reasonOf) ?? null
+}

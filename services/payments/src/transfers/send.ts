@@ -1,0 +1,200 @@
+import { csvLines } from '@nexus/kit/csv'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
+import type { Store } from '@nexus/runtime/sqlite'
+import { currencyDecimals } from '../formats/currency.ts'
+import { type ColumnValue, isBank, paysCash, type TableTemplate } from '../formats/template.ts'
+import { refuseBatch } from '../store/batches.ts'
+import { heldParts, holdPayment, type Leaving, recordImport, requireJournal } from '../store/journal/payments.ts'
+import { eachPayment, type ImportRow, importOf, type Payment, paymentsOf } from '../store/ledger.ts'
+import { leaveOutOverpayments } from '../store/owed/parts.ts'
+import { daysOf } from '../store/waves.ts'
+import { refuseReplaced } from './approval.ts'
+import { requireNoMissingList, retriesVouchers } from './cash/missing-lists.ts'
+import { transfersText } from './iso20022/transfers.ts'
+
+export { approve, markApproved } from './approval.ts'
+
+/** Payments of an approved import that are not in any file yet. */
+export const unsentOf = (store: Store, number: number): Payment[] =>
+  paymentsOf(store, number).filter(({ state }) => state === 'approved')
+
+/** Takes out people who may not be paid. Their payments count as refused. */
+export function holdBack(store: Store, payments: readonly Payment[]): void {
+  for (const { id } of payments)
+    store.run(
+      "UPDATE payments SET state = 'refused', reason = 'not sent: the sanctions check found the name' WHERE id = ? AND state = 'approved'",
+      id,
+    )
+}
+
+export interface ProviderFile {
+  name: string
+  /** Made when it is asked for: another process may write this file. */
+  readonly text: string
+  payments: number
+}
+
+/**
+ * INV-PAY-2: marks the payments as sent, and gives the provider's files. Write them only after this is durable: if the program stops in between, sending
+ * again gives the same bytes, and nobody is left out or paid twice.
+ */
+export function send(store: Store, number: number, at: string): ReturnType<typeof markSent> {
+  const { layout, sentAt } = importOf(store, number)
+  if (paysCash(layout))
+    throw inputError('paid-in-cash', `import ${number} is paid in cash: nexus pay cash issue ${number}`, { number })
+  if (sentAt === null && retriesVouchers(store, number)) requireNoMissingList(store)
+  return markSent(store, number, at)
+}
+
+/** The same for any provider. Cash leaves as sealed lists, and never as these files. */
+export function markSent(
+  store: Store,
+  number: number,
+  at: string,
+  voucher?: (payment: Leaving) => string,
+): { files: ProviderFile[]; readonly payments: Payment[]; isRepeated: boolean } {
+  return store.atomically(() => {
+    const found = importOf(store, number)
+    refuseBatch(store, number)
+    requireApproved(found)
+    if (found.sentAt === null) {
+      leaveOutPaid(store, number)
+      leaveOutOverpayments(store, number)
+      const doubts = recordImport(store, number, voucher)
+      store.run('UPDATE imports SET sentAt = ? WHERE number = ?', at, number)
+      assignParts(store, number, doubts)
+      for (const [id, own] of doubts) holdPayment(store, id, own)
+    } else requireJournal(store)
+    const held = heldParts(store, number)
+    return {
+      files: providerFiles(store, number, held),
+      get payments() {
+        return paymentsOf(store, number).filter(({ part }) => part !== null && !held.has(part))
+      },
+      isRepeated: found.sentAt !== null,
+    }
+  })
+}
+
+/** Held payments get files of their own, which never leave: so their answers are read, and they hold up nobody else. */
+function assignParts(store: Store, number: number, held: ReadonlyMap<string, unknown>): void {
+  const { layout } = importOf(store, number)
+  const maxPayments = isBank(layout) ? layout.maxPayments : layout.file.maxRows
+  const days = daysOf(store, number)
+  let part = 0
+  for (const ids of Map.groupBy(held.keys(), id => days.get(id)).values())
+    for (const [place, id] of ids.entries()) {
+      if (place % maxPayments === 0) part++
+      store.run("UPDATE payments SET state = 'sent', part = ? WHERE id = ?", part, id)
+    }
+  const approved = rowsBy(store, number, ({ id, state }) => (state === 'approved' ? (days.get(id) ?? '') : null))
+  for (const [day, rows] of approved)
+    for (let first = 0; first < rows.length; first += maxPayments) {
+      const some = rows.slice(first, first + maxPayments)
+      store.run(
+        `UPDATE payments SET state = 'sent', part = ? WHERE import = ? AND state = 'approved' AND row BETWEEN ? AND ?
+           ${day && 'AND id IN (SELECT payment FROM waves WHERE day = ?)'}`,
+        ...[++part, number, some[0] ?? 0, some.at(-1) ?? 0, ...(day ? [day] : [])],
+      )
+    }
+}
+
+/** The files of an import that is marked as sent. It changes nothing, and does not say that they may leave. */
+export function providerFiles(store: Store, number: number, leftOut?: ReadonlySet<number | null>): ProviderFile[] {
+  const found = importOf(store, number)
+  const { layout } = found
+  const sentAt = found.sentAt ?? ''
+  const days = daysOf(store, number)
+  const dayOf = new Map<number, string>()
+  const parts = rowsBy(store, number, ({ id, part }) => {
+    if (part !== null && !dayOf.has(part)) dayOf.set(part, days.get(id) ?? '')
+    return part
+  })
+  const ending = isBank(layout) ? 'xml' : 'csv'
+  return [...parts]
+    .filter(([part]) => !leftOut?.has(part))
+    .map(([part, rows]) => {
+      const day = dayOf.get(part)
+      return {
+        name: `payments-${number}${parts.size === 1 ? '' : `-${part}-of-${parts.size}`}${day ? `-on-${day}` : ''}.${ending}`,
+        // Only one file is in memory at a time.
+        get text() {
+          const own = new Set(rows)
+          const range = { from: rows[0] ?? 0, to: rows.at(-1) ?? 0 }
+          const payments = eachPayment(store, number, range).filter(({ row }) => own.has(row))
+          return isBank(layout)
+            ? transfersText({ settings: layout, purpose: found.purpose, sentAt, day, payments: [...payments] })
+            : fileText(layout, found.purpose, payments)
+        },
+        payments: rows.length,
+      }
+    })
+}
+
+/** @throws NexusError `not-approved`, `replaced`, `rejected` */
+export function requireApproved(found: ImportRow): void {
+  const { number } = found
+  refuseReplaced(found)
+  if (found.approvedAt === null)
+    throw inputError(
+      'not-approved',
+      `import ${number} needs a second person first: nexus pay approve ${number} --by NAME`,
+      {
+        number,
+      },
+    )
+}
+
+/** Rows of an import in groups, in their order. Those without a group are left out. */
+function rowsBy<K>(store: Store, number: number, groupOf: (payment: Payment) => K | null): Map<K, number[]> {
+  const groups = new Map<K, number[]>()
+  for (const payment of eachPayment(store, number, { columns: 'id, row, part, state' })) {
+    const group = groupOf(payment)
+    if (group === null) continue
+    const rows = groups.get(group)
+    if (rows) rows.push(payment.row)
+    else groups.set(group, [payment.row])
+  }
+  return groups
+}
+
+/** A provider can pay after it said "refused". No later attempt is then sent. */
+function leaveOutPaid(store: Store, number: number): void {
+  store.run(
+    `UPDATE payments SET state = 'refused', reason = 'not sent: the earlier payment was not refused after all'
+     WHERE id IN (
+       WITH RECURSIVE attempts (newest, earlier) AS (
+         SELECT id, replaces FROM payments WHERE import = ? AND replaces IS NOT NULL
+         UNION ALL SELECT newest, replaces FROM attempts JOIN payments ON id = earlier WHERE replaces IS NOT NULL
+       )
+       SELECT newest FROM attempts JOIN payments ON id = earlier WHERE state <> 'refused'
+     )`,
+    number,
+  )
+}
+
+/** The file of a provider that takes a spreadsheet. */
+export function fileText({ file, currency }: TableTemplate, purpose: string, payments: Iterable<Payment>): string {
+  const decimals = currencyDecimals(currency)
+  const values: Record<ColumnValue, (payment: Payment) => string> = {
+    reference: ({ id }) => id,
+    phone: ({ destination }) => destination.replace('+', ''),
+    internationalPhone: ({ destination }) => destination,
+    account: ({ destination }) => destination,
+    voucher: ({ destination }) => destination,
+    bank: ({ bank }) => bank,
+    cell: ({ bank }) => bank,
+    network: ({ bank }) => bank,
+    name: ({ name }) => name,
+    amount: ({ amount }) => unscaleDecimal(BigInt(amount), decimals),
+    currency: () => currency,
+    purpose: () => purpose,
+    person: ({ person }) => person,
+  }
+  const cells = (payment: Payment) =>
+    file.columns.map(column => ('text' in column ? column.text : values[column.value](payment)))
+  let text = csvLines([file.columns.map(({ name }) => name)])
+  for (const payment of payments) text += csvLines([cells(payment)])
+  return text
+}
