@@ -1,3 +1,4 @@
+/** The fees that budgets pay to operators. */
 import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'

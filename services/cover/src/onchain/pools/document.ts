@@ -1,6 +1,7 @@
+/** Reads an offer's public document from the chain, and checks it against the offer's terms. */
 import { readPublishedDocument } from '@nexus/actions/published-document'
-import { type Readable } from '@nexus/actions/reading'
-import { type Address, type Hex } from 'viem'
+import type { Readable } from '@nexus/actions/reading'
+import type { Address, Hex } from 'viem'
 import {
   checkOfferDocument,
   type DocumentCheck,
