@@ -6,11 +6,13 @@
  *  - services/chain/generated/delegation.json: bytecode of MetaMask's Delegation Framework, for the purses of agents
  *  - services/chain/generated/storage-layout.json: slot by slot, of the contracts that hold state
  *  - services/chain/generated/compiler.json: how each contract was compiled, so that anybody can repeat it
+ *  - test/generated: the artifacts that only tests need, the functions that check their caller, and a hash of the whole build
  * The ABI modules and artifacts of frozen contracts stay as they are.
  * With `--check` nothing is written; exits with 1 and names the files that are stale.
+ * With `--if-changed` nothing is compiled while the hash matches; only TypeChain's types are written.
  */
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import * as delegationBytecodes from '@metamask/delegation-abis/bytecode'
@@ -18,10 +20,19 @@ import type { Compiler } from '../services/chain/src/compiler.ts'
 import { contracts, isFrozen } from '../services/chain/src/contracts.ts'
 import { readFrozenSources } from '../services/chain/src/frozen-sources.ts'
 import { enforcers } from '../services/governance/src/agents/enforcers.ts'
+import { findAskingFunctions } from './build/asks-who.ts'
+import { writeCommittedTypes } from './build/committed-artifacts.ts'
+import { HASH_FILE, hashBuild, isBuildCurrent } from './build/hash.ts'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
-const target = path.join(root, 'services', 'chain', 'generated')
+const GENERATED = 'services/chain/generated'
 const check = process.argv.includes('--check')
+
+process.chdir(root)
+if (process.argv.includes('--if-changed') && isBuildCurrent(root)) {
+  await writeCommittedTypes()
+  process.exit()
+}
 
 const published = Object.entries(contracts)
   .filter(([name]) => !isFrozen(name))
@@ -110,22 +121,22 @@ function compilationOf(artifact: Artifact): [shared: Compiler['shared'], compila
   ]
 }
 
+const renderArtifact = ({ contractName, sourceName, abi, bytecode }: Artifact) =>
+  `${JSON.stringify({ _format: 'hh3-artifact-1', contractName, sourceName, abi, bytecode, linkReferences: {} })}\n`
+
 const files = new Map<string, string>()
 const compilations: Record<string, object> = {}
 let shared = { solc: '' }
 const layouts: Record<string, string[]> = {}
 for (const id of published) {
   const artifact = readJson<Artifact>(path.join(root, 'artifacts', `${id}.json`))
-  const { contractName, sourceName, abi, bytecode } = artifact
+  const { contractName, sourceName, abi } = artifact
   const entries = abi.map(entry => `  ${JSON.stringify(entry)},\n`).join('')
   files.set(
     `abi/${contractName}.ts`,
     `// Written by scripts/build.ts from ${sourceName}.\nexport const ${abiConstant(contractName)} = [\n${entries}] as const\n`,
   )
-  files.set(
-    `artifacts/${contractName}.json`,
-    `${JSON.stringify({ _format: 'hh3-artifact-1', contractName, sourceName, abi, bytecode, linkReferences: {} })}\n`,
-  )
+  files.set(`artifacts/${contractName}.json`, renderArtifact(artifact))
   layouts[contractName] = storageLines(artifact)
   ;[shared, compilations[contractName]] = compilationOf(artifact)
 }
@@ -157,28 +168,36 @@ const delegation = [...enforcers, 'DelegationManager', 'ERC1967Proxy', 'MultiSig
 files.set('delegation.json', `{\n${delegation.join(',\n')}\n}\n`)
 files.set('storage-layout.json', `${JSON.stringify(layouts, null, 2)}\n`)
 
-const present = ['abi', 'artifacts'].flatMap(folder =>
-  existsSync(path.join(target, folder)) ? readdirSync(path.join(target, folder)).map(name => `${folder}/${name}`) : [],
+const outputs = new Map([...files].map(([name, text]) => [`${GENERATED}/${name}`, text]))
+for (const file of globSync('artifacts/**/*.sol/*.json')) {
+  const artifact = readJson<Artifact>(file)
+  if (artifact.contractName in contracts || artifact.sourceName.startsWith('test/solidity/')) continue
+  const output = `test/generated/artifacts/${artifact.contractName}.json`
+  if (outputs.has(output))
+    throw new Error(`two contracts are named ${artifact.contractName}: rename that of ${artifact.sourceName}`)
+  outputs.set(output, renderArtifact(artifact))
+}
+outputs.set(
+  'test/generated/caller-checks.json',
+  `${JSON.stringify(Object.fromEntries(findAskingFunctions()), null, 2)}\n`,
 )
-const gone = present.filter(name => !files.has(name) && !isFrozen(path.parse(name).name))
-const stale = [...files].filter(([name, text]) => {
-  const file = path.join(target, name)
-  return !existsSync(file) || readFileSync(file, 'utf8') !== text
-})
+
+const present = globSync(`{${GENERATED},test/generated}/{abi,artifacts}/*`).map(file => file.replaceAll(path.sep, '/'))
+const gone = present.filter(file => !outputs.has(file) && !isFrozen(path.parse(file).name))
+const stale = [...outputs].filter(([file, text]) => !existsSync(file) || readFileSync(file, 'utf8') !== text)
 
 if (check) {
-  const names = [...stale.map(([name]) => name), ...gone]
+  const names = [...stale.map(([file]) => file), ...gone, ...(isBuildCurrent(root) ? [] : [HASH_FILE])]
   if (names.length > 0) {
-    console.error(
-      `stale in services/chain/generated: ${names.join(', ')}; run \`npm run build\` and look at the difference`,
-    )
+    console.error(`stale: ${names.join(', ')}; run \`npm run build\` and look at the difference`)
     process.exit(1)
   }
 } else {
-  for (const name of gone) rmSync(path.join(target, name))
-  for (const [name, text] of stale) {
-    mkdirSync(path.dirname(path.join(target, name)), { recursive: true })
-    writeFileSync(path.join(target, name), text)
+  for (const file of gone) rmSync(file)
+  for (const [file, text] of stale) {
+    mkdirSync(path.dirname(file), { recursive: true })
+    writeFileSync(file, text)
   }
+  writeFileSync(HASH_FILE, hashBuild(root))
   console.error(`build: ${stale.length} files written, ${gone.length} removed`)
 }

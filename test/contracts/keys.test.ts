@@ -1,7 +1,7 @@
 import { contractDoors, type Key, keys, listFunctions } from '@nexus/governance/powers/keys'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { expect } from 'chai'
-import { findAskingFunctions } from './asks-who.ts'
+import callerChecks from '../generated/caller-checks.json' with { type: 'json' }
 
 /** Anyone can call these. The caller only pays, becomes the owner of what it makes, or changes its own record. */
 const openToAll = listFunctions({
@@ -39,10 +39,9 @@ const placed = (title: string) => title.replace(/^\w+/, name => PLACES[name] ?? 
 
 describe('the table of keys', () => {
   const named = [...Object.values<Key>(keys), ...contractDoors].flatMap(listFunctions)
-  let asking: string[]
-  before(() => {
-    asking = [...findAskingFunctions()].flatMap(([contract, names]) => names.map(name => placed(`${contract}.${name}`)))
-  })
+  const asking = Object.entries(callerChecks).flatMap(([contract, names]) =>
+    names.map(name => placed(`${contract}.${name}`)),
+  )
 
   it('names the key of every function that looks at its caller or checks a signature', () => {
     const ofRoles = (roles as readonly Role[])

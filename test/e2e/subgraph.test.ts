@@ -7,7 +7,6 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { formulaId } from '@nexus/cover/terms/formula'
 import { roleId } from '@nexus/governance/powers/roles'
-import type { Hex } from '@nexus/kit/canonical'
 import { operatorRecords } from '@nexus/payout/reconstruct/operator-records'
 import { findPrograms } from '@nexus/practice/indexer/platform'
 import { type Indexer, startIndexer } from '@nexus/practice/indexer/start'
@@ -17,7 +16,6 @@ import { runLayout } from '@nexus/practice/local/layout'
 import { deployReleased } from '@nexus/practice/local/released/deployment'
 import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
-import type { Abi } from 'viem'
 import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
 import { findCovers, recentPayouts } from '../../dapp/src/home/read.ts'
@@ -25,6 +23,7 @@ import { coversOfSubgraph, payoutsOfSubgraph } from '../../dapp/src/home/subgrap
 import { recordsOfSubgraph } from '../../dapp/src/operators/subgraph.ts'
 import { readRails } from '../../dapp/src/rail/opened.ts'
 import { newestRounds } from '../../dapp/src/round/newest.ts'
+import { readCommittedArtifact } from '../../scripts/build/committed-artifacts.ts'
 import { playCovers } from '../subgraph/covers.ts'
 import { expectedEntities } from '../subgraph/expected.ts'
 import { expectedPools } from '../subgraph/expected-pools.ts'
@@ -48,9 +47,6 @@ import type { Row } from '../subgraph/rows.ts'
 import { playSeasons } from '../subgraph/seasons.ts'
 import { FEED, RAMP, story } from '../subgraph/story.ts'
 import { withFirstBonds } from '../support/first-bonds.ts'
-
-const artifact = (file: string) =>
-  JSON.parse(readFileSync(new URL(`../../${file}.json`, import.meta.url), 'utf8')) as { abi: Abi; bytecode: Hex }
 
 /** The GraphQL selection that asks for a row of the same shape. */
 function selection(row: Row): string {
@@ -133,8 +129,8 @@ describe('the subgraph beside a local chain', () => {
     chain = await spawnLocalChain({ journal: path.join(folder, 'chain.jsonl') })
     rpc = localRpc(chain.url)
     manifest = await withFirstBonds(rpc, await deployReleased(chain.url, rpc, runLayout(folder)))
-    told = await story(rpc, manifest, artifact('artifacts/test/mocks/HostileTokens.sol/BlacklistToken'))
-    facts = await told.first(artifact('services/chain/generated/artifacts/RiskPool').bytecode)
+    told = await story(rpc, manifest, readCommittedArtifact('BlacklistToken'))
+    facts = await told.first(readCommittedArtifact('RiskPool').bytecode)
     await start()
   })
 
@@ -152,13 +148,13 @@ describe('the subgraph beside a local chain', () => {
   it('follows what happens while it runs', async () => {
     await told.second(facts)
     seasons = await playSeasons(rpc, manifest, told, {
-      pool: artifact('services/chain/generated/artifacts/SeasonPool').bytecode,
-      vault: artifact('artifacts/test/mocks/TestVault.sol/TestVault'),
+      pool: readCommittedArtifact('SeasonPool').bytecode,
+      vault: readCommittedArtifact('TestVault'),
     })
     await seasons.firstSeason()
     await playCovers(rpc, manifest, told, {
-      riskPool: artifact('services/chain/generated/artifacts/RiskPool').bytecode,
-      seasonPool: artifact('services/chain/generated/artifacts/SeasonPool').bytecode,
+      riskPool: readCommittedArtifact('RiskPool').bytecode,
+      seasonPool: readCommittedArtifact('SeasonPool').bytecode,
     })
     await assertEqualToChain()
   })

@@ -200,7 +200,7 @@ describe('plan and apply', () => {
       ['PausedToken', 'setPaused', [true], 'HOST refuses to move 100 HOST'],
       ['BlacklistToken', 'setBlacklisted', [`0x${'70'.repeat(20)}`, true, 1], 'HOST refuses to move 100 HOST'],
     ] as const) {
-      const token = await deployMock(chain.url, keyAt(1), name, 'HostileTokens')
+      const token = await deployMock(chain.url, keyAt(1), name)
       await token.send('mint', admin.address, 500n * USD)
       await token.send(functionName, ...args)
       await expectRefusal({ token: token.address }, message)

@@ -1,8 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { safeAbi } from '@nexus/governance/safe'
 import { readSeatKey } from '@nexus/governance/seat-key'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -11,12 +9,10 @@ import { ensureDeployed, ensureSingletonFactory, ownArtifact, type Wiring } from
 import { expect } from 'chai'
 import { type Address, concat, type Hex, keccak256, stringToHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { readCommittedArtifact } from '../../../scripts/build/committed-artifacts.ts'
 import { nexus as runNexus } from '../../support/nexus.ts'
 import { DAY, type GovernanceWorld, HOUR, holders, P256_SEAT, startGovernance } from '../governance/fixture.ts'
 
-const walletArtifact = fileURLToPath(
-  new URL('../../../artifacts/test/mocks/ContractWallet.sol/ContractWallet.json', import.meta.url),
-)
 const { keeper } = accounts
 const [WALLET_SEAT, RSA_SEAT] = [3, 4]
 const card = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey
@@ -31,7 +27,7 @@ const holder = (seat: number): Account => {
 let wallet: Address
 async function seatsOn(wiring: Wiring) {
   await ensureSingletonFactory(wiring)
-  const artifact = JSON.parse(readFileSync(walletArtifact, 'utf8'))
+  const artifact = readCommittedArtifact('ContractWallet')
   wallet = await ensureDeployed(wiring, 'ContractWallet', artifact, [holder(WALLET_SEAT).address])
   const verifier = await ensureDeployed(wiring, 'ERC7913RSAVerifier', ownArtifact('ERC7913RSAVerifier'))
   return [

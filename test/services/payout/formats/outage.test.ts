@@ -18,6 +18,7 @@ import { expect } from 'chai'
 import { verifyMessage, Wallet } from 'ethers'
 import { createClient, encodeFunctionData, type Hex, http, keccak256, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { readCommittedArtifact } from '../../../../scripts/build/committed-artifacts.ts'
 import { mailServer } from '../../../support/mail-server.ts'
 import { eventually } from '../../../support/process.ts'
 import { railFile } from '../../cli/rail-world.ts'
@@ -78,8 +79,8 @@ describe('an outage cover in the formats of others (long)', () => {
   async function runKeeper() {
     keeper = await startKeeper(readKeeperConfig(w.file('keeper/keeper.json')))
   }
-  async function deployConsumer(folder: string, name: string, ...args: unknown[]) {
-    const { abi, bytecode } = readJsonFile(`artifacts/${folder}/${name}.sol/${name}.json`)
+  async function deployConsumer(name: string, ...args: unknown[]) {
+    const { abi, bytecode } = readCommittedArtifact(name)
     const hash = await w.rpc.walletOf(deployer).deployContract({ abi, bytecode, args })
     const address = (await w.rpc.client.waitForTransactionReceipt({ hash })).contractAddress ?? expect.fail(name)
     return {
@@ -230,8 +231,8 @@ describe('an outage cover in the formats of others (long)', () => {
 
     const { address: gateway } = JSON.parse(await w.run('feed gateway --yes --json'))
     expect(await w.run('feed gateway --yes')).to.include(gateway)
-    failing = await deployConsumer('test/mocks', 'MoodyRecipient', gateway, feedId, 1)
-    consumer = await deployConsumer('contracts/examples', 'LatestReading', gateway, feedId, 0, 1)
+    failing = await deployConsumer('MoodyRecipient', gateway, feedId, 1)
+    consumer = await deployConsumer('LatestReading', gateway, feedId, 0, 1)
     await w.node.moveTo(WINDOW.to + 60)
     aepId = await measure(1)
     await arrives('/place', 'evidence.anchored')
@@ -292,7 +293,6 @@ describe('an outage cover in the formats of others (long)', () => {
 
   it('is delivered by a command where no keeper runs', async () => {
     const late = await deployConsumer(
-      'contracts/examples',
       'LatestReading',
       await consumer.read('gateway'),
       feedId,

@@ -1,0 +1,78 @@
+/** Gives tests and Hardhat the artifacts that `npm run build` has committed. */
+import { copyFileSync, existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Artifact } from 'hardhat/types/artifacts'
+import type { HardhatPlugin } from 'hardhat/types/plugins'
+import type { Abi, Hex } from 'viem'
+import { readCompiler } from '../../services/chain/src/compiler.ts'
+import { contracts, isFrozen } from '../../services/chain/src/contracts.ts'
+
+const root = path.resolve(import.meta.dirname, '../..')
+/** The second has what only tests need: mocks, examples and interfaces. */
+const FOLDERS = ['services/chain/generated/artifacts', 'test/generated/artifacts']
+
+function findFile(name: string): string {
+  const file = FOLDERS.map(folder => path.join(root, folder, `${name}.json`)).find(existsSync)
+  if (!file) throw new Error(`no artifact of "${name}" is committed: check the name, or run \`npm run build\``)
+  return file
+}
+
+export const readCommittedArtifact = (name: string): Omit<Artifact<Abi>, `deployed${string}`> & { bytecode: Hex } =>
+  JSON.parse(readFileSync(findFile(name), 'utf8'))
+
+/** Adds the fields that only Hardhat needs. */
+function readForHardhat(name: string): Artifact {
+  const artifact = readCommittedArtifact(name)
+  const { runtimeAt = 0, runtimeBytes = 0 } = readCompiler().contracts[name] ?? {}
+  const runtime = artifact.bytecode.slice(2).slice(2 * runtimeAt, 2 * (runtimeAt + runtimeBytes))
+  return { ...artifact, deployedBytecode: `0x${runtime}`, deployedLinkReferences: {} }
+}
+
+/**
+ * Lets Hardhat use contracts by name without compiling them: `ethers.deployContract('CoverBook', …)` works and has types.
+ * It must come before the TypeChain plugin in the list of plugins.
+ */
+export const committedArtifacts = (which: 'all' | 'frozen'): HardhatPlugin => ({
+  id: 'committed-artifacts',
+  hookHandlers: {
+    hre: async () => ({
+      default: async () => ({
+        async created(_, { artifacts }) {
+          const readCompiled = artifacts.readArtifact.bind(artifacts)
+          const readArtifact = async (name: string) =>
+            which === 'all' || isFrozen(name) ? readForHardhat(name.replace(/^.*:/, '')) : readCompiled(name)
+          Object.assign(artifacts, { readArtifact })
+        },
+      }),
+    }),
+    solidity: async () => ({
+      default: async () => ({
+        async processArtifactsAfterSuccessfulBuild({ config }, artifactPaths) {
+          for (const name of Object.keys(contracts).filter(isFrozen)) {
+            // At the top of the folder: below it, Hardhat removes artifacts that have no source.
+            const copy = path.join(config.paths.artifacts, `${name}.json`)
+            copyFileSync(findFile(name), copy)
+            // TypeChain gets this list next, and has no option for more files.
+            ;(artifactPaths as string[]).push(copy)
+          }
+        },
+      }),
+    }),
+  },
+})
+
+/** Has TypeChain write the types that it writes after a compilation. Their folders follow those of the artifacts. */
+export async function writeCommittedTypes(): Promise<void> {
+  const { config, hooks } = await import('hardhat')
+  const names = globSync(`{${FOLDERS.join()}}/*.json`, { cwd: root }).map(file => path.parse(file).name)
+  const files = names
+    .filter(name => !isFrozen(name))
+    .map(name => {
+      const artifact = readCommittedArtifact(name)
+      const file = path.join(config.paths.artifacts, artifact.sourceName, `${name}.json`)
+      mkdirSync(path.dirname(file), { recursive: true })
+      writeFileSync(file, JSON.stringify(artifact))
+      return file
+    })
+  await hooks.runSequentialHandlers('solidity', 'processArtifactsAfterSuccessfulBuild', [files, [], {}])
+}
