@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { findPackage } from './check/packages.ts'
 import { type FindNeeds, openReferences } from './check/references.ts'
+import { sumSeconds } from './check/schedule.ts'
 import type { Step } from './check/steps.ts'
 import { shortJourneys } from './check/tiers.ts'
 
@@ -91,7 +92,7 @@ function mergeSmallSteps(steps: readonly Step[]): Step[] {
       ...first,
       name: `test: ${group.map(({ name }) => name.replace('test: ', '')).join('; ')}`,
       tests: group.flatMap(({ tests = [] }) => tests),
-      minutes: group.reduce((sum, { minutes }) => sum + minutes, 0),
+      seconds: sumSeconds(group),
     }
   })
 }

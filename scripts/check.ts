@@ -8,10 +8,12 @@ import { availableParallelism, getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { findBase, narrowSteps, readChange } from './affected.ts'
+import { nameTest, parseFileSeconds, recordCosts } from './check/costs.ts'
+import { describeFailure } from './check/failure.ts'
 import { openPassed, type Result } from './check/passed.ts'
-import { runSteps } from './check/schedule.ts'
-import { BUILD, listSteps, omitCiTests, type Step } from './check/steps.ts'
-import { BUDGET_MINUTES, root } from './check/tiers.ts'
+import { runSteps, splitShards, sumSeconds } from './check/schedule.ts'
+import { BUILD, listSteps, omitCiTests, type Step, usesMocha } from './check/steps.ts'
+import { root } from './check/tiers.ts'
 import './compat.mjs'
 import { readChildSeconds } from './processor-time.ts'
 
@@ -23,6 +25,8 @@ const OPTIONS = {
   deep: { type: 'boolean' },
   full: { type: 'boolean' },
   'after-ci': { type: 'boolean' },
+  shard: { type: 'string' },
+  record: { type: 'boolean' },
   only: { type: 'string', multiple: true },
   changed: { type: 'boolean' },
   bail: { type: 'boolean' },
@@ -52,8 +56,13 @@ const { values, positionals } = readArguments()
 if (!/^[1-9]\d*$/.test(values.jobs)) exit(2, `invalid --jobs "${values.jobs}": expected a number from 1`)
 if (positionals.length > (values.changed ? 1 : 0))
   exit(2, `unexpected argument "${positionals.at(-1)}": use --only WORD, or --changed COMMIT`)
-if (values['after-ci'] && (!values.deep || values.full))
-  exit(2, `--after-ci works only with \`${COMMANDS.deep}\`, and without --full`)
+const isAfterCi = values['after-ci'] || values.shard !== undefined
+if (isAfterCi && (!values.deep || values.full))
+  exit(2, `--after-ci and --shard work only with \`${COMMANDS.deep}\`, and without --full`)
+const [, shard = 0, shards = 0] = /^(\d\d?)\/(\d\d?)$/.exec(values.shard ?? '1/1')?.map(Number) ?? []
+if (shard < 1 || shard > shards) exit(2, `invalid --shard "${values.shard}": write 2/6 for the second of six`)
+if (values.record && (values.full || readChildSeconds() === null))
+  exit(2, '--record works only on Linux, and without --full')
 
 const tier = values.deep ? 'deep' : values.more ? 'more' : 'quick'
 
@@ -65,7 +74,10 @@ function selectNamed(all: readonly Step[]): Step[] {
     if (elsewhere) exit(2, `"${elsewhere.name}" is in another tier: run it with \`${COMMANDS[elsewhere.tier]}\``)
     exit(2, `no step has "${word}" in its name; the steps are:\n${steps.map(({ name }) => `  ${name}`).join('\n')}`)
   }
-  return steps.filter(({ name }) => values.only?.some(word => name.includes(word)) ?? true)
+  const isName = (word: string) => word.includes(':') && steps.some(({ name }) => name === word)
+  return steps.filter(
+    ({ name }) => values.only?.some(word => (isName(word) ? name === word : name.includes(word))) ?? true,
+  )
 }
 
 function selectChanged(steps: readonly Step[]): Step[] {
@@ -91,14 +103,33 @@ function countTests(step: Step, output: string, status: number) {
   return { passed: count('passing'), failed: count('failing') || (status === 0 ? 0 : 1), skipped: count('pending') }
 }
 
+/** A step that `--changed` has merged is known only by the names of its parts. */
+function getRepeatCommand(step: Step): string[] {
+  const names = step.name.split('; ').map((name, n) => (n === 0 ? name : `test: ${name}`))
+  const options = [...(values.full ? ['--full'] : []), ...(isAfterCi ? ['--after-ci'] : [])]
+  return [
+    ...COMMANDS[values.deep ? 'deep' : step.tier].split(' '),
+    '--',
+    ...options,
+    ...names.flatMap(name => ['--only', name]),
+  ]
+}
+
+function recordStep(step: Step, output: string, processorSeconds: number): void {
+  const files = [...parseFileSeconds(output)].map(
+    ([file, seconds]) => [nameTest(file) + (step.variant ?? ''), seconds] as const,
+  )
+  recordCosts(usesMocha(step) ? files : [[step.name, processorSeconds]])
+}
+
 let countedSeconds = 0
 
 async function runStep(step: Step): Promise<Result> {
   const began = Date.now()
   const log = path.join(logs, `${step.name.replace(/[^a-zA-Z0-9]+/g, '-')}.log`)
   const file = createWriteStream(log)
-  const bail = values.bail && step.run.some(word => word.includes('mocha')) ? ['--bail'] : []
-  const args = [...step.run, ...bail, ...(step.tests ?? step.lints?.all ?? [])]
+  const mocha = usesMocha(step) ? [...(values.bail ? ['--bail'] : []), 'test/support/measure-files.ts'] : []
+  const args = [...step.run, ...mocha, ...(step.tests ?? step.lints?.all ?? [])]
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', ...args], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -131,12 +162,15 @@ async function runStep(step: Step): Promise<Result> {
   const time = `${seconds} s${processorSeconds > 0 ? `, ${processorSeconds} s of processor time` : ''}`
   console.log(`${status === 0 ? '✔' : '✘'} ${step.name}: ${describeCounts(counts)} (${time})`)
   for (const reason of new Set(output.match(/^\s*skipped: .*$/gm))) console.log(`  ${reason.trim()}`)
-  if (status !== 0) console.log(output.split('\n').slice(-120).join('\n'))
+  if (child.signalCode) console.log(`  Its process was ended by ${child.signalCode}.`)
+  if (status !== 0) console.log(describeFailure(output, path.relative(root, log), getRepeatCommand(step)))
+  else if (values.record && counts.skipped > 0) console.log('  Its costs are not recorded, because it skipped tests.')
+  else if (values.record) recordStep(step, output, processorSeconds)
   return { ...counts, seconds, processorSeconds }
 }
 
 const all = listSteps(values.full ? 'full' : values.deep ? 'deep' : 'usual')
-const named = selectNamed(values['after-ci'] ? omitCiTests(all) : all)
+const named = selectNamed(isAfterCi ? (splitShards(omitCiTests(all), shards)[shard - 1] ?? []) : all)
 const selected = values.changed ? selectChanged(named) : named
 const passed = openPassed(root, path.join(logs, 'results'), process.env)
 const results = new Map<string, Result>()
@@ -153,6 +187,7 @@ if (values.list) {
     console.log(`${tier.padEnd(5)} ${name}`)
     if (values.changed) for (const file of tests) console.log(`        ${file}`)
   }
+  console.error(`about ${Math.ceil(sumSeconds(steps) / 60)} min of processor time, by scripts/check/costs.json`)
   process.exit()
 }
 
@@ -170,9 +205,7 @@ for (const phase of [steps.filter(isEarly), steps.filter(step => !isEarly(step))
 
 const sum = (key: keyof Result) => [...results.values()].reduce((total, result) => total + result[key], 0)
 const total = { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped') }
-const isWhole = !(values.changed || values.only || values.resume || values.full)
-const budget = isWhole ? ` (the budget on two cores is ${BUDGET_MINUTES[tier] * 60} s)` : ''
-console.log(`\n${Math.round((Date.now() - began) / 1000)} s${budget}; the output of every step is in .nexus/check`)
+console.log(`\n${Math.round((Date.now() - began) / 1000)} s; the output of every step is in .nexus/check`)
 if (sum('processorSeconds') > 0) console.log(`${sum('processorSeconds')} s of processor time in all steps`)
 for (const [name, { failed }] of results) if (failed > 0) console.log(`✘ ${name}`)
 console.log(describeCounts(total))

@@ -11,7 +11,9 @@ const TOO_BROAD = /^(\.\.?|contracts|dapp|deploy|docs|oracles|scripts|services|s
 /** What these files read, in place of the paths that they contain. */
 const READS: Record<string, string[]> = {
   'deploy/network/sources.ts': [], // only `deploy verify --sources` reads contracts, and its test names them
-  'scripts/build.ts': ['services/chain/generated/**/*'],
+  'scripts/build.ts': ['{services/chain,test}/generated/**/*'],
+  'scripts/build/committed-artifacts.ts': ['{services/chain,test}/generated/artifacts/*'],
+  'scripts/build/hash.ts': [], // hashes all contracts, to tell whether their artifacts are current
   'scripts/check/references.ts': [],
   'scripts/file-state.ts': [], // hashes all sources for the name of a cache
   'services/evidence/src/packs/catalogue.ts': ['packs/**/!(*.md)', 'oracles/**/*.ts'],

@@ -1,10 +1,12 @@
 import type { Step } from './steps.ts'
 
-type Job = Pick<Step, 'name' | 'minutes' | 'after' | 'locks'>
+type Job = Pick<Step, 'name' | 'seconds' | 'after' | 'locks'>
 
 /** Runs at most `lanes` steps at once. The longest start first, so that no processor is idle at the end. */
 export async function runSteps<T extends Job>(steps: readonly T[], lanes: number, run: (step: T) => Promise<void>) {
-  const waiting = new Set(steps.toSorted((a, b) => b.minutes - a.minutes))
+  const withFollowers = ({ name, seconds }: T): number =>
+    seconds + Math.max(0, ...steps.filter(({ after }) => after === name).map(withFollowers))
+  const waiting = new Set(steps.toSorted((a, b) => withFollowers(b) - withFollowers(a)))
   const running = new Map<T, Promise<unknown>>()
   const isBlocked = ({ after, locks = [] }: T) =>
     [...waiting, ...running.keys()].some(({ name }) => name === after) ||
@@ -19,3 +21,13 @@ export async function runSteps<T extends Job>(steps: readonly T[], lanes: number
     await Promise.race(running.values())
   }
 }
+
+/** Splits the steps into shards of about equal cost: each step goes to the cheapest shard so far, the dearest step first. */
+export function splitShards<T extends Job>(steps: readonly T[], count: number): T[][] {
+  const shards = Array.from({ length: count }, (): T[] => [])
+  for (const step of steps.toSorted((a, b) => b.seconds - a.seconds))
+    shards.reduce((min, shard) => (sumSeconds(shard) < sumSeconds(min) ? shard : min)).push(step)
+  return shards
+}
+
+export const sumSeconds = (steps: readonly Job[]): number => steps.reduce((sum, { seconds }) => sum + seconds, 0)

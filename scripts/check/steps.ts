@@ -1,9 +1,9 @@
 /** The steps of all tiers. */
 import { globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { findSeconds, nameTest } from './costs.ts'
 import { findPackageTests, PACKAGES } from './packages.ts'
-import { openReferences } from './references.ts'
-import { deepMinutes, findTests, getTier, minutes, reductions, root, type Tier } from './tiers.ts'
+import { CI_SECONDS, getTier, imports, journeys, reductions, root, type Tier } from './tiers.ts'
 
 export interface Step {
   name: string
@@ -13,8 +13,10 @@ export interface Step {
   /** Test files that follow the arguments. */
   tests?: string[]
   env?: NodeJS.ProcessEnv
-  /** Roughly; the longest step starts first. */
-  minutes: number
+  /** Processor time by costs.json; the longest step starts first. */
+  seconds: number
+  /** Follows the name of each test file in costs.json, if the step runs other tests of it than the usual ones. */
+  variant?: string
   /** With `--changed`, it runs if the code of such a file changed, and only then, whatever its tier. */
   reads?: RegExp
   /** A linter. `all` follows its arguments; with `--changed`, the changed `files` do, unless its `settings` changed. */
@@ -33,28 +35,26 @@ export interface Step {
 export type Size = 'usual' | 'deep' | 'full'
 
 export const BUILD = 'build: committed ABIs and bytecode are current'
+const COMPILE = 'compile: Solidity gives the committed artifacts'
+
+type UnpricedStep = Omit<Step, 'seconds'>
 
 const bin = (name: string) => path.join('node_modules', name)
 const MOCHA = [bin('mocha/bin/mocha.js'), '--exit']
 const HARDHAT = bin('hardhat/dist/src/cli.js')
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
-const findNeeds = openReferences(root, 'test/')
+const hasFixedPorts = (file: string) => imports(file, /^test\/support\/manual-ports\.ts$/)
 
-const JOURNEYS = '{deep,e2e,more,package,proofs}/**/*'
-const LONG_FILE_MINUTES = 0.25
-const LARGE_NETWORK_MINUTES = 8
-const LONGEST_MINUTES = 15
-/** Quick files that a minute runs. Few packages differ much from the usual 40. */
-const FILES_A_MINUTE: Record<string, number> = { cli: 15, lib: 10, project: 20, releases: 5 }
+const LARGE_NETWORK_SECONDS = 200
+const LONGEST_SECONDS = 900
 
 /** Too slow for `npm test`, but no shorter test runs a changed page. */
-const PAGES_STEP: Step = {
+const PAGES_STEP: UnpricedStep = {
   name: 'test: dapp, each page opens',
   tier: 'more',
   run: MOCHA,
   tests: ['test/dapp/screens.test.ts'],
   reads: /^dapp\/(?!.*\.md$)|^test\/dapp\/screens/,
-  minutes: 1,
 }
 
 /** One checker: several check the same types again, which takes twice the processor time. */
@@ -63,8 +63,8 @@ function checkTypes(project: string): string[] {
   return [bin('typescript-native/bin/tsc'), '-p', project, '--checkers', '1', ...state]
 }
 
-function listStaticSteps(): Step[] {
-  const steps: Omit<Step, 'tier' | 'minutes'>[] = [
+function listStaticSteps(): UnpricedStep[] {
+  const steps: Omit<UnpricedStep, 'tier'>[] = [
     { name: 'types', run: checkTypes('.'), reads: /\.(m?ts|mjs|json|sol)$/, after: BUILD },
     { name: 'types: web application', run: checkTypes('dapp'), reads: /^(?!test\/|scripts\/).*\.(tsx?|json)$/ },
     {
@@ -94,30 +94,37 @@ function listStaticSteps(): Step[] {
   ]
   const inputs = ['scripts/build.ts', 'hardhat.config.ts']
   return [
-    { name: BUILD, tier: 'quick', run: ['scripts/build.ts', '--check'], inputs, minutes: 99 },
-    ...steps.map((step): Step => ({ ...step, tier: 'quick', minutes: step.after ? 1 : 0 })),
+    { name: BUILD, tier: 'quick', run: ['scripts/build.ts', '--check', '--if-changed'], inputs },
+    { name: COMPILE, tier: 'more', run: ['scripts/build.ts', '--check'], inputs, after: BUILD },
+    ...steps.map((step): UnpricedStep => ({ ...step, tier: 'quick' })),
   ]
 }
 
-function listContractSteps(size: Size): Step[] {
+function listContractSteps(size: Size): UnpricedStep[] {
   const mocha = [HARDHAT, 'test', 'mocha', '--no-compile']
   const tests = findPackageTests('contracts')
-  const steps: Step[] = [
-    { name: 'test: contracts', tier: 'quick', run: [...mocha, '--grep-exclude', '\\(long\\)'], tests, minutes: 7 },
-    { name: 'test: contracts, long tests', tier: 'more', run: [...mocha, '--grep', '\\(long\\)'], tests, minutes: 1 },
+  const steps: UnpricedStep[] = [
+    { name: 'test: contracts', tier: 'quick', run: [...mocha, '--grep-exclude', '\\(long\\)'], tests },
+    {
+      name: 'test: contracts, long tests',
+      tier: 'more',
+      run: [...mocha, '--grep', '\\(long\\)'],
+      tests,
+      variant: ' (long)',
+    },
     {
       name: 'test: contracts, fuzz and invariants',
       tier: 'more',
       run: [HARDHAT, 'test', 'solidity', ...(size === 'full' ? ['--test-profile', 'deep'] : [])],
       tests: globSync('test/solidity/**/*.t.sol', { cwd: root }),
-      minutes: size === 'full' ? 30 : 5,
+      after: COMPILE,
     },
   ]
   const env = size === 'full' ? { NEXUS_DEEP: '1' } : {}
   const inputs = ['hardhat.config.ts']
   return [
-    ...steps.map(step => ({ ...step, after: BUILD, env, inputs })),
-    { name: 'coverage of contracts', tier: 'deep', run: ['scripts/coverage.ts'], minutes: 10, isJourney: true },
+    ...steps.map(step => ({ after: BUILD, ...step, env, inputs })),
+    { name: 'coverage of contracts', tier: 'deep', run: ['scripts/coverage.ts'], isJourney: true },
   ]
 }
 
@@ -126,69 +133,75 @@ const LEFT_OUT: Record<Size, string> = { usual: '(?!.*\\((deep|full)\\))', deep:
 /** Mocha's option for the titles that match a pattern. */
 const selectTitles = (size: Size, pattern = '') => ['--grep', `^${LEFT_OUT[size]}${pattern}`]
 
-const getMinutes = (file: string, size: Size) => (size === 'usual' ? null : deepMinutes.get(file)) ?? minutes.get(file)
+export const usesMocha = ({ run }: UnpricedStep): boolean => run.some(word => word.includes('mocha'))
 
-function listLocks(tests: readonly string[], size: Size): string[] {
-  const lasts = (least: number) => tests.some(file => (getMinutes(file, size) ?? 0) >= least)
-  // Services poll for as long as they run, so several large networks at once leave no time for their work.
-  // The deep tests have two queues of them: one would outlast all other steps.
-  const queue = size !== 'usual' && lasts(LONGEST_MINUTES) ? 'a second large network' : 'a large network'
-  const hasFixedPorts = findNeeds(tests).files.has('test/support/manual-ports.ts')
-  return [
-    ...(lasts(LARGE_NETWORK_MINUTES) ? [queue] : []),
-    ...(hasFixedPorts ? ['the ports that the manual names'] : []),
-  ]
+function addCost(step: UnpricedStep): Step {
+  const { name, tests = [], variant = '' } = step
+  // Until its deep tests are recorded, a file counts as it does without them.
+  const findCost = (test: string) => findSeconds(test + variant) ?? findSeconds(test + variant.replace(' (deep)', ''))
+  const costs = usesMocha(step) ? tests.map(nameTest).map(findCost) : [findSeconds(name)]
+  return { ...step, seconds: costs.reduce<number>((sum, seconds = 1) => sum + seconds, 0) }
 }
 
-function createFileStep(file: string, size: Size): Step {
+function addLocks(step: Step): Step {
+  // Services poll for as long as they run, so several large networks at once leave no time for their work.
+  // The deep tests have two queues of them: one would outlast all other steps.
+  const queue = step.seconds >= LONGEST_SECONDS ? 'a second large network' : 'a large network'
+  const locks = [
+    ...(step.tests?.length === 1 && step.seconds >= LARGE_NETWORK_SECONDS ? [queue] : []),
+    ...(step.tests?.some(hasFixedPorts) ? ['the ports that the manual names'] : []),
+  ]
+  return { ...step, locks }
+}
+
+function createFileStep(file: string, size: Size): UnpricedStep {
   const tier = getTier(file)
   const { env, grep } = (size === 'deep' && reductions.get(file)) || {}
   return {
-    name: `test: ${file.slice('test/'.length, -'.test.ts'.length)}`,
+    name: `test: ${nameTest(file)}`,
     tier,
     // After a failure, the rest of a journey would wait for what never comes.
-    run: [...MOCHA, ...selectTitles(size, grep && `.*(${grep})`), ...(tier === 'deep' ? ['--bail'] : [])],
+    run: [...MOCHA, ...selectTitles(size, grep && `.*(${grep})`), '--bail'],
     tests: [file],
     env: size === 'usual' ? {} : { NEXUS_DEEP: '1', ...env },
-    minutes: getMinutes(file, size) ?? 1,
-    ...(tier !== 'quick' && { after: BUILD }),
-    locks: listLocks([file], size),
+    variant: size === 'usual' || tier === 'deep' ? '' : ' (deep)',
+    after: BUILD,
   }
 }
 
 /** Small files share a process, because loading the modules takes seconds. */
-function listGroupSteps(group: string, files: string[], size: Size, needsBuild = false): Step[] {
-  const inTier = (tier: Tier) => files.filter(file => getTier(file) === tier)
+function listGroupSteps(group: string, files: string[], size: Size, needsBuild = false): UnpricedStep[] {
+  const isLarge = (file: string) => (findSeconds(nameTest(file)) ?? 0) >= CI_SECONDS || hasFixedPorts(file)
+  const { quick = [], more = [], deep = [] } = Object.groupBy(files, file => getTier(file))
   // Among the pages, the variable adds tests. Elsewhere it enlarges them.
   const isDeep = size === 'full' || (size === 'deep' && group === 'dapp')
-  const create = (tier: Tier, suffix: string, tests: string[], pattern?: string): Step => ({
+  const create = (tier: Tier, suffix: string, tests: string[], pattern = '', variant = ''): UnpricedStep => ({
     name: `test: ${group}${suffix}`,
     tier,
     run: [...MOCHA, ...selectTitles(size, pattern)],
     tests,
     env: isDeep ? { NEXUS_DEEP: '1' } : {},
-    minutes:
-      tier === 'quick'
-        ? tests.length / (FILES_A_MINUTE[group] ?? 40)
-        : tests.reduce((sum, file) => sum + (minutes.get(file) ?? LONG_FILE_MINUTES), 0),
+    variant: size === 'usual' ? variant : `${variant} (deep)`,
     ...((tier !== 'quick' || needsBuild) && { after: BUILD }),
-    locks: listLocks(tests, size),
   })
-  const withLongTests = inTier('quick').filter(file => read(file).includes('(long)'))
+  const withLongTests = quick.filter(file => read(file).includes('(long)'))
   return [
-    create('quick', '', inTier('quick'), '(?!.*\\(long\\))'),
-    create('more', ', long tests', withLongTests, '.*\\(long\\)'),
-    create('more', ', long files', inTier('more')),
-    ...inTier('deep').map(file => createFileStep(file, size)),
+    create('quick', '', quick, '(?!.*\\(long\\))'),
+    create('more', ', long tests', withLongTests, '.*\\(long\\)', ' (long)'),
+    create(
+      'more',
+      ', long files',
+      more.filter(file => !isLarge(file)),
+    ),
+    ...[...more.filter(isLarge), ...deep].map(file => createFileStep(file, size)),
   ]
 }
 
 /** Hardhat's matchers let chai compare whole numbers only, so the files that load them have another process. */
-function listPackageSteps(name: string, size: Size): Step[] {
-  const loadsHardhat = (file: string) => findNeeds([file]).files.has('hardhat')
+function listPackageSteps(name: string, size: Size): UnpricedStep[] {
   const { plain = [], hardhat = [] } = Object.groupBy(
     findPackageTests(name).filter(file => !PAGES_STEP.tests?.includes(file)),
-    file => (loadsHardhat(file) ? 'hardhat' : 'plain'),
+    file => (imports(file, /^hardhat$/) ? 'hardhat' : 'plain'),
   )
   return [...listGroupSteps(name, plain, size), ...listGroupSteps(`${name}, with Hardhat`, hardhat, size, true)]
 }
@@ -197,21 +210,23 @@ export function listSteps(size: Size): Step[] {
   const packages = Object.keys(PACKAGES)
     .filter(name => name !== 'contracts')
     .flatMap(name => listPackageSteps(name, size))
-  // In the CI, the short journeys of a folder share a process too, unless they need a lock.
-  const short = size === 'usual' ? findTests('more/*/**/*').filter(file => listLocks([file], size).length === 0) : []
-  const long = findTests(JOURNEYS).filter(file => !short.includes(file))
-  const groups = [...Map.groupBy(short, file => path.relative('test', path.dirname(file)))]
-  const journeys = [
+  // In the CI, the short journeys of a folder share a process too.
+  const grouped = size === 'usual' ? journeys.filter(file => /^test\/more\/.*\//.test(file)) : []
+  const groups = [...Map.groupBy(grouped, file => path.relative('test', path.dirname(file)))]
+  const journeySteps = [
     ...groups.flatMap(([folder, files]) => listGroupSteps(folder, files, size)),
-    ...long.map(file => createFileStep(file, size)),
+    ...journeys.filter(file => !grouped.includes(file)).map(file => createFileStep(file, size)),
   ]
   return [
     ...listStaticSteps(),
     ...listContractSteps(size),
     ...packages,
     PAGES_STEP,
-    ...journeys.map(step => ({ ...step, isJourney: true })),
-  ].filter(({ tests }) => tests?.length !== 0)
+    ...journeySteps.map(step => ({ ...step, isJourney: true })),
+  ]
+    .filter(({ tests }) => tests?.length !== 0)
+    .map(addCost)
+    .map(addLocks)
 }
 
 /** Leaves out each check and test file that the CI runs in the same way. */
@@ -220,6 +235,6 @@ export function omitCiTests(steps: readonly Step[]): Step[] {
     if (step.tier === 'deep') return [step]
     const marks = step.env?.['NEXUS_DEEP'] ? /\(deep\)|NEXUS_DEEP/ : /\(deep\)/
     const tests = step.tests?.filter(file => marks.test(read(file))) ?? []
-    return tests.length > 0 ? [{ ...step, tests }] : []
+    return tests.length > 0 ? [addCost({ ...step, tests })] : []
   })
 }

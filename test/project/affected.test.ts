@@ -64,7 +64,7 @@ describe('npm test -- --changed', () => {
     git('tag', 'start')
     const tests = Object.keys(files).filter(file => file.startsWith('test/'))
     const checks = listSteps('usual').filter(step => step.tier === 'quick' && !step.tests)
-    steps = [...checks, { name: 'tests', tier: 'quick', run: [], tests, minutes: 1 }]
+    steps = [...checks, { name: 'tests', tier: 'quick', run: [], tests, seconds: 1 }]
   })
   afterEach(() => {
     git('reset', '--quiet', '--hard', 'start')
@@ -94,7 +94,7 @@ describe('npm test -- --changed', () => {
   })
 
   it('runs few files of several packages in one process, but not beside Hardhat', () => {
-    const step = (name: string, test: string): Step => ({ name, tier: 'quick', run: [], tests: [test], minutes: 1 })
+    const step = (name: string, test: string): Step => ({ name, tier: 'quick', run: [], tests: [test], seconds: 1 })
     const all = [
       step('test: kit', 'test/import.test.ts'),
       { ...step('test: payout, with Hardhat', 'test/named.test.ts'), after: BUILD },
@@ -129,7 +129,7 @@ describe('npm test -- --changed', () => {
     expect(names).to.deep.equal(['lint: Solidity', 'lint: Solidity, by forge', 'format: Solidity', 'tests'])
     expect(listTests(narrow())).to.deep.equal(['project/text'])
     write('test/project/docs.test.ts', '')
-    const docs: Step = { name: 'docs', tier: 'quick', run: [], tests: ['test/project/docs.test.ts'], minutes: 1 }
+    const docs: Step = { name: 'docs', tier: 'quick', run: [], tests: ['test/project/docs.test.ts'], seconds: 1 }
     expect(narrowSteps(root, [docs], { files: ['contracts/Money.sol'], code: [] })).to.deep.equal([docs])
   })
 

@@ -1,11 +1,13 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { expect } from 'chai'
+import { nameTest, parseFileSeconds, recordCosts } from '../../scripts/check/costs.ts'
+import { describeFailure } from '../../scripts/check/failure.ts'
 import { openPassed } from '../../scripts/check/passed.ts'
-import { runSteps } from '../../scripts/check/schedule.ts'
+import { runSteps, splitShards } from '../../scripts/check/schedule.ts'
 import { BUILD, listSteps, omitCiTests, type Size, type Step } from '../../scripts/check/steps.ts'
 import { getTier } from '../../scripts/check/tiers.ts'
 
@@ -14,9 +16,7 @@ describe('the runner of all checks', () => {
     for (const size of ['usual', 'deep'] as const) {
       const steps = listSteps(size).filter(({ name }) => !name.endsWith(', long tests'))
       const run = steps.flatMap(({ tests = [] }) => tests).sort()
-      expect(run, 'name a new folder in scripts/check/packages.ts').to.deep.equal(
-        globSync('test/**/*.{test.ts,t.sol}').sort(),
-      )
+      expect(run, "put each test into its package's folder").to.deep.equal(globSync('test/**/*.{test.ts,t.sol}').sort())
     }
   })
 
@@ -29,8 +29,8 @@ describe('the runner of all checks', () => {
   it("keeps Hardhat's matchers from other tests, and gives the manual's ports to one step at a time", () => {
     const steps = listSteps('deep')
     const stepOf = (name: string) => steps.find(({ tests }) => tests?.includes(`test/${name}.test.ts`))
-    expect(stepOf('services/keeper/advances')).to.include({ name: 'test: payout, with Hardhat', after: BUILD })
-    expect(stepOf('services/keeper/plan')).to.include({ name: 'test: payout' })
+    expect(stepOf('services/payout/keeper/advances')).to.include({ name: 'test: payout, with Hardhat', after: BUILD })
+    expect(stepOf('services/payout/keeper/plan')).to.include({ name: 'test: payout' })
     expect(stepOf('services/cli/deploy-page')?.locks).to.deep.equal(['the ports that the manual names'])
     expect(stepOf('services/cli/help')?.locks).to.deep.equal([])
   })
@@ -67,22 +67,91 @@ describe('the runner of all checks', () => {
       'services/runtime/pgbouncer',
       'package/install',
     ])
-    for (const name of ['types', 'e2e/tour', 'services/keeper/unpaid']) expect(run).not.to.include(name)
+    for (const name of ['types', 'e2e/tour', 'services/payout/keeper/unpaid']) expect(run).not.to.include(name)
   })
 
   it('leaves a file that has only long tests to test:more', () => {
-    const files = ['sale/sale', 'keeper/plan', 'deploy/carry-out'].map(name => `test/services/${name}.test.ts`)
-    expect(files.map(getTier)).to.deep.equal(['more', 'quick', 'quick'])
+    const files = ['cover/sale/sale', 'payout/keeper/plan', 'deploy/carry-out'].map(
+      name => `test/services/${name}.test.ts`,
+    )
+    expect(files.map(file => getTier(file, 1))).to.deep.equal(['more', 'quick', 'quick'])
+  })
+
+  it('gives a file its tier by its cost, and by whether it needs a chain or a browser', () => {
+    const tiersOf = (name: string) => [1, 59, 60].map(seconds => getTier(`test/${name}.test.ts`, seconds)).join()
+    expect(tiersOf('services/cli/seats')).to.equal('quick,more,deep')
+    expect(tiersOf('dapp/pages')).to.equal('more,more,deep')
+    expect(tiersOf('e2e/main-job')).to.equal('more,more,more')
+    expect(getTier('test/dapp/amounts.test.ts')).to.equal('quick')
+  })
+
+  it('has costs only for tests that exist', () => {
+    const { measured, estimated } = JSON.parse(readFileSync('scripts/check/costs.json', 'utf8'))
+    const known = listSteps('usual').flatMap(({ name, tests = [] }) => [name, ...tests.map(nameTest)])
+    const names = Object.keys({ ...measured, ...estimated }).map(name => name.replace(/ \((long|deep)\)/g, ''))
+    expect(
+      names.filter(name => !known.includes(name)),
+      'remove them from scripts/check/costs.json',
+    ).to.deep.equal([])
+  })
+
+  it('records the processor time of a file, with that of a process that still runs', function () {
+    if (process.platform !== 'linux') {
+      console.log('skipped: only Linux tells the processor time of another process')
+      this.skip()
+    }
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-costs-'))
+    const [test, costs] = [path.join(folder, 'busy.cjs'), path.join(folder, 'costs.json')]
+    try {
+      const busy = 'while (process.cpuUsage().user < 3e5); console.log(); process.stdin.resume()'
+      const start = `require('child_process').spawn(process.execPath, ['-e', '${busy}'])`
+      writeFileSync(test, `describe('a', () => { it('b', done => { ${start}.stdout.once('data', () => done()) }) })`)
+      const args = [
+        'node_modules/mocha/bin/mocha.js',
+        '--no-config',
+        '--exit',
+        '--timeout=3600000',
+        'test/support/measure-files.ts',
+        test,
+      ]
+      const seconds = parseFileSeconds(execFileSync(process.execPath, args, { encoding: 'utf8' }))
+      expect(seconds.get(path.relative('.', test))).to.be.at.least(0.29)
+
+      writeFileSync(costs, JSON.stringify({ measured: { a: 1 }, estimated: { b: 120, c: 120 } }))
+      recordCosts([['b', 41.7]], costs)
+      expect(JSON.parse(readFileSync(costs, 'utf8'))).to.deep.equal({
+        measured: { a: 1, b: 42 },
+        estimated: { c: 120 },
+      })
+    } finally {
+      rmSync(folder, { recursive: true })
+    }
+  })
+
+  it('puts each step into one shard, and gives the shards equal costs', () => {
+    const steps = [2, 9, 4, 5, 1, 6].map(seconds => ({ name: `${seconds}`, seconds }))
+    expect(splitShards(steps, 3).map(shard => shard.map(({ name }) => name).join('+'))).to.deep.equal([
+      '9',
+      '6+2+1',
+      '5+4',
+    ])
+  })
+
+  it('shows the first failure of a step, and the command that repeats it', () => {
+    const output = `  ✔ sells\n  2 failing\n  1) pays\n${'    at pay.ts\n'.repeat(500)}`
+    expect(describeFailure(output, 'kit.log', ['npm', 'test', '--', '--only', 'test: kit']))
+      .to.match(/^ +2 failing\n +1\) pays\n/)
+      .and.to.include("npm test -- --only 'test: kit'")
   })
 
   it('starts the longest step that waits for no other and for no lock', async () => {
     const events: string[] = []
     const steps = [
-      { name: 'e', minutes: 1 },
-      { name: 'a', minutes: 9, after: 'b' },
-      { name: 'b', minutes: 8, locks: ['ports'] },
-      { name: 'c', minutes: 7, locks: ['ports'] },
-      { name: 'd', minutes: 2 },
+      { name: 'e', seconds: 1 },
+      { name: 'a', seconds: 9, after: 'b' },
+      { name: 'b', seconds: 8, locks: ['ports'] },
+      { name: 'c', seconds: 7, locks: ['ports'] },
+      { name: 'd', seconds: 2 },
     ]
     await runSteps(steps, 2, async ({ name }) => {
       events.push(`+${name}`)
@@ -100,7 +169,7 @@ describe('the runner of all checks', () => {
       write('.gitignore', 'results')
       write('a.ts', '1')
       const open = (env = {}) => openPassed(root, path.join(root, 'results'), env)
-      const step: Step = { name: 'a', tier: 'deep', run: ['a.ts'], minutes: 1 }
+      const step: Step = { name: 'a', tier: 'deep', run: ['a.ts'], seconds: 1 }
       const result = { passed: 2, failed: 0, skipped: 0, seconds: 1, processorSeconds: 1 }
       open().record(step, result)
       expect(open({ NEXUS_FUZZ_SEED: '1' }).find(step)).to.equal(undefined)
