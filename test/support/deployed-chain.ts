@@ -9,6 +9,7 @@ import type { RunLayout } from '@nexus/practice/local/layout'
 import { deployReleased } from '@nexus/practice/local/released/deployment'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { type LocalChain, type LocalChainOptions, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
+import { spawnAnvil } from './anvil.ts'
 import { withFirstPools } from './first-pools.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
@@ -29,7 +30,52 @@ function hashSources(): string {
 const toJson = (value: unknown) => JSON.stringify(value, (_, v) => (typeof v === 'bigint' ? { bigint: `${v}` } : v))
 const fromJson = (text: string) => JSON.parse(text, (_, v) => (typeof v?.bigint === 'string' ? BigInt(v.bigint) : v))
 
-export interface DeployedChainOptions<T> extends LocalChainOptions {
+export interface TestChainOptions extends Omit<LocalChainOptions, 'journal'> {
+  /** For a test that reads this file, or starts the chain again from it. The chain is then that of `nexus up`, which is slower than Anvil. */
+  journal?: string | undefined
+}
+
+/** Starts an empty chain with the accounts and rules of `nexus up`. Every block is final at once. */
+export function startEmptyChain({
+  journal,
+  port = 0,
+  start = '2011-12-01T00:00:00Z',
+}: TestChainOptions = {}): Promise<LocalChain> {
+  if (journal) return spawnLocalChain({ journal, port, start })
+  const rules =
+    '--accounts 20 --hardfork osaka --enable-tx-gas-limit --gas-limit 60000000 --slots-in-an-epoch 0 --order fifo'
+  return spawnAnvil(`${rules} --port ${port} --timestamp ${parseUtcSeconds(start)}`.split(' '))
+}
+
+interface KeptBlock {
+  timestamp: number
+  hash: string
+  transactions: unknown[]
+}
+
+async function readBlocks(url: string): Promise<KeptBlock[]> {
+  const { client, request } = localRpc(url)
+  const blocks = Array.from({ length: Number(await client.getBlockNumber()) }, async (_, n) => {
+    const { timestamp, hash, transactions } = await client.getBlock({ blockNumber: BigInt(n + 1) })
+    const raw = await Promise.all(transactions.map(one => request('debug_getRawTransaction', one)))
+    return { timestamp: Number(timestamp), hash, transactions: raw }
+  })
+  return Promise.all(blocks)
+}
+
+async function replayBlocks(url: string, blocks: readonly KeptBlock[]): Promise<void> {
+  const { client, request } = localRpc(url)
+  await request('evm_setAutomine', false)
+  for (const { timestamp, transactions } of blocks) {
+    for (const raw of transactions) await request('eth_sendRawTransaction', raw)
+    await request('evm_mine', timestamp)
+  }
+  await request('evm_setAutomine', true)
+  if ((await client.getBlock()).hash !== blocks.at(-1)?.hash)
+    throw new Error('the replayed deployment has other blocks: a deployment may change the chain only by transactions')
+}
+
+export interface DeployedChainOptions<T> extends TestChainOptions {
   /** Names the deployment: the same name, parameters and start must give the same chain. */
   name: string
   parameters?: unknown
@@ -47,23 +93,24 @@ export async function startDeployedChain<T>({
   deploy,
   ...options
 }: DeployedChainOptions<T>): Promise<{ chain: LocalChain; deployed: T }> {
+  const { journal } = options
   const key = createHash('sha256')
-    .update(toJson([name, parameters, options.start]))
+    .update(toJson([name, parameters, options.start, Boolean(journal)]))
     .digest('hex')
     .slice(0, 16)
   const file = path.join(kept, `${hashSources()}-${key}.json`)
-  if (existsSync(file)) {
-    const { journal, deployed } = fromJson(readFileSync(file, 'utf8'))
-    writeFileSync(options.journal, journal)
-    return { chain: await spawnLocalChain(options), deployed }
-  }
-  const chain = await spawnLocalChain(options)
+  const known = existsSync(file) ? fromJson(readFileSync(file, 'utf8')) : undefined
+  if (known && journal) writeFileSync(journal, known.blocks)
+  const chain = await startEmptyChain(options)
   try {
+    if (known && !journal) await replayBlocks(chain.url, known.blocks)
+    if (known) return { chain, deployed: known.deployed }
     const deployed = await deploy(chain)
+    const blocks = journal ? readFileSync(journal, 'utf8') : await readBlocks(chain.url)
     mkdirSync(kept, { recursive: true })
     for (const old of readdirSync(kept))
       if (!old.startsWith(hashSources())) rmSync(path.join(kept, old), { force: true })
-    writeFileSync(`${file}.${process.pid}`, toJson({ journal: readFileSync(options.journal, 'utf8'), deployed }))
+    writeFileSync(`${file}.${process.pid}`, toJson({ blocks, deployed }))
     renameSync(`${file}.${process.pid}`, file)
     return { chain, deployed }
   } catch (error) {
@@ -82,14 +129,16 @@ interface LocalSuiteOptions {
   port?: number
   /** The manifest names pools of the first version, with their products, compensation and bonds. */
   firstPools?: boolean | undefined
+  /** The chain keeps the layout's journal. */
+  isDurable?: boolean
 }
 
 /** Starts a chain that has what `nexus up` deploys, and writes its manifest. */
-export async function startLocalSuite({ layout, start, parameters, port, firstPools }: LocalSuiteOptions) {
+export async function startLocalSuite({ layout, start, parameters, port, firstPools, isDurable }: LocalSuiteOptions) {
   const { chain, deployed } = await startDeployedChain({
     name: 'local suite',
     parameters,
-    journal: layout.journal,
+    journal: isDurable ? layout.journal : undefined,
     ...(port ? { port } : {}),
     deploy: ({ url }) => deployReleased(url, localRpc(url), layout, parameters),
   })

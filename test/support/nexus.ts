@@ -17,7 +17,10 @@ export interface Asked {
 
 const worker = fileURLToPath(new URL('./nexus-worker.ts', import.meta.url))
 
-/** A process that runs one command after another. @param entry the module whose `run` takes a command line */
+/**
+ * A process that runs one command after another. If it dies, the running command fails, and the next starts another.
+ * @param entry the module whose `run` takes a command line
+ */
 export function openCommandProcess(entry: URL, startEnv = process.env) {
   let started: Promise<ChildProcess> | undefined
   let pid: number | undefined
@@ -31,13 +34,20 @@ export function openCommandProcess(entry: URL, startEnv = process.env) {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
     pid = child.pid
-    await once(child, 'message')
+    await new Promise((resolve, reject) => {
+      child.once('message', resolve)
+      child.once('exit', (status, signal) => {
+        if (pid === child.pid) [started, pid] = [undefined, undefined]
+        reject(new Error(`the process that runs commands ended at its start, with ${signal ?? `status ${status}`}`))
+      })
+    })
     child.unref()
     child.channel?.unref()
     return child
   }
 
   async function ask(child: ChildProcess, request: Asked): Promise<Ran> {
+    child.ref()
     child.channel?.ref()
     try {
       return await new Promise<Ran>((resolve, reject) => {
@@ -48,9 +58,10 @@ export function openCommandProcess(entry: URL, startEnv = process.env) {
           if (id === request.id) resolve(result)
           else reject(new Error(`answer ${id} came where ${request.id} was expected`))
         })
-        child.send(request)
+        child.send(request, error => error && gone())
       })
     } finally {
+      child.unref()
       child.channel?.unref()
     }
   }
@@ -58,10 +69,12 @@ export function openCommandProcess(entry: URL, startEnv = process.env) {
   return {
     findPid: () => pid,
     run(args: readonly string[], cwd: string, env: NodeJS.ProcessEnv): Promise<Ran> {
-      started ??= start()
-      const running = Promise.all([started, last.catch(() => {})]).then(([child]) =>
-        ask(child, { id: ++asked, args: [...args], cwd, env: { ...env } }),
-      )
+      const running = last
+        .catch(() => {})
+        .then(async () => {
+          started ??= start()
+          return ask(await started, { id: ++asked, args: [...args], cwd, env: { ...env } })
+        })
       last = running
       return running
     },

@@ -1,17 +1,11 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import path from 'node:path'
-import { createInterface } from 'node:readline'
 import { gunzipSync } from 'node:zlib'
 import { localFetch } from '@nexus/runtime/local-fetch'
 import { createPublicClient, http } from 'viem'
+import { spawnAnvil } from './anvil.ts'
 import { WITHIN_MS } from './process.ts'
 
 export interface PlainNode {
   url: string
-  /** Of the launcher, whose child is the node. */
   pid: number | undefined
   client: ReturnType<typeof createPublicClient>
   request(method: string, ...params: unknown[]): Promise<unknown>
@@ -44,7 +38,6 @@ export interface PlainNodeOptions {
 /** A node as public ones are: it has no accounts of its own, takes only signed transactions, and makes a block every few seconds. */
 export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNode> {
   const { rich, blockTime, startsAt, chainId = 31_337, hardfork, stateBlocks } = options
-  const folder = await mkdtemp(path.join(tmpdir(), 'nexus-node-'))
   const genesis = {
     config: { chainId },
     difficulty: '0x0',
@@ -52,37 +45,13 @@ export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNo
     timestamp: `0x${(startsAt ?? Math.floor(Date.now() / 1000)).toString(16)}`,
     alloc: Object.fromEntries(rich.map(account => [account.slice(2), { balance: `0x${(10n ** 21n).toString(16)}` }])),
   }
-  const file = path.join(folder, 'genesis.json')
-  await writeFile(
-    file,
-    options.state ? gunzipSync(Buffer.from(`${options.state}`.slice(2), 'hex')) : JSON.stringify(genesis),
-  )
-  const args = [
-    '--accounts',
-    '0',
-    options.state ? '--load-state' : '--init',
-    file,
-    '--port',
-    '0',
-    '--block-time',
-    String(blockTime),
-  ]
-  args.push('--chain-id', String(chainId))
-  // Old states go to disk, gigabytes in a long test. By default they stay in the home folder.
-  args.push('--cache-path', path.join(folder, 'states'))
+  const state = options.state ? gunzipSync(Buffer.from(`${options.state}`.slice(2), 'hex')) : JSON.stringify(genesis)
+  const args = ['--accounts', '0', options.state ? '--load-state' : '--init', 'genesis.json', '--port', '0']
+  args.push('--block-time', String(blockTime), '--chain-id', String(chainId))
   if (options.finalityBlocks) args.push('--slots-in-an-epoch', String(options.finalityBlocks / 2))
   if (hardfork) args.push('--hardfork', hardfork)
   if (stateBlocks) args.push('--prune-history', String(stateBlocks))
-  const node = spawn(process.execPath, ['node_modules/.bin/anvil', ...args], { stdio: ['ignore', 'pipe', 'inherit'] })
-  const end = () => node.kill()
-  process.once('exit', end)
-  const url = await new Promise<string>((resolve, reject) => {
-    node.once('exit', status => reject(new Error(`anvil ended with ${status}`)))
-    createInterface({ input: node.stdout }).on('line', line => {
-      const [, address] = /^Listening on (\S+)/.exec(line) ?? []
-      if (address) resolve(`http://${address}`)
-    })
-  })
+  const { url, process: node, stop } = await spawnAnvil(args, { 'genesis.json': state })
   const client = createPublicClient({
     transport: http(url, { timeout: WITHIN_MS, fetchFn: localFetch }),
     cacheTime: 0,
@@ -100,13 +69,6 @@ export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNo
     },
     halt: () => void node.kill('SIGSTOP'),
     resume: () => void node.kill('SIGCONT'),
-    async stop() {
-      node.kill('SIGCONT') // a halted process does not end
-      process.off('exit', end)
-      const exited = once(node, 'exit')
-      node.kill()
-      await exited
-      await rm(folder, { recursive: true, force: true })
-    },
+    stop,
   }
 }

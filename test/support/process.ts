@@ -15,6 +15,17 @@ export async function getJson<T>(url: string): Promise<T | undefined> {
   return response.ok ? ((await response.json()) as T) : undefined
 }
 
+/** Fails the running test at once if the process ends without `child.kill`. The test would otherwise wait for it until its time is up. */
+export function failOnDeath(child: ChildProcess, name: string, readLog = () => ''): void {
+  child.once('exit', (status, signal) => {
+    if (child.killed) return
+    // Thrown later, so that the other listeners still hear of the exit.
+    setImmediate(() => {
+      throw new Error(`${name} ended unexpectedly with ${signal ?? `status ${status}`}\n${readLog().slice(-2_000)}`)
+    })
+  })
+}
+
 export interface ServiceSpec {
   name: string
   url: string
@@ -83,6 +94,7 @@ export function serviceProcess({ name, url, logFile, args, crashing }: ServiceSp
         return (await getJson(`${url}/ready`)) && true
       })
       if (!isReady) throw new Error(`${name} ended: ${log().slice(-2_000)}`)
+      if (!as) failOnDeath(started, name, log)
     },
     async died() {
       if (child && !hasEnded(child)) await once(child, 'exit')

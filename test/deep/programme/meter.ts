@@ -21,10 +21,6 @@ function usageOf(pid: number): Usage | undefined {
   }
 }
 
-/** The first child of a process. */
-export const childOf = (pid: number | undefined): number =>
-  Number.parseInt(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8'), 10)
-
 export type Meter = ReturnType<typeof createMeter>
 
 export function createMeter() {

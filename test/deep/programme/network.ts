@@ -20,7 +20,7 @@ import { startSeaweed } from '../../support/seaweedfs.ts'
 import { startCountingProxy } from './counting-proxy.ts'
 import type { District } from './districts.ts'
 import { openLedger } from './ledger.ts'
-import { childOf, createMeter } from './meter.ts'
+import { createMeter } from './meter.ts'
 import { sellCovers } from './sales.ts'
 
 const OPERATORS = [0, 1, 2, 3]
@@ -64,7 +64,7 @@ async function setUp(folder: string, districts: readonly District[], life: Retur
     stateBlocks: 128,
   })
   life.add('chain', () => chain.stop())
-  meter.watch('chain', () => childOf(chain.pid))
+  meter.watch('chain', () => chain.pid)
   meter.watch('test', () => process.pid)
   const rpc = localRpc(chain.url)
   const passOn = passOnTo(chain.url)

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
+import { failOnDeath } from '../../support/process.ts'
 
 const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
 
@@ -58,6 +59,7 @@ export async function serve<T>(...args: string[]): Promise<Serving<T>> {
     })
     child.once('exit', status => reject(new Error(`nexus ${args.join(' ')} ended with ${status}: ${stderr}`)))
   })
+  failOnDeath(child, `nexus ${args.join(' ')}`, () => stderr)
   return {
     process: child,
     document,

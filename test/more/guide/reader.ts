@@ -8,7 +8,7 @@ import { readPath } from '@nexus/deploy/apply/overlay'
 import { expect } from 'chai'
 import { installedPackage } from '../../support/installed.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
-import { WITHIN_MS } from '../../support/process.ts'
+import { failOnDeath, WITHIN_MS } from '../../support/process.ts'
 import { type Browsed, createBrowsers, findLink } from './browser.ts'
 import { readSteps, type Step, shows } from './pages.ts'
 import { lookAt } from './pictures.ts'
@@ -98,6 +98,7 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     writeFileSync(at(log), '')
     const script = `. ./.shell; exec >${log} 2>&1; ${step.text.replace(/&$/, '').replace('nexus ', 'exec nexus ')}`
     const child = spawn('bash', ['-c', script], { ...options, stdio: 'ignore' })
+    failOnDeath(child, step.text, () => read(log))
     const exited = once(child, 'exit')
     stops.push(() => {
       child.kill()

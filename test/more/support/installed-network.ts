@@ -18,7 +18,7 @@ import { installedPackage } from '../../support/installed.ts'
 import { FINALITY_BLOCKS, startMiner } from '../../support/miner.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
 import { type PlainNodeOptions, startPlainNode } from '../../support/plain-node.ts'
-import { eventually } from '../../support/process.ts'
+import { eventually, failOnDeath } from '../../support/process.ts'
 import { staticHost } from '../../support/static-host.ts'
 
 export const OPERATORS = [1, 2, 3, 4]
@@ -175,6 +175,7 @@ export async function openWorkplace(startsAt: string, chainOptions: Partial<Plai
         return (await fetch(readyUrl).catch(() => undefined))?.ok || undefined
       })
       if (!isUp) throw new Error(`${name} ended: ${readFileSync(file(`${name}.log`), 'utf8').slice(-2_000)}`)
+      failOnDeath(child, name, () => readFileSync(file(`${name}.log`), 'utf8'))
     },
     stopProcess,
     findPid: (name: string) => running.get(name)?.pid,

@@ -18,7 +18,7 @@ const codeOf = (error: unknown) => (error instanceof NexusError ? error.code : e
 describe('establishing the NVM', () => {
   let world: GovernanceWorld
   before(async () => {
-    world = await startGovernance()
+    world = await startGovernance({ isDurable: true })
   })
   after(() => world?.stop())
 

@@ -61,11 +61,17 @@ async function deploySuite(rpcUrl: string, deploymentDir: string) {
 }
 
 /** The suite on a chain of its own, every power of it with the Safe, and six seats: five accounts and a P-256 key, if nothing else is said. */
-export async function startGovernance({ seatsOn }: { seatsOn?: (wiring: Wiring) => Promise<FirstSeat[]> } = {}) {
+export async function startGovernance({
+  seatsOn,
+  isDurable,
+}: {
+  seatsOn?: (wiring: Wiring) => Promise<FirstSeat[]>
+  isDurable?: boolean
+} = {}) {
   const folder = await mkdtemp(path.join(tmpdir(), 'nexus-governance-'))
   const { chain, deployed } = await startDeployedChain({
     name: 'suite for governance',
-    journal: path.join(folder, 'chain.jsonl'),
+    journal: isDurable ? path.join(folder, 'chain.jsonl') : undefined,
     deploy: ({ url }) => deploySuite(url, path.join(folder, 'deployment')),
   })
   const stop = async () => {

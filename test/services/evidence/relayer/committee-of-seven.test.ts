@@ -28,7 +28,7 @@ describe('seven relayers (long)', () => {
   let sequence = 0
 
   before(async () => {
-    cluster = await startCluster('seven')
+    cluster = await startCluster('seven', { isDurable: true })
     await cluster.clock.moveTo(Date.UTC(2018, 1, 8) / 1000)
   })
   after(() => cluster?.stop())

@@ -96,12 +96,13 @@ export async function startChain(
   rain: Rain = ofStation,
   bondAssets = 0n,
   poolsVersion: 1 | 2 = 2,
+  isDurable = false,
 ) {
   const folder = await mkdtemp(path.join(tmpdir(), 'nexus-reconstruct-'))
   const { chain, deployed } = await startDeployedChain({
     name: `reconstruction: ${[...module.futures].map(({ id }) => id).join(' ')}`,
     parameters: bondAssets,
-    journal: path.join(folder, 'chain.jsonl'),
+    journal: isDurable ? path.join(folder, 'chain.jsonl') : undefined,
     start: '2011-12-01T00:00:00Z',
     deploy: ({ url }) => deploySuite(module, url, path.join(folder, 'deployment'), bondAssets),
   })

@@ -151,8 +151,8 @@ async function openPool(world: World) {
   return { coverPools, payoutRuns, pool: toHex(poolId, { size: 32 }), cover: toHex(poolId + 2n, { size: 32 }) }
 }
 
-export async function playGroupSeason() {
-  const world = await startChain(settlingModule)
+export async function playGroupSeason({ isDurable = false } = {}) {
+  const world = await startChain(settlingModule, undefined, undefined, undefined, isDurable)
   const { rpc, asset, registry } = world
   const { client } = rpc
   const store = await serveStore(path.dirname(world.store))

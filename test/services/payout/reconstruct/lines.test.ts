@@ -37,7 +37,7 @@ describe('a stranger who follows payout runs (long)', () => {
   const run = (...args: string[]) => nexus([...args, '--rpc', season.rpcUrl, '--manifest', file('manifest.json')])
 
   before(async () => {
-    season = await playGroupSeason()
+    season = await playGroupSeason({ isDurable: true })
     await writeManifest(file('manifest.json'), season.manifest)
   })
   afterEach(() => season.store.hidden.clear())

@@ -57,11 +57,11 @@ function relayerNode(index: number, operator: Hex, url: string, configFile: stri
 }
 
 /** The suite on a chain of its own, and the seven operators' relayers, not started yet. */
-export async function startCluster(name: string) {
+export async function startCluster(name: string, { isDurable = false } = {}) {
   const folder = mkdtempSync(path.join(tmpdir(), `nexus-${name}-`))
   const layout = runLayout(folder)
   const [port = 0] = await freePorts(1)
-  const { manifest, ...started } = await startLocalSuite({ layout, port })
+  const { manifest, ...started } = await startLocalSuite({ layout, port, isDurable })
   let { chain } = started
   const nodes: Node[] = []
   const stop = async () => {
@@ -99,7 +99,7 @@ export async function startCluster(name: string) {
       get chain() {
         return chain
       },
-      /** The same chain again, at the same address. */
+      /** The same chain again, at the same address. It must be durable. */
       async restartChain() {
         await chain.stop()
         chain = await spawnLocalChain({ journal: layout.journal, port })
