@@ -1,8 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { HardhatPlugin } from 'hardhat/types/plugins'
-import type { EthereumProvider } from 'hardhat/types/providers'
+import type { EthereumProvider, JsonRpcResponse } from 'hardhat/types/providers'
 import type { Journal } from './journal.ts'
-import { simulateV1 } from './simulate.ts'
 
 /** Requests that make a block. Their timestamps are kept, so requests that only move the clock need not be. */
 const makesBlocks = new Set(['eth_sendRawTransaction', 'eth_sendTransaction', 'evm_mine'])
@@ -16,6 +15,11 @@ const isOtherChange = (method: string) =>
   method !== 'hardhat_getAutomine' &&
   method !== 'hardhat_setLoggingEnabled'
 
+/** Only a new block changes the answer to such a request. All services of a network ask the same. */
+const isStableRead = (method: string, key: string) =>
+  /^eth_(call|getLogs|getBlockByNumber|blockNumber)$/.test(method) && !key.includes('"pending"')
+const MAX_CACHED_READS = 500
+
 interface Block {
   number: string
   timestamp: string
@@ -26,6 +30,7 @@ const latestBlock = async (provider: EthereumProvider): Promise<Block> =>
 
 async function simulate(provider: EthereumProvider, params: unknown) {
   const request = (method: string, ...args: unknown[]) => provider.request({ method, params: args })
+  const { simulateV1 } = await import('./simulate.ts') // it loads viem, which would slow every start
   try {
     return { result: await simulateV1(request, Array.isArray(params) ? params : []) }
   } catch (error) {
@@ -49,6 +54,7 @@ export async function replay(provider: EthereumProvider, journal: Journal): Prom
  */
 export function durableChain(journal: Journal): HardhatPlugin {
   let replaying = true
+  const reads = new Map<string, JsonRpcResponse>()
   /** Requests that a request makes come by here too, and must not wait for it. */
   const itsTurn = new AsyncLocalStorage<true>()
   let last: Promise<unknown> = Promise.resolve()
@@ -85,6 +91,13 @@ export function durableChain(journal: Journal): HardhatPlugin {
             return oneAtATime(async () => {
               if (method === 'eth_simulateV1')
                 return { jsonrpc: '2.0', id: request.id, ...(await simulate(connection.provider, params)) }
+              const key = JSON.stringify([method, params])
+              if (makesBlocks.has(method) || reads.size >= MAX_CACHED_READS) reads.clear()
+              if (isStableRead(method, key)) {
+                const answer = reads.get(key) ?? (await next(context, connection, request))
+                reads.set(key, answer)
+                return { ...answer, id: request.id }
+              }
               if (!makesBlocks.has(method)) return next(context, connection, request)
               const before = await latestBlock(connection.provider)
               const response = await next(context, connection, request)

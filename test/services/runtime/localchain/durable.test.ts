@@ -56,6 +56,17 @@ describe('the local chain', () => {
     expect(Number((await latest(chain)).timestamp)).to.equal(Date.UTC(2011, 11, 1) / 1000)
   })
 
+  it('answers a repeated read by the newest block, and a pending one by the clock', async () => {
+    // This creation code returns the block's time.
+    const readTime = async (tag: string) => Number(await rpc(chain, 'eth_call', { data: '0x425f5260205ff3' }, tag))
+    const readTimes = () => Promise.all(['latest', 'pending'].map(readTime))
+    const [first] = await readTimes()
+    await rpc(chain, 'evm_setNextBlockTimestamp', 1_500_000_000)
+    expect(await readTimes()).to.deep.equal([first, 1_500_000_000])
+    await pay(chain)
+    expect(await readTime('latest')).to.equal(1_500_000_000)
+  })
+
   it('is the same chain, to the hash, after kill -9', async () => {
     await pay(chain)
     await rpc(chain, 'evm_setNextBlockTimestamp', Date.UTC(2018, 1, 7) / 1000)
