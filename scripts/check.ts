@@ -138,7 +138,7 @@ async function runStep(step: Step): Promise<Result> {
       NO_COLOR: '1',
       FORCE_COLOR: '0',
       // Tests start hundreds of processes that load the same modules: compiled once, they take two thirds of the time.
-      NODE_COMPILE_CACHE: path.join(root, '.nexus', 'compile-cache'),
+      NODE_COMPILE_CACHE: path.join(root, '.nexus', 'compile-cache', 'steps'),
       // Hardhat's chain keeps the memory that it has freed: giving it back after each transaction takes a twentieth of the time.
       MIMALLOC_PURGE_DELAY: '-1',
       ...step.env,

@@ -74,5 +74,6 @@ export async function writeCommittedTypes(): Promise<void> {
       writeFileSync(file, JSON.stringify(artifact))
       return file
     })
-  await hooks.runSequentialHandlers('solidity', 'processArtifactsAfterSuccessfulBuild', [files, [], {}])
+  const options = {} as never // neither TypeChain nor the plugin above reads the options of the build
+  await hooks.runSequentialHandlers('solidity', 'processArtifactsAfterSuccessfulBuild', [files.sort(), [], options])
 }

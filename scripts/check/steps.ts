@@ -101,7 +101,7 @@ function listStaticSteps(): UnpricedStep[] {
 }
 
 function listContractSteps(size: Size): UnpricedStep[] {
-  const mocha = [HARDHAT, 'test', 'mocha', '--no-compile']
+  const mocha = ['--import', './test/support/native-hex.ts', HARDHAT, 'test', 'mocha', '--no-compile']
   const tests = findPackageTests('contracts')
   const steps: UnpricedStep[] = [
     { name: 'test: contracts', tier: 'quick', run: [...mocha, '--grep-exclude', '\\(long\\)'], tests },

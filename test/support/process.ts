@@ -56,6 +56,8 @@ export const quickly = [
   '--disable-warning=ExperimentalWarning',
   '--import',
   import.meta.resolve('@nexus/runtime/built-packages'),
+  '--import',
+  import.meta.resolve('@nexus/runtime/no-maglev'),
 ]
 
 /** For a process that inherits no variables. Without it, the process compiles every module again, which takes seconds. */
