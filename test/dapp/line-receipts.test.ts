@@ -8,7 +8,7 @@ import { launchChromium } from './support/chromium.ts'
 import { builtPages } from './support/recorded-run.ts'
 import { phone } from './support/screens.ts'
 
-describe('the receipt of a line in a payout run (deep)', () => {
+describe('the receipt of a line in a payout run', () => {
   let browser: Browser | null
   let season: GroupSeason
   let site: Awaited<ReturnType<typeof serveWebApplication>>

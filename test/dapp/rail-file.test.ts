@@ -17,7 +17,7 @@ import { phone } from './support/screens.ts'
 const { underwriter: insurer, holders } = accounts
 const OTHER = /pays on other signals than those of the rail.s file: .?village-rain.?\. The chain checks only the model/
 
-describe('a drought pool, on a rail whose file is about floods (deep)', () => {
+describe('a drought pool, on a rail whose file is about floods', () => {
   const file = { ...railFile, version: 2, charter: 'charter.md', budget: { amount: '1000 nxUSD' } }
   const book = resolve(city)
   let world: RailsWorld

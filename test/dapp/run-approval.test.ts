@@ -12,7 +12,7 @@ import { launchChromium } from './support/chromium.ts'
 import { builtPages } from './support/recorded-run.ts'
 import { installWallet } from './support/wallet.ts'
 
-describe('a payout run on the page for staff (deep)', () => {
+describe('a payout run on the page for staff', () => {
   const closing: (() => unknown)[] = []
   after(async () => {
     for (const close of closing.reverse()) await close()

@@ -19,7 +19,7 @@ const accountAt = (n: number) => privateKeyToAccount(toHex(n + 1_000, { size: 32
 const admin = accountAt(0)
 const BONDS = 40_000_000_000n
 
-describe('two generations before the hand-over (deep)', function () {
+describe('two generations before the hand-over', function () {
   this.bail(true)
   let chain: PlainNode
   let root: string

@@ -6,7 +6,7 @@ import { ana, ben, cleo, createClerk, townFile } from './rail-clerk.ts'
 
 const { seats, sponsor: guardian } = accounts
 
-describe("a rail's settings, from a file of version 2 (deep)", () => {
+describe("a rail's settings, from a file of version 2 (long)", () => {
   let world: RailsWorld
   let clerk: ReturnType<typeof createClerk>
   let file: object = townFile

@@ -30,7 +30,7 @@ const SILENT_FROM = seconds('2027-02-14T03:00:00Z')
 const cheap = { limit: '100 USD', detrend: false, pricing: { simulate: false } }
 const money = { capital: '100 nxUSD', salesFrom: '01-25', complaintBond: '0' }
 
-describe('a rail on signed gauges and a published table (deep)', () => {
+describe('a rail on signed gauges and a published table (long)', () => {
   let world: RecordsWorld
   let clerk: ReturnType<typeof createClerk>
   let river: Gauges

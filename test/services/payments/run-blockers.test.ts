@@ -22,7 +22,7 @@ import { testAccount } from './premiums/promise-world.ts'
 import { startRunOrders } from './run-orders-world.ts'
 
 /** One season, in order. Ann is owed 2,000 KES of maize, while beans are still on sale. */
-describe("a member's payout, whatever others do (deep)", () => {
+describe("a member's payout, whatever others do (long)", () => {
   let w: Awaited<ReturnType<typeof startRunOrders>>
   before(async () => {
     w = await startRunOrders(['ben,Ben Kiptoo,0712345022'])

@@ -85,7 +85,7 @@ const COVERS = [
   ['finance', 'crop-price', beans, cover(YEAR, 'under 90 percent: 100 %'), '2013'],
 ] as const
 
-describe('sector packs on real data (deep)', () => {
+describe('sector packs on real data (long)', () => {
   let folder = ''
   before(function () {
     if (!isReal) {

@@ -28,7 +28,7 @@ import { poolsOn, seller } from '../premiums/seller.ts'
 
 const { officer, manager, operators, deployer } = accounts
 
-describe("the officers' decisions, through a running bridge and committee (deep)", () => {
+describe("the officers' decisions, through a running bridge and committee (long)", () => {
   const stops: (() => unknown)[] = []
   after(async () => {
     for (const stop of stops.reverse()) await stop()
