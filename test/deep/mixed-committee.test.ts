@@ -29,7 +29,8 @@ import { deliver } from '../services/evidence/relayer/support/cluster.ts'
 import { sealed } from '../services/evidence/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
-const MEMBERS = ['first', 'second', 'third', 'fourth', 'fifth', 'today'] as const
+const NODES = ['third', 'fourth', 'fifth', 'sixth', 'today'] as const
+const MEMBERS = ['first', 'second', ...NODES] as const
 type Member = (typeof MEMBERS)[number]
 
 const FOLDERS = {
@@ -38,12 +39,14 @@ const FOLDERS = {
   third: 'third/relayer',
   fourth: 'fourth/relayer',
   fifth: 'fifth/relayer',
+  sixth: 'sixth/relayer',
   today: 'today/relayer',
 }
 const OTHER_CONFIGS = [
   'third/node.json',
   'fourth/node.json',
   'fifth/node.json',
+  'sixth/node.json',
   'third/keeper/keeper.json',
   'run/observatory/observatory.json',
 ]
@@ -52,7 +55,8 @@ const JANUARY = seconds('2012-01-01')
 
 /**
  * On the network of the first release, with one of its operators. The others were made by their own release's commands. The third runs a
- * node, with a keeper and the first release's observatory. Each pack is anchored while one member is down, so it needs all the others.
+ * node, with a keeper and the first release's observatory. The quorum of seven is five, so a pack that is anchored while two members are down
+ * needs all the others.
  */
 describe('a committee with an operator of each release', function () {
   this.bail(true)
@@ -64,7 +68,8 @@ describe('a committee with an operator of each release', function () {
   let feed: FeedSpec
   let configsBefore: string[]
   const urls = new Map<Member, string>()
-  const services = new Map<Member, { service: Service; oldEntry: string[] | undefined }>()
+  const services = new Map<Member, { service: Service; oldEntry: string[] }>()
+  const upgraded = new Set<Member>(['today'])
   /** In the order of their addresses, as on chain. */
   let seats: Member[]
   const anchored: Hex[] = []
@@ -82,12 +87,12 @@ describe('a committee with an operator of each release', function () {
   /** Makes the folders, and gives each the first release's sources and short waits. @returns the committee */
   async function enrol(rpc: LocalRpc, rpcUrl: string, registry: Hex) {
     const network = ['--rpc', rpcUrl, '--manifest', 'run/manifest.json']
-    const ports = await freePorts(10)
+    const ports = await freePorts(2 * NODES.length + 2)
     const first = read(configOf('first'))
     for (const member of MEMBERS)
       urls.set(member, `http://127.0.0.1:${member === 'first' ? first.listen.port : ports.pop()}`)
     await nexus('second', 'operator', 'init', '--dir', 'second', '--url', `${urls.get('second')}`, ...network)
-    for (const member of ['third', 'fourth', 'fifth', 'today'] as const) {
+    for (const member of NODES) {
       await nexus(member, 'node', 'add', 'relayer', '--dir', member, '--url', `${urls.get(member)}`, ...network)
       edit(`${member}/node.json`, { listen: { port: ports.pop() } })
     }
@@ -124,21 +129,17 @@ describe('a committee with an operator of each release', function () {
     const args = isNode ? ['node', 'run', '--dir', at(member)] : ['relayer', '--config', at(configOf(member))]
     const service = serviceProcess({ name: member, url, args, logFile: at(`${member}.log`), crashing: [] })
     life.add(member, service.stop)
-    const oldEntry = {
-      first: [at('first-release/oracles/relayer/src/relayer.mjs'), at(configOf(member))],
-      second: [cliOf(member), ...args],
-      third: [cliOf(member), ...args],
-      fourth: [cliOf(member), ...args],
-      fifth: [cliOf(member), ...args],
-      today: undefined,
-    }[member]
+    const oldEntry =
+      member === 'first'
+        ? [at('first-release/oracles/relayer/src/relayer.mjs'), at(configOf(member))]
+        : [cliOf(member), ...args]
     services.set(member, { service, oldEntry })
     return service
   }
 
-  async function startAsReleased(member: Member): Promise<void> {
+  async function start(member: Member): Promise<void> {
     const { service, oldEntry } = running(member)
-    await service.start(oldEntry && { entry: oldEntry })
+    await service.start(upgraded.has(member) ? undefined : { entry: oldEntry })
   }
 
   before(async function () {
@@ -170,7 +171,7 @@ describe('a committee with an operator of each release', function () {
     life.add('blocks', () => mining.stop())
     configsBefore = configs()
     for (const member of MEMBERS) serviceOf(member)
-    await Promise.all(MEMBERS.map(startAsReleased))
+    await Promise.all(MEMBERS.map(start))
   })
   after(async function () {
     await life.stop()
@@ -178,27 +179,28 @@ describe('a committee with an operator of each release', function () {
     else if (root) console.log(`      the logs are in ${root}`)
   })
 
-  /** Stops a member, and gives the others a new pack. */
-  async function anchorWithout(absent: Member): Promise<void> {
-    await running(absent).service.stop()
+  /** Stops two members, gives the others a new pack, and starts the two again. */
+  async function anchorWithout(...absent: [Member, Member]): Promise<void> {
+    await Promise.all(absent.map(member => running(member).service.stop()))
     const sequence = anchored.length + 1
     const window = { from: JANUARY + (sequence - 1) * DAY, to: JANUARY + sequence * DAY }
     const { pack, zip } = await sealed({ feed, sequence, window })
-    const present = MEMBERS.filter(member => member !== absent)
-    expect(await deliver(`${urls.get(present[0] ?? absent)}`, zip)).to.include({ status: 202 })
+    const present = MEMBERS.filter(member => !absent.includes(member))
+    expect(await deliver(`${urls.get(present[0] ?? expect.fail())}`, zip)).to.include({ status: 202 })
     const { signers } = await eventually(`pack ${sequence}`, async () =>
       (await events.anchors()).find(({ aepId }) => aepId === pack.aepId),
     )
     expect(seats.filter((_, n) => signers & (1 << n))).to.have.members(present)
     anchored.push(pack.aepId)
+    await Promise.all(absent.map(start))
   }
 
   /** Starts today's code on the member's folder. */
-  async function upgrade(member: Member): Promise<void> {
+  async function upgrade(member: Member, alsoAbsent: Member): Promise<void> {
     const receipt = async () => (await fetch(`${urls.get(member)}/receipts/${anchored.at(-1)}`)).text()
     const [signed, before] = [anchored.at(-1), await receipt()]
-    await anchorWithout(member)
-    await running(member).service.start()
+    upgraded.add(member)
+    await anchorWithout(member, alsoAbsent)
     const after = await fetch(`${urls.get(member)}/receipts/${signed}`)
     expect([after.status, await after.text()], 'its receipt of before').to.deep.equal([200, before])
   }
@@ -215,26 +217,25 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first release, the second, the fourth, the fifth and today's", async () => {
-    await anchorWithout('third')
-    await startAsReleased('third')
-  })
+  it("anchors with the first three releases, the sixth and today's", () => anchorWithout('fourth', 'fifth'))
+
+  it("anchors with the first release, the second, the fourth, the fifth and today's", () =>
+    anchorWithout('third', 'sixth'))
 
   it("anchors with the first release, the third, the fourth, the fifth and today's, while the second is upgraded", () =>
-    upgrade('second'))
+    upgrade('second', 'sixth'))
 
-  it('anchors while the first is upgraded', () => upgrade('first'))
+  it('anchors while the first is upgraded', () => upgrade('first', 'second'))
 
-  it("anchors while the third's node is upgraded", () => upgrade('third'))
+  it("anchors while the third's node is upgraded", () => upgrade('third', 'first'))
 
-  it("anchors while the fourth's node is upgraded", () => upgrade('fourth'))
+  it("anchors while the fourth's node is upgraded", () => upgrade('fourth', 'third'))
 
-  it("anchors while the fifth's node is upgraded", () => upgrade('fifth'))
+  it("anchors while the fifth's node is upgraded", () => upgrade('fifth', 'fourth'))
 
-  it('anchors with only the upgraded operators', async () => {
-    await anchorWithout('today')
-    await running('today').service.start()
-  })
+  it("anchors while the sixth's node is upgraded", () => upgrade('sixth', 'fifth'))
+
+  it('anchors with only the upgraded operators', () => anchorWithout('today', 'second'))
 
   it('measures and pays later covers, with the upgraded observatory and keeper', async () => {
     const { windowFrom, windowTo, payouts } = later ?? expect.fail('the first release left no later covers')

@@ -2,7 +2,13 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { globSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 
-export const commits = { second: '0595fed', third: '9cab0683', fourth: '4c773cb4', fifth: 'fbe19d79' } as const
+export const commits = {
+  second: '0595fed',
+  third: '9cab0683',
+  fourth: '4c773cb4',
+  fifth: 'fbe19d79',
+  sixth: '18410996',
+} as const
 
 /** Skips the tests of a hook's suite in a clone that lacks a commit. */
 export function skipWithout(context: Mocha.Context, commit: string): void {
