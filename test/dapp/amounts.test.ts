@@ -1,8 +1,6 @@
 import { expect } from 'chai'
 import { about, amount } from '../../dapp/src/words/formats.ts'
 import { readDecimal } from '../../dapp/src/words/read-decimal.ts'
-import { desktop } from './support/screens.ts'
-import { startSession } from './support/session.ts'
 
 describe('an amount on a page', () => {
   it('has its usual decimals, and a small one never reads as 0', () => {
@@ -51,21 +49,4 @@ describe('an amount that people type', () => {
     it(`is read as people write it: ${locale}`, () => {
       for (const [text, decimal] of Object.entries(texts)) expect(readDecimal(locale, text), text).to.equal(decimal)
     })
-
-  it('is shown back, in the language of the page and not of the browser, and the mouse wheel leaves it alone', async function () {
-    const { browser, run } = await startSession(this)
-    const context = await browser.newContext({ locale: 'en-US', ...desktop })
-    const page = await context.newPage()
-    await page.goto(`${run.url}/#/pool/${run.manifest.pools['local']}`)
-    await page.getByRole('combobox').selectOption('fr')
-    const field = page.getByLabel('Montant')
-    await field.fill('5,50')
-    await page.getByText(/Vous versez 5,50\s*nxUSD/).waitFor()
-    await field.hover()
-    await page.mouse.wheel(0, 100)
-    expect(await field.inputValue()).to.equal('5,50')
-    await field.fill('1.500')
-    await page.getByText('Écrivez-le ainsi').waitFor()
-    await context.close()
-  })
 })

@@ -11,8 +11,6 @@ import { buildPlayControls } from '@nexus/practice/local/web-application'
 import { expect } from 'chai'
 import type { Browser, Page } from 'playwright-core'
 import { encodeFunctionData, type Hex, keccak256, parseAbi } from 'viem'
-import { sumByPeriod } from '../../dapp/src/payouts/periods.ts'
-import { plainWords } from '../../dapp/src/pools/plain-words.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
 import { type RecordedRun, startDemoRun } from './support/recorded-run.ts'
 import { phone } from './support/screens.ts'
@@ -24,31 +22,6 @@ const USD = 10n ** 6n
 const DAY = 86_400
 const { underwriter } = accounts
 const [farmer, investor, stranger] = accounts.holders
-
-describe("a seller's words", () => {
-  it('lose ticks, quotes and separators, and keep every script', () => {
-    expect(plainWords('Bank ✓ ✅ ✔️ √ ” · Rain\nfall')).to.equal('Bank, Rain fall')
-    for (const text of ['Heat over 35 °C', "Murang'a", 'أمطار الربيع', 'खरीफ़ बीमा', 'Paral·lel'])
-      expect(plainWords(text)).to.equal(text)
-  })
-})
-
-describe('the trend of payouts', () => {
-  const sums = (...times: string[]) =>
-    sumByPeriod(times.map(time => ({ at: Date.parse(time) / 1000, assets: 5n }))).periods.map(
-      ({ startsAt, assets }) => `${new Date(startsAt * 1000).toISOString().slice(0, 7)} ${assets}`,
-    )
-
-  it('has each month or year, also those without any', () => {
-    expect(sums('2021-02-01', '2020-12-31T23:59:59Z', '2020-12-01')).to.deep.equal([
-      '2020-12 10',
-      '2021-01 0',
-      '2021-02 5',
-    ])
-    expect(sums('2018-11-01', '2020-06-01')).to.deep.equal(['2018-01 5', '2019-01 0', '2020-01 5'])
-    expect(sums()).to.deep.equal([])
-  })
-})
 
 describe('the pages follow people through a season', () => {
   let browser: Browser

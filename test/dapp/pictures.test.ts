@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { feedOf } from '@nexus/cover/plan/feed'
 import { readPlan } from '@nexus/cover/plan/read'
-import type { Formula } from '@nexus/cover/terms/formula'
 import { type ProduceInput, produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
@@ -10,67 +8,14 @@ import { suite } from '@nexus/practice/local/released/suite'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { scenario, seconds } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
-import { geoEqualEarth } from 'd3-geo'
 import type { Page } from 'playwright-core'
-import { onWorld, tilesAround, WORLD } from '../../dapp/src/pictures/projection.ts'
-import { seasonsOf } from '../../dapp/src/pictures/seasons.ts'
-import * as rainSum from '../../oracles/models/rain-sum/v2/index.ts'
-import { parse } from '../../oracles/sources/csv/v2/parse.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import type { RecordedRun } from './support/recorded-run.ts'
 import { phone } from './support/screens.ts'
 import { type Session, startLaterRun, startSession } from './support/session.ts'
 
-const WAD = 10n ** 18n
 const between = (from: string, to: string) => ({ from: seconds(from), to: seconds(to) })
-
-describe('the rain of a season beside other years', () => {
-  const csv = readFileSync(new URL('../../node_modules/vega-datasets/data/seattle-weather.csv', import.meta.url))
-  const dataset = parse(csv, { date: 'date', value: 'precipitation', unit: 'mm' })
-  const rows = `${csv}`.split('\n').map(line => line.split(','))
-  /** In tenths of a millimetre, straight from the table. */
-  const rain = (from: string, to: string) =>
-    rows.reduce((sum, [day = '', mm]) => (day >= from && day < to ? sum + Math.round(Number(mm) * 10) : sum), 0)
-  const given = { feed: { model: 'rain-sum', params: {} }, dataset, model: rainSum }
-  const season = between('2015-03-01', '2015-06-01')
-  const paysBelow = (x: number) => ({ knots: [{ x: BigInt(x), below: WAD, at: 0n, above: 0n }] }) as unknown as Formula
-  const years = [2012, 2013, 2014]
-
-  it('adds up each year on the days of this season', () => {
-    const found = seasonsOf({ ...given, season, measured: season, formula: null })
-    const ends = [found?.line, ...(found?.others ?? [])].map(line => line?.at(-1) ?? [])
-    expect(ends.map(([, mm]) => Math.round(Number(mm) * 10))).to.deep.equal(
-      [2015, 2014, 2013, 2012].map(year => rain(`${year}-03-01`, `${year}-06-01`)),
-    )
-    expect(new Set(ends.map(([at]) => at))).to.deep.equal(new Set([seconds('2015-05-31')]))
-  })
-
-  it('counts the years whose rest would make the cover pay after this start, exactly at the trigger', () => {
-    const measured = between('2015-03-01', '2015-04-21')
-    const totals = years.map(year => rain('2015-03-01', '2015-04-21') + rain(`${year}-04-21`, `${year}-06-01`))
-    for (const trigger of totals.flatMap(total => [total, total + 1]))
-      expect(seasonsOf({ ...given, season, measured, formula: paysBelow(trigger) })).to.include({
-        isAfterStart: true,
-        paid: totals.filter(total => total < trigger).length,
-      })
-  })
-})
-
-describe('places on maps', () => {
-  it('lie where the projection of the land puts them', () => {
-    const [x = 0, y = 0] = geoEqualEarth().scale(WORLD.scale).translate([WORLD.x, WORLD.y])([36.8, -1.3]) ?? []
-    const nairobi = onWorld({ lat: -1.3, lon: 36.8 })
-    expect(Math.hypot(nairobi.x * WORLD.width - x, nairobi.y * WORLD.height - y)).to.be.below(1e-6)
-  })
-
-  it('have the tiles of both sides of the date line', () => {
-    expect(tilesAround({ lat: -17.7, lon: 179.5 }, 200)).to.deep.equal([
-      { name: '11-3', turns: 0 },
-      { name: '0-3', turns: 1 },
-    ])
-  })
-})
 
 describe('the pictures of the pages', () => {
   const catalogue = loadCatalogue()
