@@ -176,6 +176,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const signedElsewhere = new Set(config.signedElsewhere)
   const checkSuspension = createSuspensionCheck({ client: chain.client, clock }, config.chain, config.scope?.packs)
   const scope = openScope({ config, catalogue, database, state, registry, unpaid, checkSuspension, identity })
+  scope.checkObservatory() // before the first statement, which may follow an outage
   const intake: IntakeDeps = {
     clock,
     log,

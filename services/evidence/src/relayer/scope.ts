@@ -55,7 +55,10 @@ export interface RelayerScope {
   statement(): Promise<Uint8Array>
   /** @returns whether the statement may have changed */
   observatoryCalled(): boolean
-  /** Call it every few minutes, so that a silence is noticed although nobody asks for the statement. */
+  /**
+   * Call it at the start and every few minutes, so that the relayer's own outage does not count as the observatory's silence.
+   * Without any call, an observatory counts as gone two hours after its last request.
+   */
   checkObservatory(): void
 }
 
@@ -65,11 +68,13 @@ export function openScope(deps: ScopeDeps): RelayerScope {
   const { clock, operator, privateKey } = identity
   const scope = scopeOf(config, catalogue)
   let signed: { hasObservatory: boolean; atMs: number; bytes: Uint8Array } | undefined
+  let isPolled = false
 
   /** Sales stop without an observatory. After an hour of silence it gets another, because this relayer may itself have been down. */
   function isObserved(nowMs: number): boolean {
     const seenAtMs = state.cursor(OBSERVATORY_CURSOR)
     if (!seenAtMs) return false
+    if (!isPolled) return nowMs - seenAtMs < 2 * HOUR_MS
     if (nowMs - seenAtMs < HOUR_MS) return true
     const missedAtMs = state.cursor(MISSED_CURSOR)
     if (!missedAtMs) state.setCursor(MISSED_CURSOR, Math.round(nowMs))
@@ -147,7 +152,10 @@ export function openScope(deps: ScopeDeps): RelayerScope {
       }
       return signed.bytes
     },
-    checkObservatory: () => void isObserved(clock.nowMs()),
+    checkObservatory() {
+      isPolled = true
+      isObserved(clock.nowMs())
+    },
     observatoryCalled() {
       const nowMs = Math.round(clock.nowMs())
       const seenAtMs = state.cursor(OBSERVATORY_CURSOR) ?? -Infinity

@@ -199,17 +199,29 @@ describe('the statement of an operator', () => {
     expect(await has()).to.equal(true)
   })
 
+  it('misses the observatory after two hours, for a caller that never checks it', async () => {
+    const { scope, pass } = relayer({}, [])
+    scope.observatoryCalled()
+    pass(7_199_999)
+    expect(await readStatement(await scope.statement(), expected)).to.include({ hasObservatory: true })
+    pass(1)
+    expect(await readStatement(await scope.statement(), expected)).to.include({ hasObservatory: false })
+  })
+
   it('misses the observatory although the relayer restarts every half hour', async () => {
     const { scope, pass, start } = relayer({}, [])
     scope.observatoryCalled()
     for (const hasObservatory of [true, true, true, false]) {
       pass(1_800_000)
-      expect(await readStatement(await start().statement(), expected)).to.include({ hasObservatory })
+      const restarted = start()
+      restarted.checkObservatory()
+      expect(await readStatement(await restarted.statement(), expected)).to.include({ hasObservatory })
     }
   })
 
   it('does not take its own outages for the end of the observatory', async () => {
     const { scope, pass } = relayer({}, [])
+    scope.checkObservatory()
     for (const days of [3, 2]) {
       scope.observatoryCalled()
       pass(days * 86_400_000)
