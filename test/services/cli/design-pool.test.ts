@@ -115,12 +115,19 @@ describe('a design or a plan, sold by a pool', () => {
 
     writeFileSync(world.file('kisumu.csv'), history)
     writeFileSync(world.file('inches.csv'), history.replaceAll(',5\n', ',0.2\n'))
-    const { histories: _, ...ofEarlierVersion } = JSON.parse(readFileSync(file, 'utf8'))
+    const { histories, ...ofEarlierVersion } = JSON.parse(readFileSync(file, 'utf8'))
     for (const priced of [file, write('earlier.json', ofEarlierVersion)]) {
       const other = ['--source', `kisumu=${world.file('inches.csv')}`, '--key-env', 'THE_KEY', '--yes', '--json']
       const { message } = (await world.nexus(seller, 'pool', 'create', priced, ...world.on, ...other)).error()
       expect(message).to.include('differs from the history that was priced in 730 of 1095 shared values')
     }
+    writeFileSync(world.file('later.csv'), history.replace(/^200/gm, '202'))
+    const later = [...world.on, '--source', `kisumu=${world.file('later.csv')}`, '--key-env', 'THE_KEY', '--json']
+    const onLaterYears = (priced: string) => world.nexus(seller, 'pool', 'create', priced, ...later, '--dry-run')
+    expect((await onLaterYears(file)).error().message).to.include('kisumu shares no value')
+    const releasedFile = { ...ofEarlierVersion, histories: [{ ...histories[0], requireOverlap: undefined }] }
+    const warned = await onLaterYears(write('released.json', releasedFile))
+    expect(warned.json().effects.warnings.join()).to.include('Warning: kisumu shares no value')
     const { poolId } = (await open('create', '--yes')).json().effects
     writeFileSync(world.file('kisumu.csv'), history.replaceAll('2001-', '2005-'))
     for (const command of ['create', 'offer'])

@@ -261,7 +261,7 @@ describe('pricing with the SDK', () => {
         startsAt: '2027-01-15T00:00:00Z',
         origin: { designs: ['rains.json'], year: 2027, waitingDays: 14 },
         sources: { kisumu: 'kisumu.csv' },
-        histories: [{ dataset: 'kisumu', data: 'kisumu.csv' }],
+        histories: [{ dataset: 'kisumu', data: 'kisumu.csv', requireOverlap: true }],
         offers: (await createOffers({ design: text, history, year: 2027 })).offers.map(offer => ({
           ...offer,
           document: { ...offer.document, seller: manager.toLowerCase() },

@@ -7,6 +7,7 @@ import { canListPools, listingAdvice } from '@nexus/cover/onchain/pools/listing'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import {
   failureLines,
+  notComparedLines,
   type Rehearsal,
   rehearsalLines,
   requireNoFailure,
@@ -121,7 +122,8 @@ async function toPlan(
   const { calls, poolId, startsAt, manager, seller, offers, parsed, findings } = opening
   const brake = await readBrake(deps.network, 'pools')
   const braked = brake ? [`Warning: ${brakeText(brake)}. That holds for this pool too, and its dates do not move.`] : []
-  const warnings = [...braked, ...findingWarnings(findings, file), ...notes]
+  const notCompared = notComparedLines(rehearsals).map(line => `Warning: ${line}`)
+  const warnings = [...braked, ...findingWarnings(findings, file), ...notCompared, ...notes]
   const measurements = offers.map(({ measurement }) => measurement)
   const table = rows(calls.length > 0 ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
     ['pool', poolId],

@@ -172,7 +172,11 @@ function listFiles(priced: readonly PricedOffer[], toPath: (path: string) => str
     const standIns = [...listHistorySources(catalogue, design, offers)]
     return {
       sources: standIns.map(([dataset, name]) => ({ dataset, data: locate(name) })),
-      histories: listPricedHistories(design, offered).map(one => ({ ...one, data: locate(one.data) })),
+      histories: listPricedHistories(design, offered).map(one => ({
+        ...one,
+        data: locate(one.data),
+        requireOverlap: true,
+      })),
     }
   })
   return {

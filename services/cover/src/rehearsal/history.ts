@@ -22,6 +22,8 @@ export interface Comparing {
   now: number
   /** A cache of its own, so that the phases of an offer parse their history once. */
   parseHistory?: Stage['parse']
+  /** Is called for each variable that shares no value with a history that does not require it. */
+  onNotCompared?: (reason: string) => void
 }
 
 /** Each variable is compared by itself. @returns how many values the two share, if all of these agree */
@@ -63,11 +65,11 @@ export async function compareWithHistory(
       pairs = pairUp(observations, live)
       isComparable ||= haveSameStep(observations, live)
     }
-    if (pairs.length === 0 && isComparable)
-      return failed(
-        'history-not-compared',
-        `${subject} shares no value with the history that was priced, which ends on ${observations.at(-1)?.time.slice(0, 10)}: extend the history, or write "histories": [] if you priced on other data on purpose`,
-      )
+    if (pairs.length === 0 && isComparable) {
+      const reason = `${subject} shares no value with the history that was priced, which ends on ${observations.at(-1)?.time.slice(0, 10)}: extend the history, or write "histories": [] if you priced on other data on purpose`
+      if (history.requireOverlap) return failed('history-not-compared', reason)
+      comparing.onNotCompared?.(reason)
+    }
     const failure = findDifference(subject, pairs)
     if (failure) return failure
     shared += pairs.length

@@ -172,13 +172,20 @@ async function withHistories(run: Run, stage: Stage, sold: SoldFeed, outcome: Ou
       !isSame(data, sources[dataset]),
   )
   const rehearsed = outcome.status === 'passed' ? { from: outcome.windowStartsAt, to: outcome.windowEndsAt } : null
+  const notCompared: string[] = []
+  const onNotCompared = (reason: string) => notCompared.push(reason)
+  const comparing = { sold, rehearsed, folder, parseHistory, now: times[0], onNotCompared }
   let sharedValues = 0
   for (const history of own) {
-    const compared = await compareWithHistory(stage, history, { sold, rehearsed, folder, parseHistory, now: times[0] })
+    const compared = await compareWithHistory(stage, history, comparing)
     if (typeof compared !== 'number') return compared
     sharedValues += compared
   }
-  return outcome.status === 'passed' && own.length > 0 ? { ...outcome, sharedValues } : outcome
+  return {
+    ...outcome,
+    ...(outcome.status === 'passed' && own.length > 0 && { sharedValues }),
+    ...(notCompared.length > 0 && { notCompared }),
+  }
 }
 
 const isSame = (data: PricedHistory['data'], source: RehearsalSource | undefined): boolean =>

@@ -21,6 +21,8 @@ export interface PricedHistory {
   feedIds?: readonly string[] | undefined
   /** How the file is read. Default: as the feed reads its source. */
   reader?: { adapter: string; options: Params; codeHash?: string | undefined } | undefined
+  /** Fails the rehearsal if the source shares no value with this history. Default: it passes with a warning. */
+  requireOverlap?: boolean | undefined
 }
 
 export interface Passed {
@@ -54,7 +56,10 @@ export interface Failed {
   reason: string
 }
 
-export type Outcome = Passed | NotRehearsed | Failed
+export type Outcome = (Passed | NotRehearsed | Failed) & {
+  /** One sentence for each priced history, or variable of one, that shares no value with the source. */
+  notCompared?: readonly string[]
+}
 
 /** A feed with a fallback has one for each of its two datasets. */
 export type FeedRehearsal = Outcome & { part: number; feedId: Hex; dataset: string }
@@ -131,6 +136,10 @@ export function stoppedLines(rehearsals: readonly Rehearsal[]): string[] {
     )
   return [...new Set(lines)].map(printable)
 }
+
+/** One line for each priced history that could not be compared with its source. */
+export const notComparedLines = (rehearsals: readonly Rehearsal[]): string[] =>
+  [...new Set(rehearsals.flatMap(({ feeds }) => feeds.flatMap(feed => feed.notCompared ?? [])))].map(printable)
 
 /** One line for each feed that failed. */
 export const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>

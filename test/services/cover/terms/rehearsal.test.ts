@@ -7,7 +7,13 @@ import path from 'node:path'
 import { feedOf } from '@nexus/cover/plan/feed'
 import { readPlan } from '@nexus/cover/plan/read'
 import { type OffersInput, rehearseOffers, type SoldFeed } from '@nexus/cover/rehearsal/pool'
-import { rehearsalLines, requireNoFailure, toStatement, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
+import {
+  notComparedLines,
+  rehearsalLines,
+  requireNoFailure,
+  toStatement,
+  wouldHavePaidLines,
+} from '@nexus/cover/rehearsal/result'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { type FeedSpecInput, feedSpecFor } from '@nexus/evidence/packs/feed-spec'
@@ -276,9 +282,19 @@ describe('the rehearsal of a pool', () => {
     answer = () => rain('2026-01-01', '2026-06-01', 0.24).replace('(mm)', '(in)')
     expect((await onService(history)).text).to.include('10 values agree with the priced history')
     expect((await onService(history.replace('01-04,6.1', '01-04,6.2'))).text).to.include('1 of 10 shared values')
-    expect((await onService(rain('2020-01-01', '2020-01-10'))).causes).to.deep.equal(['history-not-compared'])
     expect((await onService('date,rain (mm)\n2026-01,9\n2026-02,9\n2026-03,9\n')).text).to.include('not compared')
     expect((await onService('when,what\n2026-03-01,x\n')).causes).to.deep.equal(['history-unreadable'])
+  })
+
+  it('warns of a history that ends before its source begins, and fails one that requires an overlap', async () => {
+    const sources = { rain: rain('2026-01-01', '2026-06-01') }
+    const history = { dataset: 'rain', data: rain('2020-01-01', '2020-01-10') }
+    const warned = await rehearse(sold(feed()), sources, { histories: [history] })
+    expect(warned.status).to.equal('passed')
+    expect(warned.text).to.include('not compared')
+    expect(notComparedLines([warned]).join()).to.match(/^rain shares no value .* ends on 2020-01-10/)
+    const refused = await rehearse(sold(feed()), sources, { histories: [{ ...history, requireOverlap: true }] })
+    expect(refused.causes).to.deep.equal(['history-not-compared'])
   })
 
   it('compares a history of several variables with the source, variable by variable', async () => {
@@ -303,7 +319,13 @@ describe('the rehearsal of a pool', () => {
       phase('count(rain < 1 and tmax > 9)', { rain: 'mm', tmax: '°C' }),
     ]
     const compare = async (spec: typeof both, data: string) =>
-      (await rehearse(sold(spec), { rain: table('20,30') }, { histories: [{ dataset: 'rain', data, reader }] })).text
+      (
+        await rehearse(
+          sold(spec),
+          { rain: table('20,30') },
+          { histories: [{ dataset: 'rain', data, reader, requireOverlap: true }] },
+        )
+      ).text
     expect(await compare(both, table('20,86', '°F'))).to.include('304 values agree')
     expect(await compare(drought, table('20,35'))).to.include('152 values agree')
     expect(await compare(drought, table('30,30'))).to.include('rain of rain differs')

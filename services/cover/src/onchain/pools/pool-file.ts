@@ -90,6 +90,7 @@ const historySchema = z.strictObject({
   dataset: z.string(),
   data: z.custom<PricedHistory['data']>(value => content.safeParse(value).success, 'the content of a file'),
   feedIds: z.array(z.string()).optional(),
+  requireOverlap: z.boolean().optional(),
   reader: z
     .strictObject({
       adapter: z.string(),
