@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the programs that tests run and that are missing, on Debian.
+# Installs the programs that tests run and that are missing, on Debian, or on an Ubuntu that has Chrome, such as GitHub's runner.
 # With --deep, also those of `npm run test:deep` and `npm run bench`. These two find them in ~/.cache/nexus/tools (see tools.ts).
 set -euo pipefail
 if [ $# -gt 0 ] && [ "$*" != --deep ]; then
@@ -10,7 +10,7 @@ has() { PATH=$PATH:/usr/sbin command -v "$1" > /dev/null; }
 
 # The web pages are tested in Chromium, files for banks with xmllint and OpenSSH, gateways with Mosquitto, code for boards with Mbed TLS, workbooks with LibreOffice, and the public log with Go.
 packages=()
-has chromium-headless-shell || has chromium || packages+=(chromium-headless-shell)
+has chromium-headless-shell || has chromium || has google-chrome || packages+=(chromium-headless-shell)
 has soffice || packages+=(libreoffice-calc-nogui)
 has xmllint || packages+=(libxml2-utils)
 [ -x /usr/sbin/sshd ] || packages+=(openssh-server)
