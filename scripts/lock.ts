@@ -63,6 +63,9 @@ for (const [parent, entry] of Object.entries(lock.packages)) {
     added++
   }
 }
-lock.packages = Object.fromEntries(Object.entries(lock.packages).sort(([a], [b]) => (a < b ? -1 : 1)))
+// npm silently skips an optional package that wants a newer Node than its own. Nexus brings that Node, and then needs the package.
+for (const entry of Object.values(lock.packages)) if (entry.optional && entry.os) delete entry.engines
+// This is npm's order, so that `npm install` changes nothing.
+lock.packages = Object.fromEntries(Object.entries(lock.packages).sort(([a], [b]) => a.localeCompare(b, 'en')))
 writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`)
 console.error(`lock: ${added} platform packages added`)

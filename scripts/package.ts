@@ -21,6 +21,8 @@ import { replaceFiles } from './replace-files.ts'
 const { dirname, join, relative } = path.posix
 
 const root = process.cwd()
+/** Leaves out the types and all that is for browsers. They take most of the time, and a checkout's commands and tests read none of them. */
+const isNodeOnly = process.argv.includes('--node-only')
 /** Its files move to `dist/` when all are built. */
 const next = `dist.${process.pid}`
 const ENTRY = 'services/cli/src/main.ts'
@@ -113,23 +115,26 @@ for (const file of sources) {
   write(join(next, toJs(file)), code)
 }
 
-writeDeclarations([LIBRARY, BROWSER_ENTRY, TESTING, PAYMENTS], join(next, 'types'))
-const types = relative(dirname(LIBRARY), join('types', toJs(LIBRARY)))
-write(join(next, LIBRARY.replace(/\.ts$/, '.d.ts')), `export * from '${types}'\n`)
-writeContractTypes(next)
+if (!isNodeOnly) {
+  writeDeclarations([LIBRARY, BROWSER_ENTRY, TESTING, PAYMENTS], join(next, 'types'))
+  const types = relative(dirname(LIBRARY), join('types', toJs(LIBRARY)))
+  write(join(next, LIBRARY.replace(/\.ts$/, '.d.ts')), `export * from '${types}'\n`)
+  writeContractTypes(next)
 
-const [needsNode] = await findNodeImports()
-if (needsNode) throw new Error(`the SDK does not run in browsers: ${needsNode}`)
-for (const { fileName, code } of await bundleForBrowsers()) write(join(next, 'browser', fileName), code)
-write(join(next, 'browser/package.json'), JSON.stringify({ type: 'module', sideEffects: false }))
+  const [needsNode] = await findNodeImports()
+  if (needsNode) throw new Error(`the SDK does not run in browsers: ${needsNode}`)
+  for (const { fileName, code } of await bundleForBrowsers()) write(join(next, 'browser', fileName), code)
+  write(join(next, 'browser/package.json'), JSON.stringify({ type: 'module', sideEffects: false }))
+}
 
 const bundled = await bundlePackages(imported, join(next, 'node_modules'))
 
 // from the lock file, which has also the packages of other platforms
 const lock: { packages: Record<string, { version: string }> } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
 const fetched = Object.fromEntries(onDemand.map(name => [name, lock.packages[`node_modules/${name}`]?.version]))
+const apps = isNodeOnly ? [] : ['dapp', 'dapp/cell', 'dapp/play']
 // Stdout belongs to `npm pack --json`.
-const pages = ['dapp', 'dapp/cell', 'dapp/play'].flatMap((app): { name: string; version: string }[] => {
+const pages = apps.flatMap((app): { name: string; version: string }[] => {
   const out = join(next, path.basename(app))
   const vite = `node_modules/vite/bin/vite.js build ${app} --outDir ${relative(app, out)} --emptyOutDir --bypass-lock --logLevel warn`
   execFileSync(process.execPath, vite.split(' '), { stdio: ['ignore', process.stderr.fd, 'inherit'] })
@@ -147,4 +152,4 @@ const parts = new Set([
 write(join(next, 'package.json'), JSON.stringify({ type: 'module', version, fetched, parts: [...parts].sort() }))
 
 replaceFiles('dist', next)
-write(STAMP, describeBuild())
+if (!isNodeOnly) write(STAMP, describeBuild())

@@ -45,12 +45,12 @@ function environment(node) {
  * Runs npm in `folder`, and says `what` it is for.
  * @throws Error with npm's output, if it fails
  */
-export function npm(folder, args, what, node = process.execPath) {
+export function npm(folder, args, what, node = process.execPath, variables = {}) {
   say(what)
   const cli = process.env.npm_execpath
   const [command, prefix] = cli && /\.c?js$/.test(cli) ? [node, [cli]] : ['npm', []]
   const began = Date.now()
-  const env = environment(node)
+  const env = { ...environment(node), ...variables }
   // npm hands its own flags on to what it runs, such as this from `npm install --global`
   for (const flag of ['global', 'location', 'dry_run']) delete env[`npm_config_${flag}`]
   const options = { cwd: folder, env, encoding: 'utf8', maxBuffer: 1 << 26 }
@@ -94,16 +94,36 @@ export function rightNode(folder) {
   return node
 }
 
+/** The file that says which packages a checkout has, and its possible contents. */
+function describeInstall(root) {
+  const lock = readFileSync(path.join(root, 'package-lock.json'))
+  const key = `${createHash('sha256').update(lock).digest('hex')} ${process.platform}-${process.arch}`
+  const stamps = { all: `${key}\n`, withoutDev: `${key} without dev\n` }
+  const file = path.join(root, 'node_modules', '.nexus-installed')
+  return { file, stamps }
+}
+
+/** Saves `installPackages` from repeating an `npm ci` or `npm install` by hand, if that brought all packages of the lock file. */
+export function recordInstall(root) {
+  const [locked, installed] = ['package-lock.json', 'node_modules/.package-lock.json'].map(name => {
+    const file = path.join(root, name)
+    return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).packages : {}
+  })
+  const required = Object.keys(locked).filter(name => name.includes('node_modules/') && !locked[name].optional)
+  const hasRequired = required.every(name => name in installed && installed[name].version === locked[name].version)
+  // Hardhat's engine stands for the optional packages, most of which are for other platforms.
+  const hasOptional = Object.keys(installed).some(name => name.startsWith('node_modules/@nomicfoundation/edr-'))
+  const { file, stamps } = describeInstall(root)
+  if (hasRequired && hasOptional) writeFileSync(file, stamps.all)
+}
+
 /**
  * Installs the packages of a checkout, unless those of its lock file are there. `./nexus` needs a third of them. The others are for
  * development: they come when something first asks for them, and a checkout that has them keeps them.
  * @throws Error with npm's output, if it fails
  */
 export function installPackages(root, { dev }, node = process.execPath) {
-  const lock = readFileSync(path.join(root, 'package-lock.json'))
-  const key = `${createHash('sha256').update(lock).digest('hex')} ${process.platform}-${process.arch}`
-  const stamps = { all: `${key}\n`, withoutDev: `${key} without dev\n` }
-  const file = path.join(root, 'node_modules', '.nexus-installed')
+  const { file, stamps } = describeInstall(root)
   const readStamp = () => (existsSync(file) ? readFileSync(file, 'utf8') : '')
   const isInstalled = () => readStamp() === stamps.all || (!dev && readStamp() === stamps.withoutDev)
   if (isInstalled()) return
@@ -117,7 +137,7 @@ export function installPackages(root, { dev }, node = process.execPath) {
     const what = wantsAll ? 'all packages, for development (about a minute)' : 'the packages that Nexus runs with'
     // The native parts of Hardhat and Vite are optional packages, which a user's settings may omit.
     const options = [wantsAll ? '--include=dev' : '--omit=dev', '--include=optional', '--no-audit', '--no-fund']
-    npm(root, [...command, ...options], `installing ${what}`, node)
+    npm(root, [...command, ...options], `installing ${what}`, node, { NEXUS_BOOTSTRAP: '1' }) // see scripts/prepare.mjs
     writeFileSync(file, wantsAll ? stamps.all : stamps.withoutDev)
   })
 }
