@@ -1,5 +1,7 @@
 /** `nexus/payments`: the pipeline from a list or a payout on chain to a person's phone or account. It needs Node. */
 
+import './require-node.ts'
+
 export type { LedgerParameters } from './payments/ledger.ts'
 export * from './payments/lists.ts'
 export * from './payments/payouts.ts'

@@ -2,9 +2,10 @@
 import { hash } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
+import type { DatabaseSync } from 'node:sqlite'
 import { tryAgainError } from '@nexus/kit/errors'
 import { isBusy, storeProblem } from './sqlite-errors.ts'
+import { openSqliteFile } from './sqlite-file.ts'
 import type { Store } from './store.ts'
 
 /** How long a writer waits for another's transaction, such as the import of a long list. */
@@ -37,7 +38,7 @@ export function createClaims(file: string) {
     claim(work: string): boolean {
       if (held.has(work)) return true
       mkdirSync(`${file}-claims`, { recursive: true, mode: 0o700 })
-      const lock = new DatabaseSync(path.join(`${file}-claims`, hash('sha256', work).slice(0, 32)), {
+      const lock = openSqliteFile(path.join(`${file}-claims`, hash('sha256', work).slice(0, 32)), {
         timeout: RETRY_MS,
       })
       try {
@@ -74,7 +75,7 @@ export function truncateWal(store: Store): void {
 export function copyShared(file: string, copy: string): void {
   let db: DatabaseSync | undefined
   try {
-    db = new DatabaseSync(file, { timeout: BUSY_MS })
+    db = openSqliteFile(file, { timeout: BUSY_MS })
     db.prepare('VACUUM INTO ?').run(copy)
   } catch (cause) {
     throw storeProblem(file, cause)

@@ -1,8 +1,9 @@
 import path from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
+import type { DatabaseSync } from 'node:sqlite'
 import { makeFolder } from '@nexus/kit/durable'
 import { watchDisk } from './disk.ts'
 import { SQLITE_CORRUPT, storeProblem } from './sqlite-errors.ts'
+import { openSqliteFile } from './sqlite-file.ts'
 import { createClaims, hasWal, share } from './sqlite-shared.ts'
 import type { Store, Value } from './store.ts'
 
@@ -47,7 +48,7 @@ export function openStore(file: string, migrations: readonly string[], { sharing
   }
   const db = saying(() => {
     if (file !== ':memory:') makeFolder(path.dirname(file))
-    return new DatabaseSync(file, { timeout: 2_000 })
+    return openSqliteFile(file, { timeout: 2_000 })
   })
   let isShared: boolean
   try {

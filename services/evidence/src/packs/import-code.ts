@@ -1,5 +1,5 @@
 import { readFileSync, realpathSync } from 'node:fs'
-import { registerHooks, stripTypeScriptTypes } from 'node:module'
+import module from 'node:module'
 import { resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
@@ -13,7 +13,7 @@ function stripTypes(code: string): string {
     if (!`${warning}`.startsWith('stripTypeScriptTypes ')) Reflect.apply(emitWarning, process, [warning, ...rest])
   }
   try {
-    return stripTypeScriptTypes(code)
+    return module.stripTypeScriptTypes(code)
   } finally {
     process.emitWarning = emitWarning
   }
@@ -27,7 +27,7 @@ function stripTypesBelow(codeDir: string): void {
   const folder = `${pathToFileURL(realpathSync(codeDir)).href}/`
   if (hooked.has(folder)) return
   hooked.add(folder)
-  registerHooks({
+  module.registerHooks({
     load(url, context, next) {
       if (!url.startsWith(folder) || !url.endsWith('.ts')) return next(url, context)
       const source = stripTypes(readFileSync(fileURLToPath(url), 'utf8'))

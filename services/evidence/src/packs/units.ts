@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs'
+import fs from 'node:fs'
 import { join } from 'node:path'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unitOfIndex } from '@nexus/kit/index-unit'
@@ -11,9 +11,9 @@ const root = join(import.meta.dirname, '../../../..')
 
 /** The unit of a model's index, such as `mm`; null for an unknown model. Faster than the catalogue, which checks all packs. */
 export function unitOfModel(id: string, version: string): string | null {
-  const packs = globSync('packs/*/pack.json', { cwd: root }).map(
-    file => JSON.parse(readFileSync(join(root, file), 'utf8')) as PackManifest,
-  )
+  const packs = fs
+    .globSync('packs/*/pack.json', { cwd: root })
+    .map(file => JSON.parse(fs.readFileSync(join(root, file), 'utf8')) as PackManifest)
   const model = packs.flatMap(({ models }) => models).find(one => one.id === id && one.version === version)
   return model?.unit ?? null
 }

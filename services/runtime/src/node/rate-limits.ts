@@ -1,7 +1,8 @@
 /** A publisher counts requests by address, so the services of a node take turns at each host. */
 import { rmSync } from 'node:fs'
 import path from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
+import type { DatabaseSync } from 'node:sqlite'
+import { openSqliteFile } from '../sqlite-file.ts'
 
 const FILE = 'rate-limits.db'
 const LOCK_TIMEOUT_MS = 2_000
@@ -24,7 +25,7 @@ export function sharedLimit(folder: string, host: string): SharedLimit {
   function advance(name: string, stepMs: number, minMs: number): number {
     let db: DatabaseSync | undefined
     try {
-      db = new DatabaseSync(path.join(folder, FILE), { timeout: LOCK_TIMEOUT_MS })
+      db = openSqliteFile(path.join(folder, FILE), { timeout: LOCK_TIMEOUT_MS })
       db.exec('PRAGMA synchronous=OFF; CREATE TABLE IF NOT EXISTS times (name TEXT PRIMARY KEY, atMs REAL NOT NULL)')
       const sql =
         'INSERT INTO times VALUES (?, ?) ON CONFLICT DO UPDATE SET atMs = max(atMs + ?, excluded.atMs) RETURNING atMs'
