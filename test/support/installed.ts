@@ -66,6 +66,7 @@ export function installedPackage(): Installed {
     ...process.env,
     PATH: `${path.dirname(process.execPath)}${path.delimiter}${process.env['PATH']}`,
     NEXUS_PACKAGES: path.join(folder, 'packages'),
+    NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} --import=${import.meta.resolve('./derived-keys.mjs')}`,
   }
   return {
     tarball: tarballIn(folder),

@@ -58,6 +58,8 @@ export const quickly = [
   import.meta.resolve('@nexus/runtime/built-packages'),
   '--import',
   import.meta.resolve('@nexus/runtime/no-maglev'),
+  '--import',
+  import.meta.resolve('./derived-keys.mjs'),
 ]
 
 /** For a process that inherits no variables. Without it, the process compiles every module again, which takes seconds. */

@@ -20,7 +20,9 @@ export function openCalendar({ file, env }: Network, chain: Chain, firstDay: str
   wake()
   env['MACHINE_FOLDER'] = file('machine')
   copyFileSync(new URL('machine.mjs', import.meta.url), file('machine/machine.mjs'))
-  env['NODE_OPTIONS'] = `--import=${file('machine/machine.mjs')}`
+  env['NODE_OPTIONS'] =
+    `--import=${file('machine/machine.mjs')} --import=${import.meta.resolve('../../support/derived-keys.mjs')}`
+  env['TEST_DERIVED_KEYS'] = file('machine/keys')
   // Code that was compiled with other flags of V8 would be replaced at each start.
   env['NODE_COMPILE_CACHE'] = path.resolve('.nexus/compile-cache/simulation')
 

@@ -1,8 +1,6 @@
-/** Loaded before each command and service. It gives the process the simulation's clock, and records what the process uses. */
-import crypto from 'node:crypto'
 import { subscribe } from 'node:diagnostics_channel'
-import { existsSync, readFileSync, watch, writeFile, writeFileSync } from 'node:fs'
-import { registerHooks, syncBuiltinESMExports } from 'node:module'
+import { readFileSync, watch, writeFileSync } from 'node:fs'
+import { registerHooks } from 'node:module'
 import { setFlagsFromString } from 'node:v8'
 import { isMainThread } from 'node:worker_threads'
 
@@ -74,21 +72,6 @@ function recordUsage() {
   process.on('exit', save)
 }
 
-/** Opening a keystore takes most of a second by design. All processes of a run share the results. */
-function shareDerivedKeys() {
-  const { scrypt } = crypto
-  crypto.scrypt = (passphrase, salt, length, options, done) => {
-    const asked = [Buffer.from(passphrase), Buffer.from(salt), length, options.N, options.r, options.p]
-    const file = `${folder}/keys/${crypto.hash('sha256', JSON.stringify(asked))}`
-    const known = existsSync(file) && readFileSync(file)
-    if (known.length === length) return done(null, known)
-    scrypt(passphrase, salt, length, options, (error, key) =>
-      error ? done(error) : writeFile(file, key, () => done(null, key)),
-    )
-  }
-  syncBuiltinESMExports()
-}
-
 function tuneV8() {
   // V8 takes a process between two ticks for idle. It compacts its heap again and again, and drops code that the next tick needs.
   setFlagsFromString(`--gc-memory-reducer-start-delay-ms=${NEVER_MS} --no-flush-bytecode`)
@@ -113,7 +96,6 @@ if (patches) registerHooks({ load: loadPatched })
 if (!process.permission && isMainThread) {
   if (clock !== 'real') followCalendar()
   tuneV8()
-  shareDerivedKeys()
   recordUsage()
   if (crashMs) setTimeout(() => process.kill(process.pid, 'SIGKILL'), Number(crashMs)).unref()
 }
