@@ -18,7 +18,7 @@ export function alarmsOf(root: string): Facts {
     }
   // The payment bridge's alarms all have one subject, which a function adds.
   for (const { text } of sourcesOf(root))
-    for (const [, name = ''] of text.matchAll(/\bsetAlarm\(\s*\w+,\s*'([a-z-]+)'/g))
+    for (const [, name = ''] of text.matchAll(/\bsetAlarm\(\s*(?:\w+|\{[^}]*\}),\s*'([a-z-]+)'/g))
       found[name] = { is: 'the code of an alarm' }
   return found
 }
