@@ -873,6 +873,7 @@ async function runPack(files, feed, window) {
 async function runAlone(folder) {
   const flags = [
     ...['--permission', `--allow-fs-read=${folder}`, '--max-old-space-size=512', '--no-warnings', '--no-maglev'],
+    '--liftoff-only', // Node strips types with WebAssembly, whose optimisation a short run never repays
     'run.mjs',
   ]
   const limits = { timeout: 60_000, killSignal: 'SIGKILL', stdio: ['ignore', 'pipe', 'pipe'] }

@@ -86,6 +86,7 @@ function run(folder: string, { timeoutMs, heapMiB, answerBytes }: RecomputeLimit
     `--max-old-space-size=${heapMiB}`,
     '--no-warnings',
     '--no-maglev', // in Node 24.21, this compiler mixes up numbers now and then
+    '--liftoff-only', // Node strips types with WebAssembly, whose optimisation a short run never repays
   ]
   // An empty environment: nothing of ours for the code to read, no NODE_OPTIONS to widen what it may do.
   const child = spawn(process.execPath, [...flags, join(folder, basename(sandbox))], {

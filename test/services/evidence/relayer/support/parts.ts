@@ -5,6 +5,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { feedSpecOfDataset } from '@nexus/evidence/packs/feed-spec'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
+import { parseOnce } from '@nexus/evidence/packs/parse-once'
 import type { Compute, Obtain } from '@nexus/evidence/relayer/own-reading'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
 import { fromHex, type Hex, sha256 } from '@nexus/kit/canonical'
@@ -54,7 +55,8 @@ export const configuration: Configuration = {
   pqKeyHashes: operators.map(({ signer }) => pqKeyHashOf(signer.mlDsaPublicKey)),
 }
 
-export const compute: Compute = (feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs })
+const parse = parseOnce()
+export const compute: Compute = (feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })
 export const obtain: Obtain = async (feed, window) => {
   const { inputs } = await obtainSource({ catalogue, feed, window, clock: { nowSeconds: () => OVER } })
   return inputs.map(input => ({ ...input, obtained: 'own-copy' as const }))
@@ -69,6 +71,7 @@ export async function sealed(options: Options = {}) {
     window: WINDOW,
     sequence: 1,
     clock: { nowSeconds: () => OVER },
+    compute,
     ...options,
   })
   if (produced.kind === 'no-index') throw new Error('the data give no index')
