@@ -44,7 +44,7 @@ function ownContracts(manifest: Manifest): string[] {
 }
 
 /** `NEXUS_EVENT_CACHE` is `off` or a folder. A user without a cache folder gets a cache in memory. */
-function cacheOptions(manifest: Manifest | undefined): EventCacheOptions | undefined {
+function cacheOptions(manifest: Manifest | undefined, sharedScan?: readonly string[]): EventCacheOptions | undefined {
   const { NEXUS_EVENT_CACHE: chosen, XDG_CACHE_HOME, HOME, LOCALAPPDATA } = process.env
   if (chosen === 'off') return undefined
   const caches = XDG_CACHE_HOME || (HOME && path.join(HOME, '.cache')) || LOCALAPPDATA
@@ -56,6 +56,7 @@ function cacheOptions(manifest: Manifest | undefined): EventCacheOptions | undef
   return {
     table: folder ? openEventTable(folder, onUnwritable) : undefined,
     contracts: manifest && ownContracts(manifest),
+    sharedScan,
     deployedAtBlock: manifest?.deployedAtBlock,
   }
 }
@@ -65,8 +66,14 @@ function cacheOptions(manifest: Manifest | undefined): EventCacheOptions | undef
  * event cache.
  * @param manifest with it, all queries for events of one of its contracts share one scan of the chain
  * @param chainId what each of several endpoints must serve. The caller checks a single one.
+ * @param sharedScan the contracts whose history the command reads: one scan serves them all
  */
-export function commandEndpoint(url: string, manifest?: Manifest, chainId = manifest?.chainId): Endpoints['transport'] {
+export function commandEndpoint(
+  url: string,
+  manifest?: Manifest,
+  chainId = manifest?.chainId,
+  sharedScan?: readonly string[],
+): Endpoints['transport'] {
   const rpcUrls = splitRpcUrls(url)
   return createEndpoints({
     rpcUrls,
@@ -75,7 +82,7 @@ export function commandEndpoint(url: string, manifest?: Manifest, chainId = mani
     logBlocks: 10_000,
     log: commandLog,
     checksEvents: true,
-    cache: cacheOptions(manifest),
+    cache: cacheOptions(manifest, sharedScan),
     onProgress: progressOnStderr(),
   }).transport
 }

@@ -1,10 +1,10 @@
 import type { EventSource, EventStore } from './event-cache-types.ts'
 import { eventsInMemory } from './event-memory.ts'
 import { type Anchor, type CachedEvents, type EventTable, gapsIn } from './event-ranges.ts'
-import { batchScans } from './event-scans.ts'
-import { isRefusal } from './failures.ts'
+import { batchScans, isLogsRefused } from './event-scans.ts'
+import { causeOf, isRefusal } from './failures.ts'
 import { type EventFilter, keepsEventsFrom, type RpcEvent } from './late-events.ts'
-import type { Blocks } from './logs.ts'
+import { type Blocks, newPace } from './logs.ts'
 import { queues } from './queues.ts'
 
 export type { CacheEntry, EventSource, EventStore } from './event-cache-types.ts'
@@ -16,6 +16,8 @@ export interface EventCacheOptions {
   store?: EventStore | undefined
   /** The first query about one of these contracts reads all its events. Never a contract with many events of strangers, such as a token. */
   contracts?: readonly string[] | undefined
+  /** The first query about one of these contracts reads the events of all of them, in one scan. */
+  sharedScan?: readonly string[] | undefined
   /** The block at which the deployment began. Its events show whether the endpoint still has old ones. */
   deployedAtBlock?: number | undefined
   /** The last so many blocks of a query are never cached: for an endpoint whose events may lag behind its head unnoticed. */
@@ -43,6 +45,9 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
   const scan = batchScans(source)
   const inTurn = queues()
   let widest: { addresses: string[]; from: bigint } | undefined
+  let shared = [...new Set(options.sharedScan?.map(address => address.toLowerCase()))].sort()
+  /** The last successful check for pruning. Nodes prune as the chain grows, so it holds only until another block is final. */
+  let unpruned: { from: bigint; finalHash: string } | undefined
 
   /** Undefined where the endpoint does not have the block, or does not know the tag. */
   async function header(block: number | 'finalized'): Promise<Anchor | undefined> {
@@ -81,7 +86,10 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
     const gaps = gapsIn(entry, wanted)
     // Another query or process was quicker.
     if (!gaps[0]) return entry.anchor?.hash === final.hash ? entry : verify(entry)
-    if (!(await keepsEvents(entry, gaps[0], final))) return undefined
+    if (unpruned?.finalHash !== final.hash || gaps[0].from < unpruned.from) {
+      if (!(await keepsEvents(entry, gaps[0], final))) return undefined
+      unpruned = { from: gaps[0].from, finalHash: final.hash }
+    }
     for (const gap of gaps)
       for (let from = gap.from; from <= gap.to; ) {
         const step = { from, to: min(gap.to, from + source.pace.blocks * REQUESTS_PER_SAVE - 1n) }
@@ -113,6 +121,16 @@ export function createEventCache(source: EventSource, options: EventCacheOptions
   /** Once all events of some contracts are cached, as for the directory, they answer narrower queries too. No query waits for such a scan. */
   async function entryFor(filter: EventFilter, blocks: Blocks): Promise<CachedEvents | undefined> {
     const addresses = [filter.address ?? []].flat().map(address => address.toLowerCase())
+    if (addresses.length > 0 && addresses.every(address => shared.includes(address))) {
+      try {
+        return await cached({ address: shared }, blocks)
+      } catch (error) {
+        if (!causeOf(error, isLogsRefused)) throw error
+        // Some endpoints limit the addresses in a filter. The range was not the problem.
+        Object.assign(source.pace, newPace(Number(source.pace.most)))
+        shared = []
+      }
+    }
     const isWithin = addresses.length > 0 && addresses.every(address => widest?.addresses.includes(address))
     if (widest && isWithin && widest.from <= blocks.from) return cached({ address: widest.addresses }, blocks)
     const isOwn = addresses.length > 0 && addresses.every(address => contracts.has(address))

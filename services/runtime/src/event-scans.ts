@@ -3,7 +3,7 @@ import { causeOf } from './failures.ts'
 import { matches, type RpcEvent } from './late-events.ts'
 import { queues } from './queues.ts'
 
-const isLogsRefused = (error: Error): error is Error => 'code' in error && error.code === 'logs-refused'
+export const isLogsRefused = (error: Error): error is Error => 'code' in error && error.code === 'logs-refused'
 
 /** Scans of whole contracts over the same blocks take turns, and those that wait share the next one. */
 export function batchScans({ scan, pace }: EventSource): EventSource['scan'] {

@@ -64,8 +64,7 @@ describe('commands on an old chain', () => {
     if (method !== 'eth_getLogs') return ask(method, ...params)
     const filter = first as { address?: unknown; fromBlock: string; toBlock: string }
     const from = numberOf(filter.fromBlock)
-    // One block costs one request, cached or not: for its events, or for the cache's anchor.
-    if (filter.address && filter.fromBlock !== filter.toBlock) scans.push(from)
+    if (filter.address) scans.push(from)
     return from > lastReal ? [] : ask(method, { ...filter, toBlock: real(filter.toBlock) })
   }
 
@@ -87,15 +86,16 @@ describe('commands on an old chain', () => {
     const withoutCache = scans.length
     expect(await outputOf(REPORT, '')).to.deep.equal(uncached)
     console.log(`      requests for events: ${withoutCache} without the cache, ${scans.length} with an empty one`)
-    // Contracts that are asked about at once may share a scan.
-    expect(scans.length).to.be.below(0.8 * withoutCache)
+    // One scan for the deployment's contracts, and two for the lists of households and their tokens.
+    expect(scans.length).to.equal(3 * 44)
+    expect(withoutCache).to.be.above(4 * scans.length)
     expect(await outputOf(REPORT, '')).to.deep.equal(uncached)
     expect(scans).to.deep.equal([])
 
     const next = head + 1
     head += 100
     await outputOf(REPORT, '')
-    expect([...new Set(scans)]).to.deep.equal([next])
+    expect(scans).to.deep.equal([next, next, next])
   })
 
   it('work on a node without block 0', async () => {

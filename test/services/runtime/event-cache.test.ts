@@ -62,7 +62,13 @@ describe('events', () => {
   })
 
   /** A client as a command has it. Each stands for a new process. */
-  function command({ url = endpoint.url, cacheFolder = folder, logBlocks = 100, kept = 'table' } = {}) {
+  function command({
+    url = endpoint.url,
+    cacheFolder = folder,
+    logBlocks = 100,
+    kept = 'table',
+    sharedScan = [] as Address[],
+  } = {}) {
     const warn = (error: Error) => void warnings.push(error)
     const { transport } = createEndpoints({
       rpcUrls: [url],
@@ -72,6 +78,7 @@ describe('events', () => {
       cache: {
         ...(kept === 'table' ? { table: openEventTable(cacheFolder, warn) } : { store: eventFiles(cacheFolder, warn) }),
         contracts: [POOL, BOOK],
+        sharedScan,
         deployedAtBlock: 0,
       },
     })
@@ -134,7 +141,7 @@ describe('events', () => {
     await expectRight(client, { address: POOL, fromBlock: 2, toBlock: 900 })
     const before = countHeaders()
     await expectRight(client, { address: BOOK, fromBlock: 2, toBlock: 900 })
-    expect(countHeaders() - before, 'block 11, and the final block before and after the scan').to.equal(3)
+    expect(countHeaders() - before, 'the final block before and after the scan').to.equal(2)
   })
 
   it('of one block cost one request', async () => {
@@ -170,6 +177,7 @@ describe('events', () => {
       })
       let client = command({ logBlocks: 1_000, kept })
       const other = command({ logBlocks: 1_000, kept })
+      const sharing = command({ logBlocks: 1_000, kept, sharedScan: [POOL, BOOK] })
       for (const [n, { backTo, mined, depth, restarts, queries }] of fc.sample(step, 30).entries()) {
         if (backTo !== null) chain.revert(backTo)
         chain.mine(mined, number =>
@@ -190,6 +198,7 @@ describe('events', () => {
             })
           }),
         )
+        await expectRight(sharing, { address: n % 2 === 0 ? POOL : BOOK })
       }
     })
 
@@ -270,6 +279,32 @@ describe('events', () => {
     await Promise.all([POOL, BOOK].map(address => expectRight(client, { address, toBlock: 900 })))
     await expectRight(command(), { address: BOOK, to: BOB, toBlock: 900 })
     expect(chain.scans).to.have.length(9)
+  })
+
+  it('of the contracts that a command names come from one scan, which leaves out all others', async () => {
+    const client = command({ sharedScan: [POOL, BOOK] })
+    for (const address of [POOL, BOOK]) await expectRight(client, { address, to: BOB, toBlock: 900 })
+    expect(chain.scans.map(({ addresses }) => addresses)).to.deep.equal(Array(9).fill(2))
+    await expectRight(client, { address: TOKEN })
+  })
+
+  it('of named contracts are cached one by one where the endpoint refuses many addresses', async () => {
+    chain.onScan = ({ addresses }) => {
+      if (addresses > 1) throw Object.assign(new Error('too many addresses'), { code: -32602 })
+    }
+    const client = command({ sharedScan: [POOL, BOOK] })
+    for (const address of [POOL, BOOK, POOL]) await expectRight(client, { address, toBlock: 900 })
+    expect(chain.scans).to.have.length(18)
+  })
+
+  it('that a node prunes while a process runs are not cached as none', async () => {
+    const client = command()
+    await expectRight(client, { address: POOL })
+    chain.finalized = 950
+    endpoint.fault = { kind: 'events-pruned', before: 500 }
+    await codeOf(valuesOf(client, { address: BOOK }))
+    endpoint.fault = { kind: 'none' }
+    await expectRight(command(), { address: BOOK })
   })
 
   it('are read from the chain when the file is damaged, and the file is repaired', async () => {

@@ -8,6 +8,7 @@ import { sentences } from '@nexus/payout/control/sentences'
 import { toIati } from '@nexus/payout/exports/iati'
 import { parseIatiActivity } from '@nexus/payout/exports/iati-activity'
 import { readRailAccounts } from '@nexus/payout/report/accounts'
+import { listReportContracts } from '@nexus/payout/report/contracts'
 import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
@@ -20,6 +21,7 @@ import { action, build, group } from '../shared/define.ts'
 import { type Input, optional, optionalList, required } from '../shared/fields.ts'
 import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
 import { type LookOptions, look, lookOptions } from '../shared/look.ts'
+import type { Network } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { oscal, parquet, stix } from './exports.ts'
 import { notice, verifyNotice } from './notice.ts'
@@ -135,7 +137,7 @@ async function make(audience: Audience, options: Input<typeof donorOptions>, wit
   const cards = await readCardsBeside(options.manifest)
   const readAccounts = withRails ? readRailAccounts : undefined
   const request = { audience, cards, withRails, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
-  const report = await look(options, network => makeReport(network, { ...request, readAccounts }))
+  const report = await look(options, network => makeReport(network, { ...request, readAccounts }), listReportContracts)
   if (countUnknown(report) > 0)
     process.stderr.write(
       "Some numbers are unknown, because no store gives their lists or evidence: check the manifest's publicStores.\n",
@@ -161,7 +163,7 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
   }
   const stated = parsed.data
   const { audience, period, pools, pages, lastBlock, version } = stated
-  const computed = await look(options, network => {
+  const makeAgain = (network: Network) => {
     if (network.manifest.genesis === stated.genesis)
       return makeReport(network, {
         audience,
@@ -178,7 +180,8 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
       'wrong-chain',
       `the report is about chain ${stated.chainId}, another one: check --rpc and --manifest`,
     )
-  })
+  }
+  const computed = await look(options, makeAgain, listReportContracts)
   if (countUnknown(computed) > countUnknown(stated))
     throw tryAgainError(
       'list-unread',

@@ -1,6 +1,6 @@
 import { jsonOption, optional } from './fields.ts'
 import { lastStores, runAt, withLastChain } from './last-run.ts'
-import { type Network, type NetworkOptions, openNetwork, reading } from './network.ts'
+import { type ListContracts, type Network, type NetworkOptions, openNetwork, reading } from './network.ts'
 import { networkOptions } from './network-options.ts'
 import { asVerdict } from './refusal.ts'
 import { storedLists } from './stored-lists.ts'
@@ -17,12 +17,16 @@ export const lookOptions = {
 }
 
 /** On the chain that is named, else on the last run's. A manifest names a chain that has to be reached. */
-export async function look<T>({ rpc, manifest, dir }: LookOptions, use: (network: Network) => Promise<T>): Promise<T> {
+export async function look<T>(
+  { rpc, manifest, dir }: LookOptions,
+  use: (network: Network) => Promise<T>,
+  listContracts?: ListContracts,
+): Promise<T> {
   const kept = runAt(dir)
   const addresses = manifest ? { manifest } : dir ? { manifest: kept.manifest } : {}
   const on = (url: { rpc?: string }, more: Pick<Network, 'listSource'> = {}): Promise<T> =>
     asVerdict(async () => {
-      const network = await openNetwork({ ...addresses, ...url })
+      const network = await openNetwork({ ...addresses, ...url }, listContracts)
       return reading(() => use({ ...network, ...more }))
     })
   if (rpc) return on({ rpc })

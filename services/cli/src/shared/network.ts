@@ -26,11 +26,19 @@ export interface Network {
   listSource?: ListSource
 }
 
+/** Names the contracts whose history a command reads, so that they share one scan of the chain. */
+export type ListContracts = (manifest: Manifest) => readonly string[]
+
 /** Local chains make a block at once; others take seconds, for which asking this often costs little. */
 const POLL_MS = 250
 
 /** @param chainId undefined until it is known */
-function clientOf(rpc: string, chainId: number | undefined, manifest?: Manifest): Network['client'] {
+function clientOf(
+  rpc: string,
+  chainId: number | undefined,
+  manifest?: Manifest,
+  sharedScan?: readonly string[],
+): Network['client'] {
   const id = chainId ?? 0
   const client: Network['client'] = createPublicClient({
     chain: defineChain({
@@ -40,7 +48,7 @@ function clientOf(rpc: string, chainId: number | undefined, manifest?: Manifest)
       rpcUrls: { default: { http: splitRpcUrls(rpc) } },
       fees: commandFees(id, () => client as PublicClient),
     }),
-    transport: commandEndpoint(rpc, manifest, chainId),
+    transport: commandEndpoint(rpc, manifest, chainId, sharedScan),
     pollingInterval: POLL_MS,
     cacheTime: 0,
   })
@@ -61,11 +69,11 @@ export async function openChain(options: NetworkOptions): Promise<Network['clien
 }
 
 /** @throws NexusError `no-rpc`, `wrong-chain`: the manifest is of another chain than the one that answers */
-export async function openNetwork(options: NetworkOptions): Promise<Network> {
+export async function openNetwork(options: NetworkOptions, listContracts?: ListContracts): Promise<Network> {
   if (!options.rpc) throw inputError('no-rpc', 'no chain given: add --rpc URL')
   const manifest = manifestOf(options)
   const rpc = requireRpc(options)
-  const client = clientOf(rpc, manifest.chainId, manifest)
+  const client = clientOf(rpc, manifest.chainId, manifest, listContracts?.(manifest))
   const [chainId, isSame] = await reading(() => Promise.all([client.getChainId(), isChainOf(client, manifest)]))
   if (chainId === manifest.chainId && isSame) {
     confirmChain(client, manifest)
