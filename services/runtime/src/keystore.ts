@@ -67,7 +67,7 @@ export async function openKey(files: KeystoreFiles): Promise<OpenKey> {
     const key = hexToBytes(privateKey)
     return {
       account,
-      publicKey: secp256k1.getPublicKey(key, false),
+      publicKey: hexToBytes(account.publicKey),
       signDigest(digest) {
         const signed = secp256k1.sign(hexToBytes(digest), key, { prehash: false, format: 'recovered' })
         return bytesToHex(Uint8Array.of(...signed.subarray(1), 27 + (signed[0] ?? 0)))

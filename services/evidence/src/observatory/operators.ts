@@ -27,6 +27,8 @@ export function operatorScopes(
   const { transport, clock, relayers, chain, refreshMs } = deps
   const statements = new Map<Hex, Statement>()
   const answered = new Set<string>()
+  /** Each relayer's last answer. It changes about once a day, and its signature is slow to check. */
+  const checked = new Map<string, { bytes: Uint8Array; statement: Statement | undefined }>()
   const startedAtMs = clock.nowMs()
   const isStarting = () => answered.size < relayers.length && clock.nowMs() - startedAtMs < START_MS
   let askedAtMs: number | undefined
@@ -36,7 +38,12 @@ export function operatorScopes(
     const request = { method: 'GET', url, timeoutMs: TIMEOUT_MS, mostBytes: MAX_STATEMENT_BYTES } as const
     const answer = await transport.request(request).catch(() => undefined)
     if (answer) answered.add(relayer)
-    const statement = answer?.status === 200 ? await readStatement(answer.bytes, chain) : undefined
+    if (answer?.status !== 200) return
+    const { bytes } = answer
+    const last = checked.get(relayer)
+    const statement =
+      last && Buffer.compare(last.bytes, bytes) === 0 ? last.statement : await readStatement(bytes, chain)
+    checked.set(relayer, { bytes, statement })
     // One relayer could replay an old statement of another operator.
     if (statement && statement.statedAt >= (statements.get(statement.operator)?.statedAt ?? 0))
       statements.set(statement.operator, statement)
