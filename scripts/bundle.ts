@@ -73,7 +73,9 @@ async function bundle(specifiers: ReadonlySet<string>, folder: string): Promise<
     ],
     platform: 'node',
   })
-  const { output } = await build.write({ dir: folder, chunkFileNames: 'shared/[name]-[hash].js' })
+  // Each process reads, decodes and hashes these files at its start, and much of their text was documentation.
+  const comments = { legal: true, annotation: true, jsdoc: false }
+  const { output } = await build.write({ dir: folder, chunkFileNames: 'shared/[name]-[hash].js', comments })
   return output.flatMap(part => (part.type === 'chunk' ? part.moduleIds : []))
 }
 
