@@ -44,7 +44,7 @@ describe('a checkout', () => {
   afterEach(() => rmSync(parent, { recursive: true }))
 
   it('names the Node that it fetches, for version managers', () => {
-    expect(readFileSync('.node-version', 'utf8').trim()).to.equal(NODES['linux-x64'][1])
+    expect(readFileSync('.node-version', 'utf8').trim()).to.equal(NODES['linux-x64']?.[1])
   })
 
   describe('after npm install', () => {
@@ -83,7 +83,7 @@ describe('a checkout', () => {
     it("gives npx the fetched Node, only if the user's is too old", () => {
       prepare()
       expect(existsSync(at('node_modules/.bin/node'))).to.equal(false)
-      const [name, version] = NODES['linux-x64']
+      const [name, version] = NODES['linux-x64'] ?? []
       const fetched = `.node/node_modules/${name}/bin/node`
       write(fetched, `#!/bin/sh\necho v${version}`)
       write(
