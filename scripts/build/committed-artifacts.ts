@@ -1,6 +1,7 @@
 /** Gives tests and Hardhat the artifacts that `npm run build` has committed. */
 import { copyFileSync, existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import type { ErrorFragment } from 'ethers'
 import type { Artifact } from 'hardhat/types/artifacts'
 import type { HardhatPlugin } from 'hardhat/types/plugins'
 import type { Abi, Hex } from 'viem'
@@ -28,6 +29,26 @@ function readForHardhat(name: string): Artifact {
   return { ...artifact, deployedBytecode: `0x${runtime}`, deployedLinkReferences: {} }
 }
 
+const listNames = () => globSync(`{${FOLDERS.join()}}/*.json`, { cwd: root }).map(file => path.parse(file).name)
+
+let errorsBySelector: Map<string, ErrorFragment> | undefined
+
+/** Hardhat knows the custom errors only of contracts that it has compiled. */
+async function nameCustomError(message: string): Promise<string> {
+  const { AbiCoder, ErrorFragment } = await import('ethers')
+  errorsBySelector ??= new Map(
+    listNames()
+      .flatMap(name => readCommittedArtifact(name).abi.filter(({ type }) => type === 'error'))
+      .map(entry => ErrorFragment.from(entry))
+      .map(error => [error.selector, error]),
+  )
+  return message.replace(/an unrecognized custom error \(return data: (0x\w{8})(\w*)\)/, (text, selector, data) => {
+    const error = errorsBySelector?.get(selector)
+    if (!error || data.length < 64 * error.inputs.length) return text
+    return `custom error '${error.name}(${AbiCoder.defaultAbiCoder().decode(error.inputs, `0x${data}`).join(', ')})'`
+  })
+}
+
 /**
  * Lets Hardhat use contracts by name without compiling them: `ethers.deployContract('CoverBook', …)` works and has types.
  * It must come before the TypeChain plugin in the list of plugins.
@@ -43,6 +64,15 @@ export const committedArtifacts = (which: 'all' | 'frozen'): HardhatPlugin => ({
             which === 'all' || isFrozen(name) ? readForHardhat(name.replace(/^.*:/, '')) : readCompiled(name)
           Object.assign(artifacts, { readArtifact })
         },
+      }),
+    }),
+    network: async () => ({
+      default: async () => ({
+        onRequest: (context, connection, request, next) =>
+          next(context, connection, request).catch(async error => {
+            if (error instanceof Error) error.message = await nameCustomError(error.message)
+            throw error
+          }),
       }),
     }),
     solidity: async () => ({
@@ -64,8 +94,7 @@ export const committedArtifacts = (which: 'all' | 'frozen'): HardhatPlugin => ({
 /** Has TypeChain write the types that it writes after a compilation. Their folders follow those of the artifacts. */
 export async function writeCommittedTypes(): Promise<void> {
   const { config, hooks } = await import('hardhat')
-  const names = globSync(`{${FOLDERS.join()}}/*.json`, { cwd: root }).map(file => path.parse(file).name)
-  const files = names
+  const files = listNames()
     .filter(name => !isFrozen(name))
     .map(name => {
       const artifact = readCommittedArtifact(name)

@@ -292,13 +292,7 @@ describe('an outage cover in the formats of others (long)', () => {
   })
 
   it('is delivered by a command where no keeper runs', async () => {
-    const late = await deployConsumer(
-      'LatestReading',
-      await consumer.read('gateway'),
-      feedId,
-      0,
-      1,
-    )
+    const late = await deployConsumer('LatestReading', await consumer.read('gateway'), feedId, 0, 1)
     await w.run(`feed deliver ${aepId} --to ${late.address} --yes`)
     expect(await late.read('latest')).to.include(aepId)
   })
