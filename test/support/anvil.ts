@@ -6,8 +6,10 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
-import { localRpc } from '@nexus/practice/local/rpc'
+import type { Account } from '@nexus/practice/local/accounts'
+import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import type { LocalChain } from '@nexus/runtime/localchain/spawn'
+import type { Address, Hex } from 'viem'
 import { failOnDeath } from './process.ts'
 
 const arch = process.arch === 'x64' ? 'amd64' : process.arch
@@ -45,4 +47,15 @@ export async function spawnAnvil(args: string[], files: Record<string, string | 
       rmSync(cwd, { recursive: true, force: true })
     },
   }
+}
+
+/** Sends a transaction, and waits until it is mined. */
+export async function sendAndWait(
+  rpc: LocalRpc,
+  from: Account,
+  transaction: { to: Address; data?: Hex; value?: bigint },
+): Promise<Hex> {
+  const hash = await rpc.walletOf(from).sendTransaction(transaction)
+  await rpc.client.waitForTransactionReceipt({ hash })
+  return hash
 }

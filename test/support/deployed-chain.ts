@@ -36,7 +36,7 @@ export interface TestChainOptions extends Omit<LocalChainOptions, 'journal'> {
 }
 
 /** Starts an empty chain with the accounts and rules of `nexus up`. Every block is final at once. */
-export function startEmptyChain({
+export async function startEmptyChain({
   journal,
   port = 0,
   start = '2011-12-01T00:00:00Z',
@@ -44,7 +44,10 @@ export function startEmptyChain({
   if (journal) return spawnLocalChain({ journal, port, start })
   const rules =
     '--accounts 20 --hardfork osaka --enable-tx-gas-limit --gas-limit 60000000 --slots-in-an-epoch 0 --order fifo'
-  return spawnAnvil(`${rules} --port ${port} --timestamp ${parseUtcSeconds(start)}`.split(' '))
+  const chain = await spawnAnvil(`${rules} --port ${port} --timestamp ${parseUtcSeconds(start)}`.split(' '))
+  // Otherwise the machine's speed would decide whether two blocks have the same time.
+  await localRpc(chain.url).request('anvil_setBlockTimestampInterval', 1)
+  return chain
 }
 
 interface KeptBlock {

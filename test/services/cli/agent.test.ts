@@ -133,7 +133,7 @@ describe('an agent with a purse (long)', () => {
   /** Sends it whatever a simulation would say. */
   async function send({ call: { to, value, data } }: Attack) {
     const wallet = world.rpc.walletOf(agent)
-    const hash = await wallet.sendTransaction({ to, value, data, gas: 1_500_000n })
+    const hash = await wallet.sendTransaction({ to, value, data, gas: 1_500_000n, maxPriorityFeePerGas: 1n })
     return (await world.rpc.client.waitForTransactionReceipt({ hash })).status
   }
   const buy = (holder: Address, amount: string, offer = 0) => [

@@ -21,6 +21,7 @@ import {
   zeroAddress,
   zeroHash,
 } from 'viem'
+import { sendAndWait } from '../../support/anvil.ts'
 import { startInbox } from '../../support/inbox.ts'
 import { nexus as runNexus } from '../../support/nexus.ts'
 import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.ts'
@@ -309,7 +310,7 @@ describe('nexus rail', () => {
   })
 
   it('finds coins that move without an event of any token, and has words for all of it', async () => {
-    await world.rpc.request('eth_sendTransaction', { from: keeper.address, to: rail.treasury, value: '0x64' })
+    await sendAndWait(world.rpc, keeper, { to: rail.treasury, value: 100n })
     const pay = { contract: 'RailTreasury', function: 'pay', args: [zeroAddress, carla.address, '70', hashOf('x')] }
     const wanted = ['--calls', await save('coins.json', [pay]), '--balances-only']
     const { effects } = (await look('simulate', ...wanted)).json()

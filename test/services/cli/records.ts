@@ -25,15 +25,18 @@ export async function startRecords({
   start,
   parameters,
   hasFirstBonds = false,
+  isDurable = false,
 }: {
   start?: string
   parameters?: DeploymentParameters
   /** With the contract for operators' bonds that older chains have. */
   hasFirstBonds?: boolean
+  /** The folder keeps the chain's journal. */
+  isDurable?: boolean
 } = {}) {
   const folder = await mkdtemp(path.join(tmpdir(), 'nexus-records-'))
   const layout = runLayout(folder)
-  const { chain, manifest: deployed } = await startLocalSuite({ layout, start, parameters })
+  const { chain, manifest: deployed } = await startLocalSuite({ layout, start, parameters, isDurable })
   const stop = async () => {
     await chain.stop()
     await rm(folder, { recursive: true, force: true })

@@ -4,16 +4,19 @@ type Request = (method: string, ...params: unknown[]) => Promise<unknown>
 export function chainClock(request: Request) {
   const nowSeconds = async () =>
     Number(((await request('eth_getBlockByNumber', 'latest', false)) as { timestamp: string }).timestamp)
+  async function moveTo(seconds: number): Promise<void> {
+    if ((await nowSeconds()) >= seconds) return
+    await request('evm_setNextBlockTimestamp', seconds)
+    await request('evm_mine')
+  }
   return {
     nowSeconds,
-    async moveTo(seconds: number): Promise<void> {
-      if ((await nowSeconds()) >= seconds) return
-      await request('evm_setNextBlockTimestamp', seconds)
-      await request('evm_mine')
-    },
+    moveTo,
     async moveBy(seconds: number): Promise<void> {
+      const before = await nowSeconds()
       await request('evm_increaseTime', seconds)
       await request('evm_mine')
+      await moveTo(before + seconds) // Anvil ignores the increase while its blocks have a fixed interval
     },
   }
 }

@@ -16,6 +16,7 @@ import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Address, type Hex, keccak256, parseEther } from 'viem'
+import { sendAndWait } from '../../../support/anvil.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { staticHost } from '../../../support/static-host.ts'
 import { type RecordsWorld, startRecords } from '../../cli/records.ts'
@@ -152,7 +153,7 @@ export async function openMarket() {
   await publishStatements(world)
   for (const { address } of [insurer, buyer, seller]) await poolsOn(rpc, world).mint(address, 1_000_000n * USD)
   for (const { address: to } of [seller, accounts.reviewer, accounts.manager])
-    await rpc.walletOf(deployer).sendTransaction({ to, value: parseEther('10') })
+    await sendAndWait(rpc, deployer, { to, value: parseEther('10') })
 
   const client = poolHelpers(world).clientFor(insurer)
   const pool = poolWith(ON_SALE, STARTS_AT)

@@ -29,6 +29,7 @@ import {
   toHex,
 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { sendAndWait } from '../../../support/anvil.ts'
 import { type Assistant, openAssistant } from '../../../support/assistant.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { eventually } from '../../../support/process.ts'
@@ -62,7 +63,7 @@ describe('sending a payment (long)', () => {
     const pools = poolsOn(rpc, world)
     for (const { address } of [insurer, buyer, seller]) await pools.mint(address, 1_000_000n * USD)
     for (const { address: to } of [seller, agent, pauper])
-      await rpc.walletOf(deployer).sendTransaction({ to, value: parseEther('10') })
+      await sendAndWait(rpc, deployer, { to, value: parseEther('10') })
     await suite(rpc, manifest).announceCommittee(operators.map(({ address }) => keccak256(address)))
     const offers = [{ terms: droughtTerms('2018-02-01', '2018-02-11'), premiumPercent: 5, reportDays: 30 }]
     const pool = {

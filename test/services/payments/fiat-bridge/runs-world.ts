@@ -31,6 +31,7 @@ import { openBook } from '../../../../services/payments/src/people/vault/set-up-
 import { createVaultKey } from '../../../../services/payments/src/people/vault/vault.ts'
 import { depositCalls } from '../../../../services/payments/src/store/onchain/contract.ts'
 import { findOrders } from '../../../../services/payments/src/store/orders.ts'
+import { sendAndWait } from '../../../support/anvil.ts'
 import { eventually } from '../../../support/process.ts'
 import { startRecords } from '../../cli/records.ts'
 import { seller } from '../premiums/seller.ts'
@@ -51,9 +52,9 @@ export async function startRunsBridge(pollMs = 100) {
   const asset = world.manifest.assets['nxUSD'] ?? expect.fail()
   await suite(rpc, world.manifest).announceCommittee(operators.map(({ address }) => keccak256(address)))
   await clock.moveBy(30 * DAY)
-  await rpc.walletOf(deployer).sendTransaction({ to: seller.address, value: parseEther('1') })
+  await sendAndWait(rpc, deployer, { to: seller.address, value: parseEther('1') })
   const send = (call: Omit<PlannedCall, 'label'>, from: Account = deployer) =>
-    rpc.walletOf(from).sendTransaction({ to: call.address, data: encodeFunctionData(call) })
+    sendAndWait(rpc, from, { to: call.address, data: encodeFunctionData(call) })
   const mint = (to: Hex, assets: bigint) =>
     send({
       address: asset,

@@ -22,6 +22,7 @@ import { createVaultKey, openVault } from '../../../../services/payments/src/peo
 import { readInboxes } from '../../../../services/payments/src/store/onchain/contract.ts'
 import { signingChain } from '../../../../services/payments/src/store/onchain/signature.ts'
 import { findOrders } from '../../../../services/payments/src/store/orders.ts'
+import { sendAndWait } from '../../../support/anvil.ts'
 import { eventually } from '../../../support/process.ts'
 import { startRecords } from '../../cli/records.ts'
 import { poolsOn, seller } from '../premiums/seller.ts'
@@ -91,8 +92,7 @@ describe("the officers' decisions, through a running bridge and committee (long)
     for (const to of await readInboxes(network, people.map(recipientOf).map(recipientIdOf)))
       await poolsOn(rpc, world).mint(to, 10n ** 6n)
     await poolsOn(rpc, world).mint(seller.address, 10n ** 7n)
-    for (const { address: to } of [seller, manager])
-      await rpc.walletOf(deployer).sendTransaction({ to, value: parseEther('1') })
+    for (const { address: to } of [seller, manager]) await sendAndWait(rpc, deployer, { to, value: parseEther('1') })
     await world.act(seller, 'fiat', 'deposit', '10 nxUSD')
     const inVault = ['--vault', places.vault.folder, '--vault-key', places.vault.keyFile]
     const order = `fiat order --approver ${manager.address} --provider ${seller.address} --template mobile-money --rate 100 --key-env THE_KEY`
