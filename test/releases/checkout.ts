@@ -29,6 +29,6 @@ export function layRelease(commit: string, folder: string): void {
     if (name !== '@nexus') symlinkSync(path.resolve('node_modules', name), path.join(modules, name))
   for (const file of globSync('{services,oracles,deploy}/**/package.json', { cwd: folder })) {
     const { name } = JSON.parse(readFileSync(path.join(folder, file), 'utf8')) as { name: string }
-    symlinkSync(path.resolve(folder, path.dirname(file)), path.join(modules, name))
+    if (name.startsWith('@nexus/')) symlinkSync(path.resolve(folder, path.dirname(file)), path.join(modules, name))
   }
 }
