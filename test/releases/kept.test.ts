@@ -1,15 +1,30 @@
+import { hash } from 'node:crypto'
 import { expect } from 'chai'
 import { nexus } from '../support/nexus.ts'
 import { isCorrected } from './kept/corrected.ts'
 import { missing, runLine, type Workplace } from './kept/results.ts'
-import { hasRecord, inFolder, type Kept, onChain, readRecord } from './kept/workplace.ts'
+import { type Files, hasRecord, inFolder, type Kept, onChain, readRecord } from './kept/workplace.ts'
 import { isLater, type Release, releases } from './releases.ts'
 
-async function replay(release: Release, workplace: Workplace, { results }: Kept): Promise<void> {
+/** These read the file that they name and its tables, and write nothing. */
+const BACKTEST = /^cover (?:backtest|check) (\S+)$/
+const backtests = new Map<string, unknown>()
+
+/** Most releases kept the same designs and tables, so today's result of each is computed once, and compared with every record. */
+async function runOnce(workplace: Workplace, line: string, files: Files): Promise<unknown> {
+  const named = files[BACKTEST.exec(line)?.[1] ?? '']
+  if (named === undefined) return runLine(workplace, line)
+  const tables = Object.entries(files).filter(([name]) => name.endsWith('.csv'))
+  const key = hash('sha256', JSON.stringify([line, named, tables]))
+  if (!backtests.has(key)) backtests.set(key, await runLine(workplace, line))
+  return backtests.get(key)
+}
+
+async function replay(release: Release, workplace: Workplace, { files, results }: Kept): Promise<void> {
   expect(Object.keys(results)).to.have.length.above(5)
   const found: string[] = []
   for (const [line, was] of Object.entries(results)) {
-    const now = await runLine(workplace, line)
+    const now = await runOnce(workplace, line, files)
     const changes =
       now instanceof Error ? [now.message] : missing(was, now).filter(change => !isCorrected(release, line, change))
     found.push(...changes.slice(0, 5).map(change => `nexus ${line}: ${change}`))
