@@ -14,19 +14,22 @@ export interface Facts {
   reports: Record<string, unknown>
   /** The counts of `nexus fiat sales`, which needs the node. */
   sales: Record<string, number>
+  /** The cookie that ties the officer's login on the desk to her browser. The fifth release had no desk. */
+  login?: string
 }
 
 const REPORTS = [
   'fiat show',
   'pay show',
+  'pay close 2027-02 --by officer',
   'pool show $POOL --season',
   'pool show $FACILITY',
-  'pool show $FLOOD_POOL',
+  'pool show $CITY_POOL',
   'nvm seats',
   'nvm show --decision $DECISION',
   'rail show',
   'residents show $REGISTER',
-  'round show $ROUND',
+  'round show $CITY_ROUND',
 ]
 
 /** Long fields that repeat others, or the files in the folder. */
@@ -48,9 +51,10 @@ export async function readFacts(user: User, sales: string): Promise<Facts> {
   const second = await readReports()
 
   const variables = [...user.read('.shell').matchAll(/^(\w+)=(0x\w+|\d+)$/gm)]
-  const count = (stage: string): number => JSON.parse(user.read(`${stage}.json`)).orders.length
-  const owed = await user.type(`${ORDER} --out owed.json --dry-run --json 2>/dev/null`)
+  const count = (stage: string): number => JSON.parse(user.read(`${stage}.json`)).run.run.count
+  const owed = await user.type(`${ORDER} --out owed.json --retry --dry-run --json 2>/dev/null`)
   const rows = user.read('orders.csv').trim().split(/\r?\n/).slice(1)
+  const { cookies }: { cookies: { name: string; value: string }[] } = JSON.parse(user.read('.browser-Olive.json'))
   return {
     ids: Object.fromEntries(variables.map(([, name, value]) => [name, value])),
     orders: rows.map(row => {
@@ -66,5 +70,6 @@ export async function readFacts(user: User, sales: string): Promise<Facts> {
     },
     reports: Object.fromEntries(REPORTS.map(line => [line, promised(first[line], second[line], isPromised)])),
     sales: JSON.parse(sales).sales,
+    login: `nexus-pay=${cookies.find(({ name }) => name === 'nexus-pay')?.value}`,
   }
 }

@@ -10,11 +10,18 @@ import { expect } from 'chai'
 import { erc20Abi, getAddress } from 'viem'
 import { computePayout } from '../../support/maize.ts'
 import { WITHIN_MS } from '../../support/process.ts'
+import { isCorrected } from '../kept/corrected.ts'
 import { missing } from '../kept/results.ts'
 import type { Programme } from './open.ts'
 
-const ORDER = 'fiat order --approver $MANAGER --provider $SELLER --template pawapay --rate 129'
+export const ORDER = 'fiat order --approver $MANAGER --provider $SELLER --template pawapay --rate 129'
 const POLL_MS = 2_500
+/** The practice phone company records a payout to this ending, and then fails it. */
+const NO_WALLET = '01'
+
+/** The dollars that the practice world gave each person. */
+export const FAUCET = 10_000_000
+export const usd = (dollars: number) => BigInt(Math.round(dollars * 1e6))
 
 export function observe(programme: Programme) {
   const rpc = localRpc(programme.expand('$NEXUS_RPC'))
@@ -23,6 +30,24 @@ export function observe(programme: Programme) {
     readLines(name)
       .slice(1)
       .map(line => line.split(','))
+
+  /** Today's commands say what the release said when the recording ended. */
+  async function expectRecordedFacts(): Promise<void> {
+    const changes: string[] = []
+    for (const [line, was] of Object.entries(programme.facts.reports))
+      for (const change of missing(was, await programme.run(line)))
+        if (!isCorrected(programme.release, line, change)) changes.push(`nexus ${line}: ${change}`)
+    expect(changes).to.deep.equal([])
+
+    await programme.run('fiat show --out today.csv')
+    const orders = readRows('today.csv').map(([person, shillings, , state, , , orderId]) => ({
+      person,
+      shillings,
+      state,
+      orderId,
+    }))
+    expect(orders).to.have.deep.members(programme.facts.orders)
+  }
 
   const addressOf = (name: string) => getAddress(programme.expand(name))
   const readBalance = (account: string) =>
@@ -74,7 +99,9 @@ export function observe(programme: Programme) {
     const records: { payoutId: string; phone: string; amount: string }[] = readLines('world/payouts.jsonl').map(line =>
       JSON.parse(line),
     )
-    return [...new Map(records.map(one => [one.payoutId, one])).values()]
+    return [...new Map(records.map(one => [one.payoutId, one])).values()].filter(
+      ({ phone }) => !phone.endsWith(NO_WALLET),
+    )
   }
 
   /** @returns for each district, its rain from one day of 2027 to another. After `end` it is 5 mm a day, which pays nothing */
@@ -92,17 +119,25 @@ export function observe(programme: Programme) {
     return districts
   }
 
-  /** Each farmer has one payment for each phase that paid, and each is what the term sheet adds in that phase. */
-  async function expectPayments(phaseEnds: readonly string[]): Promise<void> {
+  /**
+   * Each farmer has one payment for each phase that paid, and each is what the term sheet adds in that phase.
+   * @param options `late` names a farmer who got the first phase with the second. `others` are the phones of people who are no farmers
+   */
+  async function expectPayments(
+    phaseEnds: readonly string[],
+    { late, others = [] }: { late?: string; others?: readonly string[] } = {},
+  ): Promise<void> {
     const phases = await Promise.all(phaseEnds.map(readRain))
-    const payouts = readPayouts()
+    const payouts = readPayouts().filter(({ phone }) => !others.includes(`+${phone}`))
     const newNumbers = readRows('north.csv')
     const farmers = ['north.csv.old', 'south.csv'].flatMap(readRows)
     let count = 0
     for (const [, name, phone, district = '', insured] of farmers) {
       const phones = [phone, newNumbers.find(row => row[1] === name)?.[2]]
       const paid = payouts.filter(one => phones.includes(`+${one.phone}`))
-      const totals = phases.map(rain => computePayout(rain.get(district) ?? expect.fail(district)))
+      const totals = phases
+        .slice(name === late ? 1 : 0)
+        .map(rain => computePayout(rain.get(district) ?? expect.fail(district)))
       const due = totals.map((total, n) => ((total - (totals[n - 1] ?? 0)) * Number(insured)) / 10_000).filter(Boolean)
       expect(paid, name).to.have.length(due.length)
       // An order rounds down to the cent.
@@ -125,6 +160,7 @@ export function observe(programme: Programme) {
     waitUntilPaid,
     readPayouts,
     expectPayments,
+    expectRecordedFacts,
   }
 }
 export type Observer = ReturnType<typeof observe>

@@ -12,7 +12,7 @@ import { type Release, recorded } from '../releases.ts'
 import { unpackFolder } from './archive.ts'
 import type { Facts } from './facts.ts'
 import { ARCHIVE, FACTS } from './files.ts'
-import { claimPorts, NODE_PORT } from './ports.ts'
+import { claimPorts, NODE_PORT, SITE_HOST } from './ports.ts'
 
 const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
 const hasEnded = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
@@ -45,20 +45,26 @@ export async function openProgramme(release: Release) {
     if (hasEnded(child)) throw new Error(`the ${name} ended: ${read(`${name}.log`).slice(-2_000)}`)
   }
 
+  async function stopLast(): Promise<void> {
+    const child = children.pop()
+    if (!child || hasEnded(child)) return
+    child.kill()
+    await once(child, 'exit')
+  }
+
   /** Stops node and world, and deletes the folder. */
   async function close(): Promise<void> {
-    for (const child of children.splice(0).reverse()) {
-      if (hasEnded(child)) continue
-      child.kill()
-      await once(child, 'exit')
-    }
+    while (children.length > 0) await stopLast()
     rmSync(folder, { recursive: true, force: true })
   }
 
   try {
     unpackFolder(path.join(release.folder, ARCHIVE), folder)
     await start('world', ['up', '--world'], () => read('world.log').includes('The practice world is ready'))
-    const shell = execFileSync('bash', ['-c', '. world/env.sh; . ./people.sh; env'], { cwd: folder, env })
+    const shell = execFileSync('bash', ['-c', '. world/env.sh; [ -f people.sh ] && . ./people.sh; env'], {
+      cwd: folder,
+      env,
+    })
     for (const [, name = '', value] of `${shell}`.matchAll(/^(\w+)=(.*)$/gm)) env[name] = value
   } catch (error) {
     await close()
@@ -67,6 +73,7 @@ export async function openProgramme(release: Release) {
 
   const expand = (text: string) => text.replace(/\$(\w+)/g, (whole, name) => env[name] ?? whole)
   return {
+    release,
     facts,
     folder,
     env,
@@ -79,6 +86,11 @@ export async function openProgramme(release: Release) {
       const result = await runLine({ run: nexus, cwd: folder, env: { ...env, ...key } }, expand(line))
       if (result instanceof Error) throw new Error(`nexus ${line}: ${result.message}`)
       return result as T // the caller knows the command
+    },
+    /** Serves the lists of runs without the node, which would go on with the payments. */
+    async withSite(work: () => Promise<void>): Promise<void> {
+      await start('site', ['node', 'site', 'site', '--listen', SITE_HOST], () => read('site.log').includes(SITE_HOST))
+      await work().finally(stopLast)
     },
     startNode: () =>
       start('node', ['node', 'run'], async () => Boolean(await getJson(`http://127.0.0.1:${NODE_PORT}/ready`))),

@@ -5,11 +5,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { installTarball } from '../../support/installed.ts'
 import { WITHIN_MS } from '../../support/process.ts'
-import { claimPorts, NODE_PORT, WORLD_PORTS } from './ports.ts'
+import { claimPorts, NODE_PORT, SITE_HOST, WORLD_PORTS } from './ports.ts'
 
 /** The release's own reader of its guide. */
 interface Reader {
-  progress: { servers: { expected: string[] }[] }
+  progress: { servers: { text: string; expected: string[] }[] }
   type(text: string): { status: number | null; stdout: string }
   follow(page: string): Promise<void>
   resume(): Promise<void>
@@ -51,8 +51,6 @@ export async function openUser(checkout: string, work: string) {
 
   async function start(): Promise<void> {
     if (isStarted) return
-    const [world] = reader.progress.servers
-    if (world) world.expected = ['The practice world is ready'] // the page also has its first date
     await reader.resume()
     isStarted = true
   }
@@ -102,18 +100,18 @@ export async function openUser(checkout: string, work: string) {
         const document = JSON.parse(read(name))
         write(name, { ...document, ...change(document) })
       }),
-    /** Types a page of the guide, up to a heading. */
-    follow: (page: string, until?: string) =>
-      once(`follow ${page}`, () => {
-        const [text = ''] = readPage(`guide/${page}`).split(`\n## ${until}\n`)
-        const file = path.join(work, `${page.replace('*', '')}.md`)
-        writeFileSync(file, text)
-        return reader.follow(file)
-      }),
-    /** The world starts again with the next step. */
+    /** Types sections of a page of the guide. */
+    async follow(page: string, ...headings: string[]): Promise<void> {
+      for (const heading of headings)
+        await once(`follow ${page}#${heading}`, () => reader.follow(`${checkout}/docs/guide/${page}.md#${heading}`))
+    },
+    /** The world starts again with the next step. So does the site, from which commands read the lists of runs. */
     async stopNode(): Promise<void> {
       await reader.close()
-      reader.progress.servers.splice(1)
+      reader.progress.servers.splice(1, 1, {
+        text: `nexus node site site --listen ${SITE_HOST} &`,
+        expected: ['the site is at'],
+      })
       write('.progress', reader.progress)
       isStarted = false
     },

@@ -19,8 +19,8 @@ import { openSeals } from '../../../../services/payments/src/policies/seals.ts'
 import { openLedger, paymentsOf } from '../../../../services/payments/src/store/ledger.ts'
 import { railView } from '../../../../services/payments/src/store/transfers.ts'
 import { unpackFolder } from '../../../releases/programme/archive.ts'
-import { ARCHIVE, withProgramme } from '../../../releases/programme/files.ts'
-import { releases } from '../../../releases/releases.ts'
+import { ARCHIVE } from '../../../releases/programme/files.ts'
+import { releaseNamed, releases } from '../../../releases/releases.ts'
 import { runFolderFiles } from '../../../releases/run-folder.ts'
 import { quickly } from '../../../support/process.ts'
 import { useFolder } from '../privacy/world.ts'
@@ -84,7 +84,7 @@ describe('the migration into the book', () => {
     const file = () => at('node/payments/bridge.json')
     let config: Config
     beforeEach(() => {
-      unpackFolder(path.join(withProgramme.find(({ name }) => name === 'fifth')?.folder ?? '', ARCHIVE), at())
+      unpackFolder(path.join(releaseNamed('fifth').folder, ARCHIVE), at())
       config = readBridgeConfig(file())
     })
 
