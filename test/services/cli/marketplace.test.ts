@@ -9,8 +9,7 @@ import { getCover } from '@nexus/lib/actions/get-cover'
 import { getPackTemplates } from '@nexus/lib/actions/get-pack-templates'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { type Abi, type Address, createWalletClient, type Hex, http } from 'viem'
-import { privateKeyToAccount } from 'viem/accounts'
+import type { Abi, Address, Hex } from 'viem'
 import { nexus } from '../../support/nexus.ts'
 import { type StaticHost, staticHost } from '../../support/static-host.ts'
 import { type Edit, lakeFiles, lakeTable, toZip } from '../evidence/marketplace/fixture.ts'
@@ -49,10 +48,7 @@ describe('the marketplace (long)', function () {
     JSON.parse((await attempt(`${line} --json`, who)).stderr || '{}').code
   /** Calls a contract without the SDK's checks. */
   const send = (contract: { address: Address; abi: Abi }, functionName: string, ...args: unknown[]) =>
-    createWalletClient({
-      account: privateKeyToAccount(seller.privateKey),
-      transport: http(world.chain.url),
-    }).writeContract({ ...contract, functionName, args, chain: null })
+    world.rpc.send(seller, { ...contract, functionName, args })
   const buyDirectly = (offer: number) =>
     send(coverPoolsOf(world.manifest), 'buy', BigInt(cover(offer)), USD, seller.address)
   const describeCover = (coverId: Hex) => getCover(world.rpc.client, { manifest: world.manifest, coverId })

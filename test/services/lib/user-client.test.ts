@@ -150,7 +150,7 @@ describe("the SDK with a client from the user's own copy of viem", () => {
     const wallet = inWallet(async request => {
       if (request.method === 'eth_sendTransaction') return hash
       if (request.method !== 'eth_getTransactionByHash') return node(request)
-      await node({ method: 'eth_sendTransaction', params: [{ from, to: from, nonce }] })
+      await node({ method: 'eth_sendTransactionSync', params: [{ from, to: from, nonce }] })
       return { hash, from: from.toLowerCase(), to: world.asset, nonce, value: '0x0', input: '0x', blockNumber: null }
     })
     expect(await failure(send(wallet))).to.include({ code: 'replaced' })
