@@ -328,6 +328,7 @@ describe('sending a payment (long)', () => {
 
   it('offers more for a payment that it resumes, if fees have risen', async () => {
     const to = holderFor('repriced')
+    await world.rpc.request('evm_mine') // Anvil suggests the last block's tip, and after an empty block 1 gwei
     await losePayment(to)
     void endpoint.arm({ tip: toHex(parseGwei('20')) })
     const [sent] = await transfers(to, [5n])
