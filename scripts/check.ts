@@ -141,6 +141,8 @@ async function runStep(step: Step): Promise<Result> {
       NODE_COMPILE_CACHE: path.join(root, '.nexus', 'compile-cache', 'steps'),
       // Hardhat's chain keeps the memory that it has freed: giving it back after each transaction takes a twentieth of the time.
       MIMALLOC_PURGE_DELAY: '-1',
+      // TypeScript's compiler is a Go program. Fewer garbage collections save a fifth of its time.
+      GOGC: '400',
       ...step.env,
     },
   })

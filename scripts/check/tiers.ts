@@ -15,17 +15,29 @@ export const findTests = (...names: string[]): string[] =>
 
 /** Every file that takes fewer processor seconds runs in the CI. */
 export const CI_SECONDS = 60
-/** `npm test` runs a file with a chain only if it takes fewer. */
+/** `npm test` runs the files that take fewer, and need no browser. */
 const QUICK_SECONDS = 6
 
 /** Whole runs of the product. They never run in `npm test`. */
 export const journeys = findTests('{deep,e2e,more,package,proofs}/**/*')
 
 /** The CI runs these whatever they cost. */
-const longInCi = findTests('e2e/{main-job,tour}', 'more/guide', 'package/install')
+const longInCi = findTests(
+  'e2e/{main-job,tour}',
+  'dapp/{passkeys,pools}',
+  'more/{guide,releases/programme}',
+  'package/install',
+)
 
 /** `npm test` runs these whatever they cost. */
-const longInQuick = findTests('{contracts,oracles,project,releases}/**/*')
+const longInQuick = findTests(
+  '{contracts,oracles,project,releases}/**/*',
+  'services/cli/{many-places,pool-money,quantum-safe-seat,rail,residents,six-sectors/playbooks,units}',
+  'services/{cover/terms/price-properties,evidence/{aep/recompute,scope/cumulative},governance/establish}',
+  'services/lib/{duties/{rails,round},pools}',
+  'services/payments/{book/migration,payouts,premiums/policies,run-orders}',
+  'services/{payout/keeper/pool-covers,runtime/{backup/lost-server,woken}}',
+)
 
 const findNeeds = openReferences(root, 'test/')
 
@@ -36,7 +48,6 @@ export const imports = (file: string, pattern: RegExp): boolean =>
     .some(name => pattern.test(name))
 
 const BROWSER = /^test\/dapp\/support\/chromium\.ts$/
-const CHAIN = /^(hardhat(\/hre)?|test\/support\/(anvil|postgres)\.ts|services\/runtime\/src\/localchain\/spawn\.ts)$/
 /** The CI lacks the programs of `install-tools.sh --deep`. */
 const DEEP_PROGRAMS = /^scripts\/tools\.ts$/
 
@@ -55,8 +66,7 @@ export function getTier(file: string, seconds = findSeconds(nameTest(file)) ?? 0
   if (longInQuick.includes(file)) return quick
   if (longInCi.includes(file)) return 'more'
   if (seconds >= CI_SECONDS || (journeys.includes(file) && imports(file, DEEP_PROGRAMS))) return 'deep'
-  if (journeys.includes(file) || imports(file, BROWSER)) return 'more'
-  return seconds >= QUICK_SECONDS && imports(file, CHAIN) ? 'more' : quick
+  return seconds >= QUICK_SECONDS || journeys.includes(file) || imports(file, BROWSER) ? 'more' : quick
 }
 
 /** Quick files that run a whole network. `--changed` runs them only for the packages that they import themselves. */

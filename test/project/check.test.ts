@@ -77,7 +77,7 @@ describe('the runner of all checks', () => {
     expect(files.map(file => getTier(file, 1))).to.deep.equal(['more', 'quick', 'quick'])
   })
 
-  it('gives a file its tier by its cost, and by whether it needs a chain or a browser', () => {
+  it('gives a file its tier by its cost, and by whether it needs a browser', () => {
     const tiersOf = (name: string) => [1, 59, 60].map(seconds => getTier(`test/${name}.test.ts`, seconds)).join()
     expect(tiersOf('services/cli/seats')).to.equal('quick,more,deep')
     expect(tiersOf('dapp/pages')).to.equal('more,more,deep')

@@ -16,7 +16,7 @@ const { governor, holders, sponsor, operators } = accounts
 const [household] = holders
 const WHY = ['--reason', 'the station reported 3.5 mm']
 
-describe('a dispute by command', () => {
+describe('a dispute by command (long)', () => {
   let w: RecordsWorld
   let token: { address: Hex; abi: typeof testStablecoinAbi }
   const { report } = samplePack()

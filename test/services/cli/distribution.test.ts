@@ -15,7 +15,7 @@ const DAY = 86_400
 const HOUSEHOLDS = 120
 const accountOf = (n: number): `0x${string}` => `0x${id(`household ${n}`).slice(2, 42)}`
 
-describe('nexus distribution', () => {
+describe('nexus distribution (long)', () => {
   let world: RecordsWorld
   let asset: `0x${string}`
   let holder: `0x${string}`

@@ -15,7 +15,7 @@ const table = (places: readonly string[], share: (year: number, place: string) =
     )
     .join('')}`
 
-describe('results that can hardly be true', () => {
+describe('results that can hardly be true (long)', () => {
   let cwd: string
   before(() => {
     cwd = mkdtempSync(path.join(tmpdir(), 'nexus-implausible-'))

@@ -14,7 +14,7 @@ import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.
 const { underwriter, sponsor, keeper, holders } = accounts
 const [holder] = holders
 
-describe('nexus policy', () => {
+describe('nexus policy (long)', () => {
   let world: World
   let folder: string
   let manifest: string

@@ -14,7 +14,7 @@ import { nexus } from '../../support/nexus.ts'
 const figuresOf = ({ figures }: Report): Record<string, number> =>
   Object.fromEntries(figures.map(({ id, value }) => [id, Number(value)]))
 
-describe('nexus report', () => {
+describe('nexus report (long)', () => {
   it('accounts for all money of earlier pools and policies, and counts disputes and complaints', async () => {
     const release = releaseNamed('second')
     const folder = await mkdtemp(path.join(tmpdir(), 'nexus-report-'))

@@ -23,7 +23,7 @@ const USD = 1_000_000n
 const history = 'date,rain (mm)\n2023-03-02,1.0\n2024-03-02,0.5\n2025-03-02,46.0\n2026-03-02,9.0\n'
 const design = { name: 'rain', season: '03-02..03-02', pays: 'from 20 mm: 40 %; from 40 mm: 100 %', limit: '1000 USD' }
 
-describe('nexus/testing', () => {
+describe('nexus/testing (long)', () => {
   let connection: NetworkConnection
   let nexus: Awaited<ReturnType<typeof deployNexus>>
   let cover: { manifest: typeof nexus.manifest; coverId: Hex }

@@ -29,7 +29,7 @@ const OFFICERS =
   /^\w+ \/(sell|policies|complaints|months|lists|payees|payouts|register|sealing|rates|payments\/:id\/propose|imports\/:id\/(cash|send|files?|refresh|reply|refused|texts|rate|fees))\b/
 const OPEN = /^\/(join\/:secret|sign-in|sign-out|style\.css)$/
 
-describe('access to the desk', () => {
+describe('access to the desk (long)', () => {
   let ledger: Store
   let desk: TestDesk
   beforeEach(() => {

@@ -21,7 +21,7 @@ import { programme } from './programme-world.ts'
 const HEADER = 'id,name,phone,amount'
 const TWO = `${HEADER}\n1,Ann,0712345021,10\n2,Ben,0712345022,20`
 
-describe('payments at the desk', () => {
+describe('payments at the desk (long)', () => {
   let folder: string
   let ledger: Store
   let desk: TestDesk

@@ -35,7 +35,7 @@ const { operators, governor, deployer, sponsor } = accounts
 const honest = operators.at(-1) as Account
 const me = honest.address.toLowerCase() as Hex
 
-describe('a relayer that disputes false evidence', () => {
+describe('a relayer that disputes false evidence (long)', () => {
   let w: RecordsWorld
   let database: Store
   let contract: Hex

@@ -20,7 +20,7 @@ import { receives, useKeeper } from './running.ts'
 const { time } = networkHelpers
 const SUM = 0
 
-describe('a keeper of pools of the second version', () => {
+describe('a keeper of pools of the second version (long)', () => {
   const keeper = useKeeper()
   let w: Bonded
   beforeEach(async () => {

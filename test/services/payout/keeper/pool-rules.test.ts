@@ -80,7 +80,7 @@ async function flooded() {
   return { w, fees, cover, lie }
 }
 
-describe('a keeper follows the rules of its pools', () => {
+describe('a keeper follows the rules of its pools (long)', () => {
   const keeper = useKeeper()
   const holderHas = async (w: Bonded, units: number) => {
     const { holder } = await people()

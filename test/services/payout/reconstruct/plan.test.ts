@@ -27,7 +27,7 @@ const plan: Rain = {
   ],
 }
 
-describe('a payout that a plan for early action has released', () => {
+describe('a payout that a plan for early action has released (long)', () => {
   let world: World
   before(async () => {
     world = await startChain(undefined, plan)
