@@ -184,7 +184,8 @@ function world({ rpc, clock, folder, rain, access, registry, termsStore, book, p
 
   const sendRaw = async (transaction: { to?: Hex; data: Hex }): Promise<Hex> => {
     const { address: from } = accounts.deployer
-    const hash = (await rpc.request('eth_sendTransaction', { from, ...transaction })) as Hex
+    const gas = toHexNumber(2 ** 24) // an estimate would starve the call of a carrier that ignores its failure
+    const hash = (await rpc.request('eth_sendTransaction', { from, gas, ...transaction })) as Hex
     const { contractAddress, status } = await rpc.client.waitForTransactionReceipt({ hash })
     if (status !== 'success') throw new Error(`${hash} reverted`)
     return contractAddress ?? '0x'
