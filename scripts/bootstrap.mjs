@@ -2,7 +2,7 @@
 //   node scripts/bootstrap.mjs SCRIPT [ARGUMENT …]
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { fail, installPackages, rightNode, run, say } from '../services/runtime/src/install.mjs'
+import { fail, installPackages, linkFetchedNode, rightNode, run, say } from '../services/runtime/src/install.mjs'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
 /** The command `nexus`, which needs no packages for development. */
@@ -18,4 +18,5 @@ try {
   say(error.message)
   fail('install-failed', 'npm did not succeed (see above). Is the npm registry reachable?', 75)
 }
+linkFetchedNode(root, node)
 run(node, path.join(root, script), args)

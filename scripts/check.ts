@@ -8,6 +8,7 @@ import { availableParallelism, getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { findBase, narrowSteps, readChange } from './affected.ts'
+import { isBuildCurrent } from './build/hash.ts'
 import { nameTest, parseFileSeconds, recordCosts } from './check/costs.ts'
 import { describeFailure } from './check/failure.ts'
 import { openPassed, type Result } from './check/passed.ts'
@@ -60,7 +61,8 @@ const isAfterCi = values['after-ci'] || values.shard !== undefined
 if (isAfterCi && (!values.deep || values.full))
   exit(2, `--after-ci and --shard work only with \`${COMMANDS.deep}\`, and without --full`)
 const [, shard = 0, shards = 0] = /^(\d\d?)\/(\d\d?)$/.exec(values.shard ?? '1/1')?.map(Number) ?? []
-if (shard < 1 || shard > shards) exit(2, `invalid --shard "${values.shard}": write 2/6 for the second of six`)
+if (shard < 1 || shard > shards)
+  exit(2, `invalid --shard "${values.shard}": write 2/6 for the second of six, with at most 99 shards`)
 if (values.record && (values.full || readChildSeconds() === null))
   exit(2, '--record works only on Linux, and without --full')
 
@@ -194,6 +196,8 @@ if (values.list) {
 }
 
 mkdirSync(logs, { recursive: true })
+if (steps.some(({ name }) => name === BUILD) && !isBuildCurrent(root))
+  console.log('Contracts or their settings differ from the last `npm run build`. Compiling them can take minutes.')
 const began = Date.now()
 // The quick tier ends first: later steps write packages and types, which the linters must not see half written.
 const isEarly = (step: Step) => step.tier === 'quick' || tier === 'quick'

@@ -1,17 +1,15 @@
 // npm runs this after an install and before it packs, also for a package from git. Without development dependencies it builds nothing.
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
-import { hasDevPackages, recordInstall, rightNode, run } from '../services/runtime/src/install.mjs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import {
+  hasDevPackages,
+  linkFetchedNode,
+  recordInstall,
+  rightNode,
+  run,
+  say,
+} from '../services/runtime/src/install.mjs'
 import './compat.mjs'
-
-/** `npx` looks in this folder first, so `npx hardhat` and `npx mocha` run on the Node that was fetched. */
-function linkFetchedNode(node) {
-  const link = 'node_modules/.bin/node'
-  if (!node.startsWith(path.resolve('.node') + path.sep) || existsSync(link)) return
-  rmSync(link, { force: true }) // its target may be gone
-  symlinkSync(path.relative(path.dirname(link), node), link)
-}
 
 /** npm 10, which comes with Node 20 and 22, drops the fields `libc` from the lock file. If that is the only change, this undoes it. */
 function restoreLockFile() {
@@ -26,9 +24,11 @@ const { npm_command: command, NEXUS_BOOTSTRAP: isBootstrap } = process.env
 if (command === 'install') restoreLockFile()
 if (hasDevPackages('.')) {
   const node = rightNode('.node')
-  linkFetchedNode(node)
+  linkFetchedNode('.', node)
   if (!isBootstrap && ['ci', 'install'].includes(command))
-    process.once('exit', status => status === 0 && recordInstall('.'))
+    process.once('exit', status =>
+      status === 0 ? recordInstall('.') : say('the build failed. If an earlier install was interrupted, run `npm ci`'),
+    )
   run(node, 'scripts/package.ts', isBootstrap ? ['--node-only'] : [])
 } else if (command === 'pack') {
   process.argv.push('scripts/package.ts')

@@ -92,6 +92,17 @@ describe('a checkout', () => {
       )
       prepare('--require', './old.cjs')
       expect(realpathSync(at('node_modules/.bin/node'))).to.equal(at(fetched))
+
+      rmSync(at('node_modules/.bin/node')) // as after an install on a newer Node
+      run(process.execPath, ['--require', './old.cjs', 'scripts/bootstrap.mjs', 'scripts/compat.mjs'])
+      expect(realpathSync(at('node_modules/.bin/node'))).to.equal(at(fetched))
+    })
+
+    it('says how to mend an install whose build fails', () => {
+      write('scripts/package.ts', 'process.exit(135)')
+      expect(run(process.execPath, ['scripts/prepare.mjs'], { npm_command: 'install' }).stderr).to.include(
+        'run `npm ci`',
+      )
     })
 
     it("gets back what npm 10 drops from the lock file, and keeps a developer's change", () => {

@@ -44,14 +44,16 @@ function circles(imports: ReadonlyMap<string, readonly string[]>): string[] {
 describe('modules', () => {
   it('do not import each other in a circle', () => {
     const files = globSync('{services,deploy}/**/*.ts', { exclude: ['**/node_modules', '**/generated'] })
+    const { resolve } = createRequire(import.meta.url)
+    const locate = (file: string, from: string) =>
+      from.startsWith('.') ? path.resolve(file, '..', from) : resolve(from)
     const imports = new Map(
       files.map(file => {
         const found = readFileSync(file, 'utf8').matchAll(/^(?:import|export)\b[^;'"]*?from '([^']+)'/gm)
-        const resolve = createRequire(path.resolve(file)).resolve
         return [
           file,
           [...found].flatMap(([, from = '']) =>
-            /^(\.|@nexus\/)/.test(from) ? path.relative(process.cwd(), resolve(from)) : [],
+            /^(\.|@nexus\/)/.test(from) ? path.relative(process.cwd(), locate(file, from)) : [],
           ),
         ]
       }),

@@ -2,7 +2,7 @@
 // Everything it says goes to stderr, so that a command's stdout stays its own.
 import { spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { constants, homedir } from 'node:os'
 import path from 'node:path'
 
@@ -92,6 +92,14 @@ export function rightNode(folder) {
   }
   if (!isRight()) fail('no-node', `Node ${version} could not be installed for ${platform} (see above); ${ask}`, 75)
   return node
+}
+
+/** `npx` looks in a checkout's `node_modules/.bin` first, so `npx hardhat` and `npx mocha` run on the Node that was fetched. */
+export function linkFetchedNode(root, node) {
+  const link = path.join(root, 'node_modules/.bin/node')
+  if (!hasDevPackages(root) || !node.startsWith(path.resolve(root, '.node') + path.sep) || existsSync(link)) return
+  rmSync(link, { force: true }) // its target may be gone
+  symlinkSync(path.relative(path.dirname(link), node), link)
 }
 
 /** The file that says which packages a checkout has, and its possible contents. */
