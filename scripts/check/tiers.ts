@@ -23,10 +23,11 @@ export const journeys = findTests('{deep,e2e,more,package,proofs}/**/*')
 
 /** The CI runs these whatever they cost. */
 const longInCi = findTests(
-  'e2e/{main-job,tour}',
+  'e2e/{main-job,subgraph-directory,tour}',
   'dapp/{passkeys,pools}',
-  'more/{guide,releases/programme}',
+  'more/{guide,lies/lies,releases/programme}',
   'package/install',
+  'services/cover/sale/sale',
 )
 
 /** `npm test` runs these whatever they cost. */

@@ -33,7 +33,7 @@ const OFFERED = 100_000_000n // 100
 const { operators, keeper, holders, depositors, governor } = accounts
 const [household] = holders
 
-describe('a household harmed by false evidence, on a chain with EvidenceBonds', () => {
+describe('a household harmed by false evidence, on a chain with EvidenceBonds (long)', () => {
   let w: RecordsWorld
   let manifest: Manifest
   let suite: Suite

@@ -17,7 +17,7 @@ import { type RecordsWorld, startRecords } from './records.ts'
 const { keeper, sponsor: donor, governor, holders, operators } = accounts
 const [people] = holders
 
-describe('a plan on chain', () => {
+describe('a plan on chain (long)', () => {
   let world: RecordsWorld
   before(async () => {
     world = await startRecords({

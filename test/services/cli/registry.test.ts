@@ -37,7 +37,7 @@ const MODEL = 'quake-max-magnitude'
 const codeHash = (version: string) =>
   models.find((model: { id: string; version: string }) => model.id === MODEL && model.version === version).codeHash
 
-describe('nexus registry', () => {
+describe('nexus registry (long)', () => {
   let world: RecordsWorld
   let feedId: string
   before(async () => {

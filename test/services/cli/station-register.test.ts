@@ -26,7 +26,7 @@ import { type RecordsWorld, startRecords } from './records.ts'
 const DAY = 86_400
 const { governor, sponsor: owner, keeper: checker, underwriter: witness } = accounts
 
-describe('stations in the register on chain, by command', () => {
+describe('stations in the register on chain, by command (long)', () => {
   let w: RecordsWorld
   let site: string
   const field = keccak256(stringToBytes('instruments'))

@@ -8,7 +8,7 @@ import { expect } from 'chai'
 import { eventually } from '../../../support/process.ts'
 import { type Cluster, deliver, type Node, startCluster } from './support/cluster.ts'
 
-describe('a relayer among hostile callers', () => {
+describe('a relayer among hostile callers (long)', () => {
   let cluster: Cluster
   let node: Node
   before(async () => {
