@@ -16,6 +16,7 @@ import { z } from 'zod'
 import { listSecretPlaces } from '../engine/secrets.ts'
 import { names } from './folder.ts'
 import { isObject, listLeaves, readPath } from './overlay.ts'
+import { checkCountry } from './payments/schema.ts'
 import { withRails } from './rails.ts'
 import { listOwnOperators, type NetworkFile, networkSchema, ownOperatorSchema, partnerSchema } from './schema.ts'
 
@@ -53,6 +54,7 @@ export function checkNetworkFile(file: NetworkFile, fileName: string, json?: unk
   const own = listOwnOperators(file)
   const problems = [
     ...findSecrets(json),
+    ...(file.payments ? checkCountry(file.payments) : []),
     ...checkDay('arbiters.until', file.arbiters?.until),
     ...(file.seats ?? []).flatMap(({ until }, n) => checkDay(`seats.${n}.until`, until)),
     ...findRepeats(own.map(({ name }) => name)).map(name => `two operators are named ${name}`),

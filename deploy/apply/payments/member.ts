@@ -2,6 +2,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { feedOf } from '@nexus/payments/formats/orders/order'
+import { TEMPLATE_NAME } from '@nexus/payments/formats/template'
 import { ordersAt } from '@nexus/payments/store/onchain/contract'
 import { address } from '@nexus/runtime/config'
 import type { Hex } from 'viem'
@@ -12,10 +13,7 @@ import type { Settings } from '../overlay.ts'
 /** What the site tells partners. A template goes only by name, so that the site cannot choose a file of theirs. */
 export const providerSchema = z.object({
   address,
-  template: z
-    .string()
-    .regex(/^[a-z-]+$/)
-    .optional(),
+  template: z.string().regex(TEMPLATE_NAME).optional(),
   /** The address with which the programme's officers have lists stored. */
   listKey: address.optional(),
 })

@@ -1,5 +1,6 @@
 /** The section `payments` of the network file. Its fields keep the names and rules that they have in the bridge. */
 
+import { phoneCountries } from '@nexus/kit/destination'
 import { bridgeSchema } from '@nexus/payments/formats/config/bridge'
 import { premiumsSchema } from '@nexus/payments/formats/config/premiums'
 import { signerSchema } from '@nexus/runtime/signer/schema'
@@ -13,6 +14,18 @@ export const gasSchema = z
   .regex(/^(?=.*[1-9])\d{1,9}(\.\d{1,18})?$/, 'an amount of the currency for gas, such as "0.05"')
 
 export const paymentsSchema = z.strictObject({
+  country: z
+    .string()
+    .refine(code => phoneCountries.includes(code), 'the code of a country, such as "SN"')
+    .optional()
+    .describe(
+      'Such as "SN". The currency, the phone numbers and the language of texts follow from it. Default: that of the template',
+    ),
+  currency: z
+    .string()
+    .regex(/^[A-Z]{3}$/, 'the code of a currency, such as "USD"')
+    .optional()
+    .describe("In place of the country's own"),
   template: z.string().min(1).default('pawapay').describe("A provider's name, or a template of your own (.json)"),
   connection: z.string().min(1).describe('The file that says how to reach the provider'),
   signer: signerSchema.optional(),
@@ -35,7 +48,7 @@ export const paymentsSchema = z.strictObject({
       offers: z.array(z.strictObject({ pool: pool.unwrap(), name, ofRail, rate: rate.optional() })).default([]),
       initiator,
       approver,
-      sms: sms.partial({ seller: true }),
+      sms: sms.partial({ seller: true }).extend({ language: sms.shape.language.unwrap().optional() }),
       ussd: ussd.unwrap().omit({ secretFile: true }).optional(),
       shop,
       maxSubsidised,
@@ -45,3 +58,12 @@ export const paymentsSchema = z.strictObject({
   desk: z.boolean().optional().describe('With premiums, the node runs a desk for your team, unless this is false'),
 })
 export type Payments = z.infer<typeof paymentsSchema>
+
+/** The bridge, the members and partners all get the country as part of the template's name, so none can lack it. */
+export const nameTemplate = ({ template, country, currency }: Payments): string =>
+  [template, country, currency].filter(Boolean).join(':')
+
+export function checkCountry({ template, country, currency }: Payments): string[] {
+  if (country === undefined) return currency === undefined ? [] : ['payments.currency needs payments.country']
+  return /[.:]/.test(template) ? [`the template ${template} names its own country: remove payments.country`] : []
+}

@@ -3,6 +3,7 @@
 import { generationOf } from '@nexus/chain/generations'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { bridgeSchema } from '@nexus/payments/formats/config/bridge'
+import { describeCountry } from '@nexus/payments/formats/country'
 import { listKey } from '@nexus/payments/payouts/list-store/protocol'
 import { recipientKeys } from '@nexus/payments/people/vault/entry'
 import { listenSchema, parseConfig } from '@nexus/runtime/config'
@@ -15,7 +16,7 @@ import { mergeSettings } from '../overlay.ts'
 import { createService, readPresent, type Service } from '../service.ts'
 import type { World } from '../world.ts'
 import { describeChain, describeMember, isTemplateFile } from './member.ts'
-import type { Payments } from './schema.ts'
+import { nameTemplate, type Payments } from './schema.ts'
 
 export const BRIDGE = { name: names.payments, role: 'payments' } as const
 export const secretFiles = { sales: 'sales.token', ussd: 'ussd.secret' } as const
@@ -50,7 +51,7 @@ export function describePayments(
   if (!payments) return []
   const formerAccounts = listFormerProviders(world)
   const chain = describeChain(manifest, deps.rpcUrls)
-  const template = isTemplateFile(payments.template) ? locate(payments.template) : payments.template
+  const template = isTemplateFile(payments.template) ? locate(payments.template) : nameTemplate(payments)
   const connection = locate(payments.connection)
   // An empty database could pay or sign twice, so one that a restore has left elsewhere stays there.
   const findDatabase = (service: Pick<Service, 'name' | 'role'>) =>
@@ -82,7 +83,8 @@ export function describePayments(
     return createService(file, member, { ...settings, databaseFile: findDatabase(member) })
   })
 
-  const { premiums, purpose, rate } = payments
+  const { premiums, purpose, rate, country } = payments
+  const language = premiums?.sms.language ?? (country ? describeCountry(country).language : 'en')
   const bridge = createService(file, BRIDGE, {
     account: { keystoreFile: operatorFiles.keystore, passphraseFile: operatorFiles.passphrase },
     formerAccounts,
@@ -100,7 +102,7 @@ export function describePayments(
       manifest: `${rootFrom(manifest)}/${names.site}/${names.published}/${world.newest ? manifestNameOf(generationOf(manifest)) : names.manifest}`,
       tokenFile: secretFiles.sales,
       offers: premiums.offers.map(offer => ({ rate, ...offer })),
-      sms: { seller: file.organisation, ...premiums.sms, gateway: locate(premiums.sms.gateway) },
+      sms: { seller: file.organisation, ...premiums.sms, language, gateway: locate(premiums.sms.gateway) },
       ussd: premiums.ussd && { ...premiums.ussd, secretFile: secretFiles.ussd },
     },
   })

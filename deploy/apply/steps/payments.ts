@@ -6,7 +6,7 @@ import { findOpening } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'
 import { bridgeSchema } from '@nexus/payments/formats/config/bridge'
-import { readTemplate } from '@nexus/payments/formats/template'
+import { isBank, readTemplate, type Template } from '@nexus/payments/formats/template'
 import { setUpBook } from '@nexus/payments/people/vault/set-up-book'
 import { createKeyFile } from '@nexus/payments/store/key-file'
 import { depositAt, depositCalls, ordersAt } from '@nexus/payments/store/onchain/contract'
@@ -23,7 +23,7 @@ import { badNetwork } from '../network-file.ts'
 import { readPath } from '../overlay.ts'
 import { whyNoDesk } from '../payments/desk.ts'
 import { findRuns, isTemplateFile } from '../payments/member.ts'
-import type { Payments } from '../payments/schema.ts'
+import { nameTemplate, type Payments } from '../payments/schema.ts'
 import { BRIDGE, findVault, getMaxRate, secretFiles } from '../payments/services.ts'
 import { readPresent } from '../service.ts'
 import { type Change, type Item, type Step, warning } from '../step.ts'
@@ -45,9 +45,32 @@ export const planPayments: Step = async world => {
   ]
 }
 
-async function requireUsable(world: World, { template: name, connection: file, premiums }: Payments): Promise<void> {
+const marketOf = (template: Template): string =>
+  `${template.currency} in ${isBank(template) ? template.debtor.country : template.country}`
+
+/** Sold covers are owed in their own currency, to the numbers of their own country. */
+function requireSameCountry({ folder, fileName }: World, name: string, template: Template): void {
+  const present = readPresent(folder, BRIDGE)
+  const earlier = readPath(present, ['payments', 'template'])
+  if (typeof earlier !== 'string' || !readPath(present, ['premiums', 'offers', 0])) return
+  const namesCountry = (one: string) => !isTemplateFile(one) && one.includes(':')
+  if (!namesCountry(name) && !namesCountry(earlier)) return
+  const source = isTemplateFile(earlier) ? folder.at(names.node, BRIDGE.name, earlier) : earlier
+  if (isTemplateFile(earlier) && !folder.has(source)) return // such as a path inside a container
+  const before = marketOf(readTemplate(source))
+  if (before !== marketOf(template))
+    throw badNetwork(
+      fileName,
+      `payments.country: the bridge sells for ${before}, and could not pay those covers with ${marketOf(template)}. If nothing is sold yet, first apply the earlier country with an empty list of offers`,
+    )
+}
+
+async function requireUsable(world: World, payments: Payments): Promise<void> {
+  const { connection: file, premiums } = payments
+  const name = nameTemplate(payments)
   const { folder, fileName, contracts } = world
   const template = readTemplate(isTemplateFile(name) ? folder.at(name) : name)
+  requireSameCountry(world, name, template)
   const connection = readConnection(folder.at(file))
   if (!premiums) return
   const problem = whyNoPremiums(connection, template)

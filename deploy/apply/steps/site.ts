@@ -12,6 +12,7 @@ import { manifestNameOf } from '../generations/folder.ts'
 import { listFormerProviders } from '../members.ts'
 import { mergeSettings } from '../overlay.ts'
 import { findRuns, isTemplateFile } from '../payments/member.ts'
+import { nameTemplate } from '../payments/schema.ts'
 import { findListKey } from '../payments/services.ts'
 import { describeNode, storeUrl } from '../services.ts'
 import { type Item, planFile, planSettings, type Step, warning } from '../step.ts'
@@ -71,7 +72,7 @@ export const planSite: Step = async world => {
     ...planSettings(folder, `${names.site}/nexus.json`, mergeSettings(config, file.site.settings)),
   ]
   if (file.payments) {
-    const { template } = file.payments
+    const template = nameTemplate(file.payments)
     const provider = {
       address: world.provider,
       template: isTemplateFile(template) ? undefined : template,

@@ -12,7 +12,7 @@ export const vaultOptions = {
 
 export const assetField = optional('token', 'Symbol or address of the token (default: the only one of the deployment)')
 const TEMPLATE =
-  'How people are paid: mobile-money, bank, or a file of your own (.json), as `nexus pay import` takes them with --provider'
+  'How people are paid: pawapay, mobile-money, bank, or a file of your own (.json). Outside Kenya, add the country, as in pawapay:SN'
 const templateField = required('name', TEMPLATE)
 
 const CONSENT = 'How these people agreed that you keep their data, such as "signed forms, May"'

@@ -116,7 +116,8 @@ export const sandboxOptions = {
     'In place of a bank, be mobile-money, a template of your own (.json), pawapay, token, or an SMS gateway (sms)',
   ),
   tokenFile: optional('file', 'Over HTTP, take only requests with the bearer token in this file'),
-  balance: optional('amount', 'Of the wallet at pawaPay, in KES, such as 9000 (default: it never runs empty)'),
+  country: optional('code', 'As pawaPay, have the phones and the currency of this country, such as SN (default: KE)'),
+  balance: optional('amount', 'Of the wallet at pawaPay, such as 9000 (default: it never runs empty)'),
   publicKey: optional(
     'file',
     'As pawaPay, take only payouts signed with this key (PEM). Its ID is the name of the file without its ending',

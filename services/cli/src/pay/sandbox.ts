@@ -43,7 +43,7 @@ export async function runSandbox(folder: string, options: SandboxOptions): Promi
 }
 
 /** It has an interface of its own, and keeps nothing. */
-async function runPawaPay({ port, tokenFile, balance, publicKey, json }: SandboxOptions): Promise<void> {
+async function runPawaPay({ port, tokenFile, balance, country, publicKey, json }: SandboxOptions): Promise<void> {
   if (port === undefined || tokenFile === undefined)
     throw inputError('bad-option', 'pawaPay is asked over HTTP: add --listen and --token-file')
   if (balance !== undefined && !/^\d{1,12}(\.\d\d?)?$/.test(balance))
@@ -56,7 +56,7 @@ async function runPawaPay({ port, tokenFile, balance, publicKey, json }: Sandbox
     readLimited(tokenFile).toString().trim(),
     numberIn('--listen', port, 65_535),
     undefined,
-    { balance, publicKeys },
+    { balance, publicKeys, country: country?.toUpperCase() },
   )
   emit(json === true, { url: server.url }, () => `pawaPay to practise with runs at ${server.url}`)
   await stopped

@@ -26,6 +26,7 @@ const up = action({
     world: flag(
       'Run only the outside world, to practise your own programme as in the guide: a chain, wallets, weather, pawaPay and SMS. Its default folder is "world"',
     ),
+    country: optional('code', 'With --world: the country of its phones and money, such as SN (default: KE)'),
     story: optional(
       'name',
       'Tell another story, and stop. tour: one result of each of the five systems, in a minute. early-action: people are paid before a flood. city: a city runs its own rail. cut-off: cells pay cash without a network',
@@ -41,14 +42,15 @@ const up = action({
     quiet: flag('Print no progress'),
     ...jsonOption,
   },
-  async run({ once, play, resume, world, story, source, dir, legacy, short, quiet, json }) {
+  async run({ once, play, resume, world, country, story, source, dir, legacy, short, quiet, json }) {
     if (play && (once || world || story))
       throw inputError('usage', '--play cannot be combined with --once, --world or --story')
+    if (country !== undefined && !world) throw inputError('usage', '--country goes with --world')
     if (world) {
       if (once || story || source.length > 0)
         throw inputError('usage', '--world cannot be combined with --once, --story or --source')
       const { runWorld } = await import('./world.ts')
-      await runWorld(dir === lastRun.root ? 'world' : dir, json === true)
+      await runWorld(dir === lastRun.root ? 'world' : dir, json === true, { country: country?.toUpperCase() })
       return exitSoon()
     }
     if (once && resume)

@@ -6,14 +6,23 @@ import { terminationSignal } from '@nexus/runtime/lifecycle'
 import { examplesPath, guidePath } from '../shared/manual.ts'
 import { emit, rows } from '../shared/output.ts'
 
-export async function runWorld(dir: string, json: boolean): Promise<void> {
+export async function runWorld(
+  dir: string,
+  json: boolean,
+  options: { country?: string | undefined } = {},
+): Promise<void> {
   const stopped = terminationSignal()
-  const { urls, now, chainEnded, stop } = await startWorld(path.resolve(dir), examplesPath())
+  const { urls, country, currency, limits, now, chainEnded, stop } = await startWorld(
+    path.resolve(dir),
+    examplesPath(),
+    options,
+  )
   const time = formatUtcSeconds(now)
   const script = path.join(dir, 'env.sh')
-  emit(json, { ...urls, time, script }, () =>
+  emit(json, { ...urls, time, script, country, currency }, () =>
     [
       rows(`The practice world is ready. It is ${time} there.`, [
+        ['country', `${country}, with payments from ${limits.minAmount} to ${limits.maxAmount} ${currency}`],
         ['chain', urls.chain],
         ['weather', `${urls.weather}, a mirror of open-meteo with invented values`],
         ['river', `${urls.weather}/river, a receiver with three gauges`],

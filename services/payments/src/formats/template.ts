@@ -7,6 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { parseConfig, resolveFrom } from '@nexus/runtime/config'
 import { z } from 'zod'
+import { describeCountry, usesCurrency } from './country.ts'
 import { currencyDecimals } from './currency.ts'
 import { weekendOf } from './iso20022/business-days.ts'
 import { type BankSettings, bankSettings } from './iso20022/settings.ts'
@@ -93,8 +94,17 @@ export const paysVouchers = (template: Template): boolean => !isBank(template) &
 export const usesValue = ({ file }: TableTemplate, value: ColumnValue): boolean =>
   file.columns.some(one => 'value' in one && one.value === value)
 
+/** A provider's name, which a country and then a currency may follow: `pawapay`, `pawapay:SN` or `pawapay:CD:USD`. */
+export const TEMPLATE_NAME = /^([a-z-]+)(?::([A-Z]{2})(?::([A-Z]{3}))?)?$/
+
+/** A template that pays a foreign currency at home, such as dollars in Kenya, keeps it in every country. */
+function findLocalCurrency(template: Template, country: string): string {
+  const { currency } = describeCountry(country)
+  return !isBank(template) && usesCurrency(template.country, template.currency) ? currency : template.currency
+}
+
 /**
- * The template of a provider, by name or as a file of one's own (.json), or the settings of a bank account.
+ * The template of a provider, by `TEMPLATE_NAME` or as a file of one's own (.json), or the settings of a bank account.
  * @param changes the country or currency, where they are others than in the template
  * @throws NexusError `unknown-provider`, `bad-config`, `unknown-currency`
  */
@@ -102,6 +112,11 @@ export function readTemplate(
   provider: string,
   changes: { country?: string; currency?: string; providerCountry?: string } = {},
 ): Template {
+  const [, base = '', ownCountry, ownCurrency] = TEMPLATE_NAME.exec(provider) ?? []
+  if (ownCountry !== undefined) {
+    const currency = ownCurrency ?? findLocalCurrency(readTemplate(base), ownCountry)
+    return readTemplate(base, { country: ownCountry, currency, ...changes })
+  }
   const entries = readdirSync(FOLDER).filter(name => !name.startsWith('index.'))
   // A template that was released beside its provider's folder stays there, because configurations name its path.
   const known = [...new Set(entries.map(name => path.basename(name, '.json')))]
@@ -109,7 +124,7 @@ export function readTemplate(
   if (!isFile && !known.includes(provider))
     throw inputError(
       'unknown-provider',
-      `unknown provider "${provider}": use one of ${known.join(', ')}, or a file of your own (.json): a template, or the settings of a bank account`,
+      `unknown provider "${provider}": use one of ${known.join(', ')}, or a file of your own (.json): a template, or the settings of a bank account. A country follows the name, as in pawapay:SN`,
       { provider, known },
     )
   const inFolder = path.join(FOLDER, provider, 'template.json')

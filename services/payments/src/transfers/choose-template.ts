@@ -1,19 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
+import { usesCurrency } from '../formats/country.ts'
 import { isBank, paysCash, paysPhones, readTemplate, type Template, usesValue } from '../formats/template.ts'
 import { templateProvider } from './connections/provider-kind.ts'
-
-/** The code of any other currency begins with its country's. */
-const SHARED: Readonly<Record<string, string>> = {
-  EUR: 'AD AT BE BG CY DE EE ES FI FR GF GP GR HR IE IT LT LU LV MC ME MQ MT NL PT RE SI SK SM VA XK YT',
-  USD: 'EC FM MH PA PR PW SV TL',
-  XAF: 'CF CG CM GA GQ TD',
-  XCD: 'AG AI DM GD KN LC MS VC',
-  XOF: 'BF BJ CI GW ML NE SN TG',
-  XPF: 'NC PF WF',
-}
-
-const usesCurrency = (country: string, currency: string): boolean =>
-  currency.startsWith(country) || (SHARED[currency]?.includes(country) ?? false)
 
 /**
  * As `readTemplate`, but another country does not inherit a currency that is not its own: 150,000 UGX would be paid as 150,000 KES.

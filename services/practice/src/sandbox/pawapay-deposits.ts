@@ -4,8 +4,9 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { z } from 'zod'
+import { isInBounds, type Market } from './pawapay-market.ts'
 import { type NetworkState, UNAVAILABLE } from './pawapay-networks.ts'
-import { failure, failureReason, LIMITS, NETWORKS, type PawaPayRoute } from './pawapay-payouts.ts'
+import { failure, failureReason, type PawaPayRoute } from './pawapay-payouts.ts'
 import { centsOf, type SandboxWallet } from './pawapay-wallet.ts'
 
 export interface Transfer {
@@ -54,7 +55,7 @@ const LOST = '23'
 const FAILS_AFTER = '24'
 /** Something goes wrong the first time, and it does not begin. */
 const FAILS_BEFORE = '25'
-/** The phone company collects one shilling less. */
+/** The phone company collects one whole unit less. */
 const PAYS_LESS = '29'
 
 const amount = z.string().regex(/^(0|[1-9]\d{0,17})(\.\d{0,3}[1-9])?$/)
@@ -85,19 +86,19 @@ const isCompleted = ({ course }: Pick<Transfer, 'course'>) => course.at(-1) === 
 const isRunning = ({ course, asked }: Transfer) =>
   !['COMPLETED', 'FAILED'].includes(course[Math.min(asked, course.length - 1)] ?? '')
 
-function depositRejection({ amount, currency, payer }: z.infer<typeof depositRequest>): string | null {
+function depositRejection(market: Market, { amount, currency, payer }: z.infer<typeof depositRequest>): string | null {
   const { phoneNumber, provider } = payer.accountDetails
-  if (!NETWORKS.some(one => one.provider === provider)) return 'INVALID_PROVIDER'
-  if (!/^254\d{9}$/.test(phoneNumber)) return 'INVALID_PHONE_NUMBER'
-  if (currency !== 'KES') return 'INVALID_CURRENCY'
+  if (!market.companies.some(one => one.provider === provider)) return 'INVALID_PROVIDER'
+  if (!market.phonePattern.test(phoneNumber)) return 'INVALID_PHONE_NUMBER'
+  if (currency !== market.currency) return 'INVALID_CURRENCY'
   if (amount.includes('.')) return 'INVALID_AMOUNT'
-  if (Number(amount) < Number(LIMITS.minAmount) || Number(amount) > Number(LIMITS.maxAmount))
-    return 'AMOUNT_OUT_OF_BOUNDS'
+  if (!isInBounds(market, amount)) return 'AMOUNT_OUT_OF_BOUNDS'
   return phoneNumber.endsWith(REJECTED) ? UNAVAILABLE : null
 }
 
 /** @param file keeps the transfers for the next start: one a line, each time that its status can have changed */
 export function depositRoutes(wallet: SandboxWallet, state: NetworkState, clock: () => number, file?: string) {
+  const { market } = wallet
   const deposits = new Map<string, Transfer>()
   const refunds = new Map<string, Transfer>()
   const tried = new Set<string>()
@@ -147,7 +148,7 @@ export function depositRoutes(wallet: SandboxWallet, state: NetworkState, clock:
     if (!data) return failure(400, 'INVALID_PARAMETER')
     const { depositId: id } = data
     const { phoneNumber: phone, provider } = data.payer.accountDetails
-    const code = state.status === 'OPERATIONAL' ? depositRejection(data) : UNAVAILABLE
+    const code = state.status === 'OPERATIONAL' ? depositRejection(market, data) : UNAVAILABLE
     const failureCode = DEPOSIT_FAILURES[phone.slice(-7)]
     return (
       duplicate('deposit', id) ??
@@ -174,7 +175,7 @@ export function depositRoutes(wallet: SandboxWallet, state: NetworkState, clock:
     const deposit = deposits.get(depositId)
     if (!deposit) return reject('refund', id, 'NOT_FOUND')
     if (isRunning(deposit) || !isCompleted(deposit)) return reject('refund', id, 'INVALID_STATE')
-    if ((data.currency ?? 'KES') !== 'KES') return reject('refund', id, 'INVALID_CURRENCY')
+    if ((data.currency ?? market.currency) !== market.currency) return reject('refund', id, 'INVALID_CURRENCY')
     const earlier = [...refunds.values()].filter(one => one.depositId === depositId)
     if (earlier.some(isRunning)) return reject('refund', id, 'REFUND_IN_PROGRESS')
     const left = earlier.filter(isCompleted).reduce((rest, { cents }) => rest - cents, deposit.cents)
@@ -200,8 +201,8 @@ export function depositRoutes(wallet: SandboxWallet, state: NetworkState, clock:
       [`${kind}Id`]: id,
       status,
       amount: (transfer.cents / 100).toFixed(2),
-      currency: 'KES',
-      country: 'KEN',
+      currency: market.currency,
+      country: market.country,
       [kind === 'deposit' ? 'payer' : 'recipient']: { type: 'MMO', accountDetails: { phoneNumber: phone, provider } },
       created,
       providerTransactionId: status === 'COMPLETED' ? `T${id.slice(0, 8)}` : undefined,

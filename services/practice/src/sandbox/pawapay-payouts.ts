@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { z } from 'zod'
+import { isInBounds } from './pawapay-market.ts'
 import { type NetworkState, UNAVAILABLE } from './pawapay-networks.ts'
 import { centsOf, type SandboxWallet, type Wallet } from './pawapay-wallet.ts'
 
@@ -40,13 +41,6 @@ const FAILS_BEFORE = '08'
 /** The same, each time. */
 const FAILS_ALWAYS = '09'
 
-/** M-Pesa's decimals are those of pawaPay's list of providers. Airtel in Kenya and all limits are made up. */
-export const NETWORKS = [
-  { provider: 'MPESA_KEN', displayName: 'M-Pesa', decimalsInAmount: 'TWO_PLACES' },
-  { provider: 'AIRTEL_KEN', displayName: 'Airtel', decimalsInAmount: 'NONE' },
-]
-export const LIMITS = { minAmount: '1', maxAmount: '250000' }
-
 const initiation = z.strictObject({
   payoutId: z.uuidv4(),
   amount: z.string().regex(/^(0|[1-9]\d{0,17})(\.\d{0,3}[1-9])?$/),
@@ -65,16 +59,19 @@ const initiation = z.strictObject({
 export const failureReason = (failureCode: string) => ({ failureCode, failureMessage: 'See the failure codes' })
 export const failure = (status: number, code: string) => ({ status, body: { failureReason: failureReason(code) } })
 
-function rejectionOf({ amount, currency, recipient }: z.infer<typeof initiation>, wallet: Wallet): string | null {
+function rejectionOf(
+  { amount, currency, recipient }: z.infer<typeof initiation>,
+  wallet: SandboxWallet,
+): string | null {
+  const { market } = wallet
   const { phoneNumber, provider } = recipient.accountDetails
-  const network = NETWORKS.find(one => one.provider === provider)
+  const network = market.companies.find(one => one.provider === provider)
   const decimals = amount.split('.')[1]?.length ?? 0
-  const isInBounds = Number(amount) >= Number(LIMITS.minAmount) && Number(amount) <= Number(LIMITS.maxAmount)
   if (!network) return 'INVALID_PROVIDER'
-  if (!/^254\d{9}$/.test(phoneNumber)) return 'INVALID_PHONE_NUMBER'
-  if (currency !== 'KES') return 'INVALID_CURRENCY'
+  if (!market.phonePattern.test(phoneNumber)) return 'INVALID_PHONE_NUMBER'
+  if (currency !== market.currency) return 'INVALID_CURRENCY'
   if (decimals > (network.decimalsInAmount === 'NONE' ? 0 : 2)) return 'INVALID_AMOUNT'
-  if (!isInBounds || phoneNumber.endsWith(REJECTED)) return 'AMOUNT_OUT_OF_BOUNDS'
+  if (!isInBounds(market, amount) || phoneNumber.endsWith(REJECTED)) return 'AMOUNT_OUT_OF_BOUNDS'
   return wallet.covers(centsOf(amount)) ? null : 'PAWAPAY_WALLET_OUT_OF_FUNDS'
 }
 
@@ -83,9 +80,10 @@ function rejectionOf({ amount, currency, recipient }: z.infer<typeof initiation>
  * @param file keeps the payouts for the next start: one a line, each time that it changes
  */
 export function payoutRoutes(wallet: SandboxWallet, state: NetworkState, clock: () => number, file?: string) {
+  const { country, companies } = wallet.market
   const payouts = new Map<string, Payout>()
   const remember = (payout: Payout): void => {
-    const { payoutId: id, phone, amount, provider: network = 'MPESA_KEN', created } = payout
+    const { payoutId: id, phone, amount, provider: network = companies[0].provider, created } = payout
     const isCompleted = !phone.endsWith(NO_WALLET)
     if (!payouts.has(id))
       wallet.settle({ kind: 'payout', id, phone, cents: -centsOf(amount), network, created, isCompleted })
@@ -123,7 +121,7 @@ export function payoutRoutes(wallet: SandboxWallet, state: NetworkState, clock: 
   function statusOf(id: string) {
     const payout = payouts.get(id)
     if (!payout) return { status: 'NOT_FOUND' }
-    const { phone, asked, provider = 'MPESA_KEN', ...about } = payout
+    const { phone, asked, provider = companies[0].provider, ...about } = payout
     const course = COURSES[phone.slice(-2)] ?? ['COMPLETED']
     const isQueued = asked === 0 && state.status === 'DELAYED'
     const status = isQueued ? 'ENQUEUED' : course[Math.min(asked, course.length - 1)]
@@ -131,7 +129,7 @@ export function payoutRoutes(wallet: SandboxWallet, state: NetworkState, clock: 
     const data = {
       ...about,
       status,
-      country: 'KEN',
+      country,
       recipient: { type: 'MMO', accountDetails: { phoneNumber: phone, provider } },
       providerTransactionId: status === 'COMPLETED' ? `T${phone.slice(-4)}` : undefined,
       failureReason: status === 'FAILED' ? failureReason('RECIPIENT_NOT_FOUND') : undefined,

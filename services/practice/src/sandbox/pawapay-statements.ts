@@ -22,6 +22,7 @@ const formatCents = (cents: number) => (cents / 100).toFixed(2)
 
 /** Newest first, with both ends of the range. */
 export function exportStatement(wallet: SandboxWallet, startMs = 0, endMs = Number.POSITIVE_INFINITY): string {
+  const { currency, country } = wallet.market
   const bySecond = wallet.transactions().map(one => ({ ...one, atMs: one.atMs - (one.atMs % 1000) }))
   const lines: string[] = []
   let balance = wallet.openingCents
@@ -29,7 +30,7 @@ export function exportStatement(wallet: SandboxWallet, startMs = 0, endMs = Numb
     balance += cents
     if (atMs >= startMs && atMs <= endMs)
       lines.push(
-        `${formatTime(atMs)},${phone},${id},${formatCents(cents)},KES,KEN,${network},${type},${formatCents(balance)},,`,
+        `${formatTime(atMs)},${phone},${id},${formatCents(cents)},${currency},${country},${network},${type},${formatCents(balance)},,`,
       )
   }
   return [HEADER, ...lines.reverse(), ''].join('\n')
@@ -49,7 +50,8 @@ export function statementRoutes(wallet: SandboxWallet, clock: () => number, ownU
     const [startMs, endMs] = [parseTime(data.startDate), parseTime(data.endDate)]
     if (!callbackUrl.startsWith('https://')) return reject('INVALID_CALLBACK_URL')
     if (endMs <= startMs || endMs - startMs > 31 * DAY_MS) return reject('INVALID_DATE_RANGE')
-    if (country !== 'KEN' || currency !== 'KES' || provider) return reject('WALLET_NOT_FOUND')
+    if (country !== wallet.market.country || currency !== wallet.market.currency || provider)
+      return reject('WALLET_NOT_FOUND')
     const text = exportStatement(wallet, startMs, endMs)
     const bytes = compressed ? gzipSync(text) : Buffer.from(text)
     const path = `/download/${randomUUID()}.csv${compressed ? '.gz' : ''}`
@@ -79,12 +81,12 @@ export function statementRoutes(wallet: SandboxWallet, clock: () => number, ownU
 
 const phone = z
   .string()
-  .regex(/^254\d{9}$/, 'a number such as 254712345678')
+  .regex(/^[1-9]\d{6,14}$/, 'a number such as 254712345678')
   .optional()
 export const plantSchema = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.enum(['top-up', 'withdrawal', 'fee', 'payout', 'adjustment']),
-    amount: z.coerce.string().regex(/^\d{1,12}(\.\d\d?)?$/, 'shillings, such as 250'),
+    amount: z.coerce.string().regex(/^\d{1,12}(\.\d\d?)?$/, 'an amount such as 250'),
     phone,
   }),
   z.strictObject({ type: z.literal('missing-deposit'), phone }),

@@ -1,4 +1,5 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
+import { describeMarket } from './pawapay-market.ts'
 
 /** Money that came into the merchant's wallet (positive) or left it. */
 export interface WalletEntry {
@@ -32,7 +33,9 @@ interface Transfer extends WalletEntry {
 }
 
 export interface WalletOptions {
-  /** Charges 1 % of each completed transfer, and 5 KES more for a payout. The tariff is made up. */
+  /** Such as `SN`, which gives the currency, the numbers and the limits. Default: Kenya. */
+  country?: string | undefined
+  /** Charges 1 % of each completed transfer, and 5 whole units more for a payout. The tariff is made up. */
   fees?: boolean | undefined
   /** Pays also when it is empty. */
   overdraft?: boolean | undefined
@@ -48,9 +51,11 @@ export const centsOf = (amount: string): number => Math.round(Number(amount) * 1
 
 export type SandboxWallet = ReturnType<typeof createWallet>
 
-/** @param balance at the start, in KES. Without one, the wallet always shows 5,000 KES and covers every payment; only its statement counts on */
+/** @param balance at the start. Without one, the wallet always shows 5,000 and covers every payment; only its statement counts on */
 export function createWallet(balance: string | undefined, clock = Date.now, options: WalletOptions = {}) {
   const { fees, walletFile: file, overdraft = balance === undefined } = options
+  const market = describeMarket(options.country)
+  const { unitCents } = market
   const openingCents = centsOf(balance ?? '5000')
   const entries: WalletEntry[] = []
   let transactions: Transaction[] = []
@@ -81,13 +86,15 @@ export function createWallet(balance: string | undefined, clock = Date.now, opti
   function listRows({ kind, cents, isCompleted }: Transfer): { type: string; cents: number }[] {
     const rows = [{ type: TYPES[kind], cents }]
     if (!isCompleted) return kind === 'deposit' ? [] : [...rows, { type: REVERSALS[kind], cents: -cents }]
-    if (fees) rows.push({ type: `pawaPay ${kind} fee`, cents: -Math.ceil(Math.abs(cents) / 100) })
+    if (fees)
+      rows.push({ type: `pawaPay ${kind} fee`, cents: -Math.ceil(Math.abs(cents) / (100 * unitCents)) * unitCents })
     if (fees && kind === 'payout') rows.push({ type: 'Payout pass-through fee', cents: -PASS_THROUGH_CENTS })
     return rows
   }
 
   const post = (type: string, entry: WalletEntry) => keep({ add: [{ ...entry, type, network: '', atMs: clock() }] })
   return {
+    market,
     entries,
     openingCents,
     transactions: (): readonly Transaction[] => transactions,

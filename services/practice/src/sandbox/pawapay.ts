@@ -2,8 +2,9 @@ import { createServer, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { z } from 'zod'
 import { depositRoutes } from './pawapay-deposits.ts'
+import type { Market } from './pawapay-market.ts'
 import { describePinPrompt, type NetworkState, networkSchema } from './pawapay-networks.ts'
-import { failure, LIMITS, NETWORKS, type PawaPayRoute, payoutRoutes } from './pawapay-payouts.ts'
+import { failure, type PawaPayRoute, payoutRoutes } from './pawapay-payouts.ts'
 import { isSigned } from './pawapay-signatures.ts'
 import { exportStatement, type Planted, plant, plantSchema, statementRoutes } from './pawapay-statements.ts'
 import { centsOf, createWallet, type SandboxWallet, type WalletOptions } from './pawapay-wallet.ts'
@@ -12,7 +13,7 @@ export type { PawaPayRoute } from './pawapay-payouts.ts'
 export type { Wallet } from './pawapay-wallet.ts'
 
 export interface PawaPayOptions extends WalletOptions {
-  /** Of the wallet at the start, in KES. Without it, the wallet never runs empty. */
+  /** Of the wallet at the start. Without it, the wallet never runs empty. */
   balance?: string | undefined
   /** In PEM form, by their IDs. With them, requests that move money must be signed. */
   publicKeys?: Readonly<Record<string, string>> | undefined
@@ -29,36 +30,39 @@ const MOVES_MONEY = /^\/v2\/(payouts|deposits|refunds)(\/bulk)?$/
 const prediction = z.object({ phoneNumber: z.string() })
 const topUp = z.object({ amount: z.string().regex(/^\d{1,12}(\.\d\d?)?$/) })
 
-function activeConf(signedRequestsOnly: boolean, network: NetworkState, callbackUrl: string) {
-  const limits = { ...LIMITS, status: network.status, callbackUrl }
-  const providers = NETWORKS.map(({ provider, displayName, decimalsInAmount }) => {
+function activeConf(market: Market, signedRequestsOnly: boolean, network: NetworkState, callbackUrl: string) {
+  const limits = { ...market.limits, status: network.status, callbackUrl }
+  const providers = market.companies.map(({ provider, displayName, decimalsInAmount }) => {
     const operationTypes = {
       DEPOSIT: { ...limits, decimalsInAmount: 'NONE', ...describePinPrompt(network) },
       PAYOUT: { ...limits, decimalsInAmount },
       REFUND: { ...limits, decimalsInAmount },
     }
-    return { provider, displayName, currencies: [{ currency: 'KES', operationTypes }] }
+    return { provider, displayName, currencies: [{ currency: market.currency, operationTypes }] }
   })
   return {
     companyName: 'Demo',
     signatureConfiguration: { signedRequestsOnly, signedCallbacks: false },
-    countries: [{ country: 'KEN', prefix: '254', providers }],
+    countries: [{ country: market.country, prefix: market.prefix, providers }],
   }
 }
 
 const toolkit =
-  (readConf: () => object): PawaPayRoute =>
+  (market: Market, readConf: () => object): PawaPayRoute =>
   ({ method, path, body }, wallet) => {
     const route = `${method} ${path}`
     if (route === 'GET /v2/active-conf') return { status: 200, body: readConf() }
     if (route === 'GET /v2/wallet-balances') {
       const balance = (wallet.cents() / 100).toFixed(2)
-      return { status: 200, body: { balances: [{ country: 'KEN', balance, currency: 'KES', provider: '' }] } }
+      return {
+        status: 200,
+        body: { balances: [{ country: market.country, balance, currency: market.currency, provider: '' }] },
+      }
     }
     if (route === 'POST /v2/predict-provider') {
       const phoneNumber = prediction.safeParse(body).data?.phoneNumber.replace(/\D/g, '') ?? ''
-      if (!/^254\d{9}$/.test(phoneNumber)) return failure(400, 'INVALID_PARAMETER')
-      return { status: 200, body: { country: 'KEN', provider: 'MPESA_KEN', phoneNumber } }
+      if (!market.phonePattern.test(phoneNumber)) return failure(400, 'INVALID_PARAMETER')
+      return { status: 200, body: { country: market.country, provider: market.companies[0].provider, phoneNumber } }
     }
     if (route !== 'POST /top-up') return undefined // not pawaPay's: there, a bank transfer fills the wallet
     const read = topUp.safeParse(body)
@@ -86,7 +90,7 @@ const controls =
   }
 
 /**
- * The Merchant API of pawaPay, version 2. It pays nobody, and knows phones of Kenya. The README of this folder lists its sources.
+ * The Merchant API of pawaPay, version 2. It pays nobody, and knows the phones of one country. The README of this folder lists its sources.
  * @param file keeps the payouts for the next start
  */
 export async function servePawaPay(token: string, port = 0, file?: string, options: PawaPayOptions = {}) {
@@ -102,13 +106,14 @@ export async function servePawaPay(token: string, port = 0, file?: string, optio
   const { payouts, route: payoutRoute } = payoutRoutes(wallet, network, date, file)
   const { deposits, refunds, route: depositRoute } = depositRoutes(wallet, network, date, options.depositsFile)
   const { files, route: statementRoute } = statementRoutes(wallet, date, ownUrl)
-  const readConf = () => activeConf(publicKeys !== undefined, network, `${ownUrl().replace('http', 'https')}/callbacks`)
+  const readConf = () =>
+    activeConf(wallet.market, publicKeys !== undefined, network, `${ownUrl().replace('http', 'https')}/callbacks`)
   const routes = [
     ...(options.routes ?? []),
     payoutRoute,
     depositRoute,
     statementRoute,
-    toolkit(readConf),
+    toolkit(wallet.market, readConf),
     controls(wallet, network),
   ]
 

@@ -41,7 +41,12 @@ const VOTE = `vote() (
   nexus rail execute "$file" --yes
 )`
 
-const formatScript = (folder: string, { chain, weather, siren = '' }: WorldUrls, examples: string): string =>
+const formatScript = (
+  folder: string,
+  { chain, weather, siren = '' }: WorldUrls,
+  examples: string,
+  country: string,
+): string =>
   [
     '# The practice world, for a shell. Everybody knows these keys: use them nowhere else.',
     `export NEXUS_RPC=${chain} NEXUS_MANIFEST=manifest.json`,
@@ -52,7 +57,7 @@ const formatScript = (folder: string, { chain, weather, siren = '' }: WorldUrls,
     '# Invented people stay out of your real vault and ledger.',
     `export NEXUS_HOME=${quote(path.join(folder, 'home'))}`,
     `export WEATHER=${weather} FORGED_WEATHER=${weather}/forged TOKEN=${TOKEN} EXAMPLES=${quote(examples)}`,
-    `export RIVER=${weather}/river SIREN=${siren}`,
+    `export RIVER=${weather}/river SIREN=${siren} COUNTRY=${country}`,
     ...wallets.map(({ name, address, privateKey }) => `export ${name}=${address} ${name}_KEY=${privateKey}`),
     'as() { export NEXUS_KEY_ENV="$1_KEY"; }',
     `weather() { curl -sS --noproxy '*' -X POST "$WEATHER/weather/$1"; }`,
@@ -63,9 +68,9 @@ const formatScript = (folder: string, { chain, weather, siren = '' }: WorldUrls,
     VOTE,
   ].join('\n')
 
-export function writeWorldFiles(folder: string, urls: WorldUrls, examples: string): void {
+export function writeWorldFiles(folder: string, urls: WorldUrls, examples: string, country: string): void {
   const files = {
-    'env.sh': formatScript(folder, urls, examples),
+    'env.sh': formatScript(folder, urls, examples, country),
     'pawapay.token': PAWAPAY_TOKEN,
     'pawapay.json': { url: urls.pawapay, tokenFile: 'pawapay.token', pawapay: {} },
     'sms.json': {

@@ -4,7 +4,7 @@ import { htmlPage } from '@nexus/kit/page'
 import type { Planted } from '../sandbox/pawapay-statements.ts'
 
 /** @returns null if there is no deposit to lose */
-export type Plant = (planted: Planted) => Promise<{ id: string; amount: string } | null>
+export type Plant = (planted: Planted) => Promise<{ id: string; amount: string; currency: string } | null>
 
 const TROUBLES = new Map<string, Planted>([
   ['Charge a fee', { type: 'fee', amount: '250' }],
@@ -16,7 +16,11 @@ const TROUBLES = new Map<string, Planted>([
 export async function renderTrouble(plant: Plant, form: string): Promise<string> {
   const trouble = TROUBLES.get(new URLSearchParams(form).get('trouble') ?? '')
   const done = trouble && (await plant(trouble))
-  const status = done ? `Done: ${done.amount} KES, transaction ${done.id}` : trouble ? 'There is no deposit yet.' : ''
+  const status = done
+    ? `Done: ${done.amount} ${done.currency}, transaction ${done.id}`
+    : trouble
+      ? 'There is no deposit yet.'
+      : ''
   const buttons = [...TROUBLES.keys()].map(label => html`<button name="trouble" value="${label}">${label}</button> `)
   return htmlPage(
     { title: 'Practice pawaPay', style: 'body,button{font:16px/1.5 system-ui}body{margin:2rem}' },

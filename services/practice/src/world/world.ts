@@ -10,15 +10,17 @@ import { lockFolder } from '@nexus/runtime/lock'
 import { freePorts, isFree } from '@nexus/runtime/ports'
 import { localRpc } from '../local/rpc.ts'
 import { servePawaPay } from '../sandbox/pawapay.ts'
+import { DEFAULT_COUNTRY, describeMarket } from '../sandbox/pawapay-market.ts'
 import { serveSmsGateway } from '../sandbox/sms-gateway.ts'
 import { openRelayModule } from '../sandbox/station/relay-module.ts'
 import { PAWAPAY_TOKEN, writeWorldFiles } from './files.ts'
 import { openGauges } from './gauges.ts'
 import { serveWorld } from './server.ts'
+import type { Plant } from './trouble.ts'
 import { fillWallets } from './wallets.ts'
 
 const STARTS_AT = '2027-01-10T00:00:00Z'
-const WALLET_KES = '2000000'
+const WALLET_BALANCE = '2000000'
 const BLOCK_MS = 3_000
 
 const SERVERS = ['chain', 'weather', 'pawapay', 'sms', 'siren'] as const
@@ -44,8 +46,19 @@ async function claimPorts(folder: string): Promise<Ports> {
   return ports
 }
 
+/** A world keeps its country, since its wallet has that currency. One without the file is Kenyan. */
+async function claimCountry(folder: string, wanted: string | undefined): Promise<string> {
+  const file = path.join(folder, 'country.txt')
+  if (wanted && !existsSync(path.join(folder, 'env.sh'))) await writeFileDurably(file, Buffer.from(wanted))
+  const country = existsSync(file) ? readFileSync(file, 'utf8').trim() : DEFAULT_COUNTRY
+  if (wanted && wanted !== country)
+    throw inputError('usage', `the world in ${folder} is in ${country}: for ${wanted}, begin in a new folder`)
+  return country
+}
+
 /** Starts a world, or continues the one in the folder. @param examples the folder that `$EXAMPLES` names */
-export async function startWorld(folder: string, examples: string) {
+export async function startWorld(folder: string, examples: string, options: { country?: string | undefined } = {}) {
+  describeMarket(options.country) // An unknown country must not be kept.
   const at = (name: string) => path.join(folder, name)
   const stops: (() => unknown)[] = [lockFolder(folder)]
   async function stop(): Promise<void> {
@@ -58,6 +71,7 @@ export async function startWorld(folder: string, examples: string) {
   try {
     mkdirSync(folder, { recursive: true })
     const ports = await claimPorts(folder)
+    const country = await claimCountry(folder, options.country)
     const chain = await spawnLocalChain({ journal: at('chain.jsonl'), port: ports.chain, start: STARTS_AT })
     stops.push(chain.stop)
     const chainEnded = once(chain.process, 'exit')
@@ -67,27 +81,30 @@ export async function startWorld(folder: string, examples: string) {
     const miner = setInterval(() => rpc.request('evm_mine').catch(() => {}), BLOCK_MS)
     stops.push(() => clearInterval(miner))
     const pawapay = await servePawaPay(PAWAPAY_TOKEN, ports.pawapay, at('payouts.jsonl'), {
+      country,
       depositsFile: at('deposits.jsonl'),
       walletFile: at('wallet.jsonl'),
-      balance: WALLET_KES,
+      balance: WALLET_BALANCE,
       overdraft: true,
       fees: true,
       now: async () => 1000 * (await chainClock(rpc.request).nowSeconds()),
     })
     keep(pawapay)
+    const { currency, limits } = pawapay.wallet.market
+    const plant: Plant = planted => pawapay.plant(planted).then(done => done && { ...done, currency })
     const gauges = await openGauges(at('river'))
     stops.push(gauges.stop)
     const siren = await openRelayModule('127.0.0.1', ports.siren)
     stops.push(siren.stop)
     const urls = {
       chain: chain.url,
-      weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'), pawapay.plant, gauges)),
+      weather: keep(await serveWorld(rpc, ports.weather, at('weather.json'), plant, gauges)),
       pawapay: pawapay.url,
       sms: keep(await serveSmsGateway(folder, ports.sms)),
       siren: `127.0.0.1:${siren.port}`,
     }
-    writeWorldFiles(folder, urls, examples)
-    return { urls, now: await chainClock(rpc.request).nowSeconds(), chainEnded, stop }
+    writeWorldFiles(folder, urls, examples, country)
+    return { urls, country, currency, limits, now: await chainClock(rpc.request).nowSeconds(), chainEnded, stop }
   } catch (error) {
     await stop()
     throw error

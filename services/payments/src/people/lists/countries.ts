@@ -1,4 +1,4 @@
-import { getCountries, getCountryCallingCode } from 'libphonenumber-js/mobile'
+import { type CountryCode, getCountries, getCountryCallingCode } from 'libphonenumber-js/mobile'
 import { plainWords } from '../../formats/letters.ts'
 
 /** ISO 3166 codes of three letters that begin with the code of two. */
@@ -13,6 +13,18 @@ const OTHERS = `AGO:AO AND:AD ARE:AE ARM:AM FSM:FM ATG:AG AUT:AT BDI:BI BEN:BJ B
   TUN:TN TUR:TR TUV:TV UKR:UA URY:UY UK:GB DRC:CD RDC:CD DR_Congo:CD RD_Congo:CD Congo:CD Congo:CG Democratic_Republic_of_the_Congo:CD
   République_démocratique_du_Congo:CD Ivory_Coast:CI CAR:CF RCA:CF Myanmar:MM Palestine:PS فلسطين:PS Turkey:TR`
 
+const listEntries = () =>
+  `${LONG_CODES} ${OTHERS}`.split(/\s+/).map(entry => {
+    const [text = '', code = text.slice(0, 2)] = entry.split(':')
+    return { text, code }
+  })
+
+/** `SEN` and `221` for `SN`. The table lacks the long codes of some small territories. */
+export const findCountryCodes = (country: string) => ({
+  longCode: listEntries().find(({ code }) => code === country)?.text,
+  callingCode: `${getCountryCallingCode(country as CountryCode)}`, // it throws for any other text
+})
+
 let known: Map<string, string[]> | undefined
 function spellings(): Map<string, string[]> {
   const all = new Map<string, string[]>()
@@ -25,10 +37,7 @@ function spellings(): Map<string, string[]> {
   )
   for (const code of getCountries())
     for (const text of [code, getCountryCallingCode(code), ...names.map(one => one.of(code) ?? code)]) add(text, code)
-  for (const entry of `${LONG_CODES} ${OTHERS}`.split(/\s+/)) {
-    const [text = '', code = text.slice(0, 2)] = entry.split(':')
-    add(text, code)
-  }
+  for (const { text, code } of listEntries()) add(text, code)
   return all
 }
 
