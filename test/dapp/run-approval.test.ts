@@ -65,7 +65,10 @@ describe('a payout run on the page for staff', () => {
     await page.locator('summary', { hasText: 'Approve payments' }).click()
     await page.getByLabel(/File with the orders/).setInputFiles(first)
     await page.getByText(/1.nxUSD = 100(.00)?.KES/).waitFor()
-    expect(await page.locator('.approve').textContent()).to.match(/Payments2They get5,000.*4,000.*1,000/)
+    expect(await page.locator('.approve').textContent()).to.contain('Payments2They get5,000')
+    // Lines are sorted by salted IDs, so their order is random.
+    const lines = await page.locator('.approve .list strong').allTextContents()
+    expect(lines.map(line => line.split(/[.\s]/)[0])).to.have.members(['4,000', '1,000'])
     await page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
     await page.getByText('Approved. The money is set aside').waitFor()
     await page.getByText(/Payments: 2. Together 5,000/).waitFor()

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
 import { passOnTo } from '@nexus/practice/sandbox/faulty-endpoint'
 import { type Hex, parseTransaction, toFunctionSelector } from 'viem'
+import { eventually } from '../../../support/process.ts'
 
 export interface Fault {
   /** The error with which it answers a payment that it has passed on; `lost` breaks the connection. */
@@ -57,12 +58,19 @@ export async function startEndpoint(chainUrl: string) {
   let hasStruck = false
   let isBuilding = false
 
+  /** Anvil answers before it has mined. An impatient client would then give up at the approval, and never meet the fault. */
+  async function mine(method: string, params: unknown[]): Promise<Hex> {
+    const hash = (await chain(method, params)) as Hex // as JSON-RPC defines
+    await eventually(`transaction ${hash}`, async () => (await chain('eth_getTransactionReceipt', [hash])) ?? undefined)
+    return hash
+  }
+
   async function send(method: string, params: unknown[]): Promise<unknown> {
     const [given] = params as [Hex | { data?: Hex }] // signed, or for the wallet
     const { data } = typeof given === 'string' ? parseTransaction(given) : given
     stale = { block: `${await chain('eth_blockNumber', [])}`, reads: fault.staleReads ?? 0 }
-    if (hasStruck || data?.startsWith(APPROVE) || (fault.skips && fault.skips--)) return chain(method, params)
-    const hash = fault.swallows ? undefined : ((await chain(method, params)) as Hex) // as JSON-RPC defines
+    if (hasStruck || data?.startsWith(APPROVE) || (fault.skips && fault.skips--)) return mine(method, params)
+    const hash = fault.swallows ? undefined : await mine(method, params)
     hasStruck = true
     paid.resolve(hash)
     if (fault.answer) throw fault.answer === 'lost' ? LOST : { code: -32000, message: fault.answer }
