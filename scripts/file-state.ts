@@ -19,4 +19,4 @@ const SOURCES = [
 
 /** The same for all files that the npm package is built from. */
 export const readSourceState = (root: string): string =>
-  readFileState(root, SOURCES, ['**/node_modules', 'deploy/deployments'])
+  readFileState(root, SOURCES, ['**/node_modules', 'deploy/deployments', 'scripts/check/costs.json'])

@@ -130,8 +130,16 @@ function listContractSteps(size: Size): UnpricedStep[] {
 
 const LEFT_OUT: Record<Size, string> = { usual: '(?!.*\\((deep|full)\\))', deep: '(?!.*\\(full\\))', full: '' }
 
-/** Mocha's option for the titles that match a pattern. */
-const selectTitles = (size: Size, pattern = '') => ['--grep', `^${LEFT_OUT[size]}${pattern}`]
+/** A test that hangs must fail with its name before the CI's own time is up. */
+const CI_TIMEOUT = ['--timeout', '20m']
+
+/** Mocha's arguments for the titles that match a pattern. */
+const runMocha = (size: Size, pattern = '') => [
+  ...MOCHA,
+  ...(size === 'usual' ? CI_TIMEOUT : []),
+  '--grep',
+  `^${LEFT_OUT[size]}${pattern}`,
+]
 
 export const usesMocha = ({ run }: UnpricedStep): boolean => run.some(word => word.includes('mocha'))
 
@@ -161,7 +169,7 @@ function createFileStep(file: string, size: Size): UnpricedStep {
     name: `test: ${nameTest(file)}`,
     tier,
     // After a failure, the rest of a journey would wait for what never comes.
-    run: [...MOCHA, ...selectTitles(size, grep && `.*(${grep})`), '--bail'],
+    run: [...runMocha(size, grep && `.*(${grep})`), '--bail'],
     tests: [file],
     env: size === 'usual' ? {} : { NEXUS_DEEP: '1', ...env },
     variant: size === 'usual' || tier === 'deep' ? '' : ' (deep)',
@@ -178,7 +186,7 @@ function listGroupSteps(group: string, files: string[], size: Size, needsBuild =
   const create = (tier: Tier, suffix: string, tests: string[], pattern = '', variant = ''): UnpricedStep => ({
     name: `test: ${group}${suffix}`,
     tier,
-    run: [...MOCHA, ...selectTitles(size, pattern)],
+    run: runMocha(size, pattern),
     tests,
     env: isDeep ? { NEXUS_DEEP: '1' } : {},
     variant: size === 'usual' ? variant : `${variant} (deep)`,

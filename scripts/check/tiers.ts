@@ -24,8 +24,8 @@ export const journeys = findTests('{deep,e2e,more,package,proofs}/**/*')
 /** The CI runs these whatever they cost. */
 const longInCi = findTests(
   'e2e/{main-job,subgraph-directory,tour}',
-  'dapp/{passkeys,pools}',
-  'more/{guide,lies/lies,releases/programme}',
+  'dapp/passkeys',
+  'more/lies/lies',
   'package/install',
   'services/cover/sale/sale',
 )

@@ -1,7 +1,7 @@
 /**
  * Types the commands of the guide's pages into bash, with the installed package, takes their numbered steps in Chromium, and expects what they show.
  * `$TOKEN` is replaced by one that behaves as USDT on Ethereum; other tests keep the ordinary token.
- * The CI sells 30 of the 200 rows, and stops after page 3. The deep tests sell all, go on to page 6, and type the how-tos that continue the guide.
+ * Without NEXUS_DEEP it sells 30 of the 200 rows. The deep tests sell all, go on to page 6, and type the how-tos that continue the guide.
  * deep/play.test.ts plays page 1, deep/guide-town.test.ts the end of page 4, and tutorial-installed.test.ts page 7.
  */
 import { expect } from 'chai'
