@@ -55,7 +55,7 @@ export async function openPayees(w: Chain, dollars: number, terms = w.terms) {
   const account = (person = '1') => recipientIdOf({ ...terms, id: vault.recipientKey(person) })
   const transfers: Transfer[] = []
 
-  async function pass(screen?: PayDeps['screen']): Promise<void> {
+  async function pass(screen?: PayDeps['screen'], more: Partial<PayDeps> = {}): Promise<void> {
     const since = Math.floor(Date.now() / 1_000)
     for (const { orderId, order } of (await readOrders(w.network)).values()) {
       const row = store.get<{ paymentId: string }>('SELECT paymentId FROM payout_orders WHERE orderId = ?', orderId)
@@ -65,6 +65,7 @@ export async function openPayees(w: Chain, dollars: number, terms = w.terms) {
     await guard.beginPass()
     await payOrders({
       ...guard,
+      ...more,
       store,
       vault,
       screen,
@@ -139,9 +140,9 @@ export async function openPayees(w: Chain, dollars: number, terms = w.terms) {
       await desk.background.run()
     },
     /** The last digits of the numbers that the rail has got since. */
-    async pay(screen?: PayDeps['screen']): Promise<string[]> {
-      await pass(screen)
-      await pass(screen)
+    async pay(screen?: PayDeps['screen'], more?: Partial<PayDeps>): Promise<string[]> {
+      await pass(screen, more)
+      await pass(screen, more)
       return transfers
         .splice(0)
         .map(({ payee }) => payee.to.slice(-2))

@@ -1,6 +1,7 @@
 import { createSafe } from '@nexus/governance/create-safe'
 import { safeContracts } from '@nexus/governance/establish'
 import { ensureDeployed, ensureSingletonFactory, safeArtifact } from '@nexus/runtime/create2'
+import type { Deliver } from '@nexus/runtime/notify/sms'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { createWalletClient, custom, type Hex, hashTypedData } from 'viem'
@@ -17,6 +18,8 @@ import { changesTypedData } from '../../../services/payments/src/people/payees/m
 import { listWaitingChanges } from '../../../services/payments/src/people/payees/waiting.ts'
 import { eraseFromRegister } from '../../../services/payments/src/people/register/erase.ts'
 import { listPayees } from '../../../services/payments/src/people/register/payees.ts'
+import { queueNumberNews, tellOldNumbers } from '../../../services/payments/src/policies/farmer/number-news.ts'
+import { sendQueued } from '../../../services/payments/src/policies/farmer/text-queue.ts'
 import { addSale } from '../../../services/payments/src/policies/premiums/sales.ts'
 import { hear, heardOf } from '../../../services/payments/src/store/heard.ts'
 import { addOrder, applyEvent, ordersIn } from '../../../services/payments/src/store/orders.ts'
@@ -206,6 +209,64 @@ describe('payees in a book that others can write', () => {
     expect(await b.pay()).to.deep.equal(['77'])
     eraseFromRegister(b.store, b.vault, { person: '1', isTrial: false, scrub() {} })
     expect([b.store.all('SELECT * FROM deaths'), b.vault.peopleAt('+254712345077')]).to.deep.equal([[], []])
+  })
+
+  it('tells her old number of a change at once, and pays the new one only after that text has left (INV-PAYEE-5)', async () => {
+    b = await openPayees(w, 10)
+    const sms = { seller: 'Shamba', ask: '0800 720 600', language: 'en' } as const
+    const writer = { ...b, sms, nowMs: Date.now(), onError: (error: unknown) => expect.fail(`${error}`) }
+    async function texts(delivery: 'sent' | 'deferred') {
+      const sent: string[] = []
+      const deliver: Deliver = async ({ phone, text }) => {
+        sent.push(`${phone} ${text}`)
+        return delivery
+      }
+      await sendQueued(b, deliver, false)
+      return sent
+    }
+    const pay = () => b.pay(undefined, { tellOldNumbers: order => tellOldNumbers(writer, order.recipientId) })
+    await b.edit('number', { phone: '0712345031' })
+    queueNumberNews(writer)
+    expect(await texts('sent')).to.deep.equal([
+      '+254712345021 Shamba: We were asked to send your payouts to a new number that ends in 5031. If you did not ask for this, call 0800 720 600 now.',
+    ])
+    await b.edit('number', { phone: '0712345032' }, '2')
+    await b.order()
+    expect(await pay()).to.deep.equal(['31'])
+    await texts('deferred')
+    expect(await pay()).to.deep.equal([])
+    queueNumberNews(writer)
+    expect((await texts('sent')).map(text => text.slice(0, 13))).to.deep.equal(['+254712345022'])
+    expect(await pay()).to.deep.equal(['32'])
+  })
+
+  it('asks for no signature after a death between the two, and takes no unborn heir', async () => {
+    b = await openPayees(w, 10)
+    const number = await b.prepare()
+    await b.edit('death', DEATH)
+    expect((await b.approver.get(`/payouts/${number}`)).body)
+      .to.match(/Ann Moraa.*has died/)
+      .and.not.to.match(/Not deceased|in your wallet/)
+    expect((await b.approver.get(`/payouts/${number}/requests`)).body).to.contain('A person has died')
+    expect(await b.edit('heir', { ...HEIR, birthDate: '2095-01-20' })).to.contain('date of birth is in the future')
+    expect(await b.edit('heir', { ...HEIR, birthDate: '1995-01-20' })).to.contain('The heir is named')
+  })
+
+  it('shows an auditor no phone number that serves as an ID', async () => {
+    b = await openPayees(w, 0)
+    await b.register(['tel-254712345065,,0712345065'], 10)
+    const auditor = await b.desk.logIn('Ada', 'auditor')
+    const expectMasked = async (path: string) =>
+      expect((await auditor.get(path)).body, path)
+        .to.contain('tel-…5065')
+        .and.not.to.contain('712345065')
+    await b.desk.background.run()
+    await expectMasked('/payouts')
+    await b.order()
+    const payment = b.store.get<{ id: string }>('SELECT id FROM payments')?.id
+    for (const path of ['/payouts/1', '/people/1', '/imports/1/follow', `/payments/${payment}`])
+      await expectMasked(path)
+    expect((await b.officer.get('/payouts/1')).body).to.contain('tel-254712345065')
   })
 
   it('undoes a death only with the approver, also if it is deleted (INV-PAYEE-1)', async () => {

@@ -1,5 +1,6 @@
 /** The changed payees that `nexus fiat approve` shows and signs. */
 import { inputError } from '@nexus/kit/errors'
+import { maskAccount, maskId } from '@nexus/payments/formats/same-person'
 import { checkChanges, findOrderChanges, keepChanges, type PayeeChange } from '@nexus/payments/people/payees/changes'
 import { CHANGE_WORDS, changesTypedData } from '@nexus/payments/people/payees/message'
 import { listWaitingChanges } from '@nexus/payments/people/payees/waiting'
@@ -16,16 +17,18 @@ import { openRegister, type VaultOptions, withProgramme } from './shared.ts'
 
 type Options = VaultOptions & { ledger?: string; initiator?: string }
 
-/** Logs must not name people, so only a terminal gets each change. */
+/** Logs must not name people, so only a terminal gets names and whole numbers. */
+function changeRow({ entry, earlierNumber }: PayeeChange): Row {
+  const { isTTY } = process.stderr
+  const show = (to: string) => (isTTY ? to : maskAccount(to))
+  const numbers = `${show(entry.to)}${earlierNumber ? `, was ${show(earlierNumber)}` : ''}`
+  return isTTY ? [`ID ${entry.person}`, `${knownName(entry)} ${numbers}`] : [`ID ${maskId(entry.person)}`, numbers]
+}
+
 export const changeRows = (changes: readonly PayeeChange[]): Row[] =>
   [...Map.groupBy(changes, ({ kind }) => kind)].flatMap(([kind, some]): Row[] => [
     ['you sign', `${CHANGE_WORDS[kind]} (${count(some.length, 'payee')})`],
-    ...(process.stderr.isTTY ? some : []).map(
-      ({ entry, earlierNumber }): Row => [
-        `ID ${entry.person}`,
-        `${knownName(entry)} ${entry.to}${earlierNumber ? `, was ${earlierNumber}` : ''}`,
-      ],
-    ),
+    ...some.map(changeRow),
   ])
 
 /** @throws NexusError `outdated` if signing would bring back an earlier payee */

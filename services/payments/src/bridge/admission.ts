@@ -24,6 +24,8 @@ export interface Admission {
   screen?: ((payee: VaultEntry, orderId: Hex) => Promise<Screened | 'question'>) | undefined
   /** On the book: whether the order's payee is the approved one. */
   checkPayee?: ((order: Order) => PayeeVerdict) | undefined
+  /** For a bridge that sends texts: tells her old numbers of a change, and says whether those texts have left. */
+  tellOldNumbers?: ((order: Order) => boolean) | undefined
 }
 
 export const WAIT_CAUSES = {
@@ -33,6 +35,7 @@ export const WAIT_CAUSES = {
   error: 'its check has failed',
   screening: 'the sanctions check gave no clear answer',
   unsigned: "a changed payee waits for the approver's signature",
+  untold: 'the text to the old number of a changed payee has not left yet',
   question: 'a hit of the sanctions check waits for a person',
   voucher: "the voucher's list is not in out/ yet",
   payee: 'the payee is not in the vault yet',
@@ -86,6 +89,7 @@ export async function admitOrder(
   if (screened === 'unknown') return wait('screening')
   if (verdict?.kind === 'unsigned') return wait('unsigned')
   if (screened === 'question') return wait('question')
+  if (deps.tellOldNumbers?.(order) === false) return wait('untold')
   if (rail.isReady?.(order) === false) return wait('voucher')
   return payee ? { kind: 'payable' } : wait('payee')
 }

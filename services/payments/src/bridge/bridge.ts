@@ -12,6 +12,7 @@ import type { BridgeConfig } from '../formats/config/bridge.ts'
 import { paysVouchers } from '../formats/template.ts'
 import { createBookFollower, FOLLOW_MS } from '../people/other-books/follow.ts'
 import { keepReplica } from '../people/replica/loops.ts'
+import { tellOldNumbers } from '../policies/farmer/number-news.ts'
 import { recordAccepts, recordRevoked } from '../policies/shillings/rate-rule.ts'
 import { noteChainTime } from '../store/calendar.ts'
 import { countsOf } from '../store/orders.ts'
@@ -87,6 +88,9 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       rail: parts.rail,
       screen: parts.screen,
       checkPayee: guard?.checkPayee,
+      tellOldNumbers:
+        premiums &&
+        (order => tellOldNumbers({ store, vault, sms: premiums.sms, nowMs: clock.nowMs() }, order.recipientId)),
       isOwnAccount: seals && premiums && (order => seals.isOwnAccount(order, vault, premiums)),
     }
     const orders = serveOrders(parts, admission)

@@ -38,6 +38,9 @@ export function isSameAccount(stated: string, approved: string): boolean {
 export const maskAccount = (to: string): string =>
   /^(cash at [^:]*):/.exec(to)?.[1] ?? `${to.length > 8 ? to.slice(0, 4) : ''}…${to.slice(-4)}`
 
+/** A long ID can be a phone number or a national ID. Approvers sign the result, so never change it. */
+export const maskId = (person: string): string => person.replace(/\d{3,}(\d{4})/g, '…$1')
+
 /** Stands for the account of a person who is paid in cash. Another cell is another account. */
 export const cashDestination = (cell: string, person: string): string =>
   `cash at ${plainText(cell)}: ${personKey(person)}`

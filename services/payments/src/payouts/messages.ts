@@ -5,7 +5,9 @@ import { runTypedData } from '@nexus/cover/runs/run'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, TypedDataDefinition } from 'viem'
+import { findingText } from '../formats/finding.ts'
 import { findOrderChanges } from '../people/payees/changes.ts'
+import { deathFindings } from '../people/payees/dead-orders.ts'
 import { changesTypedData } from '../people/payees/message.ts'
 import { eachOrder, requireBatch } from '../store/batches.ts'
 import { listOrderMessages, planOrders } from './legacy/messages.ts'
@@ -13,7 +15,7 @@ import { findRun, isRunPending } from './runs/record.ts'
 
 export type Officer = 'initiator' | 'approver'
 
-/** In this order: those of its single orders, its run, and for the approver its changed payees. @throws NexusError `replaced` */
+/** In this order: those of its single orders, its run, and for the approver its changed payees. @throws NexusError `replaced`, `outdated` */
 export function listMessages(
   store: Store,
   number: number,
@@ -23,6 +25,8 @@ export function listMessages(
   const [first] = eachOrder(store, number)
   if (!first)
     throw inputError('replaced', `import ${number} was replaced or rejected: prepare the orders again`, { number })
+  const [death] = deathFindings(store, number)
+  if (death) throw inputError('outdated', `import ${number} cannot be signed. ${findingText(death)}`, { number })
   const messages = listOrderMessages(store, number, officer)
   const draft = findRun(store, number)
   if (draft) messages.push({ ...runTypedData(draft.chainId, draft.contract, draft.run), message: { ...draft.run } })

@@ -2,6 +2,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Finding, findingText } from '../formats/finding.ts'
 import { reviewRate } from '../payouts/review/rate.ts'
+import { deathFindings } from '../people/payees/dead-orders.ts'
 import { exclusionFindings } from '../people/register/exclusions.ts'
 import { isOnlyAgents } from '../store/agent-drafts.ts'
 import { hasLogins } from '../store/approvers.ts'
@@ -18,6 +19,7 @@ const CHECKS: readonly ((store: Store, number: number, at: string) => Finding[])
   (store, number) => limitFindings(store, number) ?? [],
   (store, number, at) => reviewRate(store, number, at)?.findings ?? [],
   exclusionFindings,
+  deathFindings,
 ]
 
 export interface ApprovalCheck {

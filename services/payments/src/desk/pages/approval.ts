@@ -3,6 +3,7 @@ import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/erro
 import { isWarning, type Listed, listingTable, overviewOf, type View } from '../../payouts/review/listing.ts'
 import { reviewImport } from '../../payouts/review/review.ts'
 import { wordOf } from '../../people/lists/columns.ts'
+import { listDeadRows } from '../../people/payees/dead-orders.ts'
 import { listChangedPayees } from '../../people/register/payees.ts'
 import { isOnlyAgents, refuseDraft } from '../../store/agent-drafts.ts'
 import { rateText } from '../../store/rates.ts'
@@ -34,7 +35,7 @@ import {
   when,
 } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
-import { findingList, type OpenImport, openImport, repeatNotice, withdrawalForm } from './import-frame.ts'
+import { findingList, maskedFor, type OpenImport, openImport, repeatNotice, withdrawalForm } from './import-frame.ts'
 import { countOpenHits, sanctionsCards, screeningFact } from './sanctions.ts'
 import { walletForm } from './wallet.ts'
 
@@ -43,23 +44,30 @@ const PREVIEW_ROWS = 5
 const NEWER_LIST = 'an officer has changed the list since, and must submit it again before anybody approves'
 
 /** Auditors see that a cell was typed, but not its text, and no full number. */
-function viewFor({ store, settings, user }: Visit, { desk, isOnChain, approvedAt }: OpenImport): View {
+function viewFor({ store, settings, user }: Visit, { number, desk, isOnChain, approvedAt }: OpenImport): View {
   const isFull = user.role !== 'auditor'
   const typed = new Map<number, string[]>()
   for (const { row, column, was, now } of desk.changes.cells) {
     const values = isFull && now !== undefined ? `: was ${was || 'empty'}, now ${now}` : ''
     typed.set(row, [...(typed.get(row) ?? []), `${wordOf(column)} typed by the officer${values}`])
   }
+  for (const row of listDeadRows(store, number)) typed.set(row, ['has died'])
   const payees =
     isOnChain && approvedAt === null && settings.payouts ? listChangedPayees(store, settings.payouts.openVault()) : []
   return {
     typed,
     showsChangedNumbers: isFull,
+    masksIds: !isFull,
     earlierNumbers: new Map(payees.map(one => [one.person, one.earlierNumber])),
   }
 }
 
-function peopleTable({ store }: Visit, { number, money }: OpenImport, list: readonly Listed[], view: View): Content {
+function peopleTable(
+  { store, user }: Visit,
+  { number, money }: OpenImport,
+  list: readonly Listed[],
+  view: View,
+): Content {
   const personIn = (row: number) =>
     store.get<{ person: string }>('SELECT person FROM payments WHERE import = ? AND row = ?', number, row)?.person ?? ''
   const changes = (one: Listed) => [
@@ -71,7 +79,7 @@ function peopleTable({ store }: Visit, { number, money }: OpenImport, list: read
     [
       { title: 'Name', kind: 'lead', cell: ({ name }) => text(name) },
       { title: 'Row', kind: 'labelled', cell: ({ row }) => row },
-      { title: 'ID', kind: 'labelled', cell: ({ row }) => text(personIn(row)) },
+      { title: 'ID', kind: 'labelled', cell: ({ row }) => maskedFor({ user }, personIn(row)) },
       { title: 'Number', cell: ({ to }) => html`<span class="number" dir="ltr">${to}</span>` },
       { title: 'Changed', cell: changes },
       { title: 'Amount', kind: 'side', cell: ({ amount }) => money(BigInt(amount)) },
@@ -80,14 +88,14 @@ function peopleTable({ store }: Visit, { number, money }: OpenImport, list: read
   )
 }
 
-function omittedCard({ desk }: OpenImport): Content {
+function omittedCard(visit: Visit, { desk }: OpenImport): Content {
   const { omitted = [], leftOut } = desk.changes
   return when(omitted.length, () =>
     card('Rows left out', [
       table(
         'Rows left out',
         [
-          { title: 'Name', kind: 'lead', cell: ({ name }) => text(name) },
+          { title: 'Name', kind: 'lead', cell: ({ name }) => maskedFor(visit, name) },
           { title: 'Row', kind: 'labelled', cell: ({ row }) => row },
           { title: 'Why', kind: 'wide', cell: ({ why }) => text(capital(why)) },
         ],
@@ -267,7 +275,7 @@ export function approvalPage(visit: Visit): Page {
       links,
       html`<p>${link(`/people/${one.number}`, 'Download all as a table')}</p>`,
     ]),
-    omittedCard(one),
+    omittedCard(visit, one),
   )
 }
 

@@ -2,7 +2,7 @@
 
 import { html } from '@nexus/kit/markup'
 import { languageOf } from '@nexus/kit/sms-languages'
-import { maskAccount } from '../../formats/same-person.ts'
+import { maskAccount, maskId } from '../../formats/same-person.ts'
 import { dateText } from '../../formats/sms/dates.ts'
 import { createVoice } from '../../formats/sms/phrases.ts'
 import { openVault } from '../../people/vault/vault.ts'
@@ -32,7 +32,7 @@ export function openView(visit: Visit) {
     /** A phone number or a national ID. */
     number: (whole: string) => text(isAuditor && whole ? maskAccount(whole) : whole),
     /** A member's ID can be her phone number or her national ID. */
-    id: (person: string) => text(isAuditor ? person.replace(/\d{3,}(?=\d{4})/g, '…') : person),
+    id: (person: string) => text(isAuditor ? maskId(person) : person),
     /** What somebody typed, which can have a number in it. */
     typed: (words: string): Content => (isAuditor ? html`<i>Not shown to auditors</i>` : text(words)),
   }

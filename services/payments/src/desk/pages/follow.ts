@@ -1,7 +1,7 @@
 import { html } from '@nexus/evidence/aep/html'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../../formats/currency.ts'
-import { plainText } from '../../formats/same-person.ts'
+import { maskId, plainText } from '../../formats/same-person.ts'
 import { paysCash } from '../../formats/template.ts'
 import { contradictionsIn } from '../../store/heard.ts'
 import { eachPayment, type Payment } from '../../store/ledger.ts'
@@ -86,7 +86,7 @@ export const paymentsTable = ({ money }: OpenImport, payments: readonly Payment[
       { title: 'Name', kind: 'lead', cell: one => link(`/payments/${one.id}`, payeeName(one)) },
       { title: 'Number', cell: payeeNumber },
       { title: 'State', cell: ({ state }) => stateBadge(state) },
-      { title: 'Reason', kind: 'wide', cell: ({ reason }) => when(reason, () => text(pageWords(reason))) },
+      { title: 'Reason', kind: 'wide', cell: ({ reason }) => when(reason, () => text(maskId(pageWords(reason)))) },
       { title: 'Amount', kind: 'side', cell: ({ amount }) => money(BigInt(amount)) },
     ],
     payments,

@@ -3,7 +3,7 @@
 import { html } from '@nexus/evidence/aep/html'
 import { moneyText } from '../../formats/currency.ts'
 import { type Finding, findingText } from '../../formats/finding.ts'
-import { maskAccount } from '../../formats/same-person.ts'
+import { maskAccount, maskId } from '../../formats/same-person.ts'
 import { findBatch, toBookTime } from '../../store/batches.ts'
 import { type ImportRow, importOf, type Payment, type PaymentState } from '../../store/ledger.ts'
 import type { Repeat } from '../../transfers/repeats.ts'
@@ -26,7 +26,11 @@ export const STATES: Readonly<Record<PaymentState, { label: string; tone: Tone }
 export const SENT_STATES = ['paid', 'sent', 'refused', 'unknown'] as const
 export const stateBadge = (state: PaymentState): Content => badge(STATES[state].label, STATES[state].tone)
 
-export const payeeName = ({ name, person }: Pick<Payment, 'name' | 'person'>): Content => text(name || person)
+/** Auditors see no full number, and an ID or a reason can contain one. */
+export const maskedFor = ({ user }: Pick<Visit, 'user'>, words: string): Content =>
+  text(user.role === 'auditor' ? maskId(words) : words)
+
+export const payeeName = ({ name, person }: Pick<Payment, 'name' | 'person'>): Content => text(name || maskId(person))
 export const payeeNumber = ({ destination }: Payment): Content =>
   html`<span class="number" dir="ltr">${maskAccount(destination)}</span>`
 

@@ -2,6 +2,7 @@
 
 import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import { maskId } from '../../formats/same-person.ts'
 import { RESULT_WORDS } from '../../people/payees/decision-message.ts'
 import { type Heard, heardOf } from '../../store/heard.ts'
 import type { Payment } from '../../store/ledger.ts'
@@ -13,7 +14,7 @@ import { actions, type Content, capital, card, day, facts, folded, link, quiet, 
 import { agree, dropProposal, findProposal, proposalKey, propose, RESULTS } from '../proposals.ts'
 import type { Routes, Visit } from '../routes.ts'
 import { addDecisions, payoutDecisionCard, proposeForPayout } from './decision.ts'
-import { openImport, payeeNumber, stateBadge } from './import-frame.ts'
+import { maskedFor, openImport, payeeNumber, stateBadge } from './import-frame.ts'
 
 function openPayment({ store, id }: Visit): Payment {
   const payment = store.get<Payment>('SELECT * FROM payments WHERE id = ?', id)
@@ -71,23 +72,27 @@ function paymentPage(visit: Visit): Page {
       {
         title: 'Details',
         kind: 'wide',
-        cell: answer => text([pageWords(answer.reason), answer.receipt].filter(Boolean).join(', ')),
+        cell: answer => [
+          maskedFor(visit, pageWords(answer.reason)),
+          answer.reason && answer.receipt && ', ',
+          text(answer.receipt),
+        ],
       },
       { title: 'Day', kind: 'side', cell: answer => text(day(answer.day)) },
     ],
     heard,
   )
   return {
-    title: name || person,
+    title: name || maskId(person),
     about: link(one.path, html`${text(one.purpose)}, import ${one.number}`),
     isNarrow: true,
     content: [
       facts(
         ['State', stateBadge(state)],
-        reason !== '' && ['Reason', text(pageWords(reason))],
+        reason !== '' && ['Reason', maskedFor(visit, pageWords(reason))],
         ['Amount', one.money(BigInt(amount))],
         ['Number', payeeNumber(payment)],
-        ['ID', text(person)],
+        ['ID', maskedFor(visit, person)],
         ['Payment', html`<code>${id}</code>`],
         replaces !== null && ['Replaces', link(`/payments/${replaces}`, html`<code>${replaces}</code>`)],
       ),

@@ -34,6 +34,7 @@ import {
 import { connectPayouts } from '../payouts.ts'
 import { describeFailure, type Routes, readNumber, type Visit } from '../routes.ts'
 import { approvalPage } from './approval.ts'
+import { maskedFor, payeeName } from './import-frame.ts'
 import { readSignatures } from './signature.ts'
 import { walletRequests } from './wallet.ts'
 
@@ -130,8 +131,8 @@ async function payoutsPage(visit: Visit): Promise<Page> {
   const rows = table<OwedPayout>(
     'People',
     [
-      { title: 'Name', kind: 'lead', cell: one => text(one.name || one.person) },
-      { title: 'ID', kind: 'labelled', cell: one => text(one.person) },
+      { title: 'Name', kind: 'lead', cell: payeeName },
+      { title: 'ID', kind: 'labelled', cell: one => maskedFor(visit, one.person) },
       { title: 'Number', cell: one => text(maskAccount(one.to)) },
       { title: 'Held', kind: 'wide', cell: one => text(one.held ?? '') },
       { title: 'Owed', kind: 'side', cell: one => owedText([one], found.terms) },

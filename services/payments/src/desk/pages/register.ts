@@ -23,6 +23,7 @@ import {
   when,
 } from '../parts.ts'
 import { type Routes, readNumber, type Visit } from '../routes.ts'
+import { maskedFor } from './import-frame.ts'
 import { unorderedFacts } from './payouts.ts'
 
 function history({ store, settings, user, forms }: Visit, id: string): Content {
@@ -34,7 +35,7 @@ function history({ store, settings, user, forms }: Visit, id: string): Content {
       'History',
       [
         { title: 'Name', kind: 'lead', cell: one => text(one.name) },
-        { title: 'ID', kind: 'labelled', cell: one => text(one.person) },
+        { title: 'ID', kind: 'labelled', cell: one => maskedFor({ user }, one.person) },
         { title: 'Number', cell: one => text(one.to && maskAccount(one.to)) },
         { title: 'What', kind: 'wide', cell: one => text(one.what) },
         { title: 'When', kind: 'side', cell: one => text(`${day(one.at)}, ${one.by}`) },
@@ -64,7 +65,7 @@ async function registerPage(visit: Visit): Promise<Page> {
   const heldTable = table<KeptHeld>(
     'Held rows',
     [
-      { title: 'ID', kind: 'lead', cell: one => text(one.person) },
+      { title: 'ID', kind: 'lead', cell: one => maskedFor({ user }, one.person) },
       { title: 'Where', kind: 'wide', cell: one => text(`${one.purpose}: row ${one.row} of ${one.file}, ${one.kind}`) },
       { title: 'Owed', kind: 'side', cell: one => moneyText(BigInt(one.amount), one.currency) },
     ],
@@ -73,11 +74,11 @@ async function registerPage(visit: Visit): Promise<Page> {
   const leftOut = table<Exclusion>(
     'Left out',
     [
-      { title: 'Person', kind: 'lead', cell: one => text(`${one.name} ${one.person}`) },
+      { title: 'Person', kind: 'lead', cell: one => maskedFor({ user }, `${one.name} ${one.person}`) },
       {
         title: 'Why',
         kind: 'wide',
-        cell: one => text(`${one.purpose || 'All payouts'}: ${one.reason} (${one.excludedBy})`),
+        cell: one => maskedFor({ user }, `${one.purpose || 'All payouts'}: ${one.reason} (${one.excludedBy})`),
       },
       {
         title: 'Action',

@@ -8,7 +8,7 @@ import { button, hidden } from '../forms.ts'
 import { requireNoEditor } from '../imports.ts'
 import { actions, type Content, card, count, day, quiet, table, text, when } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
-import { importPath, type OpenImport, openImport, payeeName } from './import-frame.ts'
+import { importPath, maskedFor, type OpenImport, openImport, payeeName } from './import-frame.ts'
 
 const MAX_CARDS = 5
 const ANSWERS = [
@@ -72,7 +72,7 @@ export function sanctionsCards({ store, user, forms, log }: Visit, one: OpenImpo
       html`Is ${payeeName(hit)} on a sanctions list?`,
       [
         quiet(
-          html`ID ${text(hit.person)}, born ${hit.birthDate || 'unknown'}. Found by ${text(hit.service)} on ${day(hit.at)}.`,
+          html`ID ${maskedFor({ user }, hit.person)}, born ${hit.birthDate || 'unknown'}. Found by ${text(hit.service)} on ${day(hit.at)}.`,
         ),
         when(hit.matches.length, () => matches),
         user.role === 'approver' ? answer() : quiet('This payment waits until an approver answers. The others can go.'),

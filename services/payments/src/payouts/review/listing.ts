@@ -3,7 +3,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals, moneyText } from '../../formats/currency.ts'
 import { countNames, type NameResult } from '../../formats/name-check.ts'
-import { maskAccount, personKey, plainText, targetKey } from '../../formats/same-person.ts'
+import { maskAccount, maskId, personKey, plainText, targetKey } from '../../formats/same-person.ts'
 import { readNewest } from '../../people/register/entries.ts'
 import { isOtherName as isOtherPerson } from '../../people/register/identity.ts'
 import { readReference } from '../../policies/shillings/reference.ts'
@@ -24,6 +24,7 @@ export interface Listed {
 
 /** What the web page adds to the list. */
 export interface View {
+  masksIds?: boolean
   /** By row: what an officer typed in place of the file's cells. */
   typed: ReadonlyMap<number, readonly string[]>
   /** Whether a number that changed is shown in full: the change can be in the hidden digits. */
@@ -80,6 +81,8 @@ function compare(
   return { change: changes.map(change => `${change} in import ${number}`).join('; '), urgency }
 }
 
+const showId = (person: string, view: View | undefined): string => (view?.masksIds ? maskId(person) : person)
+
 /** The payments of an import beside what was approved before. A new number can be a correction, or somebody else's. */
 export function* listImport(
   store: Store,
@@ -112,7 +115,7 @@ export function* listImport(
     }
     const to = isFull && change.startsWith('another number') ? destination : maskAccount(destination)
     const rank = view?.typed.has(row) ? Math.max(urgency, TYPED_URGENCY) : urgency
-    yield { row, name: name || person, to, amount, change, payment, urgency: rank }
+    yield { row, name: name || showId(person, view), to, amount, change, payment, urgency: rank }
   }
 }
 
@@ -172,7 +175,7 @@ export function listingTable(store: Store, number: number, view?: View): string 
   const rows = listImport(store, number, view).map(({ row, name, to, amount, change, payment }) => {
     const changes = [change, ...(view?.typed.get(row) ?? [])].filter(Boolean).join('; ')
     const cells = [`${row}`, name, to, unscaleDecimal(BigInt(amount), decimals), changes]
-    return csvLines([view ? [...cells, payment.person] : cells])
+    return csvLines([view ? [...cells, showId(payment.person, view)] : cells])
   })
   const header = ['Row', 'Name', 'Number', `Amount (${currency})`, 'Changed']
   return [csvText([view ? [...header, 'ID'] : header]), ...rows].join('')

@@ -4,7 +4,7 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Hex } from 'viem'
-import { findDeath, keepDeath, nameHeir, removeDeath, removeHeir } from '../payees/deaths.ts'
+import { findDeath, isFutureDay, keepDeath, nameHeir, removeDeath, removeHeir } from '../payees/deaths.ts'
 import { changeNumber } from '../payees/numbers.ts'
 import { IN_BOOK } from '../register/entries.ts'
 import { type Exclusion, endExclusion, exclude } from '../register/exclusions.ts'
@@ -43,6 +43,7 @@ async function followPayee(own: PersonRecord, records: readonly PersonRecord[]):
   if (present.isHeir) {
     // These are about its own book.
     const { saleRate: _rate, soldAt: _soldAt, isExcluded: _isExcluded, sanctions: _sanctions, ...heir } = present
+    if (isFutureDay(store, heir.birthDate)) delete heir.birthDate // earlier releases accepted it
     if (isDead) await nameHeir(store, buyers, { ...act, heir, consent: present.consent })
   } else if (own.newest.isHeir) await removeHeir(store, buyers, act)
   else if (!isDead) await changeNumber(store, buyers, { ...act, to: present.to, bank: present.bank, isShared: true })

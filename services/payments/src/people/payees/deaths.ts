@@ -121,8 +121,7 @@ export function recordDeath(
   const diedMs = Date.parse(`${diedOn}T00:00:00Z`)
   if (Number.isNaN(diedMs) || new Date(diedMs).toISOString().slice(0, 10) !== diedOn)
     throw inputError('bad-option', 'invalid date of death: write it like 2027-03-04')
-  // Her day can begin before UTC's.
-  if (diedMs > bookNowMs(store, Date.parse(at)) + DAY * 1_000)
+  if (isFutureDay(store, diedOn, Date.parse(at)))
     throw inputError('bad-option', 'the date of death is in the future: correct it')
   keepDeath(store, vault, { person, diedOn, by, at })
 }
@@ -187,13 +186,19 @@ export async function removeDeath(store: Store, vault: OpenVault, act: OfficerAc
 export type Heir = Pick<Payee, 'name' | 'to'> &
   Partial<Pick<VaultEntry, keyof Payee | 'phone' | 'language' | 'birthDate' | 'nationality'>>
 
-/** @throws NexusError `no-such-person`, `not-allowed`, `missing` */
-export function requireValidHeir(store: Store, vault: OpenVault, person: string, { name, to }: Heir): void {
+/** @param day such as `2027-03-04`, or a year. Her day can begin before UTC's */
+export const isFutureDay = (store: Store, day = '', machineMs = Date.now()): boolean =>
+  Date.parse(day) > bookNowMs(store, machineMs) + DAY * 1_000
+
+/** @throws NexusError `no-such-person`, `not-allowed`, `missing`, `bad-option` */
+export function requireValidHeir(store: Store, vault: OpenVault, person: string, { name, to, birthDate }: Heir): void {
   requireInsured(vault, person)
   if (!findDeath(store, vault, person))
     throw inputError('not-allowed', 'this person has no date of death: record the death first')
   if (name.trim() === '')
     throw inputError('missing', "the heir's name is missing: the approver and the sanctions check need it")
+  if (isFutureDay(store, birthDate))
+    throw inputError('bad-option', "the heir's date of birth is in the future: correct it")
   if (ownEntries(vault.entries(person)).some(own => own.to === to && (own.name || own.listedName) === name))
     throw inputError('not-allowed', "these are the name and number of the deceased: give the heir's own")
 }

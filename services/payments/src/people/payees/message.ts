@@ -1,6 +1,6 @@
 /** What the approver signs for changed payees (EIP-712). A Safe's service publishes messages, so they have no name and no whole number. */
 import { concat, domainSeparator, type Hex, hashStruct, keccak256, stringToHex, type TypedDataDefinition } from 'viem'
-import { maskAccount } from '../../formats/same-person.ts'
+import { maskAccount, maskId } from '../../formats/same-person.ts'
 import type { SigningChain } from '../../store/onchain/signature.ts'
 import type { KeptEntry } from '../vault/types.ts'
 import type { SignedKind } from './log.ts'
@@ -37,8 +37,7 @@ export interface SignableChange {
 }
 
 const toLine = ({ recipientId, sequence, kind, entry }: SignableChange) => ({
-  // A long ID can be a phone number or a national ID.
-  insured: entry.person.replace(/\d{3,}(\d{4})/g, '…$1'),
+  insured: maskId(entry.person),
   change: CHANGE_WORDS[kind],
   payTo: maskAccount(entry.to),
   recipientId,

@@ -5,6 +5,7 @@ import { httpGateway, readGateway } from '@nexus/runtime/notify/sms'
 import { type Sent, sendAll } from '../../store/outbox.ts'
 import type { Complaints } from '../complaints/complaints.ts'
 import { type NewsDeps, queueApplicationNews, queueOrderNews, queueResultNews, queueSaleNews } from '../farmer/news.ts'
+import { queueNumberNews } from '../farmer/number-news.ts'
 import { pruneTexts, sendQueued } from '../farmer/text-queue.ts'
 import { adoptOrderOutbox } from '../sms/order-outbox.ts'
 import type { SellerDeps } from './deps.ts'
@@ -45,6 +46,8 @@ export function startTexts(repeat: Frame['repeat'], deps: SellerDeps, complaints
       return undefined
     })
   const toldResults = new Set<string>()
+  const seenPayees = { row: 0 }
+  repeatNews('numbers', confirmMs, async news => queueNumberNews(news, seenPayees))
   repeatNews('sale-news', confirmMs, queueSaleNews)
   repeatNews('results', confirmMs, news => queueResultNews(news, toldResults))
   repeatNews('paid', confirmMs, queueOrderNews)
