@@ -5,7 +5,8 @@ import { maxOf, minOf } from '../onchain/pools/shares.ts'
 import { lower } from './bytes.ts'
 import { once, perOwner } from './cache.ts'
 import { type Origin, type Payer, sourceIdOf } from './groups.ts'
-import { creditedAssets, findGroup, listRuns, type RunHistory, type RunRecord } from './history.ts'
+import { creditedAssets, findGroup, listRuns, type RunHistory, type RunRecord, requireRun } from './history.ts'
+import { claimedAssets } from './rule.ts'
 import type { Basis, Source } from './run.ts'
 import type { RunsView } from './view.ts'
 
@@ -86,11 +87,16 @@ export async function fundLines(
     sources.push({ id, previous: lastRunOf(view, payer, id), assets, ...basis })
     missing += wanted - assets
   }
-  for (const returns of listReturns(view, payer)) {
-    const assets = minOf(missing, returns.assets)
-    if (assets > 0n) sources.push({ ...returns, assets })
-    missing -= assets
-  }
+  const returns = listReturns(view, payer).map(source => ({ source, takenAssets: 0n }))
+  // Tokens that a provider only claims to be unpaid come last, so that they stay with their own run.
+  for (const sparesClaims of [true, false])
+    for (const one of returns) {
+      const spared = sparesClaims ? claimedAssets(requireRun(view, one.source.id)) : 0n
+      const assets = minOf(missing, maxOf(0n, one.source.assets - one.takenAssets - spared))
+      one.takenAssets += assets
+      missing -= assets
+    }
+  for (const { source, takenAssets } of returns) if (takenAssets > 0n) sources.push({ ...source, assets: takenAssets })
   if (missing === 0n) return sources
   throw inputError(
     'run-not-funded',

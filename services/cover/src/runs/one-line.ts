@@ -6,8 +6,11 @@ import { spendingOf } from './funding.ts'
 import type { RunRecord, RunStep } from './history.ts'
 import { CHUNK_RECORDS, listFault, type Numbered, proveRecord, readHead, readList, readRange } from './list.ts'
 import { type Order, orderIdOf } from './order.ts'
+import { isMarked, listDecisions } from './rule.ts'
 import { linesRootOf, toOrder } from './run.ts'
 import { findWholeReturn, statesRootOf } from './states.ts'
+import { replacementSalt } from './step-lists.ts'
+import { isSameNode } from './tree.ts'
 import type { RunsView } from './view.ts'
 
 export interface RunLine {
@@ -33,6 +36,8 @@ export interface LineProgress {
   changes: { state: Exclude<LineState, 'open'>; step: RunStep }[]
   /** False if an unread list may have changed it since. */
   isKnown: boolean
+  /** Set while the provider of a marked run has given it back, and no verdict or deadline has returned it. */
+  isClaimed?: true
 }
 
 async function readStep({ lists }: RunsView, { record, line }: RunLine, step: Exclude<RunStep, { kind: 'abandon' }>) {
@@ -47,13 +52,33 @@ async function readStep({ lists }: RunsView, { record, line }: RunLine, step: Ex
   return undefined
 }
 
+/** The decisions that count: in a marked run, those from the last verdict that replaces the ones before it. */
+async function listCounted({ lists }: RunsView, record: RunRecord): Promise<RunStep[]> {
+  const decisions = listDecisions(record)
+  if (!isMarked(record.run) || findWholeReturn(record)) return decisions
+  for (const [place, step] of [...decisions.entries()].slice(1).reverse()) {
+    if (step.kind !== 'verdict') continue
+    const head = await readHead(lists, STATES, step.verdict.states).catch(listFault)
+    if (typeof head !== 'string' && head.salt === replacementSalt(record.runId, place)) return decisions.slice(place)
+  }
+  return decisions
+}
+
+async function isGivenBack(view: RunsView, one: RunLine): Promise<boolean> {
+  for (const step of one.record.steps.filter(step => step.kind === 'return')) {
+    if (isSameNode(step.lines, linesRootOf(one.record.run))) return true
+    if ((await readStep(view, one, step).catch(listFault)) === 'returned') return true
+  }
+  return false
+}
+
 /** Only for display: it does not notice that a return is invalid for its other lines. */
 export async function readProgress(view: RunsView, one: RunLine): Promise<LineProgress> {
   const whole = findWholeReturn(one.record)
   const progress: LineProgress = { state: 'open', changes: [], isKnown: true }
   let knowsVerdict = true
   let hasUnreadVerdict = false
-  for (const step of one.record.steps) {
+  for (const step of await listCounted(view, one.record)) {
     let state: LineState | undefined
     try {
       if (step === whole) state = 'returned'
@@ -65,13 +90,15 @@ export async function readProgress(view: RunsView, one: RunLine): Promise<LinePr
         hasUnreadVerdict ||= step.kind === 'verdict'
       }
     }
-    if (step.kind === 'verdict') knowsVerdict = state !== undefined && !hasUnreadVerdict
+    if (step.kind === 'verdict') knowsVerdict = (state !== undefined || isMarked(one.record.run)) && !hasUnreadVerdict
     if (!state || state === 'open') continue
     if (state !== progress.state) progress.changes.push({ state, step })
     progress.state = state
     progress.isKnown = true
     if (state === 'returned') break
   }
+  if (isMarked(one.record.run) && progress.state !== 'returned' && (await isGivenBack(view, one)))
+    progress.isClaimed = true
   return progress
 }
 

@@ -1,11 +1,14 @@
 import { encodeAbiParameters, type Hex, parseAbiParameters } from 'viem'
 import { minOf } from '../onchain/pools/shares.ts'
 import { buildStates, type LineState } from './formats.ts'
-import { type RunRecord, requireRun } from './history.ts'
+import { creditedAssets, type RunRecord, requireRun } from './history.ts'
 import { readLineIndex } from './line-index.ts'
 import { type List, unreadList } from './list.ts'
+import { listRepaid } from './repaid.ts'
+import { isMarked, listDecisions } from './rule.ts'
 import type { Verdict } from './run.ts'
 import { findUnreadVerdict, readStates } from './states.ts'
+import { replacementSalt } from './step-lists.ts'
 import type { RunsView } from './view.ts'
 
 /** The leaf of the committee's evidence pack. */
@@ -23,34 +26,90 @@ export const changesTotals = (record: RunRecord, totals: Pick<Verdict, 'paidAsse
   totals.returnedAssets > record.returnedAssets ||
   minOf(totals.paidAssets, record.run.assets - record.returnedAssets) !== record.paidAssets
 
+type StateOf = (number: number) => LineState
+
+/** A finding moves a line only forwards. */
+export const laterState = (before: LineState, found: LineState): LineState =>
+  before === 'returned' || found === 'open' ? before : found
+
 /**
- * The next verdict on a run. A returned line stays returned. Its returned assets are those of its returned lines: the contract keeps the
- * larger total, so the tokens of a return without a valid list fund the lines that are found unpaid.
+ * The states in a verdict that replaces a lost list. It returns lines only as far as the run has returned tokens, and the repaid ones
+ * first, so that none of those loses its funding. Further returns are left to the next verdict.
+ */
+async function replaceStates(view: RunsView, record: RunRecord, stateOf: StateOf, foundOf: StateOf): Promise<StateOf> {
+  const { assetsOf } = await readLineIndex(view, record.run)
+  const { open = [], paid = [], returned = [] } = Object.groupBy(Array(record.run.count).keys(), foundOf)
+  const paidAssets = paid.reduce((sum, number) => sum + assetsOf(number), 0n)
+  // Once all that the lost list confirmed is found again, the lines that are still open must be those of the deadline.
+  const areOpenLinesAbandoned =
+    record.steps.some(({ kind }) => kind === 'abandon') && paidAssets >= (findLastVerdict(record)?.paidAssets ?? 0n)
+  const wanted = new Set([
+    ...(await listRepaid(view, record, number => foundOf(number) === 'paid')),
+    ...returned.filter(number => stateOf(number) === 'returned'),
+    ...(areOpenLinesAbandoned ? open : []),
+    ...returned,
+  ])
+  let leftAssets = creditedAssets(record)
+  const unfunded = new Set<number>()
+  for (const number of wanted)
+    if (assetsOf(number) <= leftAssets) leftAssets -= assetsOf(number)
+    else unfunded.add(number)
+  return number => {
+    if (!wanted.has(number)) return foundOf(number)
+    return unfunded.has(number) ? 'open' : 'returned'
+  }
+}
+
+/**
+ * The state that the next verdict gives each line. A returned line stays returned.
  * @param findingOf `returned` for a line that was not paid; `open` leaves it as it is
- * @throws NexusError `list-unread` without the run's lines or one of its verdicts
+ * @throws NexusError `list-unread` without the run's lines, or without a verdict of an unmarked run
+ */
+export async function readNextStates(
+  view: RunsView,
+  record: RunRecord,
+  findingOf: StateOf,
+): Promise<{ nextOf: StateOf; isReplacement: boolean }> {
+  const { stateOf, unread } = await readStates(view, record.runId)
+  const foundOf = (number: number) => laterState(stateOf(number), findingOf(number))
+  const lost = findUnreadVerdict(record.steps, unread)
+  if (!lost) return { nextOf: foundOf, isReplacement: false }
+  if (!isMarked(record.run)) throw unreadList(lost)
+  return { nextOf: await replaceStates(view, record, stateOf, foundOf), isReplacement: true }
+}
+
+const findLastVerdict = ({ steps }: RunRecord) => steps.findLast(step => step.kind === 'verdict')?.verdict
+
+/**
+ * The next verdict on a run. Its returned assets are those of its returned lines: the contract keeps the larger total, so tokens that
+ * the provider gave back falsely fund the lines that are found unpaid.
+ * @throws NexusError as `readNextStates`
  */
 export async function buildVerdict(
   view: RunsView,
   runId: Hex,
   findingOf: (number: number) => LineState,
 ): Promise<{ verdict: Verdict; list: List }> {
-  const { run, steps } = requireRun(view, runId)
-  const { assetsOf } = await readLineIndex(view, run)
-  const { stateOf, unread } = await readStates(view, runId)
-  const last = steps.findLast(step => step.kind === 'verdict')?.verdict
-  const missing = findUnreadVerdict(steps, unread)
-  if (missing) throw unreadList(missing)
-  let deniedAssets = last?.deniedAssets ?? 0n
-  let returnedAssets = 0n
+  const record = requireRun(view, runId)
+  const { assetsOf } = await readLineIndex(view, record.run)
+  const { stateOf } = await readStates(view, runId)
+  const { nextOf, isReplacement } = await readNextStates(view, record, findingOf)
+  const returnedFrom = { open: 0n, paid: 0n, returned: 0n }
   function* lines() {
-    for (let number = 0; number < run.count; number++) {
-      const [before, found, assets] = [stateOf(number), findingOf(number), assetsOf(number)]
-      const state = before === 'returned' || found === 'open' ? before : found
-      if (state === 'returned') returnedAssets += assets
-      if (state === 'returned' && before === 'open') deniedAssets += assets
+    for (let number = 0; number < record.run.count; number++) {
+      const [state, assets] = [nextOf(number), assetsOf(number)]
+      if (state === 'returned') returnedFrom[stateOf(number)] += assets
       yield { state, assets }
     }
   }
-  const list = buildStates(runId, lines())
-  return { verdict: { paidAssets: list.root.total, returnedAssets, deniedAssets, states: list.root.hash }, list }
+  const list = buildStates(isReplacement ? replacementSalt(runId, listDecisions(record).length) : runId, lines())
+  // The contract takes a bond only for tokens that were not given back. Beside a reversal, it cannot tell whose tokens those are.
+  const deniesNothing = isReplacement || (isMarked(record.run) && returnedFrom.paid > 0n)
+  const verdict = {
+    paidAssets: list.root.total,
+    returnedAssets: returnedFrom.open + returnedFrom.paid + returnedFrom.returned,
+    deniedAssets: (findLastVerdict(record)?.deniedAssets ?? 0n) + (deniesNothing ? 0n : returnedFrom.open),
+    states: list.root.hash,
+  }
+  return { verdict, list }
 }

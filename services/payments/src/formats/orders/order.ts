@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { unmarkRail } from '@nexus/cover/runs/rule'
 import type { Hex } from '@nexus/kit/canonical'
 import { encodeAbiParameters, hexToString, keccak256, stringToHex } from 'viem'
 
@@ -23,7 +24,7 @@ export const feedOf = (chainId: number, contract: Hex, provider: Hex): Hex =>
 export const currencyHex = (code: string): Hex => stringToHex(code)
 export const currencyCode = (currency: Hex): string => hexToString(currency)
 export const railHex = (name: string): Hex => stringToHex(name, { size: 32 })
-export const railName = (rail: Hex): string => hexToString(rail, { size: 32 })
+export const railName = (rail: Hex): string => hexToString(unmarkRail(rail), { size: 32 })
 
 /**
  * The money that a person gets for tokens at a rate, and the tokens that it takes: whole cents for the person, and what they do not need stays owed.

@@ -1,0 +1,63 @@
+/** What later runs tell of a verdict whose list is lost. */
+import { zeroHash } from 'viem'
+import { lower } from './bytes.ts'
+import { findOrigin } from './check.ts'
+import { spendingOf } from './funding.ts'
+import type { RunRecord } from './history.ts'
+import { readLineIndex } from './line-index.ts'
+import { unreadList } from './list.ts'
+import { orderIdOf } from './order.ts'
+import { type EarlierLine, readLedger } from './owed.ts'
+import { toOrder } from './run.ts'
+import { readStates } from './states.ts'
+import type { RunsView } from './view.ts'
+
+const total = (lines: readonly EarlierLine[]) => lines.reduce((sum, { assets }) => sum + assets, 0n)
+
+/**
+ * The lines of a run that later runs have ordered again, and that are not known as funded returns. A later line names such a line in
+ * `replaces`, or takes more than her share would allow without its return.
+ * @param isPaid whether the committee finds a line paid. Where the lists leave a choice, the other lines are taken
+ * @throws NexusError `list-unread` without the lines of any run of the same origin
+ */
+export async function listRepaid(
+  view: RunsView,
+  record: RunRecord,
+  isPaid: (number: number) => boolean,
+): Promise<number[]> {
+  const { runId, run } = record
+  const { unread: lost } = await readStates(view, runId)
+  const repaid: number[] = []
+  for (const id of (await readLineIndex(view, run)).ranges.keys()) {
+    const found = findOrigin(view, record, id)
+    const runs = found ? spendingOf(view, run, found.source.id).runs : []
+    if (!found || runs.at(-1)?.runId === runId) continue
+    const basis = runs
+      .flatMap(({ sources }) => sources.filter(one => lower(one.id) === lower(found.source.id)))
+      .reduce((a, b) => (b.receivedAssets >= a.receivedAssets ? b : a))
+    const { members, unread } = await readLedger(view, run, found.origin, basis, { withLines: true })
+    const missing = unread.find(hash => runs.some(one => one.run.lines === hash))
+    if (missing) throw unreadList(missing)
+    const isOnlyLoss = unread.every(hash => lost.includes(hash))
+    for (const { lines, entitledAssets } of members.values()) {
+      if (lines.at(-1)?.runId === runId) continue
+      const replaced = new Set(lines.flatMap(({ replaces }) => (replaces === zeroHash ? [] : replaces)))
+      const { named = [], others = [] } = Object.groupBy(
+        lines.filter(({ isFunded }) => !isFunded),
+        line =>
+          replaced.size > 0 && replaced.has(orderIdOf(view.chainId, view.payoutRuns, toOrder(line.run, line)))
+            ? 'named'
+            : 'others',
+      )
+      for (const line of named) if (line.runId === runId) repaid.push(line.number)
+      let excessAssets = total(others) - entitledAssets
+      const candidates = others.filter(line => line.runId === runId && (isOnlyLoss || !isPaid(line.number)))
+      for (const line of candidates.sort((a, b) => Number(isPaid(a.number)) - Number(isPaid(b.number)))) {
+        if (excessAssets <= 0n) break
+        repaid.push(line.number)
+        excessAssets -= line.assets
+      }
+    }
+  }
+  return repaid
+}
