@@ -19,11 +19,14 @@ interface AmountProps {
 }
 
 const UNREADABLE = '?'
+/** Whoever types 10.000 on an English page hardly means ten. */
+const LIKE_THOUSANDS = /^[1-9]\d{0,2}\.\d\d0$/
 
 /** An amount as people write it in their language. It is text: number fields read "5,50" by the browser's language, not the page's, and turn with the mouse wheel. */
 export function AmountField({ asset, value, changed, required = false, most, ...field }: AmountProps) {
   const { say, locale } = useMoneyWords()
-  const decimalOf = (text: string) => (text.trim() === '' ? '' : (readDecimal(locale, text) ?? UNREADABLE))
+  const decimalOf = (text: string) =>
+    text.trim() === '' ? '' : (readDecimal(locale, text)?.replace(LIKE_THOUSANDS, UNREADABLE) ?? UNREADABLE)
   const [typed, setTyped] = useState('')
   const problem =
     value === UNREADABLE || (value.split('.')[1] ?? '').length > asset.decimals

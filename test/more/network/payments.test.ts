@@ -141,12 +141,31 @@ describe('payments in the network file', () => {
     expect((await apply()).done).to.deep.equal(['give payments 30 nxUSD for premiums'])
   })
 
+  it('gives the country to the bridge, the members and partners', async () => {
+    const [kenyan, file] = [read('network.json'), 'node/payments/bridge.json']
+    edit({ payments: { country: 'SN' } })
+    await apply()
+    const bridge = read(file)
+    const [member] = read('node/operator-1-member/member.json').providers
+    for (const { template } of [bridge.payments, member.payments, read('site/network/payments.json')])
+      expect(template).to.equal('pawapay:SN')
+    expect(bridge.premiums.sms.language).to.equal('fr')
+    write(file, mergeSettings(bridge, { premiums: { offers: [{ pool: toHex(1 << 16, { size: 32 }), rate: '600' }] } }))
+    expect(await tryEdit({ payments: { country: 'ML' } })).to.include('sells for XOF in SN')
+    write(file, bridge)
+    write('network.json', kenyan)
+    await apply()
+  })
+
   it('refuses in the plan what would stop the bridge', async () => {
     const refusals: [Settings, string][] = [
       [{ premiums: { offers: [{ pool: toHex(1 << 16, { size: 32 }) }] } }, 'no pool has the ID'],
       [{ premiums: { approver: officer } }, 'another account than the initiator'],
       [{ premiums: { approver: provider() } }, 'is a key on a node'],
       [{ funding: { bonds: '5 DAI' } }, 'payments.funding.bonds: wrong token'],
+      [{ country: 'Senegal' }, 'the code of a country'],
+      [{ currency: 'XOF' }, 'needs payments.country'],
+      [{ country: 'SN', template: 'own.json' }, 'names its own country'],
       [{ connection: 'misspelt.json' }, 'misspelt.json'],
     ]
     for (const [payments, message] of refusals) expect(await tryEdit({ payments })).to.include(message)

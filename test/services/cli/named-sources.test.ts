@@ -103,6 +103,15 @@ describe('nexus with a named source', () => {
     expect(readFileSync(table, 'utf8')).to.equal(whole)
   })
 
+  it('calls the offer for one place after that place', async () => {
+    const cover = ['--place', 'Niamey 13.5, 2.1', ...MARCH, '--pays', '992 mm: 0 %, 0 mm: 100 %']
+    await run('cover', 'new', 'one.json', '--template', 'rain-sum', ...from('nasa-power'), ...cover)
+    await sell('one.json')
+    expect(JSON.parse(readFileSync(join(cwd, 'pool-one.json'), 'utf8')).offers[0].document.place.name).to.equal(
+      'Niamey',
+    )
+  })
+
   it('goes from two places to a feed for each, which pays what the back-test does', async () => {
     const places = ['--place', 'Niamey 13.5, 2.1', '--place', 'Tahoua 14, 5.25']
     const pays = ['--pays', '992 mm: 0 %, 0 mm: 100 %']

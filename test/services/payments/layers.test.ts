@@ -23,7 +23,6 @@ const UPWARD_IMPORTS = [
   'people/replica/records.ts -> policies/privacy.ts',
   'people/replica/records.ts -> policies/rows.ts',
   'people/sanctions/screening.ts -> transfers/connections/connection.ts',
-  'store/fees.ts -> transfers/replies/amounts.ts',
   'store/place.ts -> people/vault/entry.ts',
   'transfers/approval.ts -> payouts/review/rate.ts',
   'transfers/records.ts -> payouts/record.ts',

@@ -36,12 +36,10 @@ const unknown = (person: string) =>
   })
 
 /** Writes all that the vault knows of a person. */
-export async function exportPerson(
-  person: string,
-  options: VaultOptions & { out: string; json?: true },
-): Promise<void> {
+export async function exportPerson(id: string, options: VaultOptions & { out: string; json?: true }): Promise<void> {
   await requireAbsent(options.out)
   const vault = vaultOf(options)
+  const person = vault.personListedAs?.(id) ?? id
   const death = await withRegister(options, vault, async store => store && findDeath(store, vault, person))
   const entries: object[] = vault.entries(person).map(entry => (death && !entry.isHeir ? { ...entry, death } : entry))
   const inBook = vault.isOnBook

@@ -138,6 +138,9 @@ export const sellOptions = {
   by: byField,
   paidBy: optional('name', 'Who has paid you for these people, such as their cooperative. No phone is asked for money'),
   confirm: optionalRepeated('id', 'An ID whose row is held, and right: such as two people with one phone', id => id),
+  strict: flag(
+    'As the desk does: hold a sum far above the usual one, and sell nothing while the offer or the column of IDs is in doubt',
+  ),
   retry: flag('Ask those again whose sale was declined or refunded'),
   ...listOptions,
   amount: optional('amount', 'The sum insured of the one buyer, or of everybody in a list that has no amounts'),

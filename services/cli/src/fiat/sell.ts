@@ -8,6 +8,7 @@ import { printWarning } from '@nexus/kit/tables/list'
 import { currencyDecimals, moneyText, parseMoney } from '@nexus/payments/formats/currency'
 import { isScoped, scopedId } from '@nexus/payments/people/register/identity'
 import { connectSales, type ListedPolicy, type PolicyClient } from '@nexus/payments/policies/premiums/client'
+import { suggestIdHeader } from '@nexus/payments/policies/premiums/members'
 import type { ListedSale } from '@nexus/payments/policies/premiums/routes'
 import { reasonTexts } from '@nexus/payments/policies/reasons'
 import { readSaleList, type SaleRows, sellList, sumRows, toSoldRow } from '@nexus/payments/policies/sell-list'
@@ -66,6 +67,12 @@ async function readBuyers(options: SellOptions, seller: { country: string; curre
   const bytes = await readBytes(list, MAX_BYTES)
   const read = reading(list, () => readSaleList(vaultFiles({}).folder, bytes, seller, listChoices(options)))
   read.warnings.forEach(printWarning)
+  const idHeader = read.hasNoIds && listChoices(options).columns?.person !== '' && suggestIdHeader(read.header.names)
+  if (idHeader) {
+    const message = `"${idHeader}" seems to have the members' IDs: add --column "id=${idHeader}", or --column id= to know them by their numbers`
+    if (options.strict) throw inputError('usage', `${list}: ${message}`)
+    printWarning({ code: 'unread-column', message })
+  }
   return { ...read, columns: columnsLine(read.columns, read.sheet) }
 }
 
@@ -89,6 +96,7 @@ async function correct(client: PolicyClient, policy: string, options: SellOption
     network,
     language,
     payer,
+    holdsLargeSums: options.strict,
     isConfirmed: Boolean(options.confirm?.length),
   }
   const outcome = await client.correct({ policy, by: nameOf(options.by), ...changes, retry, isTrial })
@@ -98,7 +106,7 @@ async function correct(client: PolicyClient, policy: string, options: SellOption
 
 /** Has a bridge ask people for their premiums. */
 export function sell(options: SellOptions): Promise<void> {
-  const { policy, cooperative, retry, confirm: confirmed, paidBy: payer, dryRun: isTrial } = options
+  const { policy, cooperative, retry, strict, confirm: confirmed, paidBy: payer, dryRun: isTrial } = options
   if (policy !== undefined) return withBridge(options, client => correct(client, policy, options))
   const by = nameOf(options.by)
   const consent = options.consent?.trim()
@@ -109,7 +117,8 @@ export function sell(options: SellOptions): Promise<void> {
     const read = await readBuyers(options, seller)
     if (options.place !== undefined && !seller.hasPools)
       throw inputError('usage', '--place needs an entry with "pool" in premiums.offers of the bridge')
-    const result = await sellList(client, read, { consent, by, cooperative, cover, payer, retry, confirmed, isTrial })
+    const request = { consent, by, cooperative, cover, payer, retry, confirmed, isTrial }
+    const result = await sellList(client, read, { ...request, holdsLargeSums: strict, needsChoice: strict })
     if (!isTrial) await read.keepColumns?.()
     reportSale(result, options, read.columns)
   })
@@ -132,7 +141,7 @@ function tableOf(sales: readonly ListedSale[]): string {
     const decimal = (amount: string) => unscaleDecimal(BigInt(amount), currencyDecimals(currency))
     const { depositId, cover, holder, explanation = reason } = ids
     return [
-      person,
+      ids.listedId ?? person,
       sale,
       state,
       explanation,
@@ -149,11 +158,23 @@ function tableOf(sales: readonly ListedSale[]): string {
 }
 
 function policyTable(policies: readonly ListedPolicy[]): string {
-  const rows = policies.map(({ number, person, place, status, statusMs, reason, sumAmount, currency, rate }) => {
-    const sum = unscaleDecimal(sumAmount, currencyDecimals(currency))
-    const since = new Date(statusMs).toISOString().slice(0, 10)
-    return [number, person, place, status, since, reason && reasonTexts[reason], sum, currency, rate ?? '']
-  })
+  const rows = policies.map(
+    ({ number, person, listedId, place, status, statusMs, reason, sumAmount, currency, rate }) => {
+      const sum = unscaleDecimal(sumAmount, currencyDecimals(currency))
+      const since = new Date(statusMs).toISOString().slice(0, 10)
+      return [
+        number,
+        listedId ?? person,
+        place,
+        status,
+        since,
+        reason && reasonTexts[reason],
+        sum,
+        currency,
+        rate ?? '',
+      ]
+    },
+  )
   return csvText([['Policy', 'ID', 'Place', 'Status', 'Since', 'Reason', 'Sum insured', 'Currency', 'Rate'], ...rows])
 }
 

@@ -26,6 +26,8 @@ export interface SaleTerms {
   consent: string
   payer?: string | undefined
   cover?: Hex | undefined
+  /** The officer has said that each row's place chooses among all pools. */
+  isByPlace?: boolean
 }
 
 /** All that officers have said about a file. */

@@ -17,6 +17,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/\. `nexus pay screen \d+` names them/, ''],
   [/, or import again with --provider-country/, ''],
   [/^held, because /, ''],
+  [/: if this is the same person, say so on the desk[^)]*/, ', so this may be the same person'],
   [/\. If the row is right, confirm it on the desk or with --confirm ID/, ''],
   [/add --column place=HEADER/, 'choose other columns'],
   [/(choose one with --cover|sell with --id and --cover \w+)/, 'choose the offer when you upload the list'],

@@ -3,6 +3,7 @@ import { inputError } from '@nexus/kit/errors'
 import { SheetQuestion } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type ListQuestion, Question } from '../people/lists/question.ts'
+import { suggestIdHeader } from '../policies/premiums/members.ts'
 import { type ListResult, readSaleList, type SaleList, sellList } from '../policies/sell-list.ts'
 import type { Job } from './jobs.ts'
 import { ABSENT_HEADER, type List, type ListSummary, listVersion, readList, type SaleTerms } from './lists.ts'
@@ -33,13 +34,20 @@ export const listCooperatives = (store: Store): string[] =>
 
 type Upload = Pick<List, 'bytes' | 'answers'>
 
+/** Proposes the column of IDs, unless the officer has seen that question. */
+function withSuggestion(question: ListQuestion, { columns }: Upload['answers']): ListQuestion {
+  if (question.about !== 'columns' || columns) return question
+  const suggested = suggestIdHeader(question.headers.map(({ name }) => name))
+  return { ...question, fields: question.fields.map(one => (one.column === 'person' ? { ...one, suggested } : one)) }
+}
+
 /** The rows with the officer's corrections, or what she must answer first. @throws Refusal */
 export function readRows(visit: Visit, { bytes, answers }: Upload): SaleList | ListQuestion {
   const { bridge, template } = requireProgramme(visit)
   try {
     return readSaleList(bridge.vault.folder, bytes, template, answers)
   } catch (error) {
-    if (error instanceof Question || error instanceof SheetQuestion) return error.question
+    if (error instanceof Question || error instanceof SheetQuestion) return withSuggestion(error.question, answers)
     throw error
   }
 }
@@ -56,7 +64,19 @@ export function askMemberColumns(visit: Visit, list: Upload): ListQuestion {
     ...one,
     chosen: one.chosen ?? (one.isRequired ? read[one.column] : null) ?? null,
   }))
-  return { ...second, message: '', fields }
+  return withSuggestion({ ...second, message: '', fields }, list.answers)
+}
+
+/** As `readRows`. A sale cannot be undone, so it also asks once whether an unread column has the ID, the name or the place. */
+export function readRowsToSell(visit: Visit, list: Upload): SaleList | ListQuestion {
+  const rows = readRows(visit, list)
+  if ('about' in rows || list.answers.columns) return rows
+  const { name, givenName, familyName, place } = rows.columns
+  const sellsPools = requireProgramme(visit).premiums.offers.some(({ pool }) => pool)
+  const lacking = [rows.hasNoIds && 'ID', !(name ?? givenName ?? familyName) && 'name', sellsPools && !place && 'place']
+  if (!lacking.some(Boolean) || !rows.warnings.some(({ code }) => code === 'unread-column')) return rows
+  const message = `a sale cannot be undone, so check which column has the ${lacking.filter(Boolean).join(' and the ')}`
+  return { ...askMemberColumns(visit, list), message }
 }
 
 const send = (visit: Visit, list: MemberList, rows: SaleList, isTrial: boolean, advance: (rows: number) => void) =>
@@ -67,6 +87,8 @@ const send = (visit: Visit, list: MemberList, rows: SaleList, isTrial: boolean, 
       retry: list.answers.retry,
       by: visit.user.name,
       isTrial,
+      holdsLargeSums: true,
+      needsChoice: !list.terms.isByPlace,
     }),
   )
 

@@ -4,15 +4,18 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import { insuredName, ownEntries } from '../people/register/identity.ts'
-import { findApplications } from './applications.ts'
+import { bookNowMs } from '../store/calendar.ts'
+import { type Application, findApplications, removeApplication } from './applications.ts'
 import { BEING_BOUGHT, revokeSales } from './cancel.ts'
+import { addEvent } from './events.ts'
 import { parsePolicyNumber } from './number.ts'
-import { getPolicy, type Policy } from './policies.ts'
+import { getPolicy, type Policy, policiesOf } from './policies.ts'
 import { isOfRail, listSoldWith, namesCover, placeKey, sellsPools } from './premiums/catalogue.ts'
 import type { SellerDeps } from './premiums/deps.ts'
 import { policySales, total } from './premiums/sales.ts'
 import type { Buyer, SalesRequest, Started } from './premiums/sales-request.ts'
 import { startSales } from './premiums/start.ts'
+import { findMatch, keepIdentity } from './same-person.ts'
 import { isDoubtful, isPending } from './status.ts'
 
 export type PolicyAction = 'correct' | 'top-up' | 'cancel' | 'ask-again'
@@ -46,6 +49,7 @@ export interface Correction extends Pick<Buyer, 'name' | 'place' | 'network' | '
   /** By default, whoever paid for her last sale. Empty to ask her phone. */
   payer?: string | undefined
   isTrial?: boolean | undefined
+  holdsLargeSums?: boolean | undefined
   /** Asks again, although nothing has changed. */
   retry?: boolean | undefined
 }
@@ -66,7 +70,7 @@ async function findNewPool(deps: SellerDeps, { cover }: Policy, place: string | 
 /** Corrects a policy, tops it up, or asks for its premium again. @throws NexusError `no-such-policy`, `bad-option` */
 export async function correctPolicy(deps: SellerDeps, correction: Correction): Promise<Started> {
   const { store, buyers } = deps
-  const { policy: number, by, payer, isTrial, retry, place, ...changes } = correction
+  const { policy: number, by, payer, isTrial, retry, place, holdsLargeSums, ...changes } = correction
   const policy = requirePolicy(store, number)
   const newest = ownEntries(buyers.entries(policy.person)).at(-1)
   const entry = newest && buyers.get(newest.payee)
@@ -96,6 +100,7 @@ export async function correctPolicy(deps: SellerDeps, correction: Correction): P
     payer: (payer ?? last.payer) || undefined,
     retry: retry || (!isSettled && changes.name !== undefined) || changes.sumAmount !== undefined,
     isTrial,
+    holdsLargeSums,
   })
 }
 
@@ -124,14 +129,40 @@ export function cancelPolicy(deps: SellerDeps, typed: string, by: string): Cance
   return { refundAmount: total(revoked, 'paidAmount'), prepaidAmount: total(prepaid, 'priceAmount') }
 }
 
-/** Sells a held row as it was listed. @throws NexusError `not-held` */
-export async function confirmApplication(deps: SellerDeps, id: string, by: string): Promise<Started> {
-  const [row] = findApplications(deps.store, "id = ? AND status = 'held'", id)
+function requireHeld(store: Store, id: string): Application {
+  const [row] = findApplications(store, "id = ? AND status = 'held'", id)
   if (!row) throw inputError('not-held', 'this row is not held any more: look the person up')
+  return row
+}
+
+function toRequest(row: Application, by: string, changes: Partial<Buyer>): SalesRequest {
   const { person, phone, sumAmount, consent } = row
-  const buyer: Buyer = { person, phone, sumAmount, isConfirmed: true }
+  const buyer: Buyer = { person, phone, sumAmount, ...changes }
   for (const field of ['name', 'nationalId', 'network', 'language', 'place'] as const)
     buyer[field] = row[field] || undefined
   const [cover, payer] = [row.cover || undefined, row.payer || undefined]
-  return startOne(deps, { channel: 'list', cover, buyers: [buyer], consent, by, payer, retry: true })
+  return { channel: 'list', cover, buyers: [buyer], consent, by, payer }
+}
+
+/** Sells a held row as it was listed. @throws NexusError `not-held` */
+export const confirmApplication = async (deps: SellerDeps, id: string, by: string): Promise<Started> =>
+  startOne(deps, { ...toRequest(requireHeld(deps.store, id), by, { isConfirmed: true }), retry: true })
+
+/** Takes a held row for the person whom the book has at its number. Only what differs from her policy is sold. @throws NexusError `not-held` */
+export async function identifyApplication(deps: SellerDeps, id: string, by: string): Promise<Started> {
+  const { store, buyers, clock } = deps
+  const row = requireHeld(store, id)
+  const match = findMatch(buyers, row)
+  if (!match) throw inputError('not-held', 'nobody else at this number can be this person any more: look her up')
+  const { person } = match
+  // Without an answer the row stays held, so the officer can repeat this.
+  const outcome = await startOne(deps, { ...toRequest(row, by, { person }), holdsLargeSums: true })
+  if (outcome.kind === 'unknown') return outcome
+  store.atomically(() => {
+    keepIdentity(buyers, person, row)
+    removeApplication(store, id)
+    for (const { number } of policiesOf(store, person))
+      addEvent(store, { policy: number, kind: 'corrected', officer: by, atMs: bookNowMs(store, clock.nowMs()) })
+  })
+  return outcome
 }

@@ -7,7 +7,7 @@ import { type OtherStanding, readOtherStanding } from './other-books/sales.ts'
 import type { Policy } from './policies.ts'
 import { listSoldWith, placeKey, readPlace, type SoldOffer } from './premiums/catalogue.ts'
 import type { SellerDeps } from './premiums/deps.ts'
-import { isRegistered, isSelfSold } from './premiums/person.ts'
+import { isPhoneId, isRegistered, isSelfSold } from './premiums/person.ts'
 import type { Sale } from './premiums/sale-types.ts'
 import { policySales } from './premiums/sales.ts'
 import type { SalesRequest } from './premiums/sales-request.ts'
@@ -23,6 +23,8 @@ export interface Admission {
   cover: Hex
   /** What her sum rises by. */
   addedAmount: bigint
+  /** Why her whole sum looks mistyped. */
+  sumDoubt?: string | undefined
   /** Sales that do not count, because this one takes their place. */
   ignored: readonly Sale[]
   terms: Terms
@@ -52,12 +54,16 @@ function checkStatus(deps: SellerDeps, { applicant: { person, name }, twins, nei
   return whyInactive(deps, person, name) ?? death ?? (members.every(Boolean) ? (members[0] ?? null) : null)
 }
 
+const SOLD_WITHOUT_ID =
+  ' (an earlier list had no IDs: if this is the same person, say so on the desk, or she gets a second cover)'
+
 function checkPhone({ buyers }: SellerDeps, found: Case): Objection | null {
   const { applicant, cover, neighbours, atPhone, liveSales } = found
   const isNew = buyers.entries(applicant.person).at(-1)?.to !== applicant.phone
   if (!isNew && found.isEstablished) return null
   const [shared] = atPhone.filter(policy => policy.cover === cover).flatMap(liveSales)
-  if (shared) return held('shared-phone', `this number has sale ${shared.id} of this cover, under another ID`)
+  const hint = neighbours.some(isPhoneId) ? SOLD_WITHOUT_ID : ''
+  if (shared) return held('shared-phone', `this number has sale ${shared.id} of this cover, under another ID${hint}`)
   if (!isNew || !isRegistered(applicant.person)) return null
   if (neighbours.some(isRegistered)) return held('shared-phone', OTHERS_NUMBER)
   return applicant.repeats?.includes('phone') ? held('shared-phone', 'another row has the same number') : null
@@ -127,6 +133,9 @@ function checkCap(deps: SellerDeps, found: Case): Objection | null {
   return { reason: 'over-cap', problem }
 }
 
+const checkSum = (_: SellerDeps, { sumDoubt, addedAmount }: Case): Objection | null =>
+  sumDoubt && addedAmount > 0n ? held('bad-sum', sumDoubt) : null
+
 function findObjections(deps: SellerDeps, admission: Admission, isConfirmed: boolean): Objection[] {
   const { applicant, cover, ignored } = admission
   const relations = findRelations(deps, { ...applicant, isConfirmed })
@@ -135,7 +144,7 @@ function findObjections(deps: SellerDeps, admission: Admission, isConfirmed: boo
   const isEstablished = relations.own.some(one => one.cover === cover && (one.confirmedBy || liveSales(one).length > 0))
   const otherBooks = readOtherStanding(deps, { ...applicant, isConfirmed })
   const found = { ...admission, ...relations, liveSales, isEstablished, otherBooks }
-  const checks = [checkStatus, checkOtherBooks, checkPhone, checkNationalId, checkPlace, checkCap]
+  const checks = [checkStatus, checkOtherBooks, checkPhone, checkNationalId, checkPlace, checkCap, checkSum]
   return checks.flatMap(check => check(deps, found) ?? [])
 }
 

@@ -42,6 +42,8 @@ export interface Row {
   buyer: Buyer
   cover: Hex
   terms: Terms
+  /** Why her sum looks mistyped. */
+  sumDoubt?: string | undefined
 }
 
 function readCase(deps: SellerDeps, row: Row) {
@@ -50,6 +52,7 @@ function readCase(deps: SellerDeps, row: Row) {
   const attempts = own.filter(sale => sale.cover === row.cover)
   return {
     ...row,
+    country: deps.country,
     entries,
     newest: entries.at(-1),
     own,
@@ -137,8 +140,8 @@ function planNumber(found: Case, replaced: readonly Sale[]): Plan | Objection | 
   const sale = attempts.findLast(one => isBought(one) && one.totalAmount === buyer.sumAmount)
   const isClear = isHers && !entries.some(({ to }) => to === buyer.phone)
   if (sale && (isDirect || isClear)) return { kind: 'number', sale }
-  const problem =
-    'the vault has another number for this ID, which cannot be changed by this row. If the person has changed it, import the new one with nexus fiat import FILE --template mobile-money --consent TEXT'
+  const template = found.country === 'KE' ? 'mobile-money' : `mobile-money:${found.country}`
+  const problem = `the vault has another number for this ID, which cannot be changed by this row. If the person has changed it, import the new one with nexus fiat import FILE --template ${template} --consent TEXT`
   return { reason: 'other-number', problem }
 }
 

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from '@nexus/runtime/server'
 import type { z } from 'zod'
-import { cancelPolicy, confirmApplication, correctPolicy } from './actions.ts'
+import { cancelPolicy, confirmApplication, correctPolicy, identifyApplication } from './actions.ts'
 import { removeApplication } from './applications.ts'
 import type { SellerDeps } from './premiums/deps.ts'
 import type { Enqueue } from './premiums/enqueue.ts'
@@ -52,6 +52,11 @@ export function servePolicies(
     '/sales/confirm',
     options,
     queued(applicationRequest, ({ application, by }) => confirmApplication(deps, application, by)),
+  )
+  routes.post(
+    '/sales/identify',
+    options,
+    queued(applicationRequest, ({ application, by }) => identifyApplication(deps, application, by)),
   )
   routes.post('/sales/dismiss', options, async ({ body }) => {
     const { application, by } = parse(applicationRequest, body)

@@ -1,12 +1,15 @@
 /** Sells a cooperative's list through a bridge. The command and the desk both use it. */
 import { type Hex, isHex } from 'viem'
+import { findUsualAmount } from '../formats/usual-amount.ts'
+import { readFallbackHeader } from '../people/lists/columns.ts'
 import type { ListChoices, Problem } from '../people/lists/people.ts'
 import { idMatcher, readScope, scopedId } from '../people/register/identity.ts'
+import { whyTooLarge } from './large-sums.ts'
 import { namesCover } from './premiums/catalogue.ts'
 import type { PolicyClient } from './premiums/client.ts'
 import { compareMembers, MAYBE_CORRECTED, membersTemplate, readMembers } from './premiums/members.ts'
 import type { SalesSummary } from './premiums/routes.ts'
-import type { Buyer, Started } from './premiums/sales-request.ts'
+import type { Buyer, SalesRequest, Started } from './premiums/sales-request.ts'
 import type { Reason } from './reasons.ts'
 import type { RefusedRow } from './refusals.ts'
 import { MAX_TEXT } from './requests.ts'
@@ -18,6 +21,8 @@ export interface SaleRows {
   buyers: Numbered<Buyer>[]
   /** Rows that cannot be sold as they are. */
   refused: Numbered<RefusedRow>[]
+  /** The places are from a column that nobody chose, and that has a less usual header. */
+  isPlaceGuessed?: boolean
 }
 
 export type SaleList = SaleRows & ReturnType<typeof readMembers>
@@ -79,10 +84,11 @@ export function readSaleList(
     refused.push({ ...one, person: clip(one.person), sumAmount: 0n, reason: 'bad-row', problem })
     return false
   })
-  return { ...list, buyers: sellable, refused }
+  const isPlaceGuessed = !list.header.mapping.place && readFallbackHeader(list.columns.place ?? '') === 'place'
+  return { ...list, buyers: sellable, refused, isPlaceGuessed }
 }
 
-export interface ListRequest {
+export interface ListRequest extends Pick<SalesRequest, 'holdsLargeSums' | 'needsChoice'> {
   consent: string
   by: string
   cooperative?: string | undefined
@@ -173,9 +179,16 @@ async function readEarlier(
   return sales.filter(sale => current.some(one => isHex(one) && isHex(sale.cover) && namesCover(one, sale.cover)))
 }
 
+/** A guessed column counts only where a place must choose. It keeps nobody from the only offer. */
+async function usesPlaces(client: PolicyClient, list: SaleRows, cover: Hex | undefined): Promise<boolean> {
+  if (!list.isPlaceGuessed) return true
+  const meant = (await client.offers()).filter(one => !cover || namesCover(cover, one.cover))
+  return new Set(meant.map(({ place }) => place)).size !== 1
+}
+
 /** Does only what differs from the book, so it can be repeated at any time. @throws NexusError of the bridge */
 export async function sellList(client: PolicyClient, list: SaleRows, request: ListRequest): Promise<ListResult> {
-  const { cover, consent, by, payer, retry, isTrial } = request
+  const { cover, consent, by, payer, retry, isTrial, holdsLargeSums, needsChoice } = request
   const summary = await client.summary()
   const isList = list.buyers.every(({ row }) => row !== null)
   const isConfirmed = idMatcher(request.confirmed ?? [])
@@ -185,10 +198,11 @@ export async function sellList(client: PolicyClient, list: SaleRows, request: Li
   const doubt = { reason: 'same-person', problem: MAYBE_CORRECTED, isHeld: true } as const
   const refused = [...list.refused, ...held.flatMap(one => (isConfirmed(one.person) ? [] : { ...one, ...doubt }))]
 
+  const hasPlaces = summary.hasPools && (await usesPlaces(client, list, cover))
   const findRepeats = repeatFinder(listed)
   const buyers = listed.map(({ row: _, ...buyer }) => ({
     ...buyer,
-    place: summary.hasPools ? buyer.place : undefined,
+    place: hasPlaces ? buyer.place : undefined,
     repeats: findRepeats(buyer),
     isConfirmed: isConfirmed(buyer.person),
   }))
@@ -196,7 +210,15 @@ export async function sellList(client: PolicyClient, list: SaleRows, request: Li
   // A row without a name and a number, such as the list's total, is nobody.
   const people = refused.filter(({ name, phone }) => name || phone).map(({ row: _, ...one }) => one)
   if (!isTrial) await client.keepRefusals(context, people)
-  const outcomes = await client.start({ ...context, buyers, channel: isList ? 'list' : undefined, retry, isTrial })
+  const usualAmount = findUsualAmount(list.buyers.map(({ sumAmount }) => ({ amount: sumAmount, count: 1 })))
+  const checks = { needsChoice, ...(holdsLargeSums && { holdsLargeSums, usualAmount }) }
+  const channel = isList ? 'list' : undefined
+  const outcomes = await client.start({ ...context, ...checks, buyers, channel, retry, isTrial })
+  for (const [n, { sumAmount, isConfirmed }] of buyers.entries()) {
+    const [outcome, doubt] = [outcomes[n], whyTooLarge(sumAmount, { usualAmount }, summary.currency)]
+    if (doubt && !isConfirmed && outcome?.kind === 'started')
+      outcome.warning = [outcome.warning, `${doubt}: --strict holds such a row`].filter(Boolean).join('; ')
+  }
   const rows = [
     ...outcomes.map((outcome, n) => toSoldRow(listed[n] ?? {}, outcome)),
     ...refused.map(({ reason, problem, isHeld = false, ...one }) =>

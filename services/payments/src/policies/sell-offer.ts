@@ -11,6 +11,7 @@ import { readInboxes } from '../store/onchain/contract.ts'
 import { type Admitted, admit } from './admission.ts'
 import { isCancellable, revokeSales } from './cancel.ts'
 import { fillGaps, keepConfirmation, keepCorrection, keepSale } from './keep.ts'
+import { findStatedLimit, findUsualSum, whyTooLarge } from './large-sums.ts'
 import { type NewSale, type Plan, planRow, type Row } from './plan.ts'
 import { derivePolicyNumber } from './policies.ts'
 import type { SoldOffer } from './premiums/catalogue.ts'
@@ -64,13 +65,14 @@ function accept(kind: Accepted['kind'], sale: Sale, ...warnings: (string | undef
 function judge(deps: SellerDeps, row: Row, catalogue: Catalogue): (Plan & Partial<Admitted>) | Objection {
   const plan = planRow(deps, row)
   if ('problem' in plan || plan.kind === 'known' || plan.kind === 'undo') return plan
-  const { request, buyer, cover, terms } = row
+  const { request, buyer, cover, terms, sumDoubt } = row
   const { addedAmount = 0n, replaced: ignored = [] } = plan.kind === 'sale' ? plan : {}
   const verdict = admit(deps, {
     applicant: buyer,
     channel: request.channel,
     cover,
     addedAmount,
+    sumDoubt,
     ignored,
     terms,
     catalogue,
@@ -157,7 +159,12 @@ export async function sellOffer(
   catalogue: Catalogue,
 ): Promise<Started[]> {
   const { cover } = sold
-  const { pool } = await deps.offers.recent(cover)
+  const recent = await deps.offers.recent(cover)
+  const { pool } = recent
+  const yardsticks = request.holdsLargeSums && {
+    usualAmount: request.usualAmount ?? findUsualSum(deps.store, cover),
+    limitAmount: findStatedLimit(recent, deps.currency),
+  }
   let described: Promise<Offer> | undefined
   let inboxes: Promise<Address[]> | undefined
   const group = chooseGroup(deps, cover)
@@ -174,7 +181,9 @@ export async function sellOffer(
     const number = readPhone(given.phone, deps.country)
     if ('problem' in number) return refuse({ reason: 'bad-number', problem: number.problem })
     const buyer = { ...given, phone: number.to }
-    const row = { request, buyer, cover, terms: await readTerms(deps, buyer, cover) }
+    const sumDoubt =
+      yardsticks && !buyer.isConfirmed ? whyTooLarge(buyer.sumAmount, yardsticks, deps.currency) : undefined
+    const row = { request, buyer, cover, sumDoubt, terms: await readTerms(deps, buyer, cover) }
     const plan = judge(deps, row, catalogue)
     if ('problem' in plan) return refuse(plan)
     const wallet = plan.kind === 'number' && (await findBuyerWallet(deps, row))

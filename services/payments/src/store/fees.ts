@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
-import { amountReader } from '../transfers/replies/amounts.ts'
+import { listReadings } from '../formats/currency.ts'
 
 /** What a provider or bank said that it charged for a payment. Without a row, the fee is unknown. */
 export const paymentFeesMigration = `
@@ -53,8 +53,8 @@ export function stateFees(
     throw inputError('not-sent', `this ledger has sent no import ${number}: see \`nexus pay show\``, { number })
   const text = stated.amount.trim().toUpperCase()
   const currency = /^[A-Z]{3}|[A-Z]{3}$/.exec(text)?.[0] ?? found.currency
-  const units = amountReader(currency, false).read(text)
-  if (units === null)
+  const [units, other] = listReadings(text, currency)
+  if (units === undefined || units < 0n || other !== undefined)
     throw inputError('bad-amount', `invalid amount "${stated.amount}": write it like 1250, 12.50 or "12 USD"`)
   if (source === '') throw inputError('no-source', 'say where the fees are from, such as --source "invoice 17"')
   store.run(

@@ -34,7 +34,8 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
     await writeFileDurably(file, [JSON.stringify(Object.fromEntries(kept))], 0o600)
   }
   const problemRows = () => readProblemRows(table, read.problems, choices.cooperative)
-  return { read, problemRows, sheet, warnings, columns: usedHeaders(table.header, template), keepColumns }
+  const columns = usedHeaders(table.header, template)
+  return { read, problemRows, sheet, warnings, columns, header: table.header, keepColumns }
 }
 
 function readMappings(file: string): Map<string, Mapping> {

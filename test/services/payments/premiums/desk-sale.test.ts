@@ -5,9 +5,11 @@ import { zeroHash } from 'viem'
 import { readLog } from '../../../../services/payments/src/desk/access-log.ts'
 import { createJobs } from '../../../../services/payments/src/desk/jobs.ts'
 import type { Settings } from '../../../../services/payments/src/desk/settings.ts'
-import { readTemplate } from '../../../../services/payments/src/formats/template.ts'
+import { enrol } from '../../../../services/payments/src/people/register/enrol.ts'
 import { eraseFromRegister } from '../../../../services/payments/src/people/register/erase.ts'
 import { openVault } from '../../../../services/payments/src/people/vault/vault.ts'
+import { applicationsOf } from '../../../../services/payments/src/policies/applications.ts'
+import { searchFarmers } from '../../../../services/payments/src/policies/farmer/search.ts'
 import { saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
 import { policiesOf } from '../../../../services/payments/src/policies/policies.ts'
 import { openDesk, type TestBrowser, type TestDesk } from '../desk-world.ts'
@@ -26,13 +28,13 @@ describe('selling on the desk', () => {
   let desk: TestDesk
   let olive: TestBrowser
 
-  beforeEach(async () => {
-    office = await openOffice()
+  beforeEach(async function () {
+    office = await openOffice(undefined, { country: this.currentTest?.parent?.title === 'in Senegal' ? 'SN' : 'KE' })
     const { vault, tokenFile } = office
     const readProgramme = () => ({
       bridge: { vault, listen: { port: Number(new URL(office.url).port) } },
       premiums: { ...office.deps.config, tokenFile, sms: { seller: 'Mutual', ask: '0800', language: 'en' } },
-      template: readTemplate('pawapay'),
+      template: office.template,
     })
     const settings = { providers: [], readProgramme, payouts: { openVault: () => office.deps.buyers } }
     desk = openDesk(office.store, settings as unknown as Settings) // selling needs no chain
@@ -54,7 +56,7 @@ describe('selling on the desk', () => {
     finish(olive.upload('/sell', 'hill.csv', rows.join('\n'), { cooperative: 'Hill', consent: 'forms', payer }))
   const sell = (preview: { body: string }, more = {}) =>
     post('/sell/1/sell', { seen: readField(preview, 'seen'), ...more })
-  const policyPath = (id: number) => `/policies/${policiesOf(office.store, `hill::${id}`).at(-1)?.number}`
+  const policyPath = (id: number | string) => `/policies/${policiesOf(office.store, `hill::${id}`).at(-1)?.number}`
 
   it('offers a whole pool as a choice, once another is on sale too', async () => {
     const saleEndsAt = 4_000_000_000
@@ -66,6 +68,105 @@ describe('selling on the desk', () => {
     await sell(await finish(olive.upload('/sell', 'hill.csv', ROWS.join('\n').replace('East', 'West'), fields)))
     await office.settle()
     expect([office.pools.covers(), office.pools.covers(WEST)]).to.deep.equal([[4000], [2000]])
+  })
+
+  it('asks which offer is meant while two pools are on sale', async () => {
+    const saleEndsAt = 4_000_000_000
+    saveOffer(office.store, offerRecord({ cover: EAST, pool: zeroHash, saleEndsAt }), 0)
+    const early = await upload(ROWS)
+    saveOffer(office.store, offerRecord({ saleEndsAt }), 0)
+    expect((await sell(early)).body)
+      .to.include('Which offer is this list for?')
+      .and.not.include('Sell to')
+    expect((await post('/sell/1/offer', { cover: '' })).body).to.include('Choose an offer')
+    expect(office.store.all('SELECT id FROM sales')).to.deep.equal([])
+    await sell(await post('/sell/1/offer', { cover: EAST }))
+    await office.settle()
+    expect(office.pools.covers()).to.deep.equal([2000, 4000])
+  })
+
+  describe('in Senegal', () => {
+    const MEMBERS = [
+      'Matricule;Prénoms et Nom;Tél.;Commune;Somme assurée',
+      'A1;Binta Gaye;77 600 00 41;East;20 000 F',
+      'A2;Lamine Seck;77 600 00 42;East;30 000 F',
+      'A3;Yacine Lô;77 600 00 43;East;40 000 F',
+    ]
+    const sellWith = async (list: number, idHeader: string) =>
+      post(`/sell/${list}/sell`, {
+        seen: readField(await post(`/sell/${list}/answers`, { 'column.person': idHeader }), 'seen'),
+      })
+    const heldId = (id: string) => applicationsOf(office.store, { person: `hill::${id}` })[0]?.id
+    beforeEach(() => {
+      office.deps.config.maxSubsidised = undefined
+    })
+
+    it('asks for the column of IDs, and holds a tenfold sum until it is confirmed', async () => {
+      const asked = await upload([...MEMBERS, 'A4;Saliou Dia;77 600 00 44;East;300 000'])
+      expect(asked.body).to.include('"Matricule" selected').and.include('"Commune" selected').and.not.include('Sell to')
+      await sellWith(1, 'Matricule')
+      await office.settle()
+      expect(office.pools.covers()).to.deep.equal([20_000, 30_000, 40_000])
+      expect(office.pawapay.wallet.entries.map(({ phone, cents }) => `${phone} ${cents / 100}`)).to.have.members([
+        '221776000041 1000',
+        '221776000042 1500',
+        '221776000043 2000',
+      ])
+      expect((await olive.get('/policies')).body).to.include('300,000 XOF is 10 times the usual sum of 30,000 XOF')
+      await post('/policies/rows', { application: heldId('A4'), action: 'confirm' })
+      expect((await post(`${policyPath('A1')}/change`, { sum: '250.000' })).body).to.include('250,000 XOF is 8 times')
+      await post(`${policyPath('A1')}/change`, { sum: '25.000' })
+      await post(`${policyPath('A2')}/change`, { sum: '200.000', confirmed: 'yes' })
+      await office.settle()
+      expect(office.pools.covers()).to.deep.equal([25_000, 40_000, 200_000, 300_000])
+    })
+
+    it("holds a single sum by the term sheet's limit, if that is in francs", async () => {
+      const offer = await office.deps.offers.read(EAST)
+      for (const [stated, held] of [
+        ['200 USD', 0],
+        ['20,000 XOF', 1],
+      ] as const) {
+        const untrustedDocument = {
+          ...offer.untrustedDocument,
+          limit: '20000',
+          wording: [`It pays at most ${stated}.`],
+        }
+        Object.assign(office.deps.offers, { recent: async () => ({ ...offer, untrustedDocument }) })
+        const { counts } = await office.sell(['1,Binta,,776000041,East,200000'], {
+          holdsLargeSums: true,
+          isTrial: true,
+        })
+        expect(counts).to.include({ held, new: 1 - held })
+      }
+    })
+
+    it('gives the same person her ID and name, and no second cover', async () => {
+      await upload(MEMBERS.with(0, 'Matricule;Qui;Tél.;Commune;Somme assurée'), 'cooperative')
+      await sellWith(1, '')
+      await office.settle()
+      const { buyers } = office.deps
+      const payees = buyers.payees()
+      await upload(MEMBERS, 'cooperative')
+      expect((await sellWith(2, 'Matricule')).body).to.include('These 3 are the same people')
+      expect((await post('/policies/rows', { application: heldId('A1'), action: 'confirm' })).statusCode).to.equal(409)
+      for (const id of ['A1', 'A2', 'A3']) await post('/policies/rows', { application: heldId(id), action: 'same' })
+      await office.settle()
+      expect(office.pools.covers()).to.deep.equal([20_000, 30_000, 40_000])
+      expect(buyers.payees()).to.have.members(payees)
+      expect((await olive.get(policyPath('tel-221776000041').replace('policies', 'farmers'))).body)
+        .to.include('Binta Gaye')
+        .and.include('Member A1')
+      expect(searchFarmers({ store: office.store, vault: buyers }, 'A2', 'SN').farmers[0]?.name).to.equal('Lamine Seck')
+      expect((await upload(MEMBERS, 'cooperative')).body)
+        .to.include('has all of this list already')
+        .and.not.include('missing from')
+
+      const moved = { row: 2, person: 'hill::A1', name: '', to: '+221776000051', bank: '', amount: 1n }
+      await enrol(buyers, { people: [moved], consent: 'forms', by: 'Olive', now: () => '2028-01-01T00:00:00Z' })
+      expect(buyers.peopleAt(moved.to)).to.deep.equal(['hill::tel-221776000041'])
+      expect(['hill::A1', 'lake::A1'].map(buyers.spelling)).to.deep.equal(['hill::tel-221776000041', 'lake::A1'])
+    })
   })
 
   it('sells nothing but what the officer saw, and once after a double click', async () => {

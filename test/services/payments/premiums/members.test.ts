@@ -19,13 +19,13 @@ describe("a cooperative's list", () => {
   afterEach(() => rmSync(path.dirname(vault), { recursive: true }))
 
   it('keeps the chosen columns, and never makes a sum insured the amount of a payment', async () => {
-    for (const [bytes, person] of [
-      [NUMBERED, '17'],
-      [UNNUMBERED, 'tel-254712345041'],
+    for (const [bytes, person, lacking] of [
+      [NUMBERED, '17', 'amount'],
+      [UNNUMBERED, 'tel-254712345041', 'ID, amount'],
     ] as const) {
       await readMembers(vault, bytes, template, LINE).keepColumns()
       expect(readMembers(vault, bytes, template, {}).read.people[0]).to.include({ person, amount: 900_000n })
-      expect(() => readPayees(vault, bytes, template, {})).to.throw('no column of the ID, amount')
+      expect(() => readPayees(vault, bytes, template, {})).to.throw(`no column of the ${lacking}:`)
     }
   })
 

@@ -37,7 +37,6 @@ import { openPremiums } from '../../../../services/payments/src/transfers/connec
 import { readConnection } from '../../../../services/payments/src/transfers/connections/connection.ts'
 
 export const [EAST, WEST] = [toHex(1, { size: 32 }), toHex(2, { size: 32 })]
-const KENYA = { country: 'KE', currency: 'KES' }
 const TOKEN = 'a token of the test'
 
 /** Two places. A cover costs 10 %, of which a sponsor pays half. @param raw any transaction of the seller */
@@ -117,10 +116,12 @@ function modelPools(raw: Hex) {
  * @param databaseUrl in place of a book in SQLite
  * @param hasReplica without one, only the journal guards a restore
  */
-export async function openOffice(databaseUrl?: string, { hasReplica = false } = {}) {
+export async function openOffice(databaseUrl?: string, { hasReplica = false, country = 'KE' } = {}) {
+  const template = readTemplate(`pawapay:${country}`)
+  const market = { country, currency: template.currency }
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-policies-'))
   const file = (name: string) => path.join(folder, name)
-  const pawapay = await servePawaPay(TOKEN)
+  const pawapay = await servePawaPay(TOKEN, 0, undefined, { country })
   writeFileSync(file('token'), TOKEN, { mode: 0o600 })
   writeFileSync(file('pawapay.json'), JSON.stringify({ url: pawapay.url, tokenFile: 'token', pawapay: {} }))
   const vault = { folder: file('vault'), keyFile: file('key') }
@@ -143,7 +144,7 @@ export async function openOffice(databaseUrl?: string, { hasReplica = false } = 
     const replica = hasReplica
       ? openReplica({ store, vault: buyers, log: silentLog }, databaseUrl ?? file('book'))
       : undefined
-    const common = { ...KENYA, store, clock, log: silentLog }
+    const common = { ...market, store, clock, log: silentLog }
     const deps = {
       ...common,
       ...pools.parts,
@@ -151,7 +152,7 @@ export async function openOffice(databaseUrl?: string, { hasReplica = false } = 
       seals: openSeals(own, store),
       buyers,
       replica,
-      provider: openPremiums(readConnection(file('pawapay.json')), readTemplate('pawapay'), {
+      provider: openPremiums(readConnection(file('pawapay.json')), template, {
         transport,
         clock: clock.nowMs,
       }),
@@ -190,6 +191,7 @@ export async function openOffice(databaseUrl?: string, { hasReplica = false } = 
   const office = {
     ...(await start()),
     pawapay,
+    template,
     own,
     file,
     pools,
@@ -205,7 +207,7 @@ export async function openOffice(databaseUrl?: string, { hasReplica = false } = 
     ) {
       const request = { consent: 'forms', by: 'Olive', cooperative: 'hill', ...more }
       const bytes = Buffer.from([header, ...rows].join('\n'))
-      const list = readSaleList(vault.folder, bytes, KENYA, {
+      const list = readSaleList(vault.folder, bytes, market, {
         cooperative: request.cooperative,
         columns: header.startsWith('id') ? { person: 'id' } : {},
       })

@@ -97,6 +97,19 @@ describe('a list for quarters with flood cover, in a town with heat cover', () =
     expect(sold()).to.deep.equal([QUAY, DYKE])
   })
 
+  it('is refused there too, if the caller needs a choice', async () => {
+    await offer([])
+    expect(notes(await office.sell(ROWS, { needsChoice: true }))[0]).to.include('several perils are on sale')
+    expect(sold()).to.deep.equal([])
+  })
+
+  it('gets the only offer, whatever a column with a less usual header says of places', async () => {
+    await offer([])
+    office.deps.config.offers = [{ pool: HEAT, rate: '125' }]
+    await office.sell(ROWS, {}, 'id,name,national id,phone,Quartier,amount')
+    expect(sold()).to.deep.equal([TOWN, TOWN])
+  })
+
   it("has a menu that names each peril, however long the rail's name is", async () => {
     await offer([FLOOD, HEAT])
     const names = (await listOpenOffers(office.deps)).map(({ name }) => name)

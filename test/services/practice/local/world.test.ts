@@ -28,8 +28,8 @@ import { WITHIN_MS } from '../../../support/process.ts'
 describe('the practice world (long)', () => {
   let root: string
   let world: Awaited<ReturnType<typeof startWorld>>
-  const start = async () => {
-    world = await startWorld(path.join(root, 'world'), 'examples')
+  const start = async (options = {}) => {
+    world = await startWorld(path.join(root, 'world'), 'examples', options)
   }
   const post = async (route: string) => (await fetch(`${world.urls.weather}/${route}`, { method: 'POST' })).status
   const moveTo = (day: string) => chainClock(localRpc(world.urls.chain).request).moveTo(Date.parse(day) / 1_000)
@@ -42,7 +42,7 @@ describe('the practice world (long)', () => {
 
   before(() => {
     root = mkdtempSync(path.join(tmpdir(), 'nexus-world-'))
-    return start()
+    return start({ country: 'SN' })
   })
   after(async () => {
     await world?.stop()
@@ -132,6 +132,13 @@ describe('the practice world (long)', () => {
     expect(world.urls).to.deep.equal(urls)
     expect([await readTotal(2026), await readTotal(2027)]).to.deep.equal([usual, dry])
     expect(await readTotal(2028)).to.be.above(usual * 2)
+  })
+
+  it('keeps its country', async () => {
+    await world.stop()
+    expect(await start({ country: 'KE' }).catch((error: Error) => error.message)).to.include('is in SN')
+    await start()
+    expect([world.currency, (await shell('echo $COUNTRY')).stdout]).to.deep.equal(['XOF', 'SN\n'])
   })
 
   it('fills any wallet', async () => {

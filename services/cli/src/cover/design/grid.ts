@@ -50,13 +50,17 @@ export async function fetchGridHistory(
 export const gridOfHistory = async (file: string): Promise<GridOrigin | null> =>
   gridOfTable((await readStart(file)).bytes, file)
 
+/** The `place` of a design for one place. A point without a name is called by its coordinates, which tell a buyer nothing. */
+export const namePlace = (name = ''): { place?: string } => (/\p{L}/u.test(name) ? { place: name } : {})
+
 /** What a design says of its grid. A single point also gives its coordinates. */
-export function gridFields(grid: GridOrigin | null): Pick<WrittenDesign, 'source' | 'coordinates' | 'grid'> {
+export function gridFields(grid: GridOrigin | null): Pick<WrittenDesign, 'source' | 'place' | 'coordinates' | 'grid'> {
   if (grid === null) return {}
-  const [{ latitude, longitude } = {}, second] = grid.places
+  const [{ name, latitude, longitude } = {}, second] = grid.places
   const isPoint = second === undefined && latitude !== undefined && longitude !== undefined
   return {
     ...(grid.product !== UNNAMED_PRODUCT && { source: describeProduct(grid) }),
+    ...(second === undefined && namePlace(name)),
     ...(isPoint && { coordinates: { latitude, longitude } }),
     grid,
   }

@@ -29,6 +29,7 @@ import { readPracticeClock } from '../../shared/practice.ts'
 import type { Questions } from '../../shared/questions.ts'
 import { askingOf, readChoices, showingOnlyWaits, splitSetting } from '../../source/asking.ts'
 import { overPlaces } from '../many-places.ts'
+import { namePlace } from './grid.ts'
 import { type NewOptions, newOptions } from './options.ts'
 
 export interface Asked {
@@ -244,7 +245,12 @@ function withFeed(
 ): WrittenDesign {
   const [only, second] = places
   if (second === undefined)
-    return { name, ...about, ...(only?.coordinates && { coordinates: only.coordinates }), ...design }
+    return {
+      name,
+      ...about,
+      ...(only?.coordinates && { ...namePlace(only.name), coordinates: only.coordinates }),
+      ...design,
+    }
   const listed = Array.isArray(design.places) ? design.places : places.map(place => ({ name: place.name }))
   const located = listed.map(place => ({ ...place, ...places.find(one => one.name === place.name) }))
   return { name, ...about, ...design, places: located }

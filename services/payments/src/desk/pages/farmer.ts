@@ -37,7 +37,8 @@ import { policyCard } from './farmer-policy.ts'
 const nameOf = ({ name, person, phone }: Profile): string =>
   name || (person || phone ? 'No name on record' : 'Erased person')
 
-function membership(view: View, { person }: Profile): Content {
+function membership(view: View, profile: Profile): Content {
+  const person = profile.entry?.listedId ?? profile.person
   if (!isRegistered(person)) return 'Not on a list'
   const member = person === '' || isPhoneId(person) ? '' : `Member ${memberId(person)}`
   return view.id([member, readScope(person)].filter(Boolean).join(' of '))

@@ -51,17 +51,18 @@ export function questionCard({ forms }: Visit, list: List, question: ListQuestio
   }
   const choices: Choice[] = [['', 'Not in the file'], ...headerChoices(question.headers)]
   const selects = (fields: readonly FieldChoice[]) =>
-    html`<div class="columns">${fields.map(({ column, label, chosen }) => forms.select(`column.${column}`, capital(label), choices, { value: chosen ?? '' }))}</div>`
+    html`<div class="columns">${fields.map(({ column, label, chosen, suggested }) => forms.select(`column.${column}`, capital(label), choices, { value: chosen ?? suggested ?? '' }))}</div>`
+  const isShown = (one: FieldChoice) => isMain(one) || (list.answers.sale !== undefined && one.column === 'place')
   return card('Which column is which?', [
     why,
     forms.form(
       action,
-      selects(question.fields.filter(isMain)),
+      selects(question.fields.filter(isShown)),
       folded(
         'The same amount for everybody',
         forms.field('amount', 'Amount for each person', { value: list.answers.amount ?? '', isOptional: true }),
       ),
-      folded('More columns', selects(question.fields.filter(one => !isMain(one)))),
+      folded('More columns', selects(question.fields.filter(one => !isShown(one)))),
       go,
     ),
     quiet('Your choice is kept for the next file with these columns.'),
@@ -76,7 +77,7 @@ export function readAnswer(sent: Submission, list: List, question: ListQuestion)
   if (question.about !== 'columns') return { [question.about]: sent.oneOf('choice', question.choices, 'an answer') }
   const chosen = question.fields.flatMap(({ column, chosen, candidates }) => {
     const header = sent.fields.get(`column.${column}`)
-    const isAnswer = header !== null && header !== chosen && (header !== '' || candidates.length > 0)
+    const isAnswer = header !== null && header !== chosen && (header !== '' || chosen !== null || candidates.length > 0)
     return isAnswer ? [[column, header]] : []
   })
   return {

@@ -9,7 +9,7 @@ import { bookMonths, type Month } from '../../accounts/months.ts'
 import { explainDifference, undoExplanation } from '../../accounts/notes.ts'
 import { recordRemittance } from '../../accounts/remittances.ts'
 import { failureText, type StatementFile, updateAccounts } from '../../accounts/update.ts'
-import { moneyText, parseMoney } from '../../formats/currency.ts'
+import { moneyText, readTypedMoney } from '../../formats/currency.ts'
 import { bookNowMs, monthText, requireMonth } from '../../store/calendar.ts'
 import { openAccounts, openSources } from '../accounts.ts'
 import { button } from '../forms.ts'
@@ -118,7 +118,7 @@ const remit: Handler = visit => {
   const { sent, change } = visit
   const month = requireMonth(visit.id)
   const deps = openAccounts(visit)
-  const amount = parseMoney(sent.text('amount'), deps.currency)
+  const amount = readTypedMoney(sent.text('amount'), deps.currency)
   const paid = {
     amount,
     cooperative: sent.text('cooperative'),

@@ -1,17 +1,19 @@
 /** How far the sale is: policies by their status, and the rows that got none. */
+import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { maskAccount } from '../../formats/same-person.ts'
 import { insuredName, memberId } from '../../people/register/identity.ts'
-import { type Application, findApplications } from '../../policies/applications.ts'
+import { type Application, applicationsOf, findApplications } from '../../policies/applications.ts'
 import { listOffers } from '../../policies/offers/records.ts'
 import { findPolicies, type Policy } from '../../policies/policies.ts'
 import { reasonTexts } from '../../policies/reasons.ts'
+import { findMatch } from '../../policies/same-person.ts'
 import { bookNowMs } from '../../store/calendar.ts'
 import { button, type Choice, choiceButton, hidden } from '../forms.ts'
 import { type Page, READERS } from '../layout.ts'
-import { pageWords } from '../messages.ts'
+import { pageMessage, pageWords } from '../messages.ts'
 import {
   actions,
   type Content,
@@ -32,6 +34,7 @@ import { openPeople, requireProgramme, withSales } from '../programme.ts'
 import type { Outcome, Routes, Visit } from '../routes.ts'
 import { listCooperatives } from '../sale-lists.ts'
 import type { Task, TaskSource } from '../tasks.ts'
+import { openView } from './farmer-parts.ts'
 import { describeOutcome } from './policy-change.ts'
 
 /** The first that has rows is shown. */
@@ -94,22 +97,53 @@ function policyTable(visit: Visit, policies: Policy[]): Content {
   )
 }
 
-function applicationTable({ user, forms }: Visit, applications: Application[], cooperative: string): Content {
+function applicationTable(visit: Visit, applications: Application[], cooperative: string): Content {
+  const { user, forms } = visit
+  const { vault } = openView(visit).book
+  const matches = new Map(applications.map(row => [row.id, findMatch(vault, row)]))
   const isAuditor = user.role === 'auditor'
   const person = ({ name, person, phone }: Application) =>
     html`${text(name || 'No name')} <small>${text(isAuditor ? maskAccount(phone) : `ID ${memberId(person)}, ${phone}`)}</small>`
-  const decide = ({ id, status, name }: Application) =>
+  const form = (rows: Application[], ...content: Content[]) =>
     forms.form(
       '/policies/rows',
-      hidden('application', id),
+      rows.map(({ id }) => hidden('application', id)),
       hidden('cooperative', cooperative),
-      hidden('show', status),
-      actions(
-        when(status === 'held', () => choiceButton('action', 'confirm', 'Confirm and sell', name)),
-        choiceButton('action', 'dismiss', 'Dismiss', name),
-      ),
+      hidden('show', rows[0]?.status ?? ''),
+      content,
     )
-  return table(
+  function decide(row: Application): Content {
+    const match = matches.get(row.id)
+    const choice = (action: string, label: string) => choiceButton('action', action, label, row.name)
+    const dismiss = choice('dismiss', 'Dismiss')
+    if (!match)
+      return form(
+        [row],
+        actions(
+          when(row.status === 'held', () => choice('confirm', 'Confirm and sell')),
+          dismiss,
+        ),
+      )
+    return form(
+      [row],
+      html`<p>The book has ${text(match.name || 'a member without a name')} at this number. Is this the same person?</p>`,
+      actions(choice('same', 'This is the same person'), choice('other', 'Another person: sell'), dismiss),
+    )
+  }
+  const clear = applications.filter(({ id, phone }) => {
+    const match = matches.get(id)
+    return match?.lacksId && match.agrees && applicationsOf(visit.store, { phone }).length === 1
+  })
+  const decideAll = when(user.role === 'officer' && clear.length > 1, () =>
+    form(
+      clear,
+      quiet(
+        `${count(clear.length, 'row')} on this page have the number of a member without an ID, and no other name than hers.`,
+      ),
+      actions(choiceButton('action', 'same', `These ${clear.length} are the same people`)),
+    ),
+  )
+  const rows = table(
     'Rows without a policy',
     [
       { title: 'Person', kind: 'lead', cell: person },
@@ -119,6 +153,7 @@ function applicationTable({ user, forms }: Visit, applications: Application[], c
     ],
     applications,
   )
+  return [decideAll, rows]
 }
 
 const viewPath = (cooperative: string, show: string): string =>
@@ -159,15 +194,41 @@ function policiesPage(visit: Visit): Page {
   return { ...page, content: [filter, tabs('Status', all), card(label, [hint, rows, links])] }
 }
 
+/** One row that cannot be sold stops no other. */
+async function identifyRows(visit: Visit): Promise<string> {
+  const { sent, user, log } = visit
+  const { currency } = requireProgramme(visit).template
+  const notes: string[] = []
+  let done = 0
+  for (const id of sent.fields.getAll('application')) {
+    const outcome = await withSales(visit, client => client.identify(id, user.name))
+    if (outcome.kind !== 'unknown') {
+      done++
+      log(
+        'changed',
+        `took a held row for a known person${'policy' in outcome ? `, with policy ${outcome.policy}` : ''}`,
+      )
+    }
+    if ('problem' in outcome) notes.push(pageMessage(outcome.problem))
+    else if (outcome.kind !== 'known' || outcome.warning) notes.push(describeOutcome(outcome, currency))
+  }
+  return [`${count(done, 'row')} matched, and nobody is insured twice.`, ...notes].join(' ')
+}
+
 async function decideRow(visit: Visit): Promise<Outcome> {
   const { sent, user, log } = visit
   const id = sent.required('application', 'the row')
   const to = viewPath(sent.text('cooperative'), sent.text('show'))
-  if (sent.oneOf('action', ['confirm', 'dismiss'], 'what to do') === 'dismiss') {
+  const action = sent.oneOf('action', ['confirm', 'dismiss', 'same', 'other'], 'what to do')
+  if (action === 'same') return { to, done: await identifyRows(visit) }
+  if (action === 'dismiss') {
     await withSales(visit, client => client.dismiss(id, user.name))
     log('changed', 'dismissed a row without a policy')
     return { to, done: 'The row is dismissed.' }
   }
+  const [row] = findApplications(visit.store, 'id = ?', id)
+  if (action === 'confirm' && row && findMatch(openView(visit).book.vault, row))
+    throw inputError('open-question', 'the book has somebody at this number: say whether this is the same person')
   const outcome = await withSales(visit, client => client.confirm(id, user.name))
   const done = describeOutcome(outcome, requireProgramme(visit).template.currency)
   log('changed', `confirmed a held row as policy ${'policy' in outcome ? outcome.policy : ''}`)

@@ -1,7 +1,7 @@
 /** An officer corrects, tops up or cancels one policy, or asks for its premium again. The bridge decides what is allowed. */
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { moneyText, parseMoney } from '../../formats/currency.ts'
+import { moneyText, readTypedMoney } from '../../formats/currency.ts'
 import { insuredName, ownEntries } from '../../people/register/identity.ts'
 import { type Correction, policyActions, requirePolicy } from '../../policies/actions.ts'
 import { listOffers } from '../../policies/offers/records.ts'
@@ -124,9 +124,19 @@ function changePage(visit: Visit): Page {
 function readCorrection({ sent, user }: Visit, { number, currency }: Policy): Correction {
   const [sum, name, phone, place] = Object.keys(LABELS).map(field => sent.text(field) || undefined)
   if (!(sum ?? name ?? phone ?? place)) throw inputError('no-change', 'nothing was changed: fill in a field')
-  const sumAmount = sum === undefined ? undefined : parseMoney(sum, currency)
+  const sumAmount = sum === undefined ? undefined : readTypedMoney(sum, currency)
   if (sumAmount === 0n) throw inputError('bad-amount', 'the sum insured must be above zero')
-  return { policy: number, by: user.name, sumAmount, name, phone, place, isConfirmed: sent.fields.has('confirmed') }
+  const isConfirmed = sent.fields.has('confirmed')
+  return {
+    policy: number,
+    by: user.name,
+    sumAmount,
+    name,
+    phone,
+    place,
+    isConfirmed,
+    holdsLargeSums: sum !== undefined,
+  }
 }
 
 /** A bought cover cannot be taken back, so the officer sees the price first. */
@@ -138,10 +148,12 @@ async function checkChange(visit: Visit, policy: Policy): Promise<Page> {
   const first = await attempt(false)
   const doubt = 'problem' in first && first.isHeld ? first.problem : ''
   const typed = Object.entries(LABELS).filter(([name]) => sent.text(name))
+  const { sumAmount = 0n } = correction
+  const show = (name: string) => (name === 'sum' ? moneyText(sumAmount, policy.currency) : sent.text(name))
   const form = forms.form(
     pathOf(policy, 'change'),
     typed.map(([name]) => hidden(name, sent.text(name))),
-    facts(...typed.map(([name, label]) => [label, text(sent.text(name))] as const)),
+    facts(...typed.map(([name, label]) => [label, text(show(name))] as const)),
     when(doubt, () => [
       note(text(pageMessage(doubt))),
       forms.checkbox('confirmed', 'I have checked that this is right'),

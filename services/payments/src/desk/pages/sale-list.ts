@@ -7,9 +7,18 @@ import type { Page } from '../layout.ts'
 import { type Answers, changeList, discardList, listVersion } from '../lists.ts'
 import { type Content, note, text, when } from '../parts.ts'
 import { describeFailure, type Handler, type Outcome, type Routes, readNumber, type Visit } from '../routes.ts'
-import { askMemberColumns, type MemberList, readMemberList, readRows, startPreview, startSale } from '../sale-lists.ts'
+import {
+  askMemberColumns,
+  type MemberList,
+  readMemberList,
+  readRows,
+  readRowsToSell,
+  startPreview,
+  startSale,
+} from '../sale-lists.ts'
 import { changesCard, discardForm, readCellChanges, readRowChange, withoutChanges } from './list-changes.ts'
 import { questionCard, readAnswer } from './list-questions.ts'
+import { chosenOffer, needsOffer, offerCard, readOfferAnswer } from './sale-offer.ts'
 import { countsText, salePreview } from './sale-preview.ts'
 
 const PATIENCE_MS = 5_000
@@ -55,16 +64,22 @@ async function listPage(visit: Visit): Promise<Outcome> {
   const list = openList(visit)
   log('saw', `saw list ${list.number}`)
   try {
-    const rows = readRows(visit, list)
+    const rows = readRowsToSell(visit, list)
     if ('about' in rows) return frame(list, questionCard(visit, list, rows), discardForm(forms, list))
     const sale = sales.find(list.number)
     if (sale) return await followSale(visit, list, sale, rows)
+    if (needsOffer(visit, list)) return frame(list, offerCard(visit, list), discardForm(forms, list))
     // Turning the pages of a preview asks the bridge nothing. Opening it again does.
     if (query.size === 0 && previews.find(list.number)?.isRead) previews.forget(list.number)
     const job = startPreview(visit, list, rows)
     const result = await previews.wait(job, PATIENCE_MS)
     if (!result) return progressPage(list, 'Checking', job, rows)
-    return frame(list, salePreview(visit, list, rows, result), changesCard(visit, list, rows.columns, FIELDS))
+    return frame(
+      list,
+      chosenOffer(visit, list),
+      salePreview(visit, list, rows, result),
+      changesCard(visit, list, rows.columns, FIELDS),
+    )
   } catch (error) {
     const advice = 'Reload this page to see what is left to sell. Nobody is asked twice.'
     return frame(list, note(`${describeFailure(error).problem} ${advice}`), discardForm(forms, list))
@@ -75,6 +90,11 @@ function columnsPage(visit: Visit): Page {
   const list = openList(visit)
   visit.log('saw', `saw list ${list.number}`)
   return frame(list, questionCard(visit, list, askMemberColumns(visit, list)))
+}
+
+function offerPage(visit: Visit): Page {
+  const list = openList(visit)
+  return frame(list, offerCard(visit, list))
 }
 
 function requireIdle({ background }: Visit, { number }: MemberList): void {
@@ -95,8 +115,9 @@ function applyChange(visit: Visit, list: MemberList, what: string, changes: Part
 }
 
 function requireRows(visit: Visit, list: MemberList): SaleList {
-  const rows = readRows(visit, list)
-  if ('about' in rows) throw inputError('open-question', 'answer the question about this list first')
+  const rows = readRowsToSell(visit, list)
+  if ('about' in rows || needsOffer(visit, list))
+    throw inputError('open-question', 'answer the question about this list first')
   return rows
 }
 
@@ -124,6 +145,12 @@ export function addSaleList(routes: Routes): void {
     (visit, list) =>
       applyChange(visit, list, 'chose the layout', readAnswer(visit.sent, list, askMemberColumns(visit, list))),
     columnsPage,
+  )
+  routes.get('/sell/:id/offer', ['officer'], offerPage)
+  post(
+    'offer',
+    (visit, list) => applyChange(visit, list, 'chose the offer', { sale: readOfferAnswer(visit, list) }),
+    offerPage,
   )
   post('cells', (visit, list) => {
     const typed = readCellChanges(visit.sent, list)

@@ -169,7 +169,11 @@ export function salePreview(visit: Visit, list: MemberList, read: SaleList, resu
           : [problemTable(visit, read, shown, currency), actions(button('Save and check again'))],
         links,
       ]),
-      when(result.counts.held, () => quiet('If a held row is right, you confirm it on the next page.')),
+      when(result.counts.held, () =>
+        quiet(
+          'A held row is not sold yet. On the next page you confirm it, or say that it is somebody whom you know already.',
+        ),
+      ),
       when(changes.length, () => quiet(effect)),
       changes.length + problems.length === 0
         ? quiet('The book has all of this list already.')

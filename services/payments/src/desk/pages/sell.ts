@@ -1,17 +1,15 @@
 /** Where an officer uploads a cooperative's list. */
 
 import { readScope, scopedId } from '../../people/register/identity.ts'
-import { listOffers } from '../../policies/offers/records.ts'
 import { parse, salesRequest } from '../../policies/requests.ts'
-import { bookNowMs, toDay } from '../../store/calendar.ts'
 import { button, type Choice } from '../forms.ts'
 import type { Page } from '../layout.ts'
 import { addList, KEPT_DAYS } from '../lists.ts'
 import { actions, badge, card, count, folded, link, quiet, table, text, when } from '../parts.ts'
-import { requireProgramme } from '../programme.ts'
 import type { Outcome, Routes, Visit } from '../routes.ts'
 import { listCooperatives, listMemberLists, readRows } from '../sale-lists.ts'
 import type { TaskSource } from '../tasks.ts'
+import { listOfferChoices } from './sale-offer.ts'
 import { openUpload } from './upload.ts'
 
 const PAYERS: readonly Choice[] = [
@@ -22,25 +20,6 @@ const PAYERS: readonly Choice[] = [
 export const sellTasks: TaskSource = ({ store }) => {
   const { length } = listMemberLists(store).filter(({ isOpen }) => isOpen)
   return length ? [{ role: 'officer', text: `Sell or discard ${count(length, 'uploaded list')}`, href: '/sell' }] : []
-}
-
-function listOfferChoices(visit: Visit): Choice[] {
-  const { store, at } = visit
-  const { offers } = requireProgramme(visit).premiums
-  const nowMs = bookNowMs(store, Date.parse(at))
-  const open = listOffers(store).filter(({ saleEndsAt }) => nowMs < saleEndsAt * 1_000)
-  const pools = offers.flatMap(({ pool, name }): Choice[] => {
-    const own = open.filter(one => one.pool === pool)
-    const [first, second] = own
-    if (!pool || !first || !second || own.length === open.length) return []
-    const title = name ?? first.phases[0]?.words.en.name
-    return [[pool, `${title} by each row's place, such as ${first.place}, from ${toDay(first.startsAt * 1_000)}`]]
-  })
-  const covers = open.map(({ cover, place, phases, startsAt }): Choice => {
-    const name = offers.find(one => one.cover === cover)?.name ?? `${place}, ${phases[0]?.words.en.name}`
-    return [cover, `${name}, from ${toDay(startsAt * 1_000)}`]
-  })
-  return [...pools, ...covers]
 }
 
 function sellPage(visit: Visit): Page {

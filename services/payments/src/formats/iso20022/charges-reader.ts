@@ -1,5 +1,5 @@
 import { NexusError } from '@nexus/kit/errors'
-import { parseMoney } from '../currency.ts'
+import { readUnits } from '../currency.ts'
 import type { Money } from './answer.ts'
 import { type Fields, idOf, type Reader } from './fields.ts'
 
@@ -70,7 +70,10 @@ export function sumCharges(charges: readonly Money[]): { units: bigint; currency
   const [currency, other] = new Set(charges.map(charge => charge.currency))
   if (currency === undefined || other !== undefined) return null
   try {
-    return { units: charges.reduce((sum, { amount }) => sum + parseMoney(amount, currency), 0n), currency }
+    // XML has a decimal point, whatever follows it.
+    const amounts = charges.map(({ amount }) => readUnits(amount, currency, '.'))
+    if (!amounts.every((units): units is bigint => typeof units === 'bigint' && units >= 0n)) return null
+    return { units: amounts.reduce((sum, units) => sum + units, 0n), currency }
   } catch (error) {
     if (error instanceof NexusError) return null
     throw error

@@ -1,9 +1,8 @@
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { findCurrencies, isWord, readCurrency, splitAmount } from '../../formats/currency-signs.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
-import { splitAmount } from './amounts.ts'
 import { readCountry } from './countries.ts'
-import { findCurrencies, isWord, readCurrency } from './currencies.ts'
 import type { Header } from './header.ts'
 
 /* INV-PAY-60: a list that names another currency or country than the template is not imported. */

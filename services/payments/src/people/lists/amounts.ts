@@ -1,28 +1,14 @@
 import { markOf } from '@nexus/cover/terms/distribution/households'
 import { scaleDecimal } from '@nexus/kit/decimal'
-import { type DecimalMark, plainNumber } from '@nexus/kit/tables/numbers'
+import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
-import { currencyDecimals, moneyText } from '../../formats/currency.ts'
+import { currencyDecimals, moneyText, readUnits } from '../../formats/currency.ts'
+import { splitAmount } from '../../formats/currency-signs.ts'
 import { isBank, type Template } from '../../formats/template.ts'
-import { readCurrency } from './currencies.ts'
 import { Question } from './question.ts'
 
 /** Most people get one of a few amounts. */
 const MAX_AMOUNTS = 1_000
-
-/** Splits `KSh. 4,500/=` into its number and the currencies that the rest can mean. Other words stay with the number, which makes it none. */
-export function splitAmount(text: string): { number: string; codes: readonly string[] } {
-  const bare = text.replace(/ ?\/[=-]$/, '')
-  const [, before = '', number = '', after = ''] = /^((?:\p{L}\.|[^\d.,+-])*)(.*\d)(\D*)$/u.exec(bare) ?? []
-  const unit = `${before} ${after}`.trim()
-  const codes = unit === '' ? [] : readCurrency(unit)
-  // (4,500 KES) and 4,500 KES- are negative.
-  return codes.length === 0 || /[()−-]/.test(unit) ? { number: bare, codes } : { number, codes }
-}
-
-/** `٤٥٫٥٠٠` is 45.5 dinars. In a currency without thousandths, the sign may have been typed for a comma, which it looks like. */
-export const isArabicDecimal = (text: string, currency: string): boolean =>
-  text.includes('٫') && currencyDecimals(currency) >= 3
 
 /**
  * Reads amounts exactly; gives a text that says what is wrong with the others.
@@ -46,15 +32,13 @@ export function amountReader(
   const mark = given ?? (hasOnlyGroups ? '.' : findMark(cells))
   const thousands = new RegExp(`^[1-9]\\d{0,2}[${mark}]\\d{3}$`)
   const read = (text: string) => {
-    const bare = splitAmount(text).number
-    const number = plainNumber(bare, mark)
-    if (number === null) return text === '' ? 'the amount is missing' : 'the amount is no number'
-    if (/[1-9]/.test((number.split('.')[1] ?? '').slice(decimals)))
+    const amount = readUnits(text, currency, mark)
+    if (amount === 'no-number') return text === '' ? 'the amount is missing' : 'the amount is no number'
+    if (amount === 'too-exact')
       return `the amount has more than ${decimals} decimals, which ${currency} does not have: round it`
     // One mistyped 45,00 must not turn each 4,500 into 4.50.
-    if (given === undefined && decimals < 3 && thousands.test(bare))
+    if (given === undefined && decimals < 3 && thousands.test(splitAmount(text).number))
       return `"${mark}" can mark thousands here, and marks decimals in other rows: write the amount without it`
-    const amount = scaleDecimal(number, decimals)
     return amount > 0n ? amount : 'the amount must be above zero'
   }
   const amounts = new Map<string, bigint | string>()

@@ -1,6 +1,6 @@
+import { findCurrencies } from '../../formats/currency-signs.ts'
 import { plainWords, wordSet } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
-import { findCurrencies } from './currencies.ts'
 
 /** Headers of each column in English, French, Spanish and Arabic. Case, accents, blanks and signs do not count, so `full name` is `fullName` too. */
 const NAMES = {
@@ -22,7 +22,7 @@ const NAMES = {
   amount: 'amount, payment, payout, amount to be paid, montant, monto, importe, المبلغ, مبلغ',
   multiplier: 'payment amount multiplier',
   currency:
-    'currency, currency code, ccy, payment currency, amount currency, devise, monnaie, moneda, divisa, العملة, عملة',
+    'currency, currency code, ccy, payment currency, amount currency, devise, monnaie, moneda, divisa, العملة, عملة, sarafu, ምንዛሬ',
   bic: 'bic, swift, bic code, swift code, bic/swift, swift/bic, code bic, código bic',
   clearing: 'bank code, sort code, branch code, routing number, clearing number, ifsc, bsb',
   town: 'town, city, ville, ciudad, المدينة',
@@ -37,7 +37,7 @@ const NAMES = {
   nationalId: `national id, national id no, national id number, nat id, id number, id no, id card, id card no, id card number, nin, nida, nrc,
     kitambulisho, namba ya kitambulisho, nambari ya kitambulisho, cni, numéro cni, cédula, dni, رقم الهوية, الهوية, الرقم الوطني`,
   status:
-    'status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, الحالة',
+    'status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, الحالة, ሁኔታ',
   eligible: 'eligible, is eligible, éligible, elegible, مؤهل',
   excluded: 'excluded, exclude, deceased, withdrawn, exclu, excluido, مستبعد',
 } as const
@@ -45,9 +45,42 @@ export type Column = keyof typeof NAMES
 export const COLUMNS = Object.keys(NAMES) as Column[] // the keys of a literal
 
 /** These count only in a list without one of the headers above: beside "Name", "Member name" can be somebody else's. */
-export const FALLBACK_HEADERS: Partial<Record<Column, RegExp>> = {
+const FALLBACK_HEADERS: Partial<Record<Column, RegExp>> = {
   name: /^(?:(?:(?:farmer|member|client|customer|insured|policyholder|payee|grower|producer|applicant|participant|beneficiary)s?)?(?:full)?names?|(?:full)?names?of(?:the)?(?:farmer|member|client|insured|payee)s?|(?:ma)?jina(?:kamili)?(?:[ly]a(?:mkulima|mwanachama))?|noms|nomd(?:u|el)(?:membre|producteur|agriculteur|assure)|nombredel(?:socio|productor|agricultor|asegurado)|اسم(?:المزارع|العضو))$/,
   phone: /^(?:(?:mobile|tel|telephone|mpesa|cell)no|cellphone|mpesa(?:line|phone)?|(?:namba(?:ri)?ya)?simu)$/,
+}
+
+/** More such headers, in all languages of our texts. "N°" and "No." count as "numéro". They are model-translated. */
+const FALLBACK_NAMES: Partial<Record<Column, string>> = {
+  person: `member no, membership no, membership number, farmer id, farmer no, farmer number, farmer code, registration number, matricule,
+    n° matricule, n° adhérent, n° d'adhérent, code adhérent, n° membre, n° de membre, code membre, n° producteur, code producteur, n° socio,
+    n° de socio, código de socio, código socio, n° de afiliado, código de productor, namba ya mwanachama, nambari ya mwanachama,
+    namba ya uanachama, namba ya mkulima, رقم العضو, رقم العضوية, رقم المزارع, መለያ, መለያ ቁጥር, የአባል ቁጥር, የአባልነት ቁጥር`,
+  name: `prénoms et nom, prénoms et noms, prénom nom, prénoms nom, nom prénom, nom prénoms, noms prénoms, nom de l'adhérent, apellidos y nombres,
+    apellidos y nombre, apellido y nombre, الاسم واللقب, الاسم والنسب, ስም, ሙሉ ስም, የአባል ስም, የአባሉ ስም, የአርሶ አደሩ ስም`,
+  givenName: 'jina la kwanza, የመጀመሪያ ስም',
+  middleName: 'jina la kati',
+  familyName: 'jina la mwisho, jina la ukoo, የአባት ስም',
+  phone: `n° tél, n° de tél, n° téléphone, n° de téléphone, n° portable, n° de portable, tél portable, téléphone portable, téléphone mobile,
+    n° de teléfono, n° celular, n° de celular, teléfono móvil, teléfono celular, simu ya mkononi, رقم المحمول, ስልክ, ስልክ ቁጥር, የስልክ ቁጥር, ሞባይል`,
+  account: 'n° compte, n° de compte, n° de cuenta, akaunti, namba ya akaunti, nambari ya akaunti, የሂሳብ ቁጥር, የሒሳብ ቁጥር',
+  amount: 'kiasi, kiasi cha malipo, malipo, መጠን, የገንዘብ መጠን, ክፍያ',
+  place: `commune, communauté rurale, arrondissement, quartier, municipio, distrito, comuna, vereda, lugar, kijiji, kata, wilaya, eneo, mahali,
+    البلدية, المنطقة, المديرية, ቀበሌ, ወረዳ, መንደር, ቦታ`,
+  language: 'lugha, ቋንቋ',
+  birthDate: 'né le, née le, tarehe ya kuzaliwa, የትውልድ ቀን',
+  nationality: 'uraia, ዜግነት',
+  nationalId: `n° cni, n° de cni, cin, n° cin, cnib, n° cnib, nni, carte d'identité, n° carte d'identité, n° pièce d'identité, n° de cédula,
+    n° dni, documento de identidad, curp, الرقم القومي, رقم البطاقة الوطنية, መታወቂያ ቁጥር, የመታወቂያ ቁጥር, ብሔራዊ መታወቂያ`,
+}
+
+const fallbackKey = (header: string): string => headerKey(plainWords(header).replace(/^(n|no|nro|num) /, 'numero '))
+
+/** The column that a header names in one of the less usual ways. */
+export function readFallbackHeader(header: string): Column | undefined {
+  const key = fallbackKey(header)
+  const column = BY_FALLBACK.get(key) ?? COLUMNS.find(one => FALLBACK_HEADERS[one]?.test(key))
+  return column ?? (BY_FALLBACK.get(fallbackKey(findCurrencies(header).rest)) === 'amount' ? 'amount' : undefined)
 }
 
 const LABELS: Partial<Record<Column, string>> = {
@@ -102,6 +135,9 @@ function indexNames(keyOf: (name: string) => string): Map<string, Column[]> {
   return index
 }
 const BY_NAME = indexNames(headerKey)
+const BY_FALLBACK = new Map(
+  COLUMNS.flatMap(column => FALLBACK_NAMES[column]?.split(',').map(name => [fallbackKey(name), column] as const) ?? []),
+)
 const BY_CORE = indexNames(coreKey)
 // These can be a row's number, the code of anything, or an earlier payment.
 for (const word of ['رقم', 'code', 'codigo', 'amountpaid']) BY_CORE.delete(word)

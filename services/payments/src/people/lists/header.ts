@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import type { Dialect } from '@nexus/kit/tables/dialect'
 import { headerCandidates } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
+import { findCurrencies } from '../../formats/currency-signs.ts'
 import { withoutDirection, wordSet } from '../../formats/letters.ts'
 import { isBank, type Template } from '../../formats/template.ts'
-import { COLUMNS, type Column, columnsOf, FALLBACK_HEADERS, headerKey, readHeader } from './columns.ts'
-import { findCurrencies } from './currencies.ts'
+import { COLUMNS, type Column, columnsOf, headerKey, readFallbackHeader, readHeader } from './columns.ts'
 
 /** The header of each column that the officer has chosen. An empty one says that the list has no such column. */
 export type Mapping = Partial<Record<Column, string>>
@@ -16,6 +16,8 @@ export interface HeaderChoices {
   amount?: string | undefined
   /** Earlier choices, by the `signature` of their headers. */
   kept?: ReadonlyMap<string, Mapping> | undefined
+  /** A list of members to insure, which needs places, and can do without IDs. */
+  isOfMembers?: boolean | undefined
 }
 
 export interface Header extends Dialect {
@@ -59,7 +61,11 @@ export function findHeader(text: string, template: Template, choices: HeaderChoi
 const isPartOfName = wordSet('name, nom, nombre, nombres, الاسم')
 export const NAME_PARTS = ['givenName', 'middleName', 'familyName'] as const
 
-function placeColumns(fields: readonly string[], template: Template, { columns, amount, kept }: HeaderChoices) {
+function placeColumns(
+  fields: readonly string[],
+  template: Template,
+  { columns, amount, kept, isOfMembers }: HeaderChoices,
+) {
   const plain = fields.map(field => tidy(withoutDirection(field)).replace(/\s+/g, ' '))
   const names = numberRepeats(plain)
   const signature = createHash('sha256').update(names.map(headerKey).filter(Boolean).sort().join()).digest('hex')
@@ -88,12 +94,20 @@ function placeColumns(fields: readonly string[], template: Template, { columns, 
   if (places.name.some(place => !isPartOfName(plain[place]?.split(/[/-]/).at(-1) ?? '')))
     for (const part of NAME_PARTS) if (mapping[part] === undefined) places[part] = []
   if (!isBank(template)) for (const column of ['bic', 'town', 'clearing'] as const) places[column] = []
-  const hasParts = places.givenName.length > 0 && places.familyName.length > 0
-  for (const column of hasParts ? (['phone'] as const) : (['phone', 'name'] as const)) {
-    if (places[column].length > 0 || mapping[column] !== undefined) continue
-    const found = plain.flatMap((name, place) => (FALLBACK_HEADERS[column]?.test(headerKey(name)) ? place : []))
-    if (found.length === 1 || required.includes(column)) places[column] = found
+  const fallbacks = plain.map(readFallbackHeader)
+  function fallBack(...wanted: Column[]): void {
+    for (const column of wanted.filter(one => places[one].length === 0 && mapping[one] === undefined)) {
+      const found = fallbacks.flatMap((one, place) => (one === column ? place : []))
+      if (found.length === 1 || required.includes(column)) places[column] = found
+    }
   }
+  if (places.name.length === 0 && !fallbacks.includes('name')) fallBack(...NAME_PARTS)
+  const hasParts = places.givenName.length > 0 && places.familyName.length > 0
+  if (!hasParts) fallBack('name')
+  fallBack('phone', 'language', 'birthDate', 'nationality', 'nationalId')
+  // Members who were sold without IDs would get others, and a payment is not a sum insured.
+  if (isOfMembers) fallBack('place')
+  else fallBack(...required.filter(column => column !== 'name'))
   separateIds(places, plain, mapping)
   const missing = required.filter(column => places[column].length === 0 && !(column === 'name' && hasParts))
   return { names, signature, mapping, places, missing }

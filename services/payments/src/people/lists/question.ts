@@ -9,6 +9,8 @@ export interface FieldChoice {
   isRequired: boolean
   /** The header, if that is settled. */
   chosen: string | null
+  /** The header that a form proposes. It counts only once the officer sends it back. */
+  suggested?: string | undefined
   /** Headers that may be meant. */
   candidates: string[]
 }

@@ -17,14 +17,14 @@ const isPassed = wordSet(
 const isHeld = wordSet(
   'rejected, not approved, on hold, has issues, hasIssues, declined, paused, suspended, deleted, ineligible, not eligible, excluded, cancelled, canceled',
   'rejeté, rejetée, refusé, refusée, non approuvé, suspendu, inéligible, non éligible, rechazado, rechazada, no aprobado, en espera, suspendido',
-  'no elegible, مرفوض, غير موافق عليه, معلق, موقوف',
+  'no elegible, مرفوض, غير موافق عليه, معلق, موقوف, imekataliwa, amekataliwa, amesimamishwa, ውድቅ, የታገደ',
 )
 const is121Status = wordSet(
   'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded, duplicate',
 )
 
-const isYes = wordSet('yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, ndiyo, ndio, نعم')
-const isNo = wordSet('no, n, false, 0, non, faux, falso, hapana, لا')
+const isYes = wordSet('yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, ndiyo, ndio, نعم, አዎ')
+const isNo = wordSet('no, n, false, 0, non, faux, falso, hapana, لا, አይ, አይደለም')
 /** Not a consent to photos or to another interview. */
 const isConsent = (header: string): boolean =>
   /consent|موافقه/.test(header) &&
@@ -33,6 +33,8 @@ const isConsent = (header: string): boolean =>
 
 const isRemarks = wordSet(
   'remark, remarks, comment, comments, note, notes, maoni, observations, observaciones, ملاحظات',
+  'observation, obs, remarque, remarques, commentaire, commentaires, observación, comentario, comentarios, nota, notas, maelezo',
+  'ملاحظة, الملاحظات, تعليق, አስተያየት, ማስታወሻ, ምርመራ',
 )
 
 export interface Review {

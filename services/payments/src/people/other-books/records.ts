@@ -1,7 +1,7 @@
 /** One person in several books, and which of them has her present payee. */
 
 import { readVoucherAccount } from '../../formats/cash/account.ts'
-import { ussdId } from '../../policies/premiums/person.ts'
+import { isPhoneId, ussdId } from '../../policies/premiums/person.ts'
 import { type Identity, insuredName, isStranger, ownEntries } from '../register/identity.ts'
 import type { IndexedVault, KeptEntry } from '../vault/types.ts'
 import type { Book, OtherBook } from './open.ts'
@@ -48,6 +48,8 @@ export function translateId(
   entries: readonly Identity[],
 ): string {
   const spelled = to.spelling(person)
+  const listedId = isPhoneId(person) && from.entries(person).at(-1)?.listedId
+  if (listedId && to.entries(spelled).length === 0) return to.spelling(listedId)
   const enrolledAt = entries.find(entry => ussdId(from, entry.to) === person)?.to
   return enrolledAt === undefined || to.entries(spelled).length > 0 ? spelled : ussdId(to, enrolledAt)
 }

@@ -26,7 +26,8 @@ export async function enrolHeirs(
 ): Promise<Enrolled> {
   const done: Enrolled = { people: [], held: [], differences: noDifferences() }
   for (const listed of people) {
-    const { person, row } = listed
+    const { row } = listed
+    const person = vault.personListedAs?.(listed.person) ?? listed.person
     const heir = toHeir(listed)
     try {
       requireValidHeir(store, vault, person, heir)

@@ -16,6 +16,7 @@ import {
   OTHERS_NUMBER,
   OWN_IDS,
   STRANGER,
+  shownId,
 } from './identity.ts'
 import { syncRegister } from './sync.ts'
 
@@ -42,13 +43,17 @@ export interface Enrolled {
  */
 export async function enrol(vault: OpenVault, request: Enrolment, store?: Store): Promise<Enrolled> {
   if (store && !request.isTrial) await syncRegister(store, vault)
-  const differenceAt = store && findDifferences(store, request.people)
+  const people = request.people.map(one => {
+    const person = vault.personListedAs?.(one.person)
+    return person ? { ...one, person } : one
+  })
+  const differenceAt = store && findDifferences(store, people)
   const confirmed = idMatcher(request.confirmed ?? [])
-  const findClash = clashFinder(vault, request.people)
+  const findClash = clashFinder(vault, people)
   const byMember = Map.groupBy(vault.people(), memberId)
   const otherBooks = openOtherBooks(vault)
   const done: Enrolled = { people: [], held: [], differences: noDifferences() }
-  for (const [place, listed] of request.people.entries()) {
+  for (const [place, listed] of people.entries()) {
     const { person, row } = listed
     const entries = vault.entries(person)
     const last = entries.at(-1)
@@ -63,7 +68,7 @@ export async function enrol(vault: OpenVault, request: Enrolment, store?: Store)
     const difference = last
       ? compareIdentity({ name: insuredName(entries), to: last.to, nationalId: last.nationalId }, listed)
       : (differenceAt?.(place) ?? 'new')
-    const isConfirmed = confirmed(person)
+    const isConfirmed = confirmed(person) || confirmed(shownId(entries, person))
     const isTwin = (other: string) =>
       (isScoped(other) || isScoped(person)) && vault.entries(other).at(-1)?.to === listed.to
     const doubt = !last && otherBooks.map(other => findDoubt(other, person, listed)).find(Boolean)

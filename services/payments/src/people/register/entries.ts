@@ -60,7 +60,7 @@ export const entryDigest = (vault: Keyed, text: string): string => vault.recipie
 
 /** The one place where the book gets an entry. Call it in a transaction. */
 export function writeEntry(store: Store, vault: Keyed, { payee, ...entry }: KeptEntry): void {
-  const { person, to, phone = '', at } = entry
+  const { person, listedId = person, to, phone = '', at } = entry
   const text = JSON.stringify(entry)
   store.run(
     `INSERT INTO payees (payee, vault, at, digest, personKey, entry, person, member, account, phone) VALUES (?, 'book', ?, ?, ?, ?, ?, ?, ?, ?)
@@ -70,7 +70,7 @@ export function writeEntry(store: Store, vault: Keyed, { payee, ...entry }: Kept
     at,
     entryDigest(vault, text),
     vault.recipientKey(person),
-    ...[text, person, memberId(person), to, phone].map(value => personal(store, value)),
+    ...[text, person, memberId(listedId), to, phone].map(value => personal(store, value)),
   )
   addToSearch(store, payee, { ...entry, name: knownName(entry) })
 }

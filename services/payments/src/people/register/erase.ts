@@ -68,7 +68,7 @@ export function eraseEntries(
 
 /** Erases one person, even if she is owed money. */
 export function eraseFromRegister(store: Store, vault: OpenVault, erasure: Erasure & { person: string }): ErasedPerson {
-  const { person } = erasure
+  const person = vault.personListedAs?.(erasure.person) ?? erasure.person
   const entries = vault.isOnBook ? vault.entries(person) : vault.all().filter(one => one.person === person)
   // Somebody whose row was refused is not in the vault.
   const rows = entries.length === 0 ? applicationsOf(store, { person }) : []

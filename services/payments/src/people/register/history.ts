@@ -20,7 +20,8 @@ export interface RegisterEvent {
 /** All that the register has of an ID, oldest first. A member's own number finds her in each cooperative. */
 export function readHistory(store: Store, vault: Vault | undefined, id: string): RegisterEvent[] {
   const key = personKey(id)
-  const isWanted = ({ person }: { person: string }) => personKey(person) === key || memberId(person) === key
+  const isWanted = ({ person, listedId = person }: { person: string; listedId?: string }) =>
+    [person, listedId].some(one => personKey(one) === key || memberId(one) === key)
   const events: RegisterEvent[] = []
   const entries = [...eachEntry(store).filter(isWanted), ...(vault?.all().filter(isWanted) ?? [])]
   for (const entry of new Map(entries.map(one => [one.payee, one])).values())

@@ -53,6 +53,10 @@ export const ownEntries = <T extends Identity>(entries: readonly T[]): T[] => en
 export const insuredName = (entries: readonly Identity[]): string =>
   ownEntries(entries).map(knownName).findLast(Boolean) ?? ''
 
+/** The ID by which her cooperative knows her. @param entries hers, oldest first */
+export const shownId = (entries: readonly { listedId?: string }[], person: string): string =>
+  entries.at(-1)?.listedId ?? person
+
 /** Order, case, accents and an added name do not count. A missing name contradicts nothing. */
 export function isOtherName(a: string, b: string): boolean {
   if (a === b || a === '' || b === '') return false

@@ -7,6 +7,7 @@ import { memberId, readNationalId, readScope } from '../register/identity.ts'
 
 interface Indexed {
   person: string
+  listedId?: string | undefined
   name: string
   nationalId?: string | undefined
 }
@@ -43,7 +44,11 @@ export function removeFromSearch(store: Store, source: string): void {
 }
 
 /** Call it in a transaction. @param source the hash of an entry, or the ID of a held row */
-export function addToSearch(store: Store, source: string, { person, name, nationalId }: Indexed): void {
+export function addToSearch(
+  store: Store,
+  source: string,
+  { person, listedId = person, name, nationalId }: Indexed,
+): void {
   const hide = (text: string) => personal(store, text)
   removeFromSearch(store, source)
   store.run('INSERT INTO search_sources (source) VALUES (?)', source)
@@ -52,7 +57,7 @@ export function addToSearch(store: Store, source: string, { person, name, nation
   for (const word of words.filter(one => !isUsed(store, one)))
     for (const trigram of toTrigrams(word))
       store.run('INSERT INTO search_words (trigram, word) VALUES (?, ?)', hide(trigram), hide(word))
-  const ids = [memberId(person), ...toWords(readScope(person))].map(idTerm)
+  const ids = [person, listedId].flatMap(id => [memberId(id), ...toWords(readScope(id))]).map(idTerm)
   for (const term of new Set([
     ...words,
     ...ids,

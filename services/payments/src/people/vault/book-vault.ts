@@ -9,16 +9,7 @@ import { bookAccounts } from '../register/accounts.ts'
 import { checksReader, isLeftOut, takeInChecks } from '../register/checks.ts'
 import { entryDigest, eraseEntry, IN_BOOK, writeEntry } from '../register/entries.ts'
 import { memberId } from '../register/identity.ts'
-import {
-  byAge,
-  commitmentOf,
-  findSpelling,
-  nextEntry,
-  paidAt,
-  recipientKeys,
-  vaultProof,
-  withSanctions,
-} from './entry.ts'
+import { byAge, commitmentOf, idFinders, nextEntry, paidAt, recipientKeys, vaultProof, withSanctions } from './entry.ts'
 import type { IndexedVault, KeptEntry, VaultEntry } from './types.ts'
 
 /** The people of an open book. @throws NexusError `bad-vault-key`, `vault-damaged` */
@@ -111,7 +102,7 @@ export function createBookVault(
     entriesAt,
     peopleAt: phone => paidAt({ entriesAt, entries: stored }, phone),
     peopleWithId,
-    spelling: person => findSpelling(peopleWithId(person), person),
+    ...idFinders({ peopleWithId, entries: stored }),
     personWithKey: key => findPeople('personKey = ?', key).find(person => keyed.recipientKey(person) === key),
     all: () => checked(find('1 = 1')),
     people: () => findPeople('1 = 1'),

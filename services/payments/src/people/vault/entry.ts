@@ -6,6 +6,7 @@ import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/
 import { readVoucherAccount } from '../../formats/cash/account.ts'
 import { personKey } from '../../formats/same-person.ts'
 import { readVaultKey } from '../../store/key-file.ts'
+import { memberId } from '../register/identity.ts'
 import type { IndexedVault, KeptEntry, Payee, Sanctions, VaultEntry } from './types.ts'
 
 /** These can change without changing the hash of a payee. */
@@ -15,6 +16,7 @@ const DETAILS = [
   'birthDate',
   'nationality',
   'listedName',
+  'listedId',
   'saleRate',
   'soldAt',
   'isConfirmed',
@@ -61,6 +63,7 @@ export function nextEntry(
   const whole = { ...entry, ...nameCheck, ...sanctions, salt }
   const last = own.at(-1)
   if (last?.saleRate) whole.saleRate ??= last.saleRate
+  if (last?.listedId) whole.listedId ??= last.listedId
   if (last?.soldAt) whole.soldAt ??= last.soldAt
   if (last?.isExcluded) whole.isExcluded = true
   const insured = entry.isHeir ? undefined : own.findLast(({ isHeir }) => !isHeir)
@@ -87,5 +90,18 @@ export const paidAt = (vault: Pick<IndexedVault, 'entries' | 'entriesAt'>, phone
     person => vault.entries(person).at(-1)?.to === phone,
   )
 
-export const findSpelling = (known: readonly string[], person: string): string =>
-  known.includes(person) ? person : (known.findLast(other => personKey(other) === personKey(person)) ?? person)
+/** How a vault finds a person by the ID in a list. */
+export function idFinders({ peopleWithId, entries }: Pick<IndexedVault, 'peopleWithId' | 'entries'>) {
+  const findListed = (known: readonly string[], id: string) =>
+    known.find(
+      other => memberId(other) !== memberId(id) && personKey(entries(other).at(-1)?.listedId ?? '') === personKey(id),
+    )
+  return {
+    personListedAs: (id: string) => findListed(peopleWithId(id), id),
+    spelling(id: string): string {
+      const known = peopleWithId(id)
+      if (known.includes(id)) return id
+      return known.findLast(other => personKey(other) === personKey(id)) ?? findListed(known, id) ?? id
+    },
+  }
+}

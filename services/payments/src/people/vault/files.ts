@@ -10,7 +10,7 @@ import { readVaultKey, replacePrivateFile } from '../../store/key-file.ts'
 import { linkFile } from '../../store/place.ts'
 import { listFiles } from '../register/accounts.ts'
 import { memberId } from '../register/identity.ts'
-import { byAge, commitmentOf, findSpelling, nextEntry, paidAt, recipientKeys, withSanctions } from './entry.ts'
+import { byAge, commitmentOf, idFinders, nextEntry, paidAt, recipientKeys, withSanctions } from './entry.ts'
 import type { IndexedVault, VaultEntry } from './types.ts'
 
 const NONCE_BYTES = 12
@@ -52,11 +52,11 @@ export function openVaultFiles(folder: string, keyFile: string): IndexedVault {
 
   /** Only hashes: the entries of a long list would not fit into memory. */
   let known: Record<'person' | 'member' | 'number', Map<string, Hex[]>> | undefined
-  function note(payee: Hex, { person, to, phone }: VaultEntry): void {
+  function note(payee: Hex, { person, listedId = person, to, phone }: VaultEntry): void {
     const put = (map: Map<string, Hex[]>, name: string) => map.set(name, [...new Set(map.get(name)).add(payee)])
     if (!known) return
     put(known.person, person)
-    put(known.member, memberId(person))
+    put(known.member, memberId(listedId))
     for (const number of [to, phone]) if (number) put(known.number, number)
   }
   function index() {
@@ -129,7 +129,7 @@ export function openVaultFiles(folder: string, keyFile: string): IndexedVault {
     get: payee => (payee !== `0x${FENCE_FILE}` && existsSync(fileOf(payee)) ? unseal(payee) : null),
     size: () => payees().length,
     peopleAt: phone => paidAt({ entries, entriesAt }, phone),
-    spelling: person => findSpelling(peopleWithId(person), person),
+    ...idFinders({ peopleWithId, entries }),
     personWithKey: wanted => people().find(person => recipientKey(person) === wanted),
     wasErased: payee => existsSync(tombstone(payee)),
     erase(person) {

@@ -32,6 +32,8 @@ export interface VaultEntry extends Payee {
   sanctions?: Sanctions
   /** The list's name, where the provider takes none. It is not in the payee's hash. */
   listedName?: string
+  /** The ID that a later list gave a member who was enrolled without one. Her account still follows from `person`. */
+  listedId?: string
   /** What one token cost at this person's last purchase, such as `129.50 KES`. */
   saleRate?: string
   soldAt?: string
@@ -110,6 +112,8 @@ export interface OpenVault extends Vault {
   people(): string[]
   /** A person's entries, oldest first. Payouts go to the last. */
   entries(person: string): KeptEntry[]
+  /** The person who has this `listedId`. */
+  personListedAs?(id: string): string | undefined
   /** Keeps an entry of another vault under the same hash. */
   copy(entry: VaultEntry): Promise<void>
 }
@@ -125,7 +129,7 @@ export interface IndexedVault extends OpenVault {
   peopleAt(phone: string): string[]
   /** The people of any cooperative who have this member's ID. */
   peopleWithId(id: string): string[]
-  /** An ID as the vault has it, if a spreadsheet has only respelled it. Her account follows from that spelling. */
+  /** An ID as the vault has it, if a spreadsheet has only respelled it, or if it is her `listedId`. Her account follows from that spelling. */
   spelling(person: string): string
   personWithKey(recipientKey: Hex): string | undefined
   /** Makes a vault of files notice what other processes have changed. */

@@ -23,7 +23,7 @@ export interface SalesClient {
   answer(reference: string, answer: string, by: string): Promise<void>
 }
 
-export type ListedPolicy = Omit<Policy, 'nationalId'>
+export type ListedPolicy = Omit<Policy, 'nationalId'> & { listedId?: string | undefined }
 
 export interface PolicyClient extends SalesClient {
   policies(): Promise<ListedPolicy[]>
@@ -33,6 +33,8 @@ export interface PolicyClient extends SalesClient {
   cancel(policy: string, by: string): Promise<Cancelled>
   /** Sells a held row. */
   confirm(application: string, by: string): Promise<Started>
+  /** Takes a held row for the person whom the book has at its number. */
+  identify(application: string, by: string): Promise<Started>
   /** Forgets a held or refused row. */
   dismiss(application: string, by: string): Promise<void>
   /** Keeps rows that could not be read, so that a clerk finds their people. */
@@ -107,6 +109,7 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
     askAgain: (policy, by) => call<Started>('/sales/correct', { policy, by, retry: true }).then(withAmounts),
     cancel: (policy, by) => call<Cancelled>('/sales/cancel', { policy, by }).then(withAmounts),
     confirm: (application, by) => call<Started>('/sales/confirm', { application, by }).then(withAmounts),
+    identify: (application, by) => call<Started>('/sales/identify', { application, by }).then(withAmounts),
     dismiss: async (application, by) => void (await call('/sales/dismiss', { application, by })),
     async keepRefusals(context, rows) {
       for (let n = 0; n < rows.length; n += MAX_BUYERS)

@@ -2,10 +2,10 @@
 
 import { readPhone } from '@nexus/kit/destination'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { findCurrencies } from '../../formats/currency-signs.ts'
 import { personKey } from '../../formats/same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../../formats/template.ts'
-import { COLUMNS, type Column, headerKey } from '../../people/lists/columns.ts'
-import { findCurrencies } from '../../people/lists/currencies.ts'
+import { COLUMNS, type Column, headerKey, readFallbackHeader } from '../../people/lists/columns.ts'
 import type { Mapping } from '../../people/lists/header.ts'
 import type { ListChoices } from '../../people/lists/people.ts'
 import { type FieldChoice, Question } from '../../people/lists/question.ts'
@@ -17,7 +17,7 @@ import type { Buyer } from './sales-request.ts'
 
 /** Only in a list of members: in a list of payments, a sum insured is not what is paid. */
 const SUM_INSURED =
-  /^(?:(?:sum|amount|value)(?:insured|assured|covered)|insured(?:sum|amount|value)|cover(?:age)?(?:amount|sum)|(?:somme|montant|capital)assuree?|(?:suma|monto)asegurad[ao]|kiasichabima)(?:in|en)?$/
+  /^(?:(?:sum|amount|value)(?:insured|assured|covered)|insured(?:sum|amount|value)|cover(?:age)?(?:amount|sum)|(?:somme|montant|capital)assuree?|(?:suma|monto)asegurad[ao]|capitalasegurado|valorasegurado|valeurassuree|capitalgaranti|(?:kiasicha|thamaniya)bima|مبلغالتامين|المبلغالمومن(?:عليه)?|የ(?:መድን|ኢንሹራንስ)(?:ሽፋን)?መጠን)(?:in|en)?$/
 /** Without a currency, these can name a product or a year. */
 const COVER = /^(?:cover(?:age)?|si|couverture|cobertura)(?:in|en)?$/
 /** No further header may count: a list that was sold without IDs would get others. The officer can choose one. */
@@ -29,6 +29,12 @@ function isSumInsured(header: string): boolean {
   return SUM_INSURED.test(headerKey(bare)) || (codes.length > 0 && COVER.test(headerKey(rest)))
 }
 
+const isAmount = (header: string): boolean => /^(kiasi|መጠን)$/.test(headerKey(findCurrencies(header).rest))
+
+/** The header that seems to have the members' IDs. Only the officer can choose it. */
+export const suggestIdHeader = (headers: readonly string[]): string | undefined =>
+  headers.find(header => readFallbackHeader(header) === 'person')
+
 /** The sum and the ID, where the officer has not chosen them and only one header fits. */
 function guessColumns(headers: readonly string[], fields: readonly FieldChoice[], choices: ListChoices): Mapping {
   const { columns = {} } = choices
@@ -37,7 +43,8 @@ function guessColumns(headers: readonly string[], fields: readonly FieldChoice[]
     return other || columns[column] !== undefined ? undefined : only
   }
   const lacksSums = fields.some(({ column, chosen }) => column === 'amount' && chosen === null)
-  const amount = lacksSums && choices.amount === undefined && guess('amount', isSumInsured)
+  const amount =
+    lacksSums && choices.amount === undefined && (guess('amount', isSumInsured) ?? guess('amount', isAmount))
   const person = amount && guess('person', header => MEMBER_NUMBER.test(header.trim()))
   return { ...(amount && { amount }), ...(person && { person }) }
 }
@@ -59,8 +66,9 @@ export function readMembers(
   folder: string,
   bytes: Uint8Array,
   template: Template,
-  choices: ListChoices,
+  given: ListChoices,
 ): ReturnType<typeof readPayees> & { hasNoIds?: true } {
+  const choices = { ...given, isOfMembers: true }
   try {
     return readPayees(folder, bytes, template, choices)
   } catch (error) {
@@ -152,7 +160,10 @@ export function compareMembers<T extends Buyer>(
     isPhoneId(one.person) ? { ...one, person: byPhone.get(one.phone) ?? one.person } : one,
   )
   const [before, now] = [insured, all].map(people => new Set(people.map(({ person }) => personKey(person))))
-  const missing = [...new Set(insured.map(({ person }) => person))].filter(person => !now?.has(personKey(person)))
+  const isListed = ({ person, listedId = person }: ListedSale) => [person, listedId].some(id => now?.has(personKey(id)))
+  const missing = [
+    ...new Set(insured.filter(sale => !isListed(sale)).map(({ person, listedId }) => listedId ?? person)),
+  ]
   const isDoubtful = ({ person }: T) => missing.length > 0 && isPhoneId(person) && !before?.has(person)
   return { buyers: all.filter(one => !isDoubtful(one)), held: all.filter(isDoubtful), missing }
 }

@@ -14,6 +14,7 @@ import { watchSales } from './alarms.ts'
 import { listCurrent, sellsPools } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
 import type { Enqueue } from './enqueue.ts'
+import { isPhoneId } from './person.ts'
 import type { SaleState } from './sale-types.ts'
 import { countSales, findSales } from './sales.ts'
 
@@ -40,7 +41,13 @@ export interface SalesSummary {
 export type ListedSale = Record<
   'sale' | 'person' | 'state' | 'reason' | 'cover' | 'holder' | 'currency' | 'sumAmount' | 'priceAmount' | 'depositId',
   string
-> & { phone?: string; payer?: string; policy?: string /** The reason in words. */; explanation?: string }
+> & {
+  listedId?: string | undefined
+  phone?: string
+  payer?: string
+  policy?: string /** The reason in words. */
+  explanation?: string
+}
 
 const digest = (value: string) => createHash('sha256').update(value).digest()
 export const isSameSecret = (given: string, secret: string): boolean => timingSafeEqual(digest(given), digest(secret))
@@ -64,6 +71,7 @@ export function serveSales(
   onStarted: () => void,
 ): void {
   const { store, buyers, country, currency, log } = deps
+  const findListedId = (person = '') => (isPhoneId(person) ? buyers.entries(person).at(-1)?.listedId : undefined)
 
   server.register(async routes => {
     routes.addHook('onRequest', async ({ headers }, reply) => {
@@ -110,6 +118,7 @@ export function serveSales(
       return sales.map(sale => ({
         sale: sale.id,
         person: buyers.get(sale.payee)?.person ?? '',
+        listedId: findListedId(buyers.get(sale.payee)?.person),
         state: sale.state,
         reason: sale.reason,
         cover: sale.cover,
@@ -127,7 +136,7 @@ export function serveSales(
 
     routes.get('/sales/policies', async ({ query }) => {
       const policies = findPolicies(store, `number > ? ORDER BY number LIMIT ${PAGE}`, parse(salesQuery, query).after)
-      return policies.map(({ nationalId: _, ...policy }) => policy)
+      return policies.map(({ nationalId: _, ...policy }) => ({ ...policy, listedId: findListedId(policy.person) }))
     })
 
     const complaints = openComplaints(deps)

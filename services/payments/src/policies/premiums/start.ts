@@ -18,8 +18,9 @@ function normalise(deps: SellerDeps, given: readonly Buyer[]): { buyers: Buyer[]
   const firsts = new Map<string, Buyer>()
   const doubled = new Set<Buyer>()
   const buyers = given.map(one => {
-    const first = firsts.get(personKey(one.person))
-    const person = first?.person ?? deps.buyers.spelling(one.person)
+    const spelled = deps.buyers.spelling(one.person)
+    const first = firsts.get(personKey(spelled))
+    const person = first?.person ?? spelled
     const buyer = { ...one, person, nationalId: readNationalId(one.nationalId ?? '') || undefined }
     if (!first) firsts.set(personKey(person), buyer)
     else if ((['phone', 'sumAmount', 'place'] as const).some(field => first[field] !== one[field])) doubled.add(buyer)
@@ -42,7 +43,7 @@ export async function startSales(seller: SellerDeps, request: SalesRequest): Pro
   const { buyers: all, doubled } = normalise(deps, request.buyers)
   const choices = new Map<string, SoldOffer | string>()
   for (const { place = '' } of all)
-    if (!choices.has(place)) choices.set(place, await chooseOffer(deps, catalogue, cover, place))
+    if (!choices.has(place)) choices.set(place, await chooseOffer(deps, catalogue, cover, place, request.needsChoice))
   const choose = (buyer: Buyer) => (doubled.has(buyer) ? TWICE : choices.get(buyer.place ?? ''))
   const outcomes: Started[] = []
   for (const [sold = '', group] of Map.groupBy(all.entries(), ([, buyer]) => choose(buyer))) {

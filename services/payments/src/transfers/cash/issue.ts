@@ -138,7 +138,7 @@ function makeList(
   const setting = <T>(byCell: ReadonlyMap<string, T> = new Map()) =>
     [...byCell].find(([other]) => plainText(other) === plainText(name))?.[1]
   const readLimit = (what: string, text: string, max: bigint): bigint => {
-    const units = parseMoney(text.replace(currency, ''), currency)
+    const units = parseMoney(text, currency)
     if (units > 0n && units <= max) return units
     throw inputError('bad-limit', `the ${what} of ${name} must be above 0 and at most ${moneyText(max, currency)}`)
   }

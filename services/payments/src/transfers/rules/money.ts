@@ -1,5 +1,4 @@
-import { scaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '../../formats/currency.ts'
+import { currencyDecimals, parseMoney } from '../../formats/currency.ts'
 import { add, compare, whole } from '../../formats/fraction.ts'
 import type { Converter } from '../../store/rates.ts'
 
@@ -27,7 +26,7 @@ export function readMoney(text: string): Money {
   const decimals = currencyDecimals(currency)
   // In dinars, 1,500 may be meant as one and a half.
   if (decimals >= 3 && amount.includes(',')) throw new Error(`ambiguous amount "${text}": write it without commas`)
-  return new Money([{ units: scaleDecimal(amount.replaceAll(',', ''), decimals), currency, day: null }])
+  return new Money([{ units: parseMoney(amount, currency), currency, day: null }])
 }
 
 /** Negative, zero or positive. It compares in the currency that the rule names. @throws if an exchange rate is unknown */

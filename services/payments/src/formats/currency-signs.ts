@@ -1,4 +1,4 @@
-import { plainWords } from '../../formats/letters.ts'
+import { plainWords } from './letters.ts'
 
 /** Signs and words for money, with the currencies that they can mean. */
 const SIGNS: readonly (readonly [spellings: string, codes: string])[] = [
@@ -6,10 +6,10 @@ const SIGNS: readonly (readonly [spellings: string, codes: string])[] = [
   ['ush,ushs,ugsh,ug shs', 'UGX'],
   ['tsh,tshs', 'TZS'],
   ['sh,shs,shilling,shillings,shilingi', 'KES UGX TZS SOS'],
-  ['cfa,fcfa,f cfa,franc cfa,francs cfa', 'XOF XAF'],
-  ['franc,francs', 'XOF XAF CDF RWF BIF GNF DJF KMF CHF'],
+  ['cfa,fcfa,f cfa,frs cfa,franc cfa,francs cfa', 'XOF XAF'],
+  ['franc,francs,faranga,فرنك', 'XOF XAF CDF RWF BIF GNF DJF KMF CHF'],
   ['frw', 'RWF'],
-  ['birr', 'ETB'],
+  ['birr,ብር', 'ETB'],
   ['naira,₦', 'NGN'],
   ['cedi,cedis,₵', 'GHS'],
   ['kwacha', 'ZMW MWK'],
@@ -81,4 +81,17 @@ export function findCurrencies(text: string): { codes: string[]; rest: string } 
     }
   }
   return { codes, rest: rest.join(' ') }
+}
+
+/** These mean francs only beside a number: in a header, F can be a sex. */
+const SHORT_FRANC = /^(f|frs?)\.?$/i
+
+/** Splits `KSh. 4,500/=` into its number and the currencies that the rest can mean. Other words stay with the number, which makes it none. */
+export function splitAmount(text: string): { number: string; codes: readonly string[] } {
+  const bare = text.replace(/ ?\/[=-]$/, '')
+  const [, before = '', number = '', after = ''] = /^((?:\p{L}\.|[^\d.,+-])*)(.*\d)(\D*)$/u.exec(bare) ?? []
+  const unit = `${before} ${after}`.trim()
+  const codes = unit === '' ? [] : readCurrency(unit.replace(SHORT_FRANC, 'franc'))
+  // (4,500 KES) and 4,500 KES- are negative.
+  return codes.length === 0 || /[()−-]/.test(unit) ? { number: bare, codes } : { number, codes }
 }
