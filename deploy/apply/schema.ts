@@ -178,6 +178,9 @@ const generationSchema = z
     settings: firstGenerationSchema.shape.settings.unwrap(),
     payments: z.strictObject({ signer, funding: paymentsSchema.shape.funding.unwrap().optional() }),
     retired: z.boolean().describe('Apply ends its committee, once that has no work left'),
+    otherPoolsUntil: z.iso
+      .date()
+      .describe("The last day on which other people's pools count as work. Default: two years after the upgrade"),
   })
   .partial()
 

@@ -12,10 +12,11 @@ import { requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { type Address, getAddress, type Hex } from 'viem'
 import type { Network } from '../network/network.ts'
 import type { Successor } from '../upgrade/successor.ts'
-import { listWork, type Work } from '../upgrade/work.ts'
+import { readWork, type Work } from '../upgrade/work.ts'
 import { type Admins, findSafe, readAdmins } from './admins.ts'
 import { type Deployment, readDeployment } from './deployment.ts'
 import type { Folder } from './folder.ts'
+import { findOtherPoolsEnd } from './generations/file.ts'
 import { withSuccessor } from './generations/successor.ts'
 import { placeVault, viewGeneration } from './generations/view.ts'
 import { type Members, readMembers } from './members.ts'
@@ -74,6 +75,8 @@ export interface World extends Deployment, Members, Admins {
   awaitedCards?: readonly string[]
   /** Undefined for the newest. */
   work?: readonly Work[] | undefined
+  /** What is open, and does not count as work. */
+  ignored?: readonly string[] | undefined
   /** It is retired and closed. Only its keeper goes on, for rounds, cases and compensation. */
   hasEnded?: boolean
 }
@@ -126,10 +129,13 @@ async function readGeneration(shared: Shared, all: readonly Shared[]): Promise<W
   )
   const operators = file.operators.filter(one => !('card' in one && awaitedCards.includes(one.card)))
   const members = await readMembers({ ...given, file: { ...file, operators } }, shared)
-  const work = generation < all.length ? await listWork(shared, shared.now) : undefined
+  const isOver = file.generations?.[generation]?.retired && standing.inForce?.isClosed
+  // A deposit into a stranger's empty pool must not start the services of a closed committee again.
+  const otherPoolsUntil = isOver ? 0 : findOtherPoolsEnd(file, generation)
+  const { work, ignored } = generation < all.length ? await readWork(shared, shared.now, otherPoolsUntil) : {}
   const deps = { ...shared.deps, vault: placeVault(shared.deps.vault, generation) }
-  const world = { ...shared, ...standing, ...given, ...members, deps, awaitedCards, work }
-  if (!file.generations?.[generation]?.retired || !standing.inForce?.isClosed || work?.length !== 0) return world
+  const world = { ...shared, ...standing, ...given, ...members, deps, awaitedCards, work, ignored }
+  if (!isOver || work?.length !== 0) return world
   const left = members.own.flatMap(({ name, registration }) => (registration ? { name, registration } : []))
   return {
     ...world,

@@ -1,5 +1,6 @@
 /** The network file as each generation of contracts sees it. */
 import { isDeepStrictEqual } from 'node:util'
+import { DAY, parseUtcSeconds } from '@nexus/kit/time'
 import { badNetwork, checkNetworkFile } from '../network-file.ts'
 import { mergeSettings, readPath, type Settings } from '../overlay.ts'
 import { listOwnOperators, type NetworkFile } from '../schema.ts'
@@ -20,16 +21,25 @@ export const suffixOf = (generation: number): string => `-g${generation}`
 export const countGenerations = ({ generations = {} }: NetworkFile): number =>
   Math.max(1, ...Object.keys(generations).map(Number))
 
+/** The end of the day `otherPoolsUntil`, in unix seconds. */
+export function findOtherPoolsEnd({ generations }: NetworkFile, generation: number): number | undefined {
+  const day = generations?.[generation]?.otherPoolsUntil
+  return day === undefined ? undefined : parseUtcSeconds(day) + DAY
+}
+
 /**
  * Only one process may send from an account. So a later generation gets the same services with other keys, names and ports.
  * @throws NexusError `bad-network` for what cannot be derived
  */
 export function deriveFile(file: NetworkFile, fileName: string, generation: number): NetworkFile {
-  const { retired: _, ...own } = file.generations?.[generation] ?? {}
+  const { retired: _, otherPoolsUntil: __, ...own } = file.generations?.[generation] ?? {}
   const place = `generations.${generation}`
   if (generation === 1) {
     if (Object.keys(own).length > 0)
-      throw badNetwork(fileName, `${place} takes only "retired": the rest of the file describes the first generation`)
+      throw badNetwork(
+        fileName,
+        `${place} takes only "retired" and "otherPoolsUntil": the rest of the file describes the first generation`,
+      )
     return file
   }
   const port = own.port ?? file.port + PORTS_PER_GENERATION * (generation - 1)

@@ -5,8 +5,9 @@ import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { listHeldBonds } from '@nexus/staking/operator-bonds/held'
 import { readBondTerms, requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { listWork, type Work } from '../../upgrade/work.ts'
-import { type Step, send, wait } from '../step.ts'
+import { type Item, type Step, send, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
+import { findOtherPoolsEnd } from './file.ts'
 import { manifestNameOf } from './folder.ts'
 
 /** As in EvidenceBonds. */
@@ -18,7 +19,7 @@ const dayOf = (time: number) => formatUtcSeconds(time).slice(0, 10)
 /** How long a committee must go on, and so how long its operators need two bonds. */
 export async function describeService(world: World, known?: readonly Work[]): Promise<string> {
   const { now, manifest, bondAssets } = world
-  const work = known ?? (await listWork(world, now))
+  const work = known ?? (await listWork(world, now, findOtherPoolsEnd(world.file, generationOf(manifest))))
   const until = Math.max(now, ...work.map(one => one.until))
   const { liabilitySeconds } = await readBondTerms(world)
   const service =
@@ -31,8 +32,16 @@ export async function describeService(world: World, known?: readonly Work[]): Pr
 
 /** INV-UP-2: apply gives no notice, and closes no committee, while its generation has work. */
 export const planRetirement: Step = async world => {
-  const { work, file, manifest, inForce, now } = world
+  const { work, ignored = [] } = world
   if (!work || world.hasEnded) return []
+  const steps = await planEnd(world, work)
+  if (ignored.length === 0) return steps
+  const text = `the retirement does not wait for these, and nobody measures or confirms them once the committee is closed: ${ignored.join('; ')}. To wait for a pool, see "Retire the earlier committee" in docs/how-to/brake.md`
+  return [...steps, warning(text)]
+}
+
+async function planEnd(world: World, work: readonly Work[]): Promise<Item[]> {
+  const { file, manifest, inForce, now } = world
   if (work.length > 0 || !inForce || !file.generations?.[generationOf(manifest)]?.retired)
     return [wait(await describeService(world, work))]
   const { version } = inForce
