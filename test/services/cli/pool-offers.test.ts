@@ -56,11 +56,16 @@ describe('pools with fixed offers', () => {
     const key = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
     const unbonded = await world.nexus(keeper, 'pool', 'offer', world.file('pool.json'), ...key)
     expect([unbonded.status, unbonded.error().code]).to.deep.equal([2, 'no-complaint-bond'])
-    writeFileSync(world.file('late.json'), JSON.stringify({ ...pool, complaintBond: '0', startsAt: '2017-01-01' }))
+    const offers = pool.offers.map(offer => ({ ...offer, cancelFeePercent: 0 }))
+    writeFileSync(
+      world.file('late.json'),
+      JSON.stringify({ ...pool, offers, complaintBond: '0', startsAt: '2017-01-01' }),
+    )
     const dryRun = [...world.on, '--key-env', 'THE_KEY', '--dry-run']
     const late = await world.nexus(keeper, 'pool', 'offer', world.file('late.json'), ...dryRun)
     expect(late.status, late.stderr).to.equal(0)
     expect(late.stderr).to.match(/Warning: .*late\.json: startsAt is 2017-01-01T00:00:00Z/)
+    expect(late.stderr).to.include('anyone can buy all of it and cancel in the last second, at no cost')
     writeFileSync(world.file('pool.json'), JSON.stringify({ ...pool, complaintBond: '300 nxUSD' }))
     const opened = await world.act(keeper, 'pool', 'offer', world.file('pool.json'))
     const { poolId } = opened.json().effects

@@ -10,6 +10,7 @@ import {
 } from '../onchain/pools/measurement.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import { decodeDocument } from '../terms/offer-document.ts'
+import { checkCapacity } from './check-capacity.ts'
 import { checkOffer } from './check-offer.ts'
 import { checkPayoutRule } from './check-payout.ts'
 import { checkPrice, underpricingText } from './check-price.ts'
@@ -41,6 +42,7 @@ export async function checkOpening(
     const curves = parts.map(({ document }) => [{ formula: document.formula, model: document.feed?.model }])
     const combine = combineModes[pool.offers[index]?.basket?.combine ?? 0]
     checked.findings.push(...checkPayoutRule(`offer ${index}`, combine, curves))
+    checked.findings.push(...checkCapacity(`offer ${index}`, pool.terms, offer))
     const bytes = pool.offers[index]?.publicDocument?.bytes
     const price = { offer: index, premiumPpm: offer.premiumPpm }
     const loss = bytes && checkPrice(price, pool.terms.shares, decodeDocument(bytes))

@@ -21,6 +21,7 @@ export type FindingCode =
   | 'no-waiting-period'
   | 'one-signer'
   | 'underpriced'
+  | 'cheap-to-block'
 
 export interface Finding {
   code: FindingCode
@@ -61,6 +62,7 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
   'never-pays': { severity: 'error', override: 'allowUnmeasured', summary: 'it pays nothing at any possible index' },
   'measurement-unknown': { severity: 'warning', summary: 'too few operators have stated whether they measure it' },
   'one-signer': { severity: 'warning', summary: 'one key signs for half or more of its gauges' },
+  'cheap-to-block': { severity: 'warning', summary: 'a stranger can buy all of it, and cancel for little or nothing' },
   underpriced: { severity: 'warning', summary: 'it is priced below its expected loss' },
   'no-waiting-period': { severity: 'warning', summary: 'it has no waiting period' },
 }

@@ -20,6 +20,7 @@ export const SUM_ASSETS = 80n * USD
 const WORDS: Record<FindingCode, RegExp> = {
   'too-late': /so its sale ends at/,
   'index-known': /buyers would know a part of it/,
+  'cheap-to-block': /cancel in the last second/,
   underpriced: /expected loss/,
   'not-measured': /will not measure|"village\\?" is not listed/,
   'never-pays': /pays nothing at any possible index/,
