@@ -2,7 +2,9 @@
 pragma solidity ^0.8.35;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
 
 import {FieldId, ICompetence} from "../governance/rail/ICompetence.sol";
@@ -17,6 +19,7 @@ contract ArbiterRegister is IArbiterRegister, AccessManaged {
     using Checkpoints for Checkpoints.Trace208;
 
     uint256 internal constant LISTING_SECONDS = 7 days;
+    uint256 internal constant ABSENCE_SECONDS = 30 days;
     uint256 internal constant RELEASE_SECONDS = GrievanceTermsLib.MOST_CASE_SECONDS + 7 days;
     uint256 internal constant MOST_BOND_UNITS = 100_000;
     uint256 private constant DECLARED = 1;
@@ -39,6 +42,8 @@ contract ArbiterRegister is IArbiterRegister, AccessManaged {
     mapping(uint256 index => Checkpoints.Trace208) private _places;
     Checkpoints.Trace208 private _count;
     mapping(address arbiter => mapping(bytes32 topic => Checkpoints.Trace208)) private _conflicts;
+    /// @dev The missed deadlines that cost a penalty. They are at least ABSENCE_SECONDS apart, so a period of that length has at most one.
+    mapping(address arbiter => mapping(uint256 period => uint256 missedAt)) private _penalised;
 
     constructor(
         address authority,
@@ -57,14 +62,30 @@ contract ArbiterRegister is IArbiterRegister, AccessManaged {
     }
 
     /// @inheritdoc IArbiterRegister
+    /// @dev INV-GRV-22
     function join() external {
         address arbiter = _msgSender();
-        if (_arbiters[arbiter].joinedAt != 0) revert Arbiters_Joined(arbiter);
+        if (_arbiters[arbiter].joinedAt != 0 && _arbiters[arbiter].leftAt == 0) revert Arbiters_Joined(arbiter);
         if (competence.levelAt(arbiter, field, block.timestamp - 1) == 0) revert Arbiters_NotQualified(arbiter);
-        uint96 assets = bondAssets;
+        AccountId bond = Accounts.arbiterBond(arbiter);
+        uint256 held = ledger.balanceOf(bond);
+        uint96 assets = uint96(Math.max(bondAssets, held)); // what is held is the rest of an earlier bond, so it fits
         _arbiters[arbiter] = Arbiter(uint40(block.timestamp), 0, 0, assets);
         emit ArbiterJoined(arbiter, assets, uint40(block.timestamp + LISTING_SECONDS));
-        ledger.collect(Accounts.arbiterBond(arbiter), arbiter, assets);
+        if (held < assets) ledger.collect(bond, arbiter, assets - held);
+    }
+
+    /// @inheritdoc IArbiterRegister
+    /// @dev INV-GRV-22
+    function topUp() external returns (uint256 assets) {
+        address arbiter = _msgSender();
+        Arbiter storage record = _joined(arbiter);
+        if (record.leftAt != 0) revert Arbiters_Left(arbiter);
+        AccountId bond = Accounts.arbiterBond(arbiter);
+        assets = Math.saturatingSub(record.bondAssets, ledger.balanceOf(bond));
+        if (assets == 0) revert Arbiters_BondIsFull(arbiter);
+        emit ArbiterToppedUp(arbiter, assets, record.bondAssets);
+        ledger.collect(bond, arbiter, assets);
     }
 
     /// @inheritdoc IArbiterRegister
@@ -109,12 +130,23 @@ contract ArbiterRegister is IArbiterRegister, AccessManaged {
 
     /// @inheritdoc IArbiterRegister
     function penalise(address arbiter, uint256 most, bytes32 account) external restricted returns (uint256 taken) {
-        Arbiter storage record = _arbiters[arbiter];
-        AccountId bond = Accounts.arbiterBond(arbiter);
-        taken = ledger.move(bond, AccountId.wrap(account), most);
-        uint256 left = ledger.balanceOf(bond);
-        emit ArbiterPenalised(arbiter, taken, left);
-        if (record.joinedAt != 0 && record.leftAt == 0 && left * 2 < record.bondAssets) _leave(arbiter, record, true);
+        return _penalise(arbiter, most, account);
+    }
+
+    /// @inheritdoc IArbiterRegister
+    /// @dev INV-GRV-9. As `restricted`, but the right to call `penalise` is enough: with the roles of an earlier release,
+    /// no case with an absent arbiter would close.
+    function penaliseAbsence(
+        address arbiter,
+        uint40 missedAt,
+        uint256 maxAssets,
+        bytes32 account
+    ) external returns (uint256 taken) {
+        (bool mayCall, ) = IAccessManager(authority()).canCall(_msgSender(), address(this), this.penalise.selector);
+        if (!mayCall) _checkCanCall(_msgSender(), _msgData());
+        if (_isPenalised(arbiter, missedAt)) return 0;
+        _penalised[arbiter][missedAt / ABSENCE_SECONDS] = missedAt;
+        return _penalise(arbiter, maxAssets, account);
     }
 
     /// @inheritdoc IArbiterRegister
@@ -151,6 +183,11 @@ contract ArbiterRegister is IArbiterRegister, AccessManaged {
     }
 
     /// @inheritdoc IArbiterRegister
+    function absenceSeconds() external pure returns (uint256) {
+        return ABSENCE_SECONDS;
+    }
+
+    /// @inheritdoc IArbiterRegister
     function accountTopic(address account) external pure returns (bytes32) {
         return Topics.account(account);
     }
@@ -165,6 +202,15 @@ contract ArbiterRegister is IArbiterRegister, AccessManaged {
         if (bondAssets_ == 0 || bondAssets_ > most) revert Arbiters_BondOutOfRange(bondAssets_, 1, most);
         bondAssets = bondAssets_;
         emit BondSet(bondAssets_);
+    }
+
+    function _penalise(address arbiter, uint256 maxAssets, bytes32 account) private returns (uint256 taken) {
+        Arbiter storage record = _arbiters[arbiter];
+        AccountId bond = Accounts.arbiterBond(arbiter);
+        taken = ledger.move(bond, AccountId.wrap(account), maxAssets);
+        uint256 left = ledger.balanceOf(bond);
+        emit ArbiterPenalised(arbiter, taken, left);
+        if (record.joinedAt != 0 && record.leftAt == 0 && left * 2 < record.bondAssets) _leave(arbiter, record, true);
     }
 
     /// @dev The last of the list takes the place that becomes free. What the list was before stays on record.
@@ -182,6 +228,16 @@ contract ArbiterRegister is IArbiterRegister, AccessManaged {
             _count.push(uint48(block.timestamp), uint208(count - 1));
         }
         emit ArbiterLeft(arbiter, uint40(block.timestamp + RELEASE_SECONDS), dropped);
+    }
+
+    /// @dev A deadline that is less than ABSENCE_SECONDS away lies in the same period, or in one next to it.
+    function _isPenalised(address arbiter, uint256 missedAt) private view returns (bool) {
+        uint256 own = missedAt / ABSENCE_SECONDS;
+        for (uint256 period = Math.saturatingSub(own, 1); period <= own + 1; ++period) {
+            uint256 other = _penalised[arbiter][period];
+            if (other != 0 && other < missedAt + ABSENCE_SECONDS && missedAt < other + ABSENCE_SECONDS) return true;
+        }
+        return false;
     }
 
     function _joined(address arbiter) private view returns (Arbiter storage record) {

@@ -7,6 +7,7 @@ import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessMana
 import {IEvidenceHolds} from "../evidence/IEvidenceHolds.sol";
 import {AepId, Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
 import {IEvidenceBonds} from "../staking/IEvidenceBonds.sol";
+import {Absences} from "./Absences.sol";
 import {AccountId, Accounts} from "./Accounts.sol";
 import {GrievanceTerms} from "./GrievanceTerms.sol";
 import {IArbiterRegister} from "./IArbiterRegister.sol";
@@ -371,7 +372,13 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
         for (uint256 i = 0; i < seats.length; ++i) {
             Seat memory seat = seats[i];
             if (seat.state == SeatState.Seated || seat.state == SeatState.Committed) {
-                REGISTER.penalise(seat.arbiter, terms.penaltyAssets, AccountId.unwrap(Accounts.RESERVE));
+                Absences.penalise(
+                    REGISTER,
+                    PANELS.panelOf(caseId, INSTANCE),
+                    seat,
+                    terms.penaltyAssets,
+                    Accounts.RESERVE
+                );
             } else if (seat.state == SeatState.Revealed && hearing.explained & (1 << i) != 0) {
                 if (seat.ruling.isUpheld()) ++falseVotes;
                 else ++trueVotes;

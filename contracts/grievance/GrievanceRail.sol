@@ -7,6 +7,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 import {AepId, AnchorState, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
 import {AccountSignature} from "../safety/AccountSignature.sol";
+import {Absences} from "./Absences.sol";
 import {AccountId, Accounts} from "./Accounts.sol";
 import {GrievanceTerms, GrievanceTermsLib} from "./GrievanceTerms.sol";
 import {IArbiterRegister} from "./IArbiterRegister.sol";
@@ -403,13 +404,13 @@ contract GrievanceRail is IGrievanceRail, AccessManaged, EIP712 {
         uint96 penaltyAssets
     ) private returns (address[] memory arbiters, uint8 count) {
         arbiters = new address[](2 * GrievanceTermsLib.MOST_PANEL);
-        bytes32 forfeits = AccountId.unwrap(Accounts.forfeits(caseId));
+        AccountId forfeits = Accounts.forfeits(caseId);
         for (uint8 instance = 1; instance <= c.instance; ++instance) {
             Seat[] memory seats = PANELS.seatsOf(caseId, instance);
             for (uint256 i = 0; i < seats.length; ++i) {
                 if (seats[i].state == SeatState.Revealed) arbiters[count++] = seats[i].arbiter;
                 else if (seats[i].state != SeatState.Recused) {
-                    REGISTER.penalise(seats[i].arbiter, penaltyAssets, forfeits);
+                    Absences.penalise(REGISTER, PANELS.panelOf(caseId, instance), seats[i], penaltyAssets, forfeits);
                 }
             }
         }

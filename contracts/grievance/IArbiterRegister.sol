@@ -25,6 +25,7 @@ interface IArbiterRegister {
     event ArbiterLeft(address indexed arbiter, uint40 releasableAt, bool dropped);
     event ArbiterReleased(address indexed arbiter, uint256 assets);
     event ArbiterPenalised(address indexed arbiter, uint256 assets, uint256 bondLeft);
+    event ArbiterToppedUp(address indexed arbiter, uint256 assets, uint256 bondLeft);
     event ConflictDeclared(address indexed arbiter, bytes32 indexed topic, bool declared);
 
     error Arbiters_BondOutOfRange(uint256 bondAssets, uint256 least, uint256 most);
@@ -35,14 +36,20 @@ interface IArbiterRegister {
     error Arbiters_Left(address arbiter);
     error Arbiters_TooEarly(address arbiter, uint256 earliest);
     error Arbiters_NotLeft(address arbiter);
+    error Arbiters_BondIsFull(address arbiter);
     error Arbiters_NotPast(uint256 timestamp, uint256 present);
 
     /// @notice Sets the bond that new arbiters pay. Restricted.
     function setBond(uint96 bondAssets) external;
 
     /// @notice Joins the register: takes the bond from the caller, who must hold a credential in the field
-    /// `arbitration`.
+    /// `arbitration`. An arbiter who resigned or was dropped can return at any time. She pays only what her bond lacks
+    /// of today's, gets nothing back if it is larger, and waits to be listed like a new arbiter.
     function join() external;
+
+    /// @notice Restores the caller's bond to what it was when she joined. She keeps her place on the list. One who has
+    /// left calls `join` instead.
+    function topUp() external returns (uint256 assets);
 
     /// @notice Lists an arbiter who joined at least LISTING_SECONDS ago. Anyone can call.
     function list(address arbiter) external;
@@ -61,6 +68,20 @@ interface IArbiterRegister {
     /// @notice Moves a penalty from an arbiter's bond to an account of the ledger, or the whole bond if that is less.
     /// Restricted. An arbiter left with less than half of the required bond is taken off the list.
     function penalise(address arbiter, uint256 most, bytes32 account) external returns (uint256 taken);
+
+    /// @notice As `penalise`, once for each absence: takes nothing if the arbiter was penalised for a deadline that lies
+    /// less than `absenceSeconds` before or after this one. Restricted.
+    /// @param missedAt the deadline that the arbiter missed. Cases close in any order, so it can be older than the last one
+    function penaliseAbsence(
+        address arbiter,
+        uint40 missedAt,
+        uint256 maxAssets,
+        bytes32 account
+    ) external returns (uint256 taken);
+
+    /// @notice How long one absence can last. Earlier registers lack this function, `penaliseAbsence` and `topUp`, and
+    /// let an arbiter return only after her release.
+    function absenceSeconds() external pure returns (uint256);
 
     function countAt(uint256 timestamp) external view returns (uint256);
 

@@ -91,7 +91,8 @@ struct RunProgress {
 /// The contract counts totals, and never sees a line. Officers, provider and committee each recompute the lines from the published lists.
 ///
 /// A run that was taken holds twice its open assets, and once its paid assets until RETURN_SECONDS after the last confirmation. The provider
-/// loses the bond of the part about which it is silent at `answerBy`, or which it reported falsely.
+/// loses the bond of the part about which it is silent at `answerBy`, or whose report a verdict denies. It keeps the bond of lines
+/// that it gives back before that verdict is applied.
 /// @dev Several calls can be made in one transaction (OpenZeppelin's Multicall).
 interface IPayoutRuns is IGroupCovers {
     event RunOpened(RunId indexed runId, address indexed approver, address indexed provider, Run run, Source[] sources);

@@ -139,6 +139,7 @@ interface IFeedFees {
     /// @notice Pays the fee for the window of an anchored report. Anyone can call.
     /// @param report with the header as it was anchored, and the signatures of exactly a quorum in the order of its `signers`
     /// bits. What follows the signatures is ignored, so those passed to `IEvidenceRegistry.anchor` can be used as they are.
+    /// The signers need not be those of the anchor: the first quorum of the committee that is presented is paid.
     function pay(BudgetId budgetId, SignedReport calldata report) external;
 
     /// @notice Sends an operator the fees credited in this token, or deposits those of the commons. Anyone can call.

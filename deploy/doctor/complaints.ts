@@ -4,6 +4,7 @@ import { ARBITRATION, issuerWarning, listCredentials, listIssuers } from '@nexus
 import { grievanceAssets, reserveAssets } from '@nexus/governance/grievance/accounts'
 import { listAccredited } from '@nexus/governance/grievance/accredited'
 import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
+import { countsAbsences } from '@nexus/governance/grievance/register'
 import { deskTerms } from '@nexus/governance/grievance/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
@@ -83,10 +84,14 @@ async function countArbiters(network: Network, { check, needed, minLevel, purpos
   const found = `${ready} arbiters can be drawn; ${needed} are needed for ${purpose}`
   if (ready >= needed) return good(check, found)
 
-  // who has resigned cannot join again until the bond is released
+  // Nobody can count on the return of an arbiter who has left.
   const candidates = qualified.size - arbiters.filter(one => one.leftAt !== 0 && qualified.has(one.arbiter)).length
   const steps: string[] = []
   if (candidates < needed) steps.push(`accredit ${needed - candidates} more with ${byRole(network, ACCREDIT)}`)
+  if (candidates < qualified.size && (await countsAbsences(network)))
+    steps.push(
+      `${qualified.size - candidates} who resigned or were dropped can return, and pay only what their bond lacks`,
+    )
   if (joined.length < needed) steps.push(await joinStep(network, needed - joined.length))
   steps.push('a week after an arbiter joined, anyone runs `nexus grievance arbiters enlist ADDRESS`')
   return bad(check, found, steps.join('; '))

@@ -24,7 +24,6 @@ const opcodes: Record<string, { byte: number; probe: Hex }> = {
   PUSH0: { byte: 0x5f, probe: '0x5f60005260206000f3' },
   MCOPY: { byte: 0x5e, probe: '0x6020600060005e60206000f3' },
   TSTORE: { byte: 0x5d, probe: '0x600160005d60206000f3' },
-  CLZ: { byte: 0x1e, probe: '0x60011e60005260206000f3' },
 }
 const MAX_CODE_BYTES = 24_576
 /** Adds two points at infinity (EIP-2537). */

@@ -182,6 +182,14 @@ export const weaknesses: readonly Weakness[] = [
       'put junior capital only into a facility without a senior layer, or into one whose sellers you trust, and stop other standing orders with `nexus pool roll FACILITY --stop`',
     check: hasCode({ Facilities: ['fifth'] }),
   },
+  {
+    id: 'absences',
+    contract: 'ArbiterRegister',
+    risk: 'an absent arbiter pays a penalty for every panel: a stranger who opens many cases before a holiday can have all arbiters dropped, and none can return for 167 days',
+    today:
+      'arbiters follow their duties also on holidays, and leave each panel on which they cannot sit, which is free. A dropped arbiter joins with another account, which needs a new credential and bond',
+    check: hasCode({ ArbiterRegister: [...FIRST_FIVE, 'sixth'] }),
+  },
 ]
 
 export type Examined = Weakness & ({ verdict: Verdict } | { verdict: 'unread'; error: NexusError })

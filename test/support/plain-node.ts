@@ -26,7 +26,7 @@ export interface PlainNodeOptions {
   startsAt?: number
   chainId?: number
   /** Rules of an older Ethereum. */
-  hardfork?: 'cancun'
+  hardfork?: 'shanghai' | 'cancun' | 'prague'
   /** It keeps the state of only so many blocks, as a full node does (default: all). */
   stateBlocks?: number
   /** A block is final at this depth, which is even (default: 64). */

@@ -6,9 +6,10 @@ import {
   joinRegister,
   leaveRegister,
   releaseStake,
+  topUpStake,
 } from '@nexus/governance/grievance/actions/register'
 import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
-import { accountOfTopic, readArbiter } from '@nexus/governance/grievance/register'
+import { accountOfTopic, readArbiter, readMissingStake } from '@nexus/governance/grievance/register'
 import { deskTerms } from '@nexus/governance/grievance/terms'
 import type { Address } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
@@ -92,10 +93,11 @@ function OwnPlace({ account, bondAssets, amount, listChanged }: OwnPlaceProps) {
   const { say, locale } = useComplaintWords()
   const { data, again, pending } = useLive(`arbiter ${account}`, async suite => {
     const [standing, { timestamp }] = await Promise.all([readArbiter(suite, account), suite.client.getBlock()])
-    return { ...standing, isDue: standing.nextAt !== null && timestamp >= standing.nextAt }
+    const missingAssets = await readMissingStake(suite, account, standing)
+    return { ...standing, missingAssets, isDue: standing.nextAt !== null && timestamp >= standing.nextAt }
   })
   if (!data) return pending
-  const { state, nextAt, isDue, stakeAssets, accreditedUntil, conflicts } = data
+  const { state, nextAt, isDue, stakeAssets, missingAssets, accreditedUntil, conflicts } = data
   const isIn = state === 'joined' || state === 'listed'
   const text =
     state === 'absent' && !accreditedUntil
@@ -120,9 +122,15 @@ function OwnPlace({ account, bondAssets, amount, listChanged }: OwnPlaceProps) {
         ]}
       />
       <div className="actions">
-        <ActionButton {...own} action={joinRegister} isMain isOffered={state === 'absent' && accreditedUntil !== null}>
+        <ActionButton
+          {...own}
+          action={joinRegister}
+          isMain={state === 'absent'}
+          isOffered={!isIn && missingAssets !== null && accreditedUntil !== null}
+        >
           <Facts rows={[[say('register.stake'), amount(bondAssets)]]} />
         </ActionButton>
+        <ActionButton {...own} action={topUpStake} isOffered={isIn && Boolean(missingAssets)} />
         <ActionButton {...own} action={enlistArbiter} isMain isOffered={state === 'joined' && isDue} />
         <ActionButton {...own} action={releaseStake} isMain isOffered={state === 'left' && isDue} />
         <ActionButton {...own} action={declareConflict} isOffered={isIn} />

@@ -209,7 +209,10 @@ export const classTable: readonly ClassEntry[] = [
   },
   {
     contract: 'ArbiterRegister',
-    functions: { constitutional: ['penalise(address,uint256,bytes32)'], ratification: ['setBond(uint96)'] },
+    functions: {
+      constitutional: ['penalise(address,uint256,bytes32)', 'penaliseAbsence(address,uint40,uint256,bytes32)'],
+      ratification: ['setBond(uint96)'],
+    },
   },
   { contract: 'GrievancePanels', functions: { constitutional: [DRAW] } },
   {

@@ -632,6 +632,7 @@ export type ContractErrorName =
   | 'Actions_Protected'
   | 'Actions_TooDeep'
   | 'Actions_TooManyCalls'
+  | 'Arbiters_BondIsFull'
   | 'Arbiters_BondOutOfRange'
   | 'Arbiters_Joined'
   | 'Arbiters_Left'

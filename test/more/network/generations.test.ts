@@ -61,6 +61,7 @@ describe('two generations before the hand-over', function () {
     chain = await startPlainNode({
       rich: [admin.address],
       blockTime: 3_600,
+      hardfork: 'prague',
       startsAt: Date.parse('2027-02-01') / 1_000,
     })
     await chain.request('evm_setAutomine', true)
@@ -128,7 +129,7 @@ describe('two generations before the hand-over', function () {
       owner: accountAt(n).address,
       until: `2029-0${n}-01`,
     }))
-    edit({ seats, generations: { 1: { retired: true }, 2: {} } })
+    edit({ seats, generations: { 1: { retired: true, otherPoolsUntil: '2027-12-31' }, 2: {} } })
     const { disputeBond } = readManifest(at('manifest.json'))
     await apply()
     expect(readManifest(at('manifest.json')))

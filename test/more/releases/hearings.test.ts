@@ -6,6 +6,8 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { readManifest } from '@nexus/chain/manifest'
 import { governanceOf } from '@nexus/governance/contracts'
+import { topUpStake } from '@nexus/governance/grievance/actions/register'
+import { readArbiter } from '@nexus/governance/grievance/register'
 import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
 import { handOver } from '@nexus/practice/local/governance/hand-over'
@@ -128,6 +130,18 @@ for (const release of withoutHearings)
       await act('dispute', 'advance', again)
       const { hearing } = await run('dispute', 'show', again)
       expect([hearing.state, hearing.seats.length]).to.deep.equal(stored.governance ? ['sitting', 5] : ['undecided', 0])
+      if (!stored.governance) return
+
+      // Today's hearings close on the earlier register, which counts no absences and takes no top-up.
+      const network = await openNetwork({ rpc: url(), manifest: at('manifest.json') })
+      const { arbiter } = hearing.seats[0]
+      const { stakeAssets } = await readArbiter(network, arbiter)
+      await clock.moveBy(4 * DAY)
+      await act('dispute', 'advance', again)
+      expect((await readArbiter(network, arbiter)).stakeAssets).to.equal(stakeAssets - 100_000_000n)
+      expect(await topUpStake.plan({ chain: network, account: arbiter }, {}).catch(String)).to.include(
+        'of an earlier release',
+      )
     })
   })
 

@@ -28,12 +28,12 @@ describe('nexus deploy', () => {
     })
 
   it('refuses a chain that lacks what the contracts need, and names it', async () => {
-    node = await startPlainNode({ rich: [], blockTime: 1, hardfork: 'cancun' })
+    node = await startPlainNode({ rich: [], blockTime: 1, hardfork: 'shanghai' })
     const { status, stderr } = await run('--preset', 'testnet', '--yes', '--json')
     expect(status).to.equal(2)
     const { code, message } = JSON.parse(stderr.trim().split('\n').at(-1) ?? '')
     expect(code).to.equal('unfit-chain')
-    expect(message).to.match(/lacks the instruction CLZ, which QuadraticRound needs/)
+    expect(message).to.match(/lacks the instruction TSTORE, which [^:]*CoverPools[^:]* need:/)
     expect(message).to.match(/EIP-2537/)
     expect(message).to.contain(`ether to ${address}`)
     expect(await node.client.getTransactionCount({ address })).to.equal(0)
@@ -83,10 +83,10 @@ describe('nexus deploy', () => {
     expect(Number(finished.cost.gas), 'only EAS is missing').to.be.below(Number(cost.gas) / 10)
   })
 
-  /** Deploys on a new chain. @returns the contracts that `nexus deploy verify` finds, and the gas of all receipts */
+  /** Deploys on a new chain with Prague's rules. @returns the contracts that `nexus deploy verify` finds, and the gas of all receipts */
   async function deployAnew(manifest: string, ...args: string[]) {
     await node?.stop()
-    node = await startPlainNode({ rich: [address], blockTime: 0.1 })
+    node = await startPlainNode({ rich: [address], blockTime: 0.1, hardfork: 'prague' })
     const { status, stderr } = await run(...args, '--manifest', manifest, '--yes')
     expect(status, stderr).to.equal(0)
     expect(stderr)

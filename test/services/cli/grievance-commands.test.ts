@@ -111,7 +111,10 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     release: ['arbiters release'],
     declareConflict: ['arbiters conflict'],
     setBond: ['arbiters set-bond'],
+    topUp: ['arbiters top-up'],
     penalise: [], // called when a case closes
+    penaliseAbsence: [], // called when a case closes
+    absenceSeconds: ['arbiters top-up'],
     arbiterOf: ['arbiters list'],
     bondAssets: ['arbiters join', 'terms'],
     countAt: [], // used to draw a panel

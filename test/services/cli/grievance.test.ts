@@ -1,8 +1,10 @@
 import { readFile, rm, writeFile } from 'node:fs/promises'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { grievanceTerms } from '@nexus/deploy/modules/grievance'
+import { roleId } from '@nexus/governance/powers/roles'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { encodeFunctionData, type Hex, keccak256, stringToBytes, zeroHash } from 'viem'
@@ -358,5 +360,33 @@ describe('nexus grievance', () => {
     expect(await show(5)).to.include({ state: 'closed', outcome: 'settled' })
     const bond = (await world.look('grievance', 'bonds', 'show', insurer.address)).json()
     expect(bond).to.include({ bondAssets: `${100n * UNIT}`, claimedAssets: `${800n * UNIT}` })
+  })
+
+  it('tells a penalised arbiter to top up, and a dropped one to return, for what her bond lacks', async () => {
+    const [her] = arbiters
+    const { manifest, rpc } = world
+    const manager = { address: manifest.accessManager, abi: accessManagerAbi }
+    await rpc.send(accounts.deployer, {
+      ...manager,
+      functionName: 'grantRole',
+      args: [roleId('GRIEVANCE_CASES'), governor.address, 0],
+    })
+    const register = { address: manifest.grievance?.register ?? expect.fail(), abi: arbiterRegisterAbi }
+    const penalise = (tokens: bigint) =>
+      rpc.send(governor, { ...register, functionName: 'penalise', args: [her.address, tokens * UNIT, hash('reserve')] })
+    const duties = async () => (await world.look('duties', her.address)).stdout.match(/complaint\.(topUp|rejoin)/)?.[1]
+    const pays = async (command: string) =>
+      BigInt((await does(her, 'arbiters', command)).json().effects.paidAssets) / UNIT
+
+    expect(await no(her, 'arbiters', 'top-up')).to.equal('Arbiters_BondIsFull')
+    expect(await no(stranger, 'arbiters', 'top-up')).to.equal('Arbiters_NotJoined')
+    await penalise(100n)
+    expect([await duties(), await pays('top-up'), await duties()]).to.deep.equal(['topUp', 100n, undefined])
+    await penalise(300n)
+    expect(await no(her, 'arbiters', 'top-up')).to.equal('Arbiters_Left')
+    // She has 200 left, and the bond is 600 by now.
+    expect([await duties(), await pays('join'), await duties()]).to.deep.equal(['rejoin', 400n, undefined])
+    await does(her, 'arbiters', 'resign')
+    expect(await duties()).to.equal(undefined)
   })
 })

@@ -80,6 +80,7 @@ contract GrievanceHandler is CommonBase, StdUtils {
     mapping(address arbiter => uint256) public forfeited;
     mapping(address arbiter => uint256) private _credit; // as last seen
     mapping(address arbiter => uint256) private _bonded; // as last seen
+    mapping(address arbiter => uint256[]) private _penalisedDeadlines;
     uint256 public withdrawn;
 
     constructor() {
@@ -239,6 +240,7 @@ contract GrievanceHandler is CommonBase, StdUtils {
         uint256 what = (seed >> 8) % 4;
         if (what == 0) {
             try register.join() {} catch {} // joined already
+            try register.topUp() {} catch {} // its bond is full
         } else if (what == 1) {
             try register.list(arbiter) {} catch {} // too early, or listed
         } else if (what == 2 && (seed >> 16) % 3 == 0) {
@@ -408,7 +410,7 @@ contract GrievanceHandler is CommonBase, StdUtils {
     }
 
     /// @dev INV-GRV-2: once, to each who revealed, the same for all, at most a reward, and less only where nothing is left.
-    /// INV-GRV-9: a penalty, or what is left of the bond, of each who was drawn and neither recused nor revealed.
+    /// INV-GRV-9: a penalty, or what is left of the bond, of each who was drawn and neither recused nor revealed, once for each absence.
     function _closed(CaseId id, Grievance memory c) private {
         uint256 rulings = 0;
         uint256 each = 0;
@@ -427,7 +429,7 @@ contract GrievanceHandler is CommonBase, StdUtils {
             } else if (gained != 0) {
                 broken = "paid without a ruling";
             }
-            if (seated && (seat == SeatState.Seated || seat == SeatState.Committed)) {
+            if (seated && (seat == SeatState.Seated || seat == SeatState.Committed) && _noteAbsence(id, arbiter)) {
                 uint256 penalty = terms().penaltyAssets;
                 forfeited[arbiter] += penalty < _bonded[arbiter] ? penalty : _bonded[arbiter];
             }
@@ -437,6 +439,20 @@ contract GrievanceHandler is CommonBase, StdUtils {
         uint256 limit = 2 * terms().rewardAssets * register.countAt(c.filedAt - 1);
         uint256 left = Math.min(_reserveAssets, Math.saturatingSub(limit, _spentIn[block.timestamp / 30 days]));
         if (each < Math.min(left / rulings, terms().rewardAssets)) broken = "paid less than there was";
+    }
+
+    /// @dev Compares the missed deadline with every one that has cost this arbiter a penalty.
+    function _noteAbsence(CaseId id, address arbiter) private returns (bool isNew) {
+        (bool isOnFirst, ) = _seatOf(id, 1, arbiter);
+        (, SeatState seat) = _seatOf(id, 2, arbiter);
+        uint256 missedAt = panels.panelOf(id, isOnFirst ? 1 : 2).commitBy;
+        if (seat == SeatState.Committed) missedAt += terms().revealSeconds;
+        uint256[] storage earlier = _penalisedDeadlines[arbiter];
+        for (uint256 i = 0; i < earlier.length; ++i) {
+            if (Math.max(earlier[i], missedAt) - Math.min(earlier[i], missedAt) < 30 days) return false;
+        }
+        earlier.push(missedAt);
+        return true;
     }
 
     /// @dev Panels of a case have distinct members: INV-GRV-6.

@@ -7,6 +7,7 @@ import {
   joinRegister,
   leaveRegister,
   releaseStake,
+  topUpStake,
 } from '@nexus/governance/grievance/actions/register'
 import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { type Hex, isHash, pad } from 'viem'
@@ -30,21 +31,39 @@ const list = query({
       : all
           .map(
             one =>
-              `${one.arbiter}  ${one.leftAt ? 'resigned' : one.listed ? 'listed: can be drawn' : 'joined: not listed yet'}`,
+              `${one.arbiter}  ${one.leftAt ? 'resigned or dropped' : one.listed ? 'listed: can be drawn' : 'joined: not listed yet'}`,
           )
           .join('\n'),
 })
 
 const join = transaction({
-  description: 'Join as an arbiter and pay the bond. Needs a competence credential for arbitration.',
+  description:
+    'Join as an arbiter and pay the bond. Needs a competence credential for arbitration. If you resigned or were dropped, you pay only what your bond lacks.',
   example: '',
   async plan(input, deps) {
-    const { calls, bondAssets, token } = await planAction(deps, input, joinRegister, {})
+    const { calls, bondAssets, paidAssets, token } = await planAction(deps, input, joinRegister, {})
+    const rows: Row[] = [['bond', `${amountText(bondAssets, token)}, held as long as a case can draw you`]]
+    if (paidAssets !== bondAssets)
+      rows.push(['you pay', `${amountText(paidAssets, token)}; the register still holds the rest`])
     return {
       title: 'Join as an arbiter',
       calls,
-      effects: { bondAssets: `${bondAssets}` },
-      rows: [['bond', `${amountText(bondAssets, token)}, held as long as a case can draw you`]],
+      effects: { bondAssets: `${bondAssets}`, paidAssets: `${paidAssets}` },
+      rows,
+    }
+  },
+})
+
+const topUp = transaction({
+  description: 'Replace what penalties have taken from your bond as an arbiter. You keep your place on the list.',
+  example: '',
+  async plan(input, deps) {
+    const { calls, paidAssets, token } = await planAction(deps, input, topUpStake, {})
+    return {
+      title: 'Top up your bond as an arbiter',
+      calls,
+      effects: { paidAssets: `${paidAssets}` },
+      rows: [['you pay', amountText(paidAssets, token)]],
     }
   },
 })
@@ -126,4 +145,4 @@ const setBond = transaction({
   },
 })
 
-export const arbiters = { list, join, enlist, resign, conflict, release, 'set-bond': setBond }
+export const arbiters = { list, join, 'top-up': topUp, enlist, resign, conflict, release, 'set-bond': setBond }

@@ -90,7 +90,7 @@ export const keys = {
     worst:
       'Decide a complaint if the rest of its first panel stays away; anyone can appeal. An appeal and a hearing need more than half of their five seats',
     functions: {
-      ArbiterRegister: 'declareConflict join resign',
+      ArbiterRegister: 'declareConflict join resign topUp',
       GrievancePanels: 'commit recuse reveal',
       EvidenceHearings: 'explain',
     },

@@ -363,7 +363,7 @@ export const roles = [
         'reserve(address,uint256)',
         'conclude(address,uint256,uint40,bytes32,uint256)',
       ],
-      ArbiterRegister: ['penalise(address,uint256,bytes32)'],
+      ArbiterRegister: ['penalise(address,uint256,bytes32)', 'penaliseAbsence(address,uint40,uint256,bytes32)'],
       OperatorBonds: [
         'declareFalse(bytes32,bytes32)',
         'keepForHearing(uint32,bool)',

@@ -14,7 +14,8 @@ import type {
   TestStablecoin,
 } from '../../../../types/ethers-contracts/index.ts'
 
-export const connection = await network.create()
+/** The oldest rules that Nexus supports. */
+export const connection = await network.create({ override: { hardfork: 'prague' } })
 export const { ethers, networkHelpers } = connection
 export { anyValue, ZeroAddress, ZeroHash }
 

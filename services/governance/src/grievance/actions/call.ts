@@ -34,6 +34,7 @@ const explanations: readonly (readonly [RegExp, (args: readonly string[]) => Mes
   [/^Desk_SameParty$/, () => say('sameParty')],
   [/^Arbiters_NotQualified$/, () => say('onlyAccredited')],
   [/^Arbiters_NotJoined$/, () => say('onlyArbiters')],
+  [/^Arbiters_BondIsFull$/, () => say('stakeIsFull')],
   [/^Orders_NoRevision$/, () => say('noRevision')],
   [/^Ledger_Nothing$/, () => say('nothingOwed')],
   [/^Bonds_CommitmentOutOfRange$/, args => say('badDate', timeIn(args))],

@@ -2,13 +2,14 @@
 import { actionCall, defineAction } from '@nexus/actions/action'
 import { assetAt } from '@nexus/actions/asset'
 import { type ActionField, addressField, flagField } from '@nexus/actions/fields'
-import { amountValue, Refusal } from '@nexus/actions/message'
+import { amountValue, type Message, Refusal, refusal } from '@nexus/actions/message'
 import { type Hex, isHash, pad } from 'viem'
 import { ARBITRATION, listCredentials } from '../../credentials.ts'
+import { readGrievanceToken } from '../accounts.ts'
 import { arbiterBond } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'
 import { say } from '../messages.ts'
-import { accountOfTopic } from '../register.ts'
+import { accountOfTopic, readArbiter, readMissingStake } from '../register.ts'
 import { planCall, requireAccepted, withApproval } from './call.ts'
 
 const arbiterField = addressField(say('fieldAccount'))
@@ -30,18 +31,45 @@ export const joinRegister = defineAction({
   done: say('done'),
   fields: {},
   async plan(context) {
-    const { chain } = context
+    const { chain, account } = context
     const { bondAssets, asset } = await arbiterBond(chain)
     const token = await assetAt(chain, asset)
-    const sentence = say('joinCall', { amount: amountValue(bondAssets, token) })
+    const standing = await readArbiter(chain, account)
+    const isReturning = standing.state === 'left'
+    const paidAssets = isReturning ? await readMissingStake(chain, account, standing) : bondAssets
+    if (paidAssets === null)
+      throw refusal('would-revert', say('earlierRegister'), { reason: 'Arbiters_Joined', args: [account] })
+    const sentence = say(isReturning ? 'rejoinCall' : 'joinCall', { amount: amountValue(paidAssets, token) })
     const call = actionCall(sentence, { ...grievanceContracts(chain).register, functionName: 'join', args: [] })
     await requireAccepted(context, call).catch(async error => {
       // A credential counts from the second after its issue. The newest block may be that second, and the call's will not be.
       if (!(error instanceof Refusal) || error.details['reason'] !== 'Arbiters_NotQualified') throw error
-      const credentials = await listCredentials(chain, { holder: [context.account], field: ARBITRATION })
+      const credentials = await listCredentials(chain, { holder: [account], field: ARBITRATION })
       if (!credentials.some(({ state }) => state === 'valid')) throw error
     })
-    return { calls: await withApproval(context, call, bondAssets), bondAssets, token }
+    return { calls: await withApproval(context, call, paidAssets), bondAssets, paidAssets, token }
+  },
+})
+
+export const topUpStake = defineAction({
+  name: 'complaint.topUp',
+  title: say('topUp'),
+  about: say('topUpAbout'),
+  who: say('onlyArbiters'),
+  done: say('done'),
+  fields: {},
+  async plan(context) {
+    const { chain, account } = context
+    const [standing, { token }] = await Promise.all([readArbiter(chain, account), readGrievanceToken(chain)])
+    const refuse = (message: Message, reason: string | null) =>
+      refusal('would-revert', message, { reason, args: [account] })
+    if (standing.state === 'absent') throw refuse(say('onlyArbiters'), 'Arbiters_NotJoined')
+    const paidAssets = await readMissingStake(chain, account, standing)
+    if (paidAssets === null) throw refuse(say('earlierRegister'), null)
+    if (standing.state === 'left') throw refuse(say('joinInstead'), 'Arbiters_Left')
+    const sentence = say('topUpCall', { amount: amountValue(paidAssets, token) })
+    const call = { ...grievanceContracts(chain).register, functionName: 'topUp', args: [] }
+    return { calls: await planCall(context, sentence, call, paidAssets), paidAssets, token }
   },
 })
 

@@ -9,7 +9,14 @@ import { say } from '../messages.ts'
 import { findOpenCaseDuties, findOutcomes, orderDuties } from './cases.ts'
 import { findHearingDuties } from './hearings.ts'
 import { ARBITERS_PAGE, BOND_PAGE, kinds } from './kinds.ts'
-import { findBondDuties, findCollectDuties, findJoinDuties, findRegisterDuties, listPayees } from './money.ts'
+import {
+  findBondDuties,
+  findCollectDuties,
+  findJoinDuties,
+  findRegisterDuties,
+  findStakeDuties,
+  listPayees,
+} from './money.ts'
 import { readParts } from './parts.ts'
 
 async function findDuties(context: DutyContext): Promise<Duty[]> {
@@ -30,7 +37,8 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
     readItem('the complaints that have ended', () => findOutcomes(context, cases)),
     hasBond ? readItem('the respondent’s bond', () => findBondDuties(context, token)) : [],
     hasJoined ? readItem('the register of arbiters', () => findRegisterDuties(context)) : [],
-    // Who has left the register is not asked to join again.
+    hasJoined ? readItem('the arbiter’s stake', () => findStakeDuties(context, token)) : [],
+    // An arbiter whose stake was released is not asked to join again.
     wasAccredited && !hasJoined ? readItem('the arbiter’s credential', () => findJoinDuties(context, token)) : [],
   ])
   return [...cases.flatMap(orderDuties), ...found.flatMap(duties => duties ?? [])]

@@ -6,7 +6,7 @@ import { advanceHearing, commitVote, revealVote } from '../actions/hearing.ts'
 import { apologise, collectOwed, proceedAgainstComponent, proveCorrection } from '../actions/orders.ts'
 import { commitRuling, revealRuling } from '../actions/panel.ts'
 import { answerCase, appealCase, handOverWords, settleCase } from '../actions/parties.ts'
-import { enlistArbiter, joinRegister, leaveRegister, releaseStake } from '../actions/register.ts'
+import { enlistArbiter, joinRegister, leaveRegister, releaseStake, topUpStake } from '../actions/register.ts'
 
 const kindOf = (role: DutyRole, action: DeclaredAction, name = action.name): DutyKind => ({ name, role, action })
 const withOwnForm = (kind: DutyKind): DutyKind => ({ ...kind, hasOwnForm: true })
@@ -31,6 +31,8 @@ export const kinds = {
   advanceHearing: withOwnForm(kindOf('party', advanceHearing)),
   followHearing: withOwnForm(kindOf('party', advanceHearing, 'complaint.followHearing')),
   join: withOwnForm(kindOf('arbiter', joinRegister)),
+  rejoin: kindOf('arbiter', joinRegister, 'complaint.rejoin'),
+  topUp: kindOf('arbiter', topUpStake),
   enlist: kindOf('arbiter', enlistArbiter),
   releaseStake: kindOf('arbiter', releaseStake),
   credential: withOwnForm(kindOf('arbiter', leaveRegister, 'complaint.credential')),

@@ -9,7 +9,7 @@ import { describeBond } from '../bonds.ts'
 import { arbiterBond } from '../case.ts'
 import { say } from '../messages.ts'
 import { paymentsTo } from '../payments.ts'
-import { readAccreditedUntil, readArbiter } from '../register.ts'
+import { readAccreditedUntil, readArbiter, readMissingStake } from '../register.ts'
 import { ARBITERS_PAGE, BOND_PAGE, casePage, kinds } from './kinds.ts'
 import type { OwnCase } from './parts.ts'
 
@@ -65,6 +65,33 @@ export async function findJoinDuties({ chain, account }: DutyContext, token: Uni
   const task = say('dutyJoin', { amount: amountValue(bondAssets, token) })
   return [
     toDuty(kinds.join, account, { task, ifSilent: say('silentJoin'), deadline: null, page: ARBITERS_PAGE, input: {} }),
+  ]
+}
+
+/** Tells an arbiter of a penalty, and how to make up for it. One who resigned is not asked to return. */
+export async function findStakeDuties({ chain, account }: DutyContext, token: Unit): Promise<Duty[]> {
+  const standing = await readArbiter(chain, account)
+  const { state, nextAt, wasDropped, accreditedUntil } = standing
+  if (state === 'absent' || (state === 'left' && !wasDropped) || accreditedUntil === null) return []
+  const assets = await readMissingStake(chain, account, standing)
+  if (assets === null) return []
+  const amount = amountValue(assets, token)
+  const facts = { deadline: null, page: ARBITERS_PAGE, input: {} }
+  if (state === 'left')
+    return [
+      toDuty(kinds.rejoin, `${nextAt}`, {
+        ...facts,
+        task: say('dutyRejoin', { amount }),
+        ifSilent: say('silentEnlist'),
+      }),
+    ]
+  if (assets === 0n) return []
+  return [
+    toDuty(kinds.topUp, `${standing.penalisedInBlock}`, {
+      ...facts,
+      task: say('dutyTopUp', { amount }),
+      ifSilent: say('silentTopUp'),
+    }),
   ]
 }
 

@@ -8,7 +8,7 @@ const orders = {
 } as const
 
 export const deadlines: Deadlines = {
-  'ArbiterRegister._leave': { duties: ['complaint.releaseStake'] },
+  'ArbiterRegister._leave': { duties: ['complaint.rejoin', 'complaint.releaseStake'] },
   'ArbiterRegister._requirePast': { harmless: 'It refuses a view of the present or the future.' },
   'ArbiterRegister.declareConflict': { harmless: 'It records when a conflict was declared.' },
   'ArbiterRegister.join': { duties: ['complaint.enlist', 'complaint.credential'] },
