@@ -19,16 +19,26 @@ const countCode = (file: string) =>
     .filter(line => !/^\s*(\/\/|$)/.test(line)).length
 
 describe('the scope of an audit', () => {
-  const core = [...readme.matchAll(/^\| \[`\w+`\]\(([\w/]+\.sol)\)/gm)].map(([, file]) => `contracts/${file}`)
+  const sections = readme.split(/^## /m)
   const sources = new Set<string>()
-  for (const file of core) addSources(file, sources)
-  const lines = [...sources].reduce((sum, file) => sum + countCode(file), 0)
 
-  it(`has ${lines} lines in ${[...sources].map(file => path.basename(file, '.sol')).join(', ')}`, () => {
-    expect(core).to.have.length(11)
-    const stated = Number(/about ([\d,]+) lines/.exec(readme)?.[1]?.replace(',', ''))
-    expect(lines, 'the figure in contracts/README.md').to.be.closeTo(stated, 100)
-  })
+  for (const [heading, count] of [
+    ['The core', 11],
+    ['What decides', 15],
+  ] as const) {
+    const section = sections.find(one => one.startsWith(heading)) ?? ''
+    const listed = [...section.matchAll(/^\| \[`\w+`\]\(([\w/]+\.sol)\)/gm)].map(([, file]) => `contracts/${file}`)
+    const before = sources.size
+    for (const file of listed) addSources(file, sources)
+    const added = [...sources].slice(before)
+    const lines = added.reduce((sum, file) => sum + countCode(file), 0)
+
+    it(`has ${lines} lines in ${added.map(file => path.basename(file, '.sol')).join(', ')}`, () => {
+      expect(listed).to.have.length(count)
+      const stated = Number(/about ([\d,]+) lines/.exec(section)?.[1]?.replace(',', ''))
+      expect(lines, `the figure under "${heading}" in contracts/README.md`).to.be.closeTo(stated, 100)
+    })
+  }
 
   it('cites only invariants that exist', () => {
     const invariants = readFileSync('docs/reference/invariants.md', 'utf8')
