@@ -311,7 +311,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'payments-refused': {
       when: 'The provider has refused payouts. Ends when they are ordered again, or after 90 days.',
       remedy:
-        'Fill the wallet, or correct the numbers with `nexus fiat import`. Once `nexus fiat show` calls the orders returned, run `nexus fiat order --retry` and `nexus fiat approve`.',
+        'Fill the wallet, or correct the numbers with `nexus fiat import`. Once `nexus fiat show` calls the orders returned, run `nexus fiat order`, which says who needs `--retry`, and `nexus fiat approve`.',
       level: 'warn',
     },
     'run-waiting': {

@@ -173,6 +173,19 @@ describe('month-end', () => {
     expect(await documents('2027-04')).to.deep.equal(before)
   }
 
+  it('books the rounding up of a last payout as a claim, so that nothing stays owed or due', async () => {
+    const sale = book.sell(1, 200, '2027-02-01')
+    book.settle('2027-04-20', 40)
+    saveOffer(book.store, offerRecord({ payoutWad: 4n * 10n ** 17n, outcome: 'payout' }), Date.parse('2027-04-20'))
+    book.pay('2027-04-22', '125', [{ sale, shillings: 100, promised: 80 }])
+    book.setTime('2027-05-02')
+    await close('2027-04')
+    expect(balances(await read('2027-04')))
+      .to.include({ claims: 100, recoveries: -80 })
+      .and.not.to.have.any.keys('owed', 'pools', 'exchange')
+    expect((await documents('2027-04'))['claims.csv']).to.include('rounded up,,KES,20.00,20.00,20.00,0.00')
+  })
+
   it(
     'books premiums, subsidies, refunds, payouts, rests, reversals, fees and the rate as worked out by hand',
     runSeason,

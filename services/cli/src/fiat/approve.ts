@@ -7,6 +7,7 @@ import { currencyCode } from '@nexus/payments/formats/orders/order'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { planApproval } from '@nexus/payments/payouts/approve-orders'
 import { journalOrders } from '@nexus/payments/payouts/journal'
+import { listLeftOut } from '@nexus/payments/payouts/left-out'
 import { nextPartName, readOrderFile } from '@nexus/payments/payouts/order-file'
 import { reviewWarnings } from '@nexus/payments/payouts/review/review'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
@@ -22,6 +23,7 @@ import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { describePeople, peopleTable } from './approved-people.ts'
 import { vaultOptions } from './fields.ts'
+import { leftOutJson, leftOutLines } from './left-out.ts'
 import { changeRows, planChanges, readOrderChanges, signChanges } from './payee-changes.ts'
 import { openRegister, withProgramme } from './shared.ts'
 
@@ -74,6 +76,18 @@ export const approve = transaction({
     const { shown, warnings, names } = describePeople(open, vault)
     const total = sumPayments(orders, listed)
     const asset = await assetAt(network, first.order.asset)
+    const currency = currencyCode(first.order.currency)
+    const terms = {
+      ...first.recipient,
+      provider: first.order.provider,
+      asset,
+      template: template?.currency === currency ? template : readTemplate('bank', { currency }),
+    }
+    const otherwise = 'this file does not pay it: ask who signed it'
+    const left = await withProgramme(input, store =>
+      listLeftOut({ store, vault, network }, terms, { orders, listed }, { otherwise }),
+    )
+    cautions.push(...left.notes)
     return {
       calls,
       async before() {
@@ -87,17 +101,19 @@ export const approve = transaction({
         names,
         exchange,
         cautions,
+        ...leftOutJson(left.rows),
         ...(listed && { run: listed.draft.runId }),
         ...(changes.length > 0 && { changes: changes.length }),
       },
       text: rows('Approve payment orders', [
         ['people', `${total.people}`],
-        ['they get', moneyText(total.amount, currencyCode(first.order.currency))],
+        ['they get', moneyText(total.amount, currency)],
         ['for', amountText(total.assets, asset)],
         ...(names.unchecked < total.count ? [['names at the bank', namesText(names)] as const] : []),
         ['rate', exchange ?? ''],
         ...(review.rules?.sentences ?? []).map(sentence => ['passes the rule', sentence] as const),
         ...cautions.map(caution => ['look at', caution] as const),
+        ...leftOutLines(left.rows, { currency, asset }, process.stderr.isTTY).map(line => ['left out', line] as const),
         ['provider', getAddress(first.order.provider)],
         ['signed by', getAddress(first.recipient.initiator)],
         ...(process.stderr.isTTY ? shown : []), // logs must not name people

@@ -24,6 +24,7 @@ import { emit } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { orderOptions } from './fields.ts'
+import { leftOutJson, leftOutLines } from './left-out.ts'
 import { openRegister, tokenOf, withChecksLedger, withProgramme } from './shared.ts'
 
 type OrderOptions = Input<typeof orderOptions>
@@ -79,6 +80,8 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const drafted = await withProgramme(options, store => draftPayouts({ store, vault, network }, request))
   const held = Array.from(reasons, ([person, reason]) => ({ person, reason }))
   const { orders, listed, refusedBefore, belowVoucher, heldForVoucher, notInVault, rounding, leftOwed } = drafted
+  const { leftOut } = drafted
+  const owedPeople = new Set(leftOut.map(({ person }) => person))
   const file = {
     chainId: network.manifest.chainId,
     contract: ordersAt(network.manifest).address,
@@ -115,6 +118,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     ...(listed && { run: listed.draft.runId }),
     ...(rounding && { rounding }),
     ...(leftOwed && { leftOwed }),
+    ...leftOutJson(leftOut),
     ...(notes.length > 0 && { notes }),
     ...(isWritten && files.length > 1 && { files }),
     ...(belowVoucher > 0 && { belowVoucher }),
@@ -137,7 +141,10 @@ export async function signOrders(options: OrderOptions): Promise<void> {
         `${people(heldForVoucher)} with a cash voucher that may be paid: no order without --unpaid-vouchers`,
       notInVault > 0 &&
         `${people(notInVault)} of ${options.due} not in this vault: import them, or name another --vault`,
-      ...held.map(({ person, reason }) => `ID ${person} gets no order: ${reason}`),
+      ...leftOutLines(leftOut, { currency, asset }, process.stdout.isTTY),
+      ...held
+        .filter(({ person }) => !owedPeople.has(person))
+        .map(({ person, reason }) => `ID ${person} gets no order: ${reason}`),
       ...breaches.map(breach => `Nobody can approve this. ${breach}`),
       ...(isWritten ? files.map(name => `Next, by the approver: nexus fiat approve ${name}`) : ['Nothing was written']),
     ),

@@ -16,6 +16,7 @@ import { syncRegister } from '@nexus/payments/people/register/sync'
 import { createVaultKey, openVault } from '@nexus/payments/people/vault/vault'
 import { holdListedDeaths } from '@nexus/payments/policies/listed-deaths'
 import { eachOrder } from '@nexus/payments/store/batches'
+import { type LeftOutRow, readLeftOut } from '@nexus/payments/store/left-out'
 import { readInboxes } from '@nexus/payments/store/onchain/contract'
 import { type Balance, balances } from '@nexus/payments/store/owed/balances'
 import { readPayees } from '@nexus/payments/transfers/read-payees'
@@ -136,14 +137,15 @@ export interface DraftOrdersParameters
 export function draftOrders(
   client: Client,
   parameters: OrderParameters & DraftOrdersParameters,
-): Promise<{ number: number }> {
+): Promise<{ number: number; leftOut: LeftOutRow[] }> {
   return withPayouts(client, parameters, async (deps, at) => {
     const terms = {
       ...parameters,
       template: readListTemplate(parameters),
       asset: await findAsset(deps.network, parameters.asset),
     }
-    return { number: await preparePayouts(deps, terms, { ...parameters, by: requireName(parameters), at }) }
+    const number = await preparePayouts(deps, terms, { ...parameters, by: requireName(parameters), at })
+    return { number, leftOut: readLeftOut(deps.store, number) }
   })
 }
 

@@ -1,7 +1,12 @@
 import type { Ask } from '../../src/formats/counterpart.ts'
-import type { PlannedPayment } from '../../src/transfers/connections/provider.ts'
+import type { PlannedPayment, StatedLimits } from '../../src/transfers/connections/provider.ts'
 import { forEachRow } from './payouts.ts'
-import { amountProblem, findWallet, readActiveConf, WALLET_PROBLEMS } from './phone-companies.ts'
+import { amountProblem, boundsOf, findWallet, operationOf, readActiveConf, WALLET_PROBLEMS } from './phone-companies.ts'
+
+export async function readLimits(ask: Ask, currency: string): Promise<StatedLimits[]> {
+  const { companies } = await readActiveConf(ask, 'PAYOUT')
+  return companies.flatMap(company => operationOf(company, 'PAYOUT', currency) ?? []).map(boundsOf)
+}
 
 /** @throws NexusError a retryable one without a clear answer */
 export async function checkLimits(ask: Ask, currency: string, payments: Iterable<PlannedPayment>) {

@@ -46,12 +46,17 @@ export async function readActiveConf(ask: Ask, type: OperationType) {
 export const operationOf = ({ currencies }: PhoneCompany, type: OperationType, currency: string) =>
   currencies.find(one => one.currency === currency)?.operationTypes[type]
 
+export const boundsOf = (limits: z.infer<typeof operation>) => ({
+  minAmount: limits.minAmount ?? limits.minTransactionLimit,
+  maxAmount: limits.maxAmount ?? limits.maxTransactionLimit,
+})
+
 /** Why a phone company would reject an amount, such as `4512.37`, or null. */
 export function amountProblem(company: PhoneCompany, type: OperationType, amount: string, currency: string) {
   const name = company.displayName
   const limits = operationOf(company, type, currency)
   if (!limits) return `your account has no ${type.toLowerCase()}s in ${currency} at ${name}: ask pawaPay`
-  const { minAmount = limits.minTransactionLimit, maxAmount = limits.maxTransactionLimit } = limits
+  const { minAmount, maxAmount } = boundsOf(limits)
   const decimals = trimDecimal(amount).split('.')[1]?.length ?? 0
   if (limits.decimalsInAmount === 'NONE' && decimals > 0) return `${name} takes no decimals: round the amount`
   if (decimals > 2) return `${name} takes two decimals: round the amount`

@@ -4,7 +4,7 @@ import { type PawapaySettings, pawaPayAsker, pawapaySchema } from './client.ts'
 import { pawaPay } from './counterpart.ts'
 import { pawaPayDeposits } from './deposits.ts'
 import { CAUSES } from './failures.ts'
-import { checkLimits } from './limits.ts'
+import { checkLimits, readLimits } from './limits.ts'
 import { withReportedRefusals } from './old-reports.ts'
 import { applyPawaPayReport } from './report.ts'
 import { fetchStatement } from './statement-api.ts'
@@ -27,6 +27,7 @@ export const pawapay: Provider<PawapaySettings> = {
   withholds: 'payment',
   applyReport: applyPawaPayReport,
   checkLimits: (account, currency, payments) => checkLimits(pawaPayAsker(account), currency, payments),
+  readLimits: (account, currency) => readLimits(pawaPayAsker(account), currency),
   // A signature expires by the real time, whatever the seller's clock says.
   premiums: (account, currency) =>
     pawaPayDeposits(pawaPayAsker({ ...account, clock: Date.now }), currency, account.clock),

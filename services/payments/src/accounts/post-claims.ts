@@ -1,7 +1,8 @@
 import type { Store } from '@nexus/runtime/sqlite'
-import { listOfferResults, listOffers, type OfferRecord } from '../policies/offers/records.ts'
+import { findOffer, listOfferResults, listOffers, type OfferRecord } from '../policies/offers/records.ts'
 import { phasePayouts } from '../policies/offers/shares.ts'
 import { findPolicies, type Policy } from '../policies/policies.ts'
+import { sumOf } from '../policies/shillings/amounts.ts'
 import { findPolicyRate } from '../policies/shillings/offer-rates.ts'
 import { type MoneyLine, type PolicyOrder, policyMoney } from '../policies/shillings/policy-money.ts'
 import { toDay } from '../store/calendar.ts'
@@ -29,6 +30,32 @@ function settlementTimes(store: Store, { cover, phases }: OfferRecord): Map<stri
     }
   }
   return times
+}
+
+/** What the payouts of some policies add up to, and the day of the last. @param policies in the order of their numbers */
+function readPaid(store: Store, policies: readonly Policy[]) {
+  const rows = store.all<{ policy: string; amount: string; day: string }>(
+    `SELECT policy, '' || sum(CASE debit WHEN 'owed' THEN amount ELSE -amount END) AS amount, max(day) AS day FROM account_entries
+     WHERE policy <> '' AND policy BETWEEN ? AND ? AND kind IN ('payout', 'reversal') GROUP BY policy`,
+    policies[0]?.number ?? '',
+    policies.at(-1)?.number ?? '',
+  )
+  return new Map(rows.map(({ policy, amount, day }) => [policy, { amount: BigInt(amount), day }]))
+}
+
+/** Rounding her last payout up to the provider's minimum is a claim that no pool pays. Its order has booked it as a loss on the rate. */
+function roundUpPostings(store: Store, policy: Policy, day: string): Posting[] {
+  const { rate, paidAmount, lines, orders } = policyMoney(store, policy)
+  const amount = paidAmount - sumOf(lines, 'dueAmount')
+  const last = orders.findLast(({ state }) => state === 'paid')
+  // Anything else is an overpayment, and stays visible as one.
+  if (!rate || !last || amount <= 0n || amount >= last.amount || findOffer(store, policy.cover)?.outcome === 'open')
+    return []
+  const claim = { day, amount, item: 'rounded up', policy: policy.number }
+  return [
+    { ...claim, kind: 'claim', debit: 'claims', credit: 'owed' },
+    { ...claim, kind: 'rate', debit: 'pools', credit: 'exchange' },
+  ]
 }
 
 /** A claim is owed from its settlement on chain until it has reached her, whatever holds it up. Post the orders first. */
@@ -63,6 +90,20 @@ export async function postClaims(deps: AccountsDeps): Promise<void> {
       ]
     }),
   ]
-  for await (const policies of policyPages(deps))
-    post(store, policies.filter(({ cover }) => settled.get(cover)?.size).map(toFact))
+  for await (const policies of policyPages(deps)) {
+    const paid = readPaid(store, policies)
+    const withRoundUp = (policy: Policy): Fact => {
+      const [subject, postings] = toFact(policy)
+      const own = paid.get(policy.number)
+      const isOver =
+        own &&
+        own.amount >
+          sumOf(
+            postings.filter(({ kind }) => kind === 'claim'),
+            'amount',
+          )
+      return [subject, isOver ? [...postings, ...roundUpPostings(store, policy, own.day)] : postings]
+    }
+    post(store, policies.filter(({ cover }) => settled.get(cover)?.size).map(withRoundUp))
+  }
 }

@@ -18,6 +18,8 @@ export interface Admission {
   accepts: readonly Accepted[]
   /** The rates that this bridge has promised as a seller. It pays them whatever `accepts` says. */
   rates?: Pick<PublishedRates, 'find'> | undefined
+  /** The provider's minimum, up to which a last payout is rounded. It gives undefined while that is unknown. */
+  readMinAmount?: (() => bigint | undefined) | undefined
   /** On the book: only these accounts get those rates and their rests, because a sale can be forged there. */
   isOwnAccount?: ((order: Order) => boolean) | undefined
   /** Whether somebody may be paid. Without a clear answer, or with a `question` for a person, the order waits. */
@@ -31,6 +33,7 @@ export interface Admission {
 export const WAIT_CAUSES = {
   revoked: 'an order waits, because it names a revoked key',
   rate: "the offer's rate is not verified yet",
+  minimum: 'the provider has not stated its minimum yet',
   final: 'it waits for a block to become final',
   error: 'its check has failed',
   screening: 'the sanctions check gave no clear answer',
@@ -77,11 +80,14 @@ export async function admitOrder(
   if (named && !rate) return wait('rate')
   // Only the book's order of events tells a rest from its repeat.
   if (isFresh && rate && restIn(order, rate) > 0n) return wait('final')
+  const minAmount = deps.readMinAmount ? deps.readMinAmount() : 0n
+  const isAgreed = isPayable(store, known, rate, accepts, minAmount)
+  if (rate && !isAgreed && minAmount === undefined) return wait('minimum')
   const payee = vault.get(order.payee)
   const screened = payee && screen ? await screen(payee, orderId) : 'clear'
   const verdict = payee ? deps.checkPayee?.(order) : undefined
   const problem =
-    (isPayable(store, known, rate, accepts) ? null : 'the amount is above the agreed rate') ??
+    (isAgreed ? null : 'the amount is above the agreed rate') ??
     (payee && (rail.check(payee) ?? rail.checkOrder?.(order, payee))) ??
     (verdict?.kind === 'refused' ? verdict.problem : null) ??
     (screened === 'hit' ? 'the sanctions check found the name' : null)

@@ -20,6 +20,7 @@ import type { Admission, WaitCause } from './admission.ts'
 import { reportForged, reportLoss, reportPass, watchPayments } from './alarms.ts'
 import { packOf } from './committee.ts'
 import { serveOrders } from './legacy/serve.ts'
+import { followLimits } from './limits.ts'
 import { reopenLostCalls } from './lost-calls.ts'
 import { createNotices } from './notices.ts'
 import { createPace } from './pace.ts'
@@ -85,6 +86,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       vault,
       accepts,
       rates,
+      readMinAmount: guard && followLimits(repeat, parts),
       rail: parts.rail,
       screen: parts.screen,
       checkPayee: guard?.checkPayee,

@@ -2,6 +2,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { followOrders } from '../payouts/follow.ts'
 import { type OwedPayout, type PayoutTerms, readOwedPayouts } from '../payouts/owed.ts'
+import { listBlockedBatches } from '../payouts/prepare.ts'
 import { relayOrders, sharePayees } from '../payouts/relay.ts'
 import { shareChecks } from '../people/register/checks.ts'
 import { shareExclusions, syncRegister } from '../people/register/sync.ts'
@@ -13,7 +14,7 @@ import type { Settings } from './settings.ts'
 
 /** What the last round found on chain. Without `found`, nothing is known. */
 export interface ChainContact {
-  found?: { terms: PayoutTerms; owed: OwedPayout[] }
+  found?: { terms: PayoutTerms; owed: OwedPayout[]; blockedBatches?: number[] }
   confirmedSequence?: number | undefined
   problems: string[]
 }
@@ -60,7 +61,11 @@ export async function followPayouts(
     const confirmedSequence = await readConfirmedSequence(store, deps.network).catch(note)
     if (!isWatched) return { confirmedSequence, problems }
     const { owed, notes } = await readOwedPayouts(deps, terms)
-    return { confirmedSequence, found: { terms, owed }, problems: [...problems, ...notes] }
+    return {
+      confirmedSequence,
+      found: { terms, owed, blockedBatches: await listBlockedBatches(deps) },
+      problems: [...problems, ...notes],
+    }
   } catch (error) {
     note(error)
     return { problems }

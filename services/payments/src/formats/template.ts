@@ -52,6 +52,7 @@ const schema = z.strictObject({
   screening: name.optional(),
   file: z.strictObject({
     maxRows: z.int().min(1),
+    minAmount: z.string().optional(),
     maxAmount: z.string().optional(),
     accountLength: z.int().min(4).max(34).optional(),
     columns: z
@@ -132,7 +133,7 @@ export function readTemplate(
   const json = readJson(file)
   if (json?.['kind'] === undefined) {
     const template = parseConfig({ ...parseConfig(json, schema, file), ...changes }, schema, file)
-    requireMoney(template.currency, template.file.maxAmount)
+    for (const limit of [template.file.minAmount, template.file.maxAmount]) requireMoney(template.currency, limit)
     return withScreening(template, file)
   }
   if (changes.country !== undefined)

@@ -2,7 +2,9 @@ import { reading } from '@nexus/actions/reading'
 import type { Address } from 'viem'
 import { findPayees } from '../people/register/payees.ts'
 import type { DraftOrder } from '../store/batches.ts'
+import type { LeftOutRow } from '../store/left-out.ts'
 import type { PayoutDeps } from './deps.ts'
+import { listLeftOut } from './left-out.ts'
 import { priceAccounts } from './legacy/draft.ts'
 import { listAccountOwners } from './legacy/owners.ts'
 import { createPricer } from './price.ts'
@@ -17,6 +19,8 @@ export interface Draft extends LeftOut {
   orders: DraftOrder[]
   /** For the money in groups. */
   listed: ListedRun | undefined
+  /** Everybody who stays owed something. */
+  leftOut: LeftOutRow[]
 }
 
 export interface PayoutRequest extends Omit<RunRequest, 'book'> {
@@ -48,8 +52,18 @@ export async function draftPayouts(deps: PayoutDeps, given: PayoutRequest): Prom
     return priceAccounts(network, initiator, { ...request, people }, pricer)
   }
   const { orders, notInVault } = await draftSingly()
-  if (!view || runWaits || (due && !isDueByRun(network, due)))
-    return { orders, listed: undefined, ...pricer.leftOut(notInVault, runWaits ? [runWaits] : []) }
-  const { listed, notes } = await draftRun(deps, view, payer, request, pricer)
-  return { orders, listed, ...pricer.leftOut(notInVault, notes) }
+  const hasRun = view && !runWaits && (!due || isDueByRun(network, due))
+  const { listed, notes } = hasRun
+    ? await draftRun(deps, view, payer, request, pricer)
+    : { listed: undefined, notes: runWaits ? [runWaits] : [] }
+  const left = await listLeftOut(
+    deps,
+    request,
+    { orders, listed },
+    {
+      explain: person => request.explain?.(person) ?? pricer.explain(person),
+      otherwise: due ? "the keeper's file does not name it" : 'it waits for the next batch',
+    },
+  )
+  return { orders, listed, leftOut: left.rows, ...pricer.leftOut(notInVault, [...new Set([...left.notes, ...notes])]) }
 }

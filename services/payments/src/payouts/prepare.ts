@@ -8,25 +8,38 @@ import { getAbiItem, type Hex, toFunctionSignature } from 'viem'
 import { carryHits } from '../people/sanctions/earlier-hits.ts'
 import { recordDayRate, requireRate } from '../policies/shillings/day-rate.ts'
 import { eachOrder, listPending } from '../store/batches.ts'
+import { recordLeftOut } from '../store/left-out.ts'
 import { ordersAt } from '../store/onchain/contract.ts'
 import { draftPayouts } from './draft.ts'
 import { followOrders, type PayoutDeps } from './follow.ts'
 import { type OwedPayout, type PayoutTerms, readOwedPayouts } from './owed.ts'
 import { dropBatch, recordBatch } from './record.ts'
+import { hasBlockedSource } from './runs/group-checks.ts'
 import { withLines } from './runs/lines.ts'
-import { findPendingRun, recordRun } from './runs/record.ts'
+import { findPendingRun, findRun, isRunPending, recordRun } from './runs/record.ts'
+import { requireRuns } from './runs/view.ts'
 
 export type { OwedPayout, PayoutTerms }
 
-/** The people with an order that is not on chain yet, by their ID there. */
-export const findOrdered = (store: Store, state: 'imported' | 'sent'): Set<Hex> =>
+/** The people with an order that is not on chain yet, by their ID there. @param ignored batches whose runs do not count */
+export const findOrdered = (store: Store, state: 'imported' | 'sent', ignored: readonly number[] = []): Set<Hex> =>
   new Set(
     listPending(store, state)
       .values()
-      .flatMap(number => eachOrder(store, number))
+      .flatMap(number => eachOrder(store, number, ignored.includes(number) ? 'single' : 'all'))
       .filter(one => one.isPending)
       .map(one => one.recipient.id),
   )
+
+/** The approved batches whose run the token keeps off the chain. A new run may overtake them: the contract then refuses theirs (INV-RUN-5). */
+export async function listBlockedBatches({ store, network }: PayoutDeps): Promise<number[]> {
+  const blocked: number[] = []
+  for (const number of listPending(store, 'sent')) {
+    const draft = isRunPending(store, number) && findRun(store, number)
+    if (draft && (await hasBlockedSource(network, await requireRuns(network), draft))) blocked.push(number)
+  }
+  return blocked
+}
 
 export const listOwedPayouts = async (deps: PayoutDeps, terms: PayoutTerms): Promise<OwedPayout[]> =>
   (await readOwedPayouts(deps, terms)).owed
@@ -52,11 +65,13 @@ export async function preparePayouts(
   const { template, asset } = terms
   const rateWad = rate === undefined ? 0n : scaleDecimal(requireRate(rate), 18)
   await followOrders({ ...deps, terms }, at, template)
-  const ordered = findOrdered(store, 'sent')
-  const pendingRun = findPendingRun(store)
+  const blocked = await listBlockedBatches(deps)
+  const ordered = findOrdered(store, 'sent', blocked)
+  const pendingRun = findPendingRun(store, blocked)
   const drafted = await draftPayouts(deps, {
     ...terms,
     admits: ({ id, held }) => held === null && !ordered.has(id),
+    explain: ({ id }) => (ordered.has(id) ? 'an approved order has yet to reach the chain' : undefined),
     runWaits: pendingRun === undefined ? undefined : `The money of groups waits until import ${pendingRun} is on chain`,
     rateWad,
     todaysValue,
@@ -71,9 +86,9 @@ export async function preparePayouts(
   // Hashes the lines before the book is locked, and lets pages be served in between.
   for (const { line } of withLines([], drafted.listed)) if (line && line.number % 500 === 0) await nextTurn()
   return store.atomically(() => {
-    const approvedSince = findOrdered(store, 'sent')
+    const approvedSince = findOrdered(store, 'sent', blocked)
     const single = drafted.orders.filter(({ recipient }) => !approvedSince.has(recipient.id))
-    const listed = findPendingRun(store) === undefined ? drafted.listed : undefined
+    const listed = findPendingRun(store, blocked) === undefined ? drafted.listed : undefined
     const orders = withLines(single, listed)
     if (single.length === 0 && !listed) {
       const why =
@@ -96,6 +111,7 @@ export async function preparePayouts(
       leftOwed: drafted.leftOwed,
     })
     if (listed) recordRun(store, number, listed.draft)
+    recordLeftOut(store, number, drafted.leftOut)
     recordDayRate(store, eachOrder(store, number), rate)
     carryHits(store, number)
     return number

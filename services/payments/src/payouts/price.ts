@@ -8,10 +8,12 @@ import { exchange, type Order, roundingAllowance } from '../formats/orders/order
 import { paysVouchers } from '../formats/template.ts'
 import { sumOf } from '../policies/shillings/amounts.ts'
 import { type AccountClaims, type PastOrder, RATE_ALTERED } from '../policies/shillings/claims.ts'
+import { findLimits } from '../policies/shillings/minimum.ts'
 import { type Priced, priceClaim } from '../policies/shillings/price-claim.ts'
-import { findAccepts, listRevoked } from '../policies/shillings/rate-rule.ts'
+import { findAccepts, findRoundUpAmount, listRevoked } from '../policies/shillings/rate-rule.ts'
 import { answerSecondsWith } from '../policies/shillings/reference.ts'
 import { dustAssets } from '../store/onchain/chain.ts'
+import { findBlocking, findRefusalCause, listLastReturned } from './refusals.ts'
 import type { DraftPayee, DraftRequest, LeftOut } from './request.ts'
 
 /** A person's money in her own account, or in one group. */
@@ -24,8 +26,8 @@ export interface Funds extends AccountClaims {
 export interface OtherPayments {
   /** Whether this payee of hers has a payment that was not returned. */
   hasLive(id: Hex, payee: Hex): Promise<boolean>
-  /** Whether her last one went to this payee, and was returned. */
-  wasRefused(id: Hex, payee: Hex): Promise<boolean>
+  /** Her last one, if it came back. */
+  findReturned(id: Hex): Promise<PastOrder | undefined>
 }
 
 export interface PricedPayment extends Priced {
@@ -85,14 +87,18 @@ function requireOutlasted(voucher: VoucherTerms, answerBy: number, currency: str
   )
 }
 
+export const belowMinimumText = (minAmount: bigint, currency: string): string =>
+  `it is less than the provider's minimum of ${moneyText(minAmount, currency)}, and joins the next payout`
+
 const ifReturned = (last: PastOrder | undefined) => (last?.state === 'returned' ? last.order : undefined)
 
 /** Prices one draft, and counts what it leaves out. @throws NexusError `bad-rate`, `not-supported` */
 export function createPricer(request: DraftRequest, sendBy: number, others?: OtherPayments) {
-  const { provider, template, asset, answerSeconds } = request
+  const { provider, template, asset, answerSeconds, book } = request
   const formerAccounts = readFormerAccounts(request)
   const todaysRate = readTodaysRate(request)
-  const step = paidStep(request)
+  const limits = findLimits(book, provider, template)
+  const roundUpAmount = limits.minAmount && findRoundUpAmount(book, provider)
   const skipped = new Map<string, Set<Hex>>()
   const refused = new Set<Hex>()
   const belowVoucher = new Set<Hex>()
@@ -104,8 +110,13 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
   const skip = (id: Hex, why: string): void => void skipped.set(why, (skipped.get(why) ?? new Set<Hex>()).add(id))
 
   /** One payment for each offer with a published rate, and one for all other money. */
-  function priceFunds({ id, isBuyer }: DraftPayee, funds: Funds, maxAmount?: bigint): PricedPayment[] {
+  function priceFunds({ id, isBuyer }: DraftPayee, funds: Funds, voucherAmount?: bigint): PricedPayment[] {
     const { claims, dayAssets, earlier } = funds
+    // Once her phone company has refused an amount, she gets only amounts that every company takes.
+    const isStrict = earlier.some(one => one.state === 'returned' && findRefusalCause(book, one) === 'bad-amount')
+    const own = isStrict ? { ...request, wholeUnits: true } : request
+    const step = paidStep(own)
+    const maxAmount = voucherAmount ?? (isStrict ? limits.maxAmount : undefined)
     if (funds.isAltered) skip(id, RATE_ALTERED)
     if (request.rateWad === 0n && dayAssets > dustAssets(asset))
       skip(id, "it has no published rate: give the day's rate")
@@ -114,13 +125,13 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
       skip(id, 'it is promised in another currency: use its template')
     const priced = [
       ...payable.map(claim => ({
-        ...priceClaim(claim, { provider, formerAccounts, step, todaysRate, maxAmount }),
+        ...priceClaim(claim, { provider, formerAccounts, step, todaysRate, maxAmount, roundUpAmount }),
         reference: claim.rate.reference,
         answerBy: sendBy + answerSecondsWith(claim.rate.reference, answerSeconds),
         replaced: ifReturned(claim.orders.at(-1)),
       })),
       {
-        ...priceAtDayRate(request, dayAssets, isBuyer, maxAmount),
+        ...priceAtDayRate(own, dayAssets, isBuyer, maxAmount),
         reference: 0,
         answerBy: sendBy + (claims.length > 0 ? answerSecondsWith(0, answerSeconds) : answerSeconds),
         replaced: ifReturned(earlier.findLast(one => !claims.some(claim => claim.orders.includes(one)))),
@@ -128,7 +139,10 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
     ]
     restAmount += sumOf(priced, 'restAmount')
     for (const { amount, roundedAmount } of priced) if (amount === 0n) unpaidAmount += roundedAmount
-    return priced.filter(({ amount }) => amount > 0n)
+    const isSmall = ({ amount }: Priced) => amount < limits.minAmount
+    const due = priced.filter(({ amount }) => amount > 0n)
+    if (due.some(isSmall)) skip(id, belowMinimumText(limits.minAmount, template.currency))
+    return due.filter(one => !isSmall(one))
   }
 
   async function price(person: DraftPayee, funds: Funds): Promise<PricedPayment[]> {
@@ -152,9 +166,10 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
     if (payments.length === 0) return voucher ? leaveOut(belowVoucher) : []
     // INV-CASH-6: an order also returns when its cell stays silent, and that proves nothing.
     if (!voucher && liveVoucher && !(await hasOrder(liveVoucher))) return leaveOut(heldForVoucher)
-    const returned = [ifReturned(funds.earlier.at(-1)), ...payments.map(({ replaced }) => replaced)]
-    if (!request.retry && (returned.some(order => order?.payee === payee) || (await others?.wasRefused(id, payee))))
-      return leaveOut(refused)
+    if (!request.retry) {
+      const returned = listLastReturned(funds, funds.earlier).concat((await others?.findReturned(id)) ?? [])
+      if (findBlocking(book, payee, returned)) return leaveOut(refused)
+    }
     if (voucher) orderedVouchers.add(id)
     unpaidAmount += sumOf(payments, 'roundedAmount')
     return payments
@@ -168,7 +183,7 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
       .concat(notes)
     if (restAmount > 0n)
       leftOwed.push(
-        `${money(restAmount)} stay owed in all. An order in full pays them, once the payments before it are confirmed`,
+        `${money(restAmount)} are rests, which stay owed. An order in full pays them, once the payments before it are confirmed`,
       )
     const rounding = `Whole units leave ${money(unpaidAmount)} unpaid, which stay in people's accounts and go with their next payout`
     return {
@@ -180,6 +195,16 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
       ...(unpaidAmount > 0n && { rounding }),
     }
   }
-  return { sendBy, price, skip, leftOut }
+
+  /** Says why a person's money got no order, as far as that follows from this request. */
+  function explain({ id, to = '' }: DraftPayee): string | undefined {
+    if (paysVouchers(template) !== (readVoucherAccount(to) !== null))
+      return 'cash vouchers and other payments are ordered apart: use the other template'
+    if (refused.has(id)) return undefined
+    if (heldForVoucher.has(id)) return 'a cash voucher may have paid it'
+    if (belowVoucher.has(id)) return 'it is less than the cash voucher is worth'
+    return skipped.entries().find(([, people]) => people.has(id))?.[0]
+  }
+  return { sendBy, price, explain, leftOut }
 }
 export type Pricer = ReturnType<typeof createPricer>

@@ -136,7 +136,7 @@ const findRefused = (store: Store): Map<string, string> =>
 /** Takes a batch that nobody has approved out of the ledger. */
 export function dropBatch(store: Store, number: number): void {
   store.run('DELETE FROM payout_orders WHERE batch = ?', number)
-  store.run('DELETE FROM payments WHERE import = ?', number)
+  for (const table of ['payments', 'left_out']) store.run(`DELETE FROM ${table} WHERE import = ?`, number)
   store.run('UPDATE imports SET isReplaced = 1 WHERE number = ?', number)
 }
 
@@ -158,6 +158,7 @@ export function erasePayouts(store: Store, person: string): number {
   return store.atomically(() => {
     for (const table of ['screenings', 'screening_decisions'])
       store.run(`DELETE FROM ${table} WHERE payment IN (SELECT id FROM payments WHERE ${own})`, personal(store, person))
+    store.run('DELETE FROM left_out WHERE person = ?', personal(store, person))
     return store.run(`UPDATE payments SET ${WITHOUT_PERSON} WHERE ${own}`, personal(store, person)).changes
   })
 }

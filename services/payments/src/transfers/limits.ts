@@ -5,6 +5,7 @@ import { currencyDecimals } from '../formats/currency.ts'
 import { type Finding, MAX_FINDING_ROWS } from '../formats/finding.ts'
 import { eachPayment, importOf } from '../store/ledger.ts'
 import { type Connection, openAccount } from './connections/connection.ts'
+import type { StatedLimits } from './connections/provider.ts'
 import { connectionProvider, requireFit } from './connections/provider-kind.ts'
 import { keepLimitFindings } from './limit-findings.ts'
 
@@ -41,6 +42,18 @@ export async function checkLimits(
     const findings = findingsIn(await provider.checkLimits(openAccount(connection, transport), currency, payments))
     if (!isTrial) keepLimitFindings(store, number, findings)
     return findings
+  } finally {
+    transport.close()
+  }
+}
+
+/** Empty if the provider states none. @throws NexusError a retryable one without a clear answer */
+export async function readStatedLimits(connection: Connection, currency: string): Promise<StatedLimits[]> {
+  const provider = connectionProvider(connection)
+  if (!provider?.readLimits) return []
+  const transport = httpTransport(connection.tls)
+  try {
+    return await provider.readLimits(openAccount(connection, transport), currency)
   } finally {
     transport.close()
   }

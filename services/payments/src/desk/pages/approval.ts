@@ -36,6 +36,7 @@ import {
 } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
 import { findingList, maskedFor, type OpenImport, openImport, repeatNotice, withdrawalForm } from './import-frame.ts'
+import { leftOutCard } from './left-out.ts'
 import { countOpenHits, sanctionsCards, screeningFact } from './sanctions.ts'
 import { walletForm } from './wallet.ts'
 
@@ -270,6 +271,7 @@ export function approvalPage(visit: Visit): Page {
     when(isWaiting, () => check.warnings.map(warning => note(text(pageMessage(warning))))),
     when(isWaiting, () => warnings(visit, one, overview)),
     html`<div class="columns">${card('Checks', checks)}${answerCard(visit, one, isAllowed && !isOutdated)}</div>`,
+    leftOutCard(visit, one),
     card('People', [
       peopleTable(visit, one, overview.list, view),
       links,

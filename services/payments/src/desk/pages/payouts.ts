@@ -1,16 +1,17 @@
 /** Payouts on chain: from the money that people are owed to the two signatures. */
 
 import { amountText } from '@nexus/actions/asset'
-import { moneyText } from '../../formats/currency.ts'
 import { maskAccount } from '../../formats/same-person.ts'
+import { owedText } from '../../payouts/left-out.ts'
+import { dayAssetsOf } from '../../payouts/owed.ts'
 import { findOrdered, type OwedPayout, type PayoutTerms, preparePayouts } from '../../payouts/prepare.ts'
 import { findReference } from '../../payouts/review/rate.ts'
 import { approvePayouts, signPayouts } from '../../payouts/sign.ts'
 import { sumOf } from '../../policies/shillings/amounts.ts'
 import { formatRate } from '../../policies/shillings/compare-rate.ts'
+import { recordLimits, toLimits } from '../../policies/shillings/minimum.ts'
 import { listPending } from '../../store/batches.ts'
-import { dustAssets } from '../../store/onchain/chain.ts'
-import { checkLimits } from '../../transfers/limits.ts'
+import { checkLimits, readStatedLimits } from '../../transfers/limits.ts'
 import { screenImport } from '../../transfers/screening/screen-import.ts'
 import { refusalsText } from '../escrow.ts'
 import { button } from '../forms.ts'
@@ -35,34 +36,26 @@ import { connectPayouts } from '../payouts.ts'
 import { describeFailure, type Routes, readNumber, type Visit } from '../routes.ts'
 import { approvalPage } from './approval.ts'
 import { maskedFor, payeeName } from './import-frame.ts'
+import { leftOutTable } from './left-out.ts'
 import { readSignatures } from './signature.ts'
 import { walletRequests } from './wallet.ts'
 
 const MAX_PROBLEMS = 5
 
-/** The tokens that are paid at the day's rate. */
-const sumDayAssets = (owed: readonly OwedPayout[], { asset }: PayoutTerms): bigint =>
-  owed
-    .map(({ assets, promised }) => assets - (promised?.assets ?? 0n))
-    .reduce((sum, assets) => (assets > dustAssets(asset) ? sum + assets : sum), 0n)
+const toMoney = (owed: readonly OwedPayout[], { asset }: PayoutTerms) =>
+  owed.map(one => ({ amount: one.promised?.amount ?? 0n, assets: dayAssetsOf(one, asset) }))
 
-function owedText(owed: readonly OwedPayout[], terms: PayoutTerms): string {
-  const amount = sumOf(
-    owed.flatMap(({ promised }) => promised ?? []),
-    'amount',
-  )
-  const assets = sumDayAssets(owed, terms)
-  return [amount > 0n && moneyText(amount, terms.template.currency), assets > 0n && amountText(assets, terms.asset)]
-    .filter(Boolean)
-    .join(' and ')
-}
+const sumText = (owed: readonly OwedPayout[], terms: PayoutTerms): string =>
+  owedText(toMoney(owed, terms), { currency: terms.template.currency, asset: terms.asset })
+
+const whyHeld = ({ held, waits }: OwedPayout): string => held ?? waits ?? ''
 
 /** For the register: what waits on chain for an order, which the ledger's balance has only if an order was returned. */
 export function unorderedFacts({ background }: Visit): (readonly [string, string])[] {
   const { found } = background.chainContact()
   if (!found) return []
   const groups = Map.groupBy(found.owed, ({ held }) => (held ? 'On chain, held' : 'On chain, to order'))
-  return [...groups].map(([label, owed]) => [label, `${owedText(owed, found.terms)} for ${people(owed.length)}`])
+  return [...groups].map(([label, owed]) => [label, `${sumText(owed, found.terms)} for ${people(owed.length)}`])
 }
 
 const problemNotes = ({ background }: Visit): Content =>
@@ -75,7 +68,7 @@ const problemNotes = ({ background }: Visit): Content =>
 export function payoutsCard(visit: Visit): Content {
   const { store, background } = visit
   const { found, problems } = background.chainContact()
-  const ordered = new Set([...findOrdered(store, 'imported'), ...findOrdered(store, 'sent')])
+  const ordered = new Set([...findOrdered(store, 'imported'), ...findOrdered(store, 'sent', found?.blockedBatches)])
   const owed = found?.owed.filter(({ id }) => !ordered.has(id)) ?? []
   const pending = [...listPending(store, 'imported'), ...listPending(store, 'sent')]
   return when(owed.length + problems.length + pending.length, () =>
@@ -83,7 +76,7 @@ export function payoutsCard(visit: Visit): Content {
       'Payouts on chain',
       [
         problemNotes(visit),
-        found && owed.length > 0 ? note(`${owedText(owed, found.terms)} are owed to ${people(owed.length)}.`) : '',
+        found && owed.length > 0 ? note(`${sumText(owed, found.terms)} are owed to ${people(owed.length)}.`) : '',
         actions(
           when(owed.length, () => linkButton('/payouts', 'Review the payouts', true)),
           pending.map(number => linkButton(`/payouts/${number}`, `Go on with import ${number}`)),
@@ -101,10 +94,8 @@ async function payoutsPage(visit: Visit): Promise<Page> {
   const { found } = background.chainContact()
   if (!found) return { title, content: [problemNotes(visit), quiet('The server has not read the chain yet.')] }
   log('saw', 'saw who is owed payouts')
-  const ordered = findOrdered(store, 'sent')
-  const owed = found.owed
-    .filter(({ id }) => !ordered.has(id))
-    .sort((a, b) => Number(a.held === null) - Number(b.held === null))
+  const ordered = findOrdered(store, 'sent', found.blockedBatches)
+  const owed = found.owed.filter(({ id }) => !ordered.has(id)).sort((a, b) => Number(!whyHeld(a)) - Number(!whyHeld(b)))
   const refusals = refusalsText(store)
   const notes = [problemNotes(visit), when(refusals.length, () => note(refusals))]
   if (owed.length === 0) return { title, content: [notes, quiet('Nobody waits for an order.')] }
@@ -112,7 +103,7 @@ async function payoutsPage(visit: Visit): Promise<Page> {
   const reference = findReference(store, { asset }, template.currency, at)
   const { offset, links } = paginate('/payouts', query, owed.length)
   const isPromised = owed.some(({ promised }) => promised)
-  const others = sumDayAssets(owed, found.terms)
+  const others = sumOf(toMoney(owed, found.terms), 'assets')
   const use = !isPromised
     ? ', as agreed with the provider.'
     : `. Farmers get the rate of their offer, and this one values your gain or loss.${others > 0n ? ` It also pays ${amountText(others, asset)} that have no published rate.` : ''}`
@@ -134,14 +125,14 @@ async function payoutsPage(visit: Visit): Promise<Page> {
       { title: 'Name', kind: 'lead', cell: payeeName },
       { title: 'ID', kind: 'labelled', cell: one => maskedFor(visit, one.person) },
       { title: 'Number', cell: one => text(maskAccount(one.to)) },
-      { title: 'Held', kind: 'wide', cell: one => text(one.held ?? '') },
-      { title: 'Owed', kind: 'side', cell: one => owedText([one], found.terms) },
+      { title: 'Held', kind: 'wide', cell: one => text(whyHeld(one)) },
+      { title: 'Owed', kind: 'side', cell: one => sumText([one], found.terms) },
     ],
     owed.slice(offset, offset + PAGE_ROWS),
   )
   return {
     title,
-    about: `${people(owed.length)}, ${owedText(owed, found.terms)}`,
+    about: `${people(owed.length)}, ${sumText(owed, found.terms)}`,
     content: [
       notes,
       card('Orders', user.role === 'officer' ? form() : quiet('An officer prepares them.')),
@@ -155,10 +146,18 @@ async function askLimits({ store, settings }: Visit, number: number): Promise<vo
   if (connection) await checkLimits(store, number, connection)
 }
 
+/** The programme's own bridge notes its provider's limits. For an outside provider, the desk asks if it has the connection. */
+async function noteLimits({ store, settings }: Visit, { provider, template }: PayoutTerms): Promise<void> {
+  const connection = settings.providers.find(one => one.template === template)?.connection
+  if (connection && !settings.readProgramme)
+    recordLimits(store, provider, toLimits(template, await readStatedLimits(connection, template.currency)))
+}
+
 export function addPayouts(routes: Routes): void {
   const again = { again: approvalPage }
   routes.get('/payouts', READERS, payoutsPage)
   routes.get('/payouts/:id', READERS, approvalPage)
+  routes.get('/payouts/:id/left-out', READERS, leftOutTable)
   routes.get('/payouts/:id/requests', ['officer', 'approver'], walletRequests)
   routes.post(
     '/payouts',
@@ -166,6 +165,7 @@ export function addPayouts(routes: Routes): void {
     async visit => {
       const { store, settings, user, at, sent, log } = visit
       const deps = await connectPayouts(store, settings)
+      await noteLimits(visit, deps.terms).catch(describeFailure)
       const number = await preparePayouts(deps, deps.terms, {
         rate: sent.text('rate') || undefined,
         todaysValue: sent.fields.has('todaysValue'),

@@ -1,6 +1,7 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import type { AccountClaims } from '../../policies/shillings/claims.ts'
+import { findRoundUpAmount } from '../../policies/shillings/rate-rule.ts'
 import { spend } from '../../policies/shillings/spend.ts'
 import type { DraftOrder } from '../../store/batches.ts'
 import { readAllOwed } from '../../store/onchain/chain.ts'
@@ -26,7 +27,7 @@ export async function checkOrders(
   for (const [n, { order }] of orders.entries()) {
     const account = accounts.get(order.recipientId) ?? (await readClaims(order.recipientId, owed[n] ?? 0n))
     accounts.set(order.recipientId, account)
-    problems.push(spend(account, order))
+    problems.push(spend(account, order, findRoundUpAmount(store, order.provider)))
   }
   return problems
 }

@@ -74,7 +74,8 @@ export async function openClaims(
       covers.set(rate.cover, cover)
       const collected = sumOf(cover.collections.get(holding.holder.toLowerCase()) ?? [], 'assets')
       const promised = dueAmounts(cover.result, holding.sumAmount).totalAmount
-      if (collected > 0n) claims.push(toClaim(rate, collected, promised, histories.get(recipientId) ?? []))
+      if (collected > 0n)
+        claims.push(toClaim(rate, collected, promised, histories.get(recipientId) ?? [], cover.result.hasEnded))
       awaited.set(holding, dueAssets(cover.result, holding.sumAssets).totalAssets - collected)
     }
     for (const holding of holdings) await add(holding)

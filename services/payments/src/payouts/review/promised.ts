@@ -5,6 +5,7 @@ import { moneyText } from '../../formats/currency.ts'
 import { shortAmount, toAmount } from '../../policies/shillings/amounts.ts'
 import { compareRate, formatRate, isFar, MAX_PERCENT } from '../../policies/shillings/compare-rate.ts'
 import { findDayRate } from '../../policies/shillings/day-rate.ts'
+import { findMinAmount } from '../../policies/shillings/minimum.ts'
 import type { OfferRate } from '../../policies/shillings/offer-rates.ts'
 import { restIn } from '../../policies/shillings/rate-rule.ts'
 import type { BatchTerms, DraftOrder } from '../../store/batches.ts'
@@ -24,9 +25,10 @@ export function reviewPromised(
   const show = (rate: number | string) => `1 ${asset.symbol} = ${formatRate(Number(rate))} ${currency}`
   const money = (amount: bigint) => moneyText(amount, currency)
   const warnings = new Set<string>()
-  const sums = { short: 0n, rest: 0n, gain: 0n }
+  const sums = { short: 0n, rest: 0n, small: 0n, gain: 0n }
   const dayRates = new Set<string | undefined>()
   const assetsByRate = new Map<string, bigint>()
+  const minAmount = findMinAmount(store)
   let far: string | undefined
   for (const { orderId, order, rate } of orders) {
     assetsByRate.set(show(rate.rate), (assetsByRate.get(show(rate.rate)) ?? 0n) + order.assets)
@@ -48,7 +50,7 @@ export function reviewPromised(
       )
     const short = shortAmount([order], rate)
     sums.short += short
-    sums.rest += restIn(order, rate)
+    sums[order.amount === minAmount ? 'small' : 'rest'] += restIn(order, rate)
     if (short === 0n) continue
     // Whole units can take up to one from her amount.
     const { rate: paid } = compareRate([order], asset, currency, null)
@@ -58,6 +60,10 @@ export function reviewPromised(
   }
   if (sums.short > 0n) warnings.add(`This pays only today's value: ${money(sums.short)} of your promise stay owed`)
   if (sums.rest > 0n) warnings.add(`${money(sums.rest)} are the rest of earlier payouts, which you pay without tokens`)
+  if (sums.small > 0n)
+    warnings.add(
+      `Last payouts are rounded up to the provider's minimum of ${money(minAmount)}: you pay ${money(sums.small)} of them without tokens`,
+    )
   const texts = [...assetsByRate].map(([rate, assets]) => `${rate} as published, for ${amountText(assets, asset)}`)
   if (dayRates.has(undefined)) texts.push("no day's rate was given to value your gain or loss")
   else if (dayRates.size > 0)

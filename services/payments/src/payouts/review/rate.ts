@@ -5,6 +5,7 @@ import { addFinding, type Finding } from '../../formats/finding.ts'
 import { currencyCode } from '../../formats/orders/order.ts'
 import { type Exchanged, sumOf } from '../../policies/shillings/amounts.ts'
 import { compareRate, findPeg, formatRate, isFar, MAX_PERCENT } from '../../policies/shillings/compare-rate.ts'
+import { findMinAmount } from '../../policies/shillings/minimum.ts'
 import { findOrderRate, type OfferRate } from '../../policies/shillings/offer-rates.ts'
 import { findAccepts, isPayable } from '../../policies/shillings/rate-rule.ts'
 import { type BatchTerms, type DraftOrder, eachOrder, findBatch } from '../../store/batches.ts'
@@ -90,7 +91,7 @@ function explainReturn(
   { asset }: BatchTerms,
 ): string | null {
   const accepts = findAccepts(store, draft.order.provider)
-  if (!accepts || isPayable(store, draft, rate, accepts)) return null
+  if (!accepts || isPayable(store, draft, rate, accepts, findMinAmount(store, draft.order.provider))) return null
   if (rate)
     return "Your bridge would return orders that pay more than the offer's rate. Let it catch up with the chain, and order again"
   const max = accepts.find(one => one.asset.toLowerCase() === asset.address.toLowerCase())?.rate ?? '0'

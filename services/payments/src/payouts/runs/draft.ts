@@ -8,7 +8,6 @@ import { zeroHash } from 'viem'
 import { currencyHex, orderIdOf, railHex } from '../../formats/orders/order.ts'
 import { eachPayee, type RegisteredPayee } from '../../people/register/payees.ts'
 import { answerSecondsWith } from '../../policies/shillings/reference.ts'
-import { dustAssets } from '../../store/onchain/chain.ts'
 import { railOf } from '../../transfers/rail/files.ts'
 import type { PayoutDeps } from '../deps.ts'
 import type { Pricer } from '../price.ts'
@@ -20,6 +19,8 @@ import { listMemberLists } from './view.ts'
 export interface RunRequest extends DraftRequest {
   /** Whether a person may get a payment now. */
   admits(person: RegisteredPayee): boolean
+  /** Says why a person is not admitted, if the register does not. */
+  explain?(person: RegisteredPayee): string | undefined
   /** The cash vouchers that were not paid. */
   unpaidVouchers?: string | undefined
 }
@@ -38,7 +39,7 @@ export async function draftRun(
 ): Promise<{ listed?: ListedRun; notes: string[] }> {
   const { store, vault } = deps
   const { chainId, payoutRuns: contract } = view
-  const { provider, template, asset, due } = request
+  const { provider, template, due } = request
   const isDue = (origin: Origin) => due?.owed.some(one => one.recipientId === groupIdOf(payer, origin)) ?? true
   const origins = (await listFundedGroups(deps, view, payer)).filter(isDue)
   const notes = new Set<string>()
@@ -50,19 +51,15 @@ export async function draftRun(
     const own: NewLine[] = []
     const shares = await readShares(deps, view, payer, origin)
     for (const note of shares.notes) notes.add(note)
-    const unknown = new Map(shares.members)
+    if (shares.isBlocked) return own
     for await (const person of eachPayee(store, vault, shares.members, request.unpaidVouchers)) {
       const { id: member, payee } = person
-      unknown.delete(member)
       if (!request.admits(person)) continue
       for (const { assets, amount, reference, replaced } of await pricer.price(person, shares.fundsOf(member))) {
         const replaces = replaced ? orderIdOf(chainId, contract, replaced) : zeroHash
         own.push({ member, origin: origin.id, payee, assets, amount, reference, replaces })
       }
     }
-    for (const [id, { owedAssets }] of unknown)
-      if (owedAssets > dustAssets(asset))
-        pricer.skip(id, 'this vault does not have them: import them under the same IDs')
     return own.sort((a, b) => Number(a.member > b.member) - Number(a.member < b.member))
   }
 

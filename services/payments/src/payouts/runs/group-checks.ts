@@ -4,7 +4,15 @@ import { type Readable, reading } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { perOwner } from '@nexus/cover/runs/cache'
-import { type Address, type Hex, isAddressEqual } from 'viem'
+import type { Payer } from '@nexus/cover/runs/groups'
+import { findGroup } from '@nexus/cover/runs/history'
+import type { FundedRun } from '@nexus/cover/runs/run'
+import type { RunsView } from '@nexus/cover/runs/view'
+import { revertDataOf } from '@nexus/runtime/failures'
+import { type Abi, type Address, type Hex, isAddressEqual, toFunctionSelector } from 'viem'
+
+/** `releaseSurplus` gets this far only if the money has moved. */
+const NO_SURPLUS = toFunctionSelector('Runs_NoSurplus(bytes32)')
 
 const poolAssetsOf = perOwner(() => new Map<Hex, Address>())
 const endedCoversOf = perOwner(() => new Set<Hex>())
@@ -31,4 +39,41 @@ export async function hasSaleEnded(network: Readable, payoutRuns: Address, cover
   const [endsAt, { timestamp }] = await reading(() => Promise.all([client.readContract(call), client.getBlock()]))
   if (timestamp >= endsAt) endedCoversOf(network).add(cover)
   return timestamp >= endsAt
+}
+
+/**
+ * Whether the token refuses to move a group's money, as its issuer's blacklist does. `open` would then fail for every group of the run.
+ * It simulates a call that collects as `open` does.
+ * @param id of the source
+ */
+export function isBlocked({ client }: Readable, view: RunsView, payer: Payer, id: Hex): Promise<boolean> {
+  const { initiator, approver, asset } = payer
+  const group = findGroup(view, payer, id)
+  const call = group
+    ? {
+        functionName: 'releaseSurplus',
+        args: [{ initiator, approver, seller: group.seller, coverId: BigInt(group.cover) }],
+      }
+    : { functionName: 'collect', args: [{ initiator, approver, id }, asset] }
+  const abi: Abi = payoutRunsAbi
+  return reading(async () => {
+    try {
+      await client.readContract({ address: view.payoutRuns, abi, ...call })
+      return false
+    } catch (error) {
+      const data = revertDataOf(error)
+      if (data === undefined) throw error
+      return !data.startsWith(NO_SURPLUS)
+    }
+  })
+}
+
+/** Whether a run that is not on chain cannot be opened for that reason. */
+export async function hasBlockedSource(
+  network: Readable,
+  view: RunsView,
+  { run, sources }: FundedRun,
+): Promise<boolean> {
+  for (const { id } of sources) if (await isBlocked(network, view, run, id)) return true
+  return false
 }

@@ -81,3 +81,17 @@ export function sumPayments(orders: readonly DraftOrder[], listed: ListedRun | u
     amount: orders.reduce((sum, { order }) => sum + order.amount, amount),
   }
 }
+
+/** A run's lines by their origin. It holds one origin's at a time, if they lie together. */
+export function* eachOriginLines({ list }: ListedRun): Generator<[Hex, Line[]]> {
+  const last = new Map(recordsOf(LINES, list).map(({ origin, number }) => [origin, number] as const))
+  const open = new Map<Hex, Line[]>()
+  for (const line of recordsOf(LINES, list)) {
+    const own = open.get(line.origin) ?? []
+    own.push(line)
+    open.set(line.origin, own)
+    if (last.get(line.origin) !== line.number) continue
+    open.delete(line.origin)
+    yield [line.origin, own]
+  }
+}

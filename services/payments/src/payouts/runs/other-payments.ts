@@ -1,13 +1,28 @@
 /** A voucher, and a number that was refused, belong to the person, whichever group or account pays her. */
+
+import { readClaims } from '@nexus/cover/runs/claims'
 import { isSameOfficers, type Officers } from '@nexus/cover/runs/groups'
 import { listFault } from '@nexus/cover/runs/list'
-import { recipientIdOf } from '@nexus/cover/runs/order'
-import { isReturnedWhole, readLines } from '@nexus/cover/runs/states'
+import { orderIdOf, recipientIdOf } from '@nexus/cover/runs/order'
+import { type Run, toOrder } from '@nexus/cover/runs/run'
+import { isReturnedWhole, type LineStates, readLines, readStates, type StatedLine } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Hex } from 'viem'
+import type { PastOrder } from '../../policies/shillings/claims.ts'
 import { readOrders } from '../../store/onchain/chain.ts'
 import type { Network } from '../../store/onchain/known-orders.ts'
 import type { OtherPayments } from '../price.ts'
+
+/** @param states of its run */
+export function toPastOrder(view: RunsView, run: Run, line: StatedLine, states: LineStates): PastOrder {
+  const order = toOrder(run, line)
+  return {
+    order,
+    state: line.state,
+    orderId: orderIdOf(view.chainId, view.payoutRuns, order),
+    isAbandoned: states.stepOf(line.number)?.kind === 'abandon',
+  }
+}
 
 export function openOtherPayments(network: Network, view: RunsView, officers: Officers): OtherPayments {
   const runs = [...view.runs.values()].filter(({ run }) => isSameOfficers(run, officers))
@@ -23,15 +38,18 @@ export function openOtherPayments(network: Network, view: RunsView, officers: Of
     return live
   }
 
-  async function readRefused(): Promise<Map<Hex, Hex>> {
-    const refused = new Map<Hex, Hex>()
-    for (const { runId, returnedAssets } of runs) {
+  async function readRefused(): Promise<Map<Hex, PastOrder>> {
+    const refused = new Map<Hex, PastOrder>()
+    for (const { runId, run, returnedAssets } of runs) {
       if (returnedAssets === 0n && refused.size === 0) continue
       try {
+        const states = await readStates(view, runId)
+        const { isClaimed } = await readClaims(view, runId)
         for await (const lines of readLines(view, runId))
-          for (const { member, payee, state } of lines)
-            if (state === 'returned') refused.set(member, payee)
-            else refused.delete(member)
+          for (const line of lines)
+            if (line.state === 'returned' || isClaimed(line.number))
+              refused.set(line.member, toPastOrder(view, run, line, states))
+            else refused.delete(line.member)
       } catch (error) {
         listFault(error) // at worst, a number is tried once more
       }
@@ -40,15 +58,15 @@ export function openOtherPayments(network: Network, view: RunsView, officers: Of
   }
 
   let live: Set<string> | undefined
-  let refused: Map<Hex, Hex> | undefined
+  let refused: Map<Hex, PastOrder> | undefined
   return {
     async hasLive(id, payee) {
       live ??= await readLive()
       return live.has(payee) || live.has(recipientIdOf({ ...officers, id }) + payee)
     },
-    async wasRefused(id, payee) {
+    async findReturned(id) {
       refused ??= await readRefused()
-      return refused.get(id) === payee
+      return refused.get(id)
     },
   }
 }

@@ -3,9 +3,11 @@ import type { RunsView } from '@nexus/cover/runs/view'
 import type { Hex } from 'viem'
 import type { AccountClaims } from '../../policies/shillings/claims.ts'
 import { listOfferRates } from '../../policies/shillings/offer-rates.ts'
+import { findRoundUpAmount } from '../../policies/shillings/rate-rule.ts'
 import { spend } from '../../policies/shillings/spend.ts'
 import type { DraftOrder } from '../../store/batches.ts'
 import type { PayoutDeps } from '../deps.ts'
+import { hasBlockedSource } from './group-checks.ts'
 import type { RunDraft } from './lines.ts'
 import { readShares, type Shares } from './shares.ts'
 
@@ -17,7 +19,10 @@ export async function checkPromises(
   orders: Iterable<DraftOrder>,
 ): Promise<Map<number, string>> {
   const problems = new Map<number, string>()
+  if (await hasBlockedSource(deps.network, view, draft))
+    return problems.set(0, "the token now blocks the account of one of the run's groups")
   if (listOfferRates(deps.store).length === 0) return problems
+  const roundUpAmount = findRoundUpAmount(deps.store, draft.run.provider)
   let group: { id: Hex; shares: Shares | undefined; left: Map<Hex, AccountClaims> } | undefined
   for (const { line, recipient, order } of orders) {
     if (!line) continue
@@ -27,7 +32,7 @@ export async function checkPromises(
     }
     const funds = group.left.get(recipient.id) ?? group.shares?.fundsOf(recipient.id)
     if (funds) group.left.set(recipient.id, funds)
-    const problem = funds ? spend(funds, order) : 'its group is not among the sources'
+    const problem = funds ? spend(funds, order, roundUpAmount) : 'its group is not among the sources'
     if (problem) problems.set(line.number, problem)
   }
   return problems

@@ -40,8 +40,9 @@ export const isRunPending = (store: Store, number: number): boolean =>
     number,
   ) !== undefined
 
-export const findPendingRun = (store: Store): number | undefined =>
-  listPending(store, 'sent').find(number => isRunPending(store, number))
+/** @param ignored batches whose runs do not count */
+export const findPendingRun = (store: Store, ignored: readonly number[] = []): number | undefined =>
+  listPending(store, 'sent').find(number => !ignored.includes(number) && isRunPending(store, number))
 
 /** The run's list, made from the rows that the officers see. Others can write the book. @throws NexusError `outdated` if the run signs other lines */
 export function rebuildList(store: Store, number: number, draft: RunDraft): List {

@@ -1,13 +1,15 @@
 /** What the members of a group are owed, and at which rate. It is read from the chain and its lists, so a restored book orders nothing twice. */
 import { balanceOf, listReturns, readBasis } from '@nexus/cover/runs/funding'
-import { type Origin, type Payer, sourceIdOf } from '@nexus/cover/runs/groups'
+import { accountOf, type Origin, type Payer, sourceIdOf } from '@nexus/cover/runs/groups'
 import { findGroup, listOrigins } from '@nexus/cover/runs/history'
 import { recipientIdOf } from '@nexus/cover/runs/order'
-import { type MemberOwed, readOwed } from '@nexus/cover/runs/owed'
+import { type EarlierLine, type MemberOwed, readOwed } from '@nexus/cover/runs/owed'
 import { toOrder } from '@nexus/cover/runs/run'
+import { readStates } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
+import { findOffer } from '../../policies/offers/records.ts'
 import type { Sale } from '../../policies/premiums/sale-types.ts'
 import { dueAmounts, sumOf } from '../../policies/shillings/amounts.ts'
 import { type AccountClaims, fitClaims, type PastOrder, readResult, toClaim } from '../../policies/shillings/claims.ts'
@@ -15,11 +17,30 @@ import { findOfferRate, isIntact, listExceptions } from '../../policies/shilling
 import { isBought } from '../../policies/status.ts'
 import type { PayoutDeps } from '../deps.ts'
 import type { Funds } from '../price.ts'
-import { hasSaleEnded, isCoverIn } from './group-checks.ts'
+import { hasSaleEnded, isBlocked, isCoverIn } from './group-checks.ts'
+import { toPastOrder } from './other-payments.ts'
 import { listMemberLists } from './view.ts'
 
 export const groupIdOf = ({ initiator, approver }: Payer, origin: Origin): Hex =>
   recipientIdOf({ initiator, approver, id: sourceIdOf(origin) })
+
+/** Undefined for a list whose account the token blocks, because only collecting its money tells how much that is. */
+async function readUnblockedBasis(network: PayoutDeps['network'], view: RunsView, payer: Payer, origin: Origin) {
+  try {
+    return await readBasis(view, payer, origin)
+  } catch (error) {
+    if (await isBlocked(network, view, payer, sourceIdOf(origin))) return undefined
+    throw error
+  }
+}
+
+function describeBlocked(store: Store, view: RunsView, payer: Payer, origin: Origin): string {
+  const cover = findGroup(view, payer, origin.id)?.cover
+  const place = cover && findOffer(store, cover)?.place
+  const group = cover ? `the group of the offer ${place ? `"${place}" (${cover})` : cover}` : `the list ${origin.id}`
+  const account = accountOf(view.payoutRuns, { ...payer, id: sourceIdOf(origin) })
+  return `The token blocks the account ${account}, so ${group} is not paid: ask the token's issuer to free it`
+}
 
 /** The groups that may owe something. Those that the book does not know come last: a stranger's must not fill a run. */
 export async function listFundedGroups(
@@ -35,8 +56,8 @@ export async function listFundedGroups(
   for (const origin of [...own, ...listMemberLists(vault, payer), ...other]) {
     const cover = findGroup(view, payer, origin.id)?.cover
     if (cover && !own.includes(origin) && !(await isCoverIn(network, cover, payer.asset))) continue
-    const basis = await readBasis(view, payer, origin)
-    if ((hasReturns ? basis.receivedAssets : balanceOf(view, payer, origin, basis)) === 0n) continue
+    const basis = await readUnblockedBasis(network, view, payer, origin)
+    if (basis && (hasReturns ? basis.receivedAssets : balanceOf(view, payer, origin, basis)) === 0n) continue
     if (!cover || (await hasSaleEnded(network, view.payoutRuns, cover))) funded.push(origin)
   }
   return funded
@@ -81,7 +102,7 @@ async function openGroupClaims(
   return (id, owed, earlier) => {
     if (!hasRate(id)) return atDayRate(id, owed, earlier)
     const promised = dueAmounts(result, sums.get(id) ?? 0n).totalAmount
-    const claims = fitClaims([toClaim(rate, owed.entitledAssets, promised, earlier)], owed.owedAssets)
+    const claims = fitClaims([toClaim(rate, owed.entitledAssets, promised, earlier, result.hasEnded)], owed.owedAssets)
     return { claims, dayAssets: owed.owedAssets - sumOf(claims, 'assets'), isAltered: false }
   }
 }
@@ -90,12 +111,21 @@ export interface Shares {
   /** Those who are owed something. */
   members: ReadonlyMap<Hex, MemberOwed>
   fundsOf(member: Hex): Funds
+  /** The token refuses to move the group's money. */
+  isBlocked: boolean
   /** Say why members may be owed more. */
   notes: string[]
 }
 
+const noFunds = (): Funds => ({ claims: [], dayAssets: 0n, isAltered: false, earlier: [] })
+
 /** Read one group after the other: the result holds all of its members. */
 export async function readShares(deps: PayoutDeps, view: RunsView, payer: Payer, origin: Origin): Promise<Shares> {
+  const { store, network } = deps
+  if (!(await readUnblockedBasis(network, view, payer, origin))) {
+    const note = `${describeBlocked(store, view, payer, origin)}. Its money is in no total here`
+    return { members: new Map(), fundsOf: noFunds, isBlocked: true, notes: [note] }
+  }
   const { members, unread, shortAssets } = await readOwed(view, payer, origin)
   for (const [id, { owedAssets }] of members) if (owedAssets === 0n) members.delete(id)
   const findClaims = members.size > 0 ? await openGroupClaims(deps, view, payer, origin) : atDayRate
@@ -109,11 +139,18 @@ export async function readShares(deps: PayoutDeps, view: RunsView, payer: Payer,
     notes.push(
       `The group ${origin.id} lacks ${shortAssets} base units that a wrong run took, so each member gets less until they are returned`,
     )
+  const blocked = members.size > 0 && (await isBlocked(network, view, payer, sourceIdOf(origin)))
+  if (blocked) notes.push(describeBlocked(store, view, payer, origin))
+  const returned = new Map<EarlierLine, PastOrder>()
+  for (const { lines } of members.values())
+    for (const line of lines)
+      if (line.state === 'returned')
+        returned.set(line, toPastOrder(view, line.run, line, await readStates(view, line.runId)))
   function fundsOf(id: Hex): Funds {
     const owed = members.get(id)
-    if (!owed) return { claims: [], dayAssets: 0n, isAltered: false, earlier: [] }
-    const earlier = owed.lines.map(line => ({ order: toOrder(line.run, line), state: line.state }))
+    if (!owed) return noFunds()
+    const earlier = owed.lines.map(line => returned.get(line) ?? { order: toOrder(line.run, line), state: line.state })
     return { ...findClaims(id, owed, earlier), earlier }
   }
-  return { members, fundsOf, notes }
+  return { members, fundsOf, isBlocked: blocked, notes }
 }

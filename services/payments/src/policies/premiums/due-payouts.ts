@@ -15,6 +15,9 @@ import { countsOf, orderOf } from '../../store/orders.ts'
 import { readSingleOwed } from '../legacy/single-owed.ts'
 import { findOffer } from '../offers/records.ts'
 import { sumOf } from '../shillings/amounts.ts'
+import { findMinAmount } from '../shillings/minimum.ts'
+import type { PolicyKey } from '../shillings/offer-rates.ts'
+import { policyMoney } from '../shillings/policy-money.ts'
 import { listRests } from '../shillings/rests.ts'
 import { isBought } from '../status.ts'
 import type { SellerDeps } from './deps.ts'
@@ -51,7 +54,7 @@ async function readResults({ store, chain, network }: WatchDeps): Promise<Map<He
       live?.compensationAssets,
     ]
     if (amounts.some(Boolean) || (live && coverStatuses[live.status] !== 'open'))
-      results.set(cover, [...amounts, live?.status].join())
+      results.set(cover, [...amounts, live?.status, offer?.outcome].join())
   }
   return results
 }
@@ -70,6 +73,14 @@ function findReturned(store: Store, seen: Set<Hex>): Hex[] {
   })
 }
 
+/** No officer can order less than the provider's minimum until her cover pays more, or ends. */
+function awaitsMore(store: Store, policy: PolicyKey): boolean {
+  const minAmount = findMinAmount(store)
+  if (minAmount === 0n || findOffer(store, policy.cover)?.outcome !== 'open') return false
+  const { outstandingAmount, pendingAmount } = policyMoney(store, policy)
+  return outstandingAmount > pendingAmount && outstandingAmount - pendingAmount < minAmount
+}
+
 async function readOwed(deps: WatchDeps, people: readonly Hex[], results: ReadonlyMap<Hex, string>): Promise<Owed[]> {
   const { store, network, clock } = deps
   const sales = people
@@ -81,7 +92,14 @@ async function readOwed(deps: WatchDeps, people: readonly Hex[], results: Readon
   for (const [address, some] of Map.groupBy(policies.values(), sale => sale.asset)) {
     const asset = await assetAt(network, address)
     const { members = [], singles = [] } = Object.groupBy(some, sale => (sale.groupId ? 'members' : 'singles'))
-    owed.push(...(await readGroupOwed(deps, members, asset)), ...(await readSingleOwed(deps, singles, asset)))
+    owed.push(
+      ...(await readGroupOwed(
+        deps,
+        members.filter(sale => !awaitsMore(store, sale)),
+        asset,
+      )),
+      ...(await readSingleOwed(deps, singles, asset)),
+    )
   }
   return owed
 }
@@ -181,7 +199,14 @@ export function createPayoutWatch(deps: WatchDeps, openPeople?: () => Vault): ()
     }
     const orders = JSON.stringify(countsOf(store))
     if (rests?.orders !== orders) rests = { orders, list: listRests(store) }
-    const rest = sumOf(await keepPayable(deps, openPeople, rests.list), 'restAmount')
+    const rest = sumOf(
+      await keepPayable(
+        deps,
+        openPeople,
+        rests.list.filter(one => one.restAmount >= findMinAmount(store) || !awaitsMore(store, one)),
+      ),
+      'restAmount',
+    )
     if (rest > 0n)
       problems.push(
         `buyers got today's value, and are owed the rest of ${moneyText(rest, deps.currency)}: order it when you can pay it`,

@@ -2,6 +2,7 @@
 
 import { holdersRefund, readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
 import { coverAt } from '@nexus/cover/onchain/pools/read'
+import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import type { Hex } from 'viem'
 import type { ChainOrder } from '../../store/onchain/chain.ts'
@@ -11,7 +12,12 @@ import { isNear, sumOf, toAmount } from './amounts.ts'
 import { namesOffer, type OfferRate } from './offer-rates.ts'
 
 /** An earlier order or line of one person. */
-export type PastOrder = Pick<ChainOrder, 'order' | 'state'>
+export interface PastOrder extends Pick<ChainOrder, 'order' | 'state'> {
+  /** A line has it only if it came back. */
+  orderId?: Hex
+  /** A deadline returned it, so it may have been paid. */
+  isAbandoned?: boolean
+}
 
 /** What one offer has brought into an account, and no order has taken. */
 export interface Claim {
@@ -21,6 +27,8 @@ export interface Claim {
   amount: bigint
   /** The offer's orders, oldest first. */
   orders: PastOrder[]
+  /** Her cover has ended, and all its tokens are here: no later payout can take this amount along. */
+  isLast?: boolean
 }
 
 export interface AccountClaims {
@@ -34,13 +42,23 @@ export interface AccountClaims {
 export const RATE_ALTERED =
   "the book does not have the offer's rate as the seller signed it: start the bridge, which repairs it"
 
-export async function readResult(network: Network, coverId: Hex): Promise<OfferResult> {
+export async function readResult(network: Network, coverId: Hex): Promise<OfferResult & { hasEnded: boolean }> {
   const cover = await coverAt(network, coverId)
-  return { ...cover, refundAssets: holdersRefund(cover, await readCoverLedger(network, coverId, cover, 2)) }
+  return {
+    ...cover,
+    hasEnded: coverStatuses[cover.status] !== 'open',
+    refundAssets: holdersRefund(cover, await readCoverLedger(network, coverId, cover, 2)),
+  }
 }
 
 /** @param promised by the offer's result. It counts in place of the tokens' worth once they have all arrived */
-export function toClaim(rate: OfferRate, collected: bigint, promised: bigint, history: readonly PastOrder[]): Claim {
+export function toClaim(
+  rate: OfferRate,
+  collected: bigint,
+  promised: bigint,
+  history: readonly PastOrder[],
+  hasEnded = false,
+): Claim {
   const orders = history.filter(({ order }) => namesOffer(order, rate))
   const live = orders.filter(({ state }) => state !== 'returned').map(({ order }) => order)
   const worth = toAmount(collected, rate)
@@ -48,6 +66,7 @@ export function toClaim(rate: OfferRate, collected: bigint, promised: bigint, hi
   return {
     rate,
     orders,
+    isLast: hasEnded && due >= promised,
     assets: maxOf(0n, collected - sumOf(live, 'assets')),
     amount: maxOf(0n, due - sumOf(live, 'amount')),
   }
@@ -59,6 +78,11 @@ export function fitClaims(claims: readonly Claim[], owed: bigint): Claim[] {
   return claims.map(claim => {
     const gone = minOf(missing, claim.assets)
     missing -= gone
-    return { ...claim, assets: claim.assets - gone, amount: maxOf(0n, claim.amount - toAmount(gone, claim.rate)) }
+    return {
+      ...claim,
+      ...(gone > 0n && { isLast: false }),
+      assets: claim.assets - gone,
+      amount: maxOf(0n, claim.amount - toAmount(gone, claim.rate)),
+    }
   })
 }

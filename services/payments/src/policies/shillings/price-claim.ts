@@ -11,6 +11,8 @@ export interface ClaimTerms {
   /** The day's rate, if the insurer cannot pay more than the tokens are worth today. */
   todaysRate?: string | undefined
   maxAmount?: bigint | undefined
+  /** Her last payout is rounded up to this. */
+  roundUpAmount?: bigint
 }
 
 export interface Priced extends Exchanged {
@@ -25,7 +27,7 @@ export interface Priced extends Exchanged {
  * rest spends it, and the chain then refuses a second one.
  */
 export function priceClaim(claim: Claim, terms: ClaimTerms): Priced {
-  const { provider, formerAccounts = [], step, todaysRate, maxAmount } = terms
+  const { provider, formerAccounts = [], step, todaysRate, maxAmount, roundUpAmount = 0n } = terms
   const accounts = [provider.toLowerCase(), ...formerAccounts]
   const { rate } = claim
   // A rest comes from the provider that got the tokens, and only once it has them: an open order can still return.
@@ -42,6 +44,8 @@ export function priceClaim(claim: Claim, terms: ClaimTerms): Priced {
   const amount = wanted - (wanted % step)
   const free = claim.amount - amount < step ? claim.assets : claim.assets - 1n
   const assets = minOf(free, isShort && wanted === today ? free : toAssetsUp(amount, rate))
+  if (amount > 0n && assets > 0n && amount < roundUpAmount && claim.isLast && wanted === claim.amount)
+    return { amount: roundUpAmount, assets: claim.assets, roundedAmount: 0n, restAmount: 0n }
   if (amount > 0n && assets > 0n)
     return { amount, assets, roundedAmount: wanted - amount, restAmount: claim.amount - wanted }
   const roundedAmount = claim.amount < step ? claim.amount : 0n

@@ -5,7 +5,8 @@ import { currencyDecimals } from '../../formats/currency.ts'
 import { currencyCode, type Order, roundingAllowance } from '../../formats/orders/order.ts'
 import type { OpenedOrder } from '../../store/orders.ts'
 import { listAccountOrders } from './account-orders.ts'
-import { roundingAmount, shortAmount, toAmount } from './amounts.ts'
+import { roundingAmount, shortAmount, sumOf, toAmount } from './amounts.ts'
+import { findMinAmount } from './minimum.ts'
 import { namesOffer, type OfferRate } from './offer-rates.ts'
 
 /** A token that the provider takes, and what it pays for it. */
@@ -36,12 +37,16 @@ export function restIn(order: Order, rate: OfferRate): bigint {
   return rest > roundingAmount(rate) ? rest : 0n
 }
 
-/** @param rate the published rate that the order names, if any. Other orders are limited by `accepts` */
+/**
+ * @param rate the published rate that the order names, if any. Other orders are limited by `accepts`
+ * @param minAmount the provider's. A payout may be rounded up to it, so a policy gets at most that much more in all
+ */
 export function isPayable(
   store: Store,
   { orderId, order }: OpenedOrder,
   rate: OfferRate | undefined,
   accepts: readonly Accepted[],
+  minAmount = 0n,
 ): boolean {
   if (!rate) return isWorth(order, currencyCode(order.currency), accepts, roundingAllowance)
   const rest = restIn(order, rate)
@@ -51,7 +56,9 @@ export function isPayable(
   const earlier = (place < 0 ? all : all.slice(0, place))
     .filter(one => one.state !== 'returned' && namesOffer(one.order, rate))
     .map(one => one.order)
-  return rest <= shortAmount(earlier, rate) + roundingAmount(rate)
+  if (rest <= shortAmount(earlier, rate) + roundingAmount(rate)) return true
+  const worth = toAmount(sumOf(earlier, 'assets') + order.assets, rate)
+  return order.amount <= minAmount && sumOf(earlier, 'amount') < worth + roundingAmount(rate)
 }
 
 /** Tells the officers' side what their own bridge accepts. */
@@ -71,6 +78,10 @@ export function findAccepts(store: Store, provider: string): Accepted[] | undefi
   )
   return row && JSON.parse(row.accepts)
 }
+
+/** What a last payout is rounded up to. It is 0 unless the programme's own bridge pays, which bears the difference. */
+export const findRoundUpAmount = (store: Store | undefined, provider: string): bigint =>
+  store && findAccepts(store, provider) ? findMinAmount(store, provider) : 0n
 
 /** A former account of the bridge accepts nothing. */
 export function recordRevoked(store: Store, accounts: readonly string[]): void {

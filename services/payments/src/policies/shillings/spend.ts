@@ -5,8 +5,8 @@ import { namesOffer } from './offer-rates.ts'
 
 const TAKEN = 'another order has taken its money'
 
-/** Takes an order's money from the account. @returns why it cannot */
-export function spend(account: AccountClaims, order: Order): string | null {
+/** Takes an order's money from the account. @param roundUpAmount what a last payout may be rounded up to @returns why it cannot */
+export function spend(account: AccountClaims, order: Order, roundUpAmount = 0n): string | null {
   if (account.isAltered) return RATE_ALTERED
   const named = account.claims.find(({ rate }) => namesOffer(order, rate))
   if (!named && order.assets <= account.dayAssets) {
@@ -22,7 +22,8 @@ export function spend(account: AccountClaims, order: Order): string | null {
     )
   if (!claim) return funded.length > 0 ? "it takes tokens that are promised at an offer's rate" : TAKEN
   if (order.assets > claim.assets) return TAKEN
-  if (order.amount > claim.amount && !isNear(order.amount, claim.amount, claim.rate))
+  const isRoundedUp = claim.isLast && claim.amount > 0n && order.amount <= roundUpAmount
+  if (order.amount > claim.amount && !isRoundedUp && !isNear(order.amount, claim.amount, claim.rate))
     return 'it pays more than is still promised'
   claim.assets -= order.assets
   claim.amount -= order.amount

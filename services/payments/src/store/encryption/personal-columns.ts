@@ -22,6 +22,7 @@ export const personalColumns: Record<string, readonly string[]> = {
   sales: ['receipt', 'refundReceipt'],
   deaths: ['diedOn'],
   payout_decisions: ['reason'],
+  left_out: ['person', 'name', 'why'],
   held_rows: ['person'],
   farmer_texts: ['person', 'phone', 'words'],
   search_terms: ['term'],

@@ -5,7 +5,7 @@ import { farmerTextsMigration, orderNewsMigration, searchMigration } from './far
 import { groupSalesMigration } from './groups.ts'
 import { offersMigration } from './offers.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from './payees.ts'
-import { draftedRunsMigration } from './payouts.ts'
+import { draftedRunsMigration, leftOutMigration } from './payouts.ts'
 import { outcomesMigration, policiesMigration, sealsMigration } from './policies.ts'
 import { replicaMigration } from './replica.ts'
 import { runsMigration } from './runs.ts'
@@ -33,4 +33,5 @@ export const bookMigrations: readonly string[] = [
   draftedRunsMigration,
   replicaMigration,
   outcomesMigration,
+  leftOutMigration,
 ]

@@ -6,7 +6,10 @@ export const CAUSES = {
   'no-wallet': ['the number has no wallet at this phone company', 'correct the number or the network'],
   'wallet-limit': ["the farmer's wallet has reached a limit", 'try again after a withdrawal, or on another day'],
   'network-down': ['the phone company is offline', 'try again later'],
-  'bad-amount': ['the phone company does not take this amount', 'correct the amount'],
+  'bad-amount': [
+    'the phone company does not take this amount',
+    'correct the amount of a sale or list, or order a payout on chain again',
+  ],
   'out-of-funds': ['the wallet is empty', 'top up your wallet at the provider, and try again'],
   'account-setup': ['your account at the provider does not allow this', 'check the connection, and ask the provider'],
   'already-refunded': ['the premium was refunded already', "look for the refund in the provider's statement"],

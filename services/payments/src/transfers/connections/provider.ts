@@ -40,6 +40,12 @@ export interface PlannedPayment {
   amount: string
 }
 
+/** The amounts that one phone company or bank takes in one payment, such as `100` or `4512.37`. */
+export interface StatedLimits {
+  minAmount?: string | undefined
+  maxAmount?: string | undefined
+}
+
 /** A payment provider with an API. The core asks whether it has a capability, and never who it is. */
 export interface Provider<Settings = unknown> {
   /** Its name in messages. */
@@ -76,6 +82,8 @@ export interface Provider<Settings = unknown> {
     currency: string,
     payments: Iterable<PlannedPayment>,
   ): Promise<{ row: number; text: string }[]>
+  /** Payouts on chain keep within the strictest of these. */
+  readLimits?(account: Account<Settings>, currency: string): Promise<StatedLimits[]>
 
   premiums?(account: Account<Settings>, currency: string): Deposits
   /** What its failure codes mean. Stored codes do not name their provider, so two providers must not differ on one. */
