@@ -33,6 +33,12 @@ const ALWAYS_REPLACED: readonly ContractName[] = [
 /** No other contract of the manifest is bound to these. */
 const REPLACED_IF_OUTDATED: readonly ContractName[] = ['RoundFactory', 'DistributionFactory']
 
+/**
+ * This release's rounds differ from today's only by the instruction CLZ, which their chain has. Registers of residents are bound to the
+ * factory, so a new one would cost every resident a new letter, and mend nothing.
+ */
+const EQUIVALENT_ROUNDS = 'sixth'
+
 export interface Outdated {
   name: ContractName
   /** The newest release that has its code. */
@@ -49,8 +55,12 @@ export async function listOutdated({ client, manifest }: Readable): Promise<Outd
     const found = recognise((await client.getCode({ address })) ?? '0x')
     return found ? found.release : 'unknown'
   }
-  const readRoundCode = (address: Address) =>
-    client.readContract({ address, abi: roundFactoryAbi, functionName: 'implementation' })
+  async function readRoundRelease(address: Address): Promise<string | undefined> {
+    const release = await readRelease(
+      await client.readContract({ address, abi: roundFactoryAbi, functionName: 'implementation' }),
+    )
+    return release === EQUIVALENT_ROUNDS ? undefined : release
+  }
 
   const found = placed.map(async ([name, place]): Promise<Outdated[]> => {
     const address = addressAt(manifest, place)
@@ -58,7 +68,7 @@ export async function listOutdated({ client, manifest }: Readable): Promise<Outd
     if (!isReplaced && (isFrozen(name) || (!address && place.startsWith('governance.')))) return []
     if (!address) return [{ name, release: 'missing', isReplaced: true }]
     let release = await readRelease(address)
-    if (name === 'RoundFactory') release ??= await readRelease(await readRoundCode(address))
+    if (name === 'RoundFactory') release ??= await readRoundRelease(address)
     return release ? [{ name, release, isReplaced }] : []
   })
   return (await Promise.all(found)).flat()

@@ -21,7 +21,8 @@ export async function listCosts(world: World, next: NetworkFile, generation: num
   const register = { address: grievanceAt(manifest).register, abi: arbiterRegisterAbi } as const
   const arbiterBond = await client.readContract({ ...register, functionName: 'bondAssets' })
   const arbiters = (await listArbiters(world)).filter(({ leftAt }) => leftAt === 0).length
-  const staying = (await listOutdated(world)).filter(one => !one.isReplaced)
+  const outdated = await listOutdated(world)
+  const staying = outdated.filter(one => !one.isReplaced)
   const ours = next.operators.filter(one => 'name' in one || one.sponsored).length
   const { premiums, bonds, orderBonds } = next.payments?.funding ?? {}
   const funding = [premiums, bonds, orderBonds].filter(Boolean).join(' and ') || 'no tokens'
@@ -38,7 +39,8 @@ export async function listCosts(world: World, next: NetworkFile, generation: num
     next.payments && !canLinkBooks(next) && UNLINKED,
     'capital and standing orders of facilities do not roll into new pools: investors collect, and deposit again',
     "rails' citations and the commons' milestones take only evidence of generation 1",
-    "a register of residents keeps the rounds that it was made with. Today's rounds need a new register, and new letters",
+    outdated.some(({ name }) => name === 'RoundFactory') &&
+      "a register of residents keeps the rounds that it was made with. Today's rounds need a new register, and new letters",
     "only the operators enforce a suspended model's cap on new evidence, and the constitution does not watch the new roles",
   ]
   return [

@@ -34,7 +34,14 @@ describe('the programme that the sixth release left in mid-season', function () 
   })
 
   it('finds that the chain is as the network file says', async () => {
-    expect(await programme.run('deploy plan', 'ADMIN')).to.deep.nested.include({
+    const plan = await programme.run<{ warnings: string[] }>('deploy plan', 'ADMIN')
+    // Every other contract still has that release's code, but for the rounds, which give the same results.
+    expect(plan.warnings.join().match(/\w+(?= \(sixth release\))/g)).to.have.members([
+      'ArbiterRegister',
+      'EvidenceHearings',
+      'GrievanceRail',
+    ])
+    expect(plan).to.deep.nested.include({
       provider: programme.facts.ids['SELLER'],
       permanent: [],
       'cost.feesWei': '0',
