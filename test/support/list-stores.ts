@@ -16,8 +16,9 @@ import { privateKeyToAccount } from 'viem/accounts'
 import { listBlobsMigration } from '../../services/payments/src/payouts/list-store/blobs.ts'
 import { openMemberLists } from '../../services/payments/src/payouts/list-store/member.ts'
 import type { ListDomain } from '../../services/payments/src/payouts/list-store/protocol.ts'
+import { rateFilesMigration } from '../../services/payments/src/payouts/list-store/rate-files.ts'
 
-const MIGRATIONS = [listBlobsMigration, publishedMigration]
+const MIGRATIONS = [listBlobsMigration, publishedMigration, rateFilesMigration]
 
 /** @param place a file, or the URL of a PostgreSQL database */
 export const startListStore = (

@@ -376,6 +376,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Find out who wrote to the book, and prepare waiting orders again. If the bridge has not repaired the rate, restore the book.',
     },
+    'offer-rate-not-stored': {
+      when: "For an hour, no quorum of operators has stored an offer's rate, so strangers may be unable to check farmers' amounts.",
+      remedy:
+        'Ask the operators in the message to start or upgrade their payment members. If they have another rate, restore the book and the journal that have it.',
+    },
     'complaints-open': {
       when: "Buyers' complaints have no answer.",
       remedy: 'List them with `nexus fiat sales --complaints`, and answer each.',

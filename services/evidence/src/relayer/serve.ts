@@ -7,7 +7,7 @@ import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
 import { hasPlace } from './membership.ts'
 import type { Parts } from './parts.ts'
-import { addListRoute } from './publish/list-route.ts'
+import { addListRoute, addRateRoute } from './publish/list-route.ts'
 import { addProofRoute } from './publish/proof-route.ts'
 import { isInDoubt } from './recovery.ts'
 import { addScopeRoutes } from './scope.ts'
@@ -92,10 +92,12 @@ export async function serve(parts: Parts): Promise<string> {
   addScopeRoutes(server, parts.scope, operator, () => parts.loops.publish?.wake())
   addProofRoute(server, parts.proofs)
   // Where relayers are the public stores, the operator's payment member publishes into `storeDir`.
-  addListRoute(server, hash => {
-    const file = path.join(config.storeDir, 'lists', hash)
+  function readPublished(name: string): Uint8Array | undefined {
+    const file = path.join(config.storeDir, name)
     return existsSync(file) ? readFileSync(file) : undefined
-  })
+  }
+  addListRoute(server, hash => readPublished(`lists/${hash}`))
+  addRateRoute(server, readPublished)
   const url = await listen(server, config.listen)
   life.add('server', () => server.close())
   if (config.probes) {

@@ -21,6 +21,7 @@ import { type Answers, aepIdOf, answersSchema, reportOf } from '../formats/order
 import { feedOf } from '../formats/orders/order.ts'
 import { listBlobsMigration } from '../payouts/list-store/blobs.ts'
 import { openMemberLists } from '../payouts/list-store/member.ts'
+import { rateFilesMigration } from '../payouts/list-store/rate-files.ts'
 import { signedDecisionSchema } from '../people/payees/decision-message.ts'
 import { paymentFeesMigration } from '../store/fees.ts'
 import { heardDetailsMigration, heardMigration } from '../store/heard.ts'
@@ -56,6 +57,7 @@ export const memberMigrations = [
   runsMigration,
   listBlobsMigration,
   publishedMigration,
+  rateFilesMigration,
 ]
 
 /**

@@ -1,5 +1,6 @@
 import type { Frame } from '@nexus/runtime/frame'
 import { openBridgeLists } from '../payouts/list-store/client.ts'
+import { createRateSender } from '../payouts/list-store/send-rates.ts'
 import type { BridgeParts } from '../policies/premiums/seller.ts'
 import { startSeller } from '../policies/premiums/seller.ts'
 import { openRateCopies } from '../policies/shillings/copies.ts'
@@ -32,6 +33,8 @@ export function startSelling(
   const { seals, chain, sender, calls } = parts
   const { payoutRuns } = config.chain
   const lists = openBridgeLists(config, { account, transport: parts.transport, client: chain.client })
+  const sendRates = createRateSender({ account, listRates: rates.list, upload: lists.publishRate, clock, log })
+  if (payoutRuns) frame.repeat('rate-files', config.premiums.confirmMs, sendRates)
   const shared = {
     replica: parts.replica,
     runs: payoutRuns && { address: payoutRuns, lists },

@@ -13,3 +13,16 @@ export function addListRoute(server: FastifyInstance, read: (hash: Hex) => Uint8
     return bytes ? reply.type('application/octet-stream').send(Buffer.from(bytes)) : reply.code(404).send(NO_LIST)
   })
 }
+
+const NO_RATE = { code: 'not-found', message: 'we have no rate of this seller for this cover', details: {} }
+const RATE_NAME = /^0x[0-9a-f]{40}-0x[0-9a-f]{64}\.json$/
+
+/** Serves the sellers' signed rates in the same way. @param read gets the path below the store */
+export function addRateRoute(server: FastifyInstance, read: (path: string) => Uint8Array | undefined): void {
+  // The name is longer than the router allows for a parameter.
+  server.get<{ Params: { '*': string } }>('/rates/*', async ({ params: { '*': name } }, reply) => {
+    reply.header('access-control-allow-origin', '*')
+    const bytes = RATE_NAME.test(name) && read(`rates/${name}`)
+    return bytes ? reply.type('application/json').send(Buffer.from(bytes)) : reply.code(404).send(NO_RATE)
+  })
+}

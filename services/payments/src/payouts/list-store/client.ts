@@ -7,11 +7,12 @@ import { findListCache } from '@nexus/runtime/home'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import type { BridgeConfig } from '../../formats/config/bridge.ts'
 import type { Vault } from '../../people/vault/types.ts'
+import type { OfferRate } from '../../policies/shillings/offer-rates.ts'
 import { readCommittee } from '../../store/onchain/read-committee.ts'
 import { openDiskCache } from './disk-cache.ts'
 import { downloadWith } from './download.ts'
 import { type ListDomain, type ListSigner, listKey } from './protocol.ts'
-import { uploadList } from './upload.ts'
+import { uploadList, uploadRate } from './upload.ts'
 
 /** For commands, the SDK and the desk. @param vault the one that the provider's bridge reads. Only `publish` needs it */
 export function openLists({ client, manifest }: Readable, vault?: Pick<Vault, 'recipientKey'>): ListStore {
@@ -48,13 +49,14 @@ export function openBridgeLists(
     transport,
     client,
   }: { account: ListSigner; transport: Transport; client: Pick<Readable['client'], 'readContract'> },
-): ListStore {
+): ListStore & { publishRate(rate: OfferRate): Promise<void> } {
   const { get } = readLists({ publicStores: [...members, ...listStores] }, { download: downloadWith(transport) })
+  async function readDeps() {
+    return { transport, domain: chain, account, members, committee: await readCommittee(client, chain.registry) }
+  }
   return {
     get,
-    async publish(list) {
-      const committee = await readCommittee(client, chain.registry)
-      await uploadList({ transport, domain: chain, account, members, committee }, list)
-    },
+    publish: async list => uploadList(await readDeps(), list),
+    publishRate: async rate => uploadRate(await readDeps(), rate),
   }
 }

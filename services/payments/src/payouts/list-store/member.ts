@@ -8,10 +8,12 @@ import type { FastifyInstance } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
 import { httpTransport } from '@nexus/runtime/transport'
 import type { MemberConfig } from '../../formats/config/bridge.ts'
+import { fetchRates } from '../../policies/shillings/rate-file.ts'
 import { openBlobs } from './blobs.ts'
 import { downloadWith } from './download.ts'
 import type { ListDomain, ListSigner } from './protocol.ts'
 import { createListPublisher } from './publisher.ts'
+import { openRateFiles } from './rate-files.ts'
 import { addListRoutes } from './routes.ts'
 
 export interface MemberLists extends ListStore {
@@ -46,10 +48,14 @@ export function openMemberLists(
       log.warn({ hash, ...errorFields(error) }, 'a fetched list is used, but not kept')
     }
   }
+  const others = lists.stores ?? []
+  const own = lists.publish ? [lists.publish.publicUrl] : []
+  const download = downloadWith(transport)
   const { get } = readLists(
-    { publicStores: [...(lists.stores ?? []), ...(lists.publish ? [lists.publish.publicUrl] : [])] },
-    { download: downloadWith(transport), cache: { get: blobs.read, set: keepFetched } },
+    { publicStores: [...others, ...own] },
+    { download, cache: { get: blobs.read, set: keepFetched } },
   )
+  const rates = openRateFiles(store, clock, rate => fetchRates([...own, ...others], rate, download))
 
   return {
     get,
@@ -63,12 +69,12 @@ export function openMemberLists(
         [...providers.map(({ address }) => address), ...(lists.publishers ?? [])].some(
           one => one.toLowerCase() === signer,
         )
-      addListRoutes(server, { domain: chain, account, blobs, mayStore, onStored })
+      addListRoutes(server, { domain: chain, account, blobs, rates, mayStore, onStored })
       if (lists.publish)
         publisher = repeat(
           'publish',
           PUBLISH_EVERY_MS,
-          createListPublisher({ clock, log, database: store }, blobs, lists.publish),
+          createListPublisher({ clock, log, database: store }, blobs, rates, lists.publish),
         )
     },
   }

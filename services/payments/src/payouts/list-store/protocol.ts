@@ -1,6 +1,7 @@
 /**
  * How a list reaches an operator. `POST /lists/ROOT` sends the head. The reply names the missing chunks, which go to
- * `POST /lists/ROOT/NUMBER`. With none missing, the reply is the operator's receipt.
+ * `POST /lists/ROOT/NUMBER`. With none missing, the reply is the operator's receipt. A seller's rate goes to `POST /rates/HASH`, like a
+ * head without chunks.
  */
 import type { Hex } from '@nexus/kit/canonical'
 import { hashTypedData, isHex, type LocalAccount, recoverAddress } from 'viem'

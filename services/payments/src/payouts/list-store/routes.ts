@@ -1,10 +1,12 @@
 /** An operator's side of protocol.ts. */
 import { MAX_BLOB_BYTES, parseHead, verifyChunk } from '@nexus/cover/runs/list'
-import { addListRoute } from '@nexus/evidence/relayer/publish/list-route'
+import { addListRoute, addRateRoute } from '@nexus/evidence/relayer/publish/list-route'
+import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { hash, parseConfig } from '@nexus/runtime/config'
 import type { FastifyInstance, FastifyRequest } from '@nexus/runtime/server'
 import { z } from 'zod'
+import { decodeRate, MAX_RATE_BYTES } from '../../policies/shillings/rate-file.ts'
 import type { Blobs } from './blobs.ts'
 import {
   BLOB_TYPE,
@@ -15,12 +17,14 @@ import {
   listMessage,
   SIGNATURE_HEADER,
 } from './protocol.ts'
+import type { RateFiles } from './rate-files.ts'
 
 export interface ListRoutesDeps {
   domain: ListDomain
   /** The operator's. */
   account: ListSigner
   blobs: Blobs
+  rates: RateFiles
   /** @param address in lower case */
   mayStore(address: string): boolean
   onStored(): void
@@ -29,7 +33,7 @@ export interface ListRoutesDeps {
 const paramsSchema = z.object({ root: hash, chunk: z.coerce.number().int().nonnegative().default(0) })
 
 export function addListRoutes(server: FastifyInstance, deps: ListRoutesDeps): void {
-  const { domain, account, blobs, mayStore } = deps
+  const { domain, account, blobs, rates, mayStore } = deps
   const limits = { bodyLimit: MAX_BLOB_BYTES }
 
   async function admit({ params, headers, body }: FastifyRequest) {
@@ -68,5 +72,19 @@ export function addListRoutes(server: FastifyInstance, deps: ListRoutesDeps): vo
     return {}
   })
 
+  server.post('/rates/:root', { bodyLimit: MAX_RATE_BYTES }, async (request): Promise<HeadReply> => {
+    const { root, publisher, bytes } = await admit(request)
+    const rate = await decodeRate(bytes)
+    if (sha256Hex(bytes) !== root || rate?.chainId !== domain.chainId)
+      throw inputError(
+        'bad-message',
+        `send a rate that its seller has signed for chain ${domain.chainId}, under its SHA-256`,
+      )
+    await rates.keep(rate, publisher)
+    deps.onStored()
+    return { receipt: await account.signTypedData(listMessage(domain, 'ListStored', root)) }
+  })
+
   addListRoute(server, blobs.read)
+  addRateRoute(server, rates.read)
 }

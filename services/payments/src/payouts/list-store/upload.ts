@@ -2,12 +2,14 @@
 import type { List } from '@nexus/cover/runs/list'
 import { blobPath } from '@nexus/cover/runs/stores'
 import { untilEnough } from '@nexus/evidence/relayer/peers'
-import type { Hex } from '@nexus/kit/canonical'
+import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { systemClock } from '@nexus/runtime/clock'
 import { errorFields } from '@nexus/runtime/log'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import { z } from 'zod'
+import type { OfferRate } from '../../policies/shillings/offer-rates.ts'
+import { encodeRate } from '../../policies/shillings/rate-file.ts'
 import {
   BLOB_TYPE,
   findSigner,
@@ -34,18 +36,33 @@ const MAX_REPLY_BYTES = 200_000
 const GRACE_MS = 1_000
 const refusalSchema = z.object({ message: z.string().regex(/^\P{C}{1,500}$/u) })
 
+interface Upload extends Pick<List, 'head' | 'chunks'> {
+  /** Names the upload in errors. */
+  name: string
+  path: string
+  /** The SHA-256 of `head`. */
+  root: Hex
+}
+
 /** Returns once a quorum of distinct operators has signed for the whole list. A repeat sends only what is missing. @throws NexusError `list-not-stored`, retryable */
-export async function uploadList(
-  { transport, domain, account, members, committee }: UploadDeps,
-  list: List,
-): Promise<void> {
-  const root = list.root.hash
+export const uploadList = (deps: UploadDeps, { root: { hash }, head, chunks }: List): Promise<void> =>
+  upload(deps, { name: `the list ${hash}`, path: blobPath(hash), root: hash, head, chunks })
+
+/** Returns once a quorum of distinct operators has signed for the rate. @throws NexusError `list-not-stored`, retryable */
+export function uploadRate(deps: UploadDeps, rate: OfferRate): Promise<void> {
+  const head = encodeRate(rate)
+  const root = sha256Hex(head)
+  return upload(deps, { name: `the rate of ${rate.cover}`, path: `rates/${root}`, root, head, chunks: [] })
+}
+
+async function upload({ transport, domain, account, members, committee }: UploadDeps, list: Upload): Promise<void> {
+  const { name, path, root } = list
   const signature = await account.signTypedData(listMessage(domain, 'StoreList', root))
   const holders = new Set<string>()
   const failures: { member: string; reason: string }[] = []
   const uploads = members.map(async member => {
     try {
-      const receipt = await sendList(transport, `${member.replace(/\/+$/, '')}/${blobPath(root)}`, list, signature)
+      const receipt = await sendList(transport, `${member.replace(/\/+$/, '')}/${path}`, list, signature)
       const operator = await findSigner(listMessage(domain, 'ListStored', root), receipt)
       if (!operator || !committee.operators.includes(operator))
         throw new Error('its receipt is not signed by an operator of the committee')
@@ -62,13 +79,13 @@ export async function uploadList(
   )
   throw tryAgainError(
     'list-not-stored',
-    `${committee.quorum} operators must store the list ${root}, and ${holders.size} did: check that their payment members run and can be reached from here, and try again${reasons.join('')}`,
+    `${committee.quorum} operators must store ${name}, and ${holders.size} did: check that their payment members run and can be reached from here, and try again${reasons.join('')}`,
     { root, stored: holders.size, quorum: committee.quorum },
   )
 }
 
 /** @returns the receipt, unchecked */
-async function sendList(transport: Transport, url: string, { head, chunks }: List, signature: Hex): Promise<string> {
+async function sendList(transport: Transport, url: string, { head, chunks }: Upload, signature: Hex): Promise<string> {
   async function post(path: string, body: Uint8Array): Promise<unknown> {
     const answer = await transport.request({
       method: 'POST',

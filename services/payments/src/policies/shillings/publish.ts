@@ -37,6 +37,7 @@ export interface PublisherDeps {
 
 export interface PublishedRates {
   find(cover: Hex): OfferRate | undefined
+  list(): OfferRate[]
   /** The rate of a new sale: the published one, if there is one. */
   rateFor(cover: Hex, configured: string): string
   /** Call it before a sale is stored. Calls must not overlap. @throws NexusError `rate-altered`, `journal-unusable` */
@@ -127,6 +128,7 @@ export function createPublisher(deps: PublisherDeps): PublishedRates {
   const find = (cover: Hex) => own.get(cover)?.rate
   return {
     find,
+    list: () => [...own.values()].map(({ rate }) => rate),
     check,
     rateFor(cover, configured) {
       const rate = find(cover)?.rate ?? configured
