@@ -1,3 +1,4 @@
+import { minOf } from '@nexus/cover/onchain/pools/shares'
 import { type Formula, payoutAt, WAD } from '@nexus/cover/terms/formula'
 import type { FeedSpec } from '@nexus/kit/feed'
 import * as formats from '../words/formats.ts'
@@ -18,10 +19,14 @@ interface ScaleProps {
   value: bigint | null
   /** Whether the value can pay: one of a part of the time cannot. */
   isResult?: boolean
+  /** In a basket, this part's limit as a share of the whole cover. */
+  shareWad?: bigint | undefined
+  /** Whether the value is the chain's, which can stand for other indexes too. */
+  isRecorded?: boolean
 }
 
 /** The payout at each index value, and the reading on the same scale. */
-export function Scale({ feed, formula, value, isResult = true }: ScaleProps) {
+export function Scale({ feed, formula, value, isResult = true, shareWad = WAD, isRecorded = true }: ScaleProps) {
   const words = useWords()
   const trigger = triggerOf(formula)
   const xs = formula.knots.map(({ x }) => Number(x))
@@ -39,7 +44,7 @@ export function Scale({ feed, formula, value, isResult = true }: ScaleProps) {
     ...formula.knots.flatMap(({ x, below, above }) => [below, above].map(wad => `${place(Number(x))},${height(wad)}`)),
     `100,${height(last.above)}`,
   ]
-  const paid = value === null || !isResult ? null : payoutAt(formula, value).payoutWad
+  const paid = value === null || !isResult ? null : minOf(WAD, (payoutAt(formula, value).payoutWad * shareWad) / WAD)
   const at = value === null ? null : place(Number(value))
   return (
     <figure className="scale">
@@ -64,6 +69,7 @@ export function Scale({ feed, formula, value, isResult = true }: ScaleProps) {
         {words.say('scale.caption')}{' '}
         {paid !== null && words.say('scale.paid', { percent: formats.percent(words.locale, paid) })}
         {value !== null &&
+          isRecorded &&
           feed.params['payout'] &&
           ` ${askSheetWords()?.clampWords(formula, value, words.language) ?? ''}`}
       </figcaption>

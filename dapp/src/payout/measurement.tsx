@@ -6,6 +6,7 @@ import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
 import { Picture } from '../pictures/picture.tsx'
+import { useMeasured } from '../statement/measured.ts'
 import { Card } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import * as formats from '../words/formats.ts'
@@ -13,22 +14,26 @@ import { useWords } from '../words/words.tsx'
 
 const Signers = lazy(async () => ({ default: (await import('../control/signers.tsx')).Signers }))
 
-type Reading = Pick<StatedReading, 'aepId' | 'anchor' | 'formula' | 'signed' | 'operators'> & { feed: FeedSpec }
+export type Reading = Pick<StatedReading, 'aepId' | 'anchor' | 'formula' | 'signed' | 'operators'> & {
+  feed: FeedSpec
+  shareWad?: bigint
+}
 
 /** A reading that a payout rests on. @param eyebrow says which part of a basket it decides */
 export function Measurement({ reading, eyebrow }: { reading: Reading; eyebrow?: string | null }) {
   const words = useWords()
   const { say, locale } = words
-  const { aepId, feed, formula, anchor, signed, operators } = reading
+  const { aepId, feed, formula, anchor, signed, operators, shareWad } = reading
+  const value = useMeasured(aepId, feed, anchor.value)
   return (
     <Card className="measured">
       {eyebrow && <p className="eyebrow">{eyebrow}</p>}
       <h2>
-        {indexName(words, feed)} <strong>{indexValue(words, feed, anchor.value)}</strong>
+        {indexName(words, feed)} <strong>{indexValue(words, feed, value)}</strong>
       </h2>
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <Picture feed={feed} season={anchor} formula={formula} aepId={aepId} />
-      <Scale feed={feed} formula={formula} value={anchor.value} />
+      <Scale feed={feed} formula={formula} value={value} shareWad={shareWad} isRecorded={value === anchor.value} />
       <Facts
         rows={[
           [say('measured.when'), formats.period(locale, anchor.from, anchor.to)],

@@ -9,7 +9,7 @@ import type { Suite } from '../chain/open.ts'
 import { readRuns } from '../chain/runs.ts'
 import type { FoundPayment, Step } from './orders.ts'
 
-async function open(suite: Suite, code: string) {
+export async function openLine(suite: Suite, code: string) {
   const wanted = readReceiptCode(code)
   if (!wanted || !suite.manifest.payoutRuns) return null
   const view = await readRuns(suite)
@@ -24,7 +24,7 @@ const toStep = (kind: Step['kind'], { transactionHash, blockNumber }: EventPlace
 })
 
 export async function findLinePayment(suite: Suite, code: string): Promise<FoundPayment | null> {
-  const found = await open(suite, code)
+  const found = await openLine(suite, code)
   if (!found) return null
   const { view, one } = found
   const { opened, taken, run } = one.record
@@ -46,11 +46,11 @@ export async function findLinePayment(suite: Suite, code: string): Promise<Found
 }
 
 export async function readLineReason(suite: Suite, code: string) {
-  const found = await open(suite, code)
+  const found = await openLine(suite, code)
   return found && findLinePayout(suite, found.view, found.one)
 }
 
 export async function readLineCheck(suite: Suite, code: string) {
-  const found = await open(suite, code)
+  const found = await openLine(suite, code)
   return found && checkLine(found.view, found.one)
 }

@@ -19,6 +19,7 @@ import { Why } from './why.tsx'
 import { type ReceiptKey, useReceiptWords } from './words.ts'
 import './receipt.css'
 
+const Policy = lazy(async () => ({ default: (await import('./policy.tsx')).Policy }))
 const OwnShare = lazy(async () => ({ default: (await import('./share.tsx')).OwnShare }))
 
 export const ReceiptPage = ({ code }: { code: string }) => (code ? <OneReceipt code={code} /> : <EnterCode />)
@@ -119,7 +120,7 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
         <Card>
           <Facts isAmounts rows={rows.map(([name, value]) => [name, <bdi key={name}>{value}</bdi>])} />
         </Card>
-        <Why reason={reason} />
+        <Suspense>{line ? <Policy receipt={receipt} reason={reason} /> : <Why reason={reason} />}</Suspense>
         {line && (
           <Suspense>
             <OwnShare receipt={receipt} />

@@ -2,7 +2,9 @@ import { useSuite } from '../chain/suite.tsx'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
+import type { Reading } from '../payout/measurement.tsx'
 import { readPayoutTransaction } from '../payout/transaction.ts'
+import { useMeasured } from '../statement/measured.ts'
 import { Card } from '../ui/layout.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { type Read, useRead } from '../ui/read.ts'
@@ -31,22 +33,30 @@ function Measured({ reason: { tx, policyId } }: { reason: Reason }) {
   const { data, error } = useRead(`payout ${tx}`, () => readPayoutTransaction(suite, tx))
   const readings =
     data?.covers.find(({ coverId }) => BigInt(coverId) === policyId)?.readings ??
-    data?.policies.find(one => one.policyId === policyId)?.measured
+    data?.policies.find(one => one.policyId === policyId)?.measured.map(one => ({ ...one, aepId: one.facts.aepId }))
   return (
     <>
       {!data && !error && <Loading />}
-      {readings?.map(({ feed, anchor, formula }) => (
-        <div key={`${anchor.feedId} ${anchor.header}`}>
-          <p className="measured">
-            {indexName(words, feed)} <strong>{indexValue(words, feed, anchor.value)}</strong>
-          </p>
-          <p>{triggerText(words, feed, triggerOf(formula))}</p>
-          <Scale feed={feed} formula={formula} value={anchor.value} />
-        </div>
+      {readings?.map(reading => (
+        <OneReading key={`${reading.anchor.feedId} ${reading.anchor.header}`} reading={reading} />
       ))}
       <p>
         <a href={`#/payout/${tx}`}>{words.say('receipt.why.more')}</a>
       </p>
     </>
+  )
+}
+
+function OneReading({ reading: { aepId, feed, anchor, formula, shareWad } }: { reading: Reading }) {
+  const words = useReceiptWords()
+  const value = useMeasured(aepId, feed, anchor.value)
+  return (
+    <div>
+      <p className="measured">
+        {indexName(words, feed)} <strong>{indexValue(words, feed, value)}</strong>
+      </p>
+      <p>{triggerText(words, feed, triggerOf(formula))}</p>
+      <Scale feed={feed} formula={formula} value={value} shareWad={shareWad} isRecorded={value === anchor.value} />
+    </div>
   )
 }

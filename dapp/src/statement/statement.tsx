@@ -8,12 +8,19 @@ import type { CoverPayout } from '../payout/transaction.ts'
 import { Card } from '../ui/layout.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { messageOf } from '../ui/message.ts'
-import { useRead } from '../ui/read.ts'
+import { keepOnce, useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { requirePack } from './pack.ts'
 import { useStatementWords } from './words.ts'
 
 type Reading = CoverPayout['readings'][number]
+
+export const findWorking = (
+  relayers: readonly string[],
+  aepId: Reading['aepId'],
+  feed: Reading['feed'],
+  recorded: bigint,
+) => keepOnce(`traced ${aepId}`, async () => readWorking(await requirePack(relayers, aepId), feed, recorded))
 
 /** These days counted, this was the index, this is your amount. @param own the reader's amount in words, if she has one */
 export function Statement({ payout, own }: { payout: CoverPayout; own: string | null }) {
@@ -52,9 +59,7 @@ function Steps({ reading: { aepId, feed, anchor } }: { reading: Reading }) {
   const words = useStatementWords()
   const { say, language } = words
   const { relayers } = useSuite().config
-  const { data, error } = useRead(`working ${aepId}`, async () =>
-    readWorking(await requirePack(relayers, aepId), feed, anchor.value),
-  )
+  const { data, error } = useRead(`working ${aepId}`, () => findWorking(relayers, aepId, feed, anchor.value))
   if (data === undefined && !error) return <Loading />
   if (!data)
     return (

@@ -210,6 +210,7 @@ export type NexusErrorCode =
   | 'holidays'
   | 'id'
   | 'implausible'
+  | 'index-differs'
   | 'index-missing'
   | 'index-out-of-range'
   | 'input-changed'

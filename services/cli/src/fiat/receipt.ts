@@ -6,7 +6,10 @@ import { readReceiptCode } from '@nexus/payments/formats/orders/receipt-code'
 import { findReceipt } from '@nexus/payments/payouts/receipt'
 import { readConfirmers } from '@nexus/payout/control/confirmers'
 import { readCardsBeside } from '../shared/cards.ts'
+import { lastStores, runAt } from '../shared/last-run.ts'
+import { findStatement, statementJson, statementText } from '../shared/line-statement.ts'
 import { type LookOptions, look } from '../shared/look.ts'
+import type { Network } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 
 const MEANINGS = {
@@ -23,6 +26,10 @@ const CONFIRMERS = {
   unchecked: 'nobody has checked that those who confirm payments are separate from the provider',
 } as const
 
+/** A practice run that has ended serves nothing, so its stores are its folders. */
+const listStores = async ({ listSource, manifest }: Network, { dir }: LookOptions) =>
+  listSource ? lastStores(runAt(dir)) : (manifest.publicStores ?? [])
+
 /** Shows the payment of a receipt from public records. It needs no vault, and names no person. */
 export async function checkReceipt(text: string, options: LookOptions): Promise<void> {
   const wanted = readReceiptCode(text)
@@ -31,13 +38,15 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
       text,
     })
   const { code } = wanted
-  const { orderId, order, account, asset, approvedAt, state, transaction, confirmers, line } = await look(
+  const { orderId, order, account, asset, approvedAt, state, transaction, confirmers, line, statement } = await look(
     options,
     async network => {
       const found = await findReceipt(network, wanted)
+      const inRun = found.inRun?.()
       const cards = await readCardsBeside(options.manifest)
       return {
         ...found,
+        statement: inRun && (await findStatement(network, await listStores(network, options), inRun.view, inRun.found)),
         confirmers: await readConfirmers(
           network,
           { account: found.order.provider },
@@ -66,19 +75,19 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
     transaction,
     confirmers,
     ...(line && { line }),
+    ...(statement && { statement: statementJson(statement) }),
   }
-  emit(options.json === true, document, () =>
-    rows(`${code}: ${state}`, [
-      ['payment', `${moneyText(amount, currency)} for ${amountText(assets, asset)}`],
-      ['state', meaning],
-      line
-        ? ['line', `${line.number} of run ${line.runId}: nexus reconstruct ${code} recomputes it`]
-        : ['account on the list', account],
-      ['provider', `${provider}, by ${rail}`],
-      ...(rail === 'token' ? [] : [['confirmation', CONFIRMERS[confirmers]] as const]),
-      ['approved', `${approvedAt}, in ${transaction}`],
-    ]),
-  )
+  const payment = rows(`${code}: ${state}`, [
+    ['payment', `${moneyText(amount, currency)} for ${amountText(assets, asset)}`],
+    ['state', meaning],
+    line
+      ? ['line', `${line.number} of run ${line.runId}: nexus reconstruct ${code} recomputes it`]
+      : ['account on the list', account],
+    ['provider', `${provider}, by ${rail}`],
+    ...(rail === 'token' ? [] : [['confirmation', CONFIRMERS[confirmers]] as const]),
+    ['approved', `${approvedAt}, in ${transaction}`],
+  ])
+  emit(options.json === true, document, () => [payment, ...(statement ? statementText(statement) : [])].join('\n'))
   if (state === 'open' || state === 'sent') throw tryAgainError('not-paid-yet', `${code}: ${meaning}`, { code, state })
   if (state !== 'paid') throw verificationError('not-paid', `${code}: ${meaning}`, { code, state })
 }

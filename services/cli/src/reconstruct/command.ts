@@ -89,12 +89,13 @@ async function run(wanted: string, options: Options, self: Command): Promise<voi
       const { result, payout } = await checkPayout(rpcUrl, wanted)
       return { document: { ...result, payout }, text: renderReconstruction(result, payout) }
     }
-    const { renderLine, traceLine } = await import('./line.ts')
+    const { lineHolds, lineJson, lineVerdict, renderLine, traceLine } = await import('./line.ts')
     const line = await traceLine(name, rpcUrl, manifest, stores)
-    if (!line.payout) return { document: { ok: line.run.kind === 'right', line }, text: renderLine(line) }
+    if (!line.payout) return { document: { ok: lineHolds(line), line: lineJson(line) }, text: renderLine(line) }
     const { result, payout } = await checkPayout(rpcUrl, line.payout.tx)
-    const document = { ...result, ok: result.ok && line.run.kind === 'right', payout, line }
-    return { document, text: `${renderLine(line)}\n\n${renderReconstruction(document, payout)}` }
+    const document = { ...result, ok: result.ok && lineHolds(line), payout, line: lineJson(line) }
+    const steps = renderReconstruction(document, payout, lineVerdict(line, document.ok))
+    return { document, text: `${renderLine(line)}\n\n${steps}` }
   }
   const { document, text } = rpc ? await check(rpc) : await withLastChain(check, kept)
   emit(options.json === true, document, () => text)

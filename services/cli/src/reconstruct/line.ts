@@ -14,6 +14,7 @@ import { findLine, lineCodeOf } from '@nexus/payments/payouts/line-receipt'
 import { openChain } from '@nexus/payout/reconstruct/chain'
 import { checkLine, findLinePayout } from '@nexus/payout/reconstruct/line'
 import type { Hex } from 'viem'
+import { findStatement, statementJson, statementText } from '../shared/line-statement.ts'
 import { storedLists } from '../shared/stored-lists.ts'
 
 export type LineName = ReceiptCode | { runId: Hex; line: number }
@@ -50,12 +51,16 @@ export async function traceLine(
     currency: currencyCode(record.run.currency),
     ...(await checkLine(view, found)),
     payout: await findLinePayout(network, view, found),
+    statement: await findStatement(network, stores, view, found),
   }
 }
 
 export type LineTrace = Awaited<ReturnType<typeof traceLine>>
 
 const MARKS = { right: '✓', wrong: '✗', unknown: '?' } as const
+
+/** Only a signed rate shows that a line's local money is right. */
+const AMOUNT_MARKS = { kept: 'right', short: 'wrong', unknown: 'unknown', none: 'unknown' } as const
 
 export function renderLine({
   runId,
@@ -68,12 +73,13 @@ export function renderLine({
   share,
   run,
   payout,
+  statement,
 }: LineTrace): string {
   const money = (units: bigint) => amountText(units, asset)
   const lines = [`line ${number} of run ${runId}, receipt ${code}`]
   const step = (kind: keyof typeof MARKS, name: string, text: string) =>
     lines.push(`  ${MARKS[kind]} ${name.padEnd(10)} ${text}`)
-  step('right', 'line', `orders ${moneyText(amount, currency)} for ${money(assets)}`)
+  step(AMOUNT_MARKS[statement.kind], 'line', `orders ${moneyText(amount, currency)} for ${money(assets)}`)
   if (share) {
     const { kind, sumAssets, totalAssets, receivedAssets, entitledAssets, earlierAssets, owedAssets } = share
     const part = {
@@ -92,5 +98,18 @@ export function renderLine({
   if (!payout) lines.push('  No payout of a cover was found behind this money, so no evidence was checked.')
   else if (payout.otherAssets)
     lines.push(`  ${money(payout.otherAssets)} of what the group received did not come from its cover.`)
-  return lines.join('\n')
+  return [...lines, ...statementText(statement)].join('\n')
+}
+
+export const lineJson = (line: LineTrace) => ({ ...line, statement: statementJson(line.statement) })
+
+export const lineHolds = ({ run, statement }: LineTrace): boolean => run.kind === 'right' && statement.kind !== 'short'
+
+/** Gives the last line of the output, where the steps in tokens do not tell all. */
+export function lineVerdict({ statement: found, currency }: LineTrace, ok: boolean): string | undefined {
+  if (found.kind === 'short') {
+    const rest = moneyText(found.statement.restAmount, found.statement.currency)
+    return `NOT every step holds: her payments are ${rest} less than the seller promised`
+  }
+  return ok && found.kind !== 'kept' ? `the steps in tokens hold; her amount in ${currency} is NOT checked` : undefined
 }

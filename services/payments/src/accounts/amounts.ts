@@ -26,4 +26,6 @@ export const toJson = (value: unknown): string =>
 
 /** Reads `toJson`. The name of each bigint ends with its unit. */
 export const fromJson = <T>(text: string): T =>
-  JSON.parse(text, (key, one) => (typeof one === 'string' && /(^amount|Amount|Assets)$/.test(key) ? BigInt(one) : one))
+  JSON.parse(text, (key, one) =>
+    typeof one === 'string' && /(^amount|Amount|Assets|Wad)$/.test(key) ? BigInt(one) : one,
+  )

@@ -3,17 +3,15 @@
 import { minOf } from '@nexus/cover/onchain/pools/shares'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
-import { readPayeeStatus } from '../people/payees/deaths.ts'
 import { knownName, ownEntries } from '../people/register/identity.ts'
-import { listOffers, type OfferRecord } from '../policies/offers/records.ts'
+import { listOffers, type OfferRecord, type PhaseTerms } from '../policies/offers/records.ts'
 import type { Policy } from '../policies/policies.ts'
 import type { Sale } from '../policies/premiums/sale-types.ts'
 import { policySales } from '../policies/premiums/sales.ts'
-import { findRefusal } from '../policies/shillings/account-orders.ts'
-import { policyMoney } from '../policies/shillings/policy-money.ts'
+import { readStatement } from '../policies/statement/from-book.ts'
 import { toDay } from '../store/calendar.ts'
 import { heardOf } from '../store/heard.ts'
-import { describeFailure } from '../transfers/connections/failure.ts'
+import { findDoubt } from '../store/holds.ts'
 import { sum } from './amounts.ts'
 import type { AccountsDeps } from './deps.ts'
 import { balanceOf, type Entry, findEntries } from './entries.ts'
@@ -58,7 +56,10 @@ export interface Terms {
   firstDay: string
   lastDay: string
   maxPercent: number
+  /** In English and per cent. */
   triggers: string[]
+  /** The rules for any language and sum. A month that an earlier release closed has none. */
+  rules?: { maxPayoutWad: bigint; phases: PhaseTerms[] }
   hasOneSigner?: true
 }
 
@@ -73,6 +74,9 @@ export const toTerms = ({ startsAt, endsAt, maxPayoutWad, phases, hasOneSigner }
   lastDay: toDay(endsAt * 1_000 - 1),
   maxPercent: Number(maxPayoutWad / 10n ** 14n) / 100,
   triggers: phases.map(({ words }) => words.en.trigger),
+  ...(phases.every(({ terms }) => terms) && {
+    rules: { maxPayoutWad, phases: phases.flatMap(({ terms }) => terms ?? []) },
+  }),
   ...(hasOneSigner && { hasOneSigner }),
 })
 
@@ -114,23 +118,29 @@ function premiumRows(sales: readonly Sale[], entries: readonly Entry[]): Premium
   })
 }
 
-/** As things stand now. */
-function whyUnpaid({ store, vault }: AccountsDeps, policy: Policy): string {
-  if (policy.person === '') return 'the payee was erased'
-  const { death, isHeirApproved, held } = readPayeeStatus(store, vault, policy.person)
-  if (death && !isHeirApproved) return 'waits for an approved heir'
-  const { orders, pendingAmount, restAmount } = policyMoney(store, policy)
-  const last = orders.at(-1)
-  const failure =
-    last &&
-    store.get<{ reason: string }>("SELECT reason FROM payments WHERE id = ? AND state = 'refused'", last.paymentId)
-  if (failure || last?.state === 'returned')
-    return `not delivered: ${describeFailure((last && findRefusal(store, last.orderId)) || failure?.reason || 'its order was returned')}`
-  if (pendingAmount > 0n) return 'ordered, and not confirmed yet'
-  if (held) return `held: ${held}`
-  if (vault.entries(policy.person).at(-1)?.isExcluded) return 'held: an officer has left the payee out'
-  return restAmount > 0n ? "paid at the day's value; the rest stays owed" : 'not ordered yet'
+const REASONS = {
+  due: 'not ordered yet',
+  small: 'too small to pay alone',
+  'under-way': 'ordered, and not confirmed yet',
+  unconfirmed: 'unconfirmed: the provider reported it as paid, and it may not have arrived',
+  rest: "paid at the day's value; the rest stays owed",
+} as const
+
+/** Gives the reasons of her statement, as things stand now. */
+function whyUnpaid(deps: AccountsDeps, policy: Policy): string {
+  const { owed = [] } = readStatement(deps, policy).statement ?? {}
+  return owed.map(one => ('note' in one ? one.note : REASONS[one.kind])).join('; ') || UNKNOWN
 }
+
+/** The accounts follow the provider's wallet, so they have a payment that her statement does not count yet. */
+const listUnconfirmed = (store: Store): Set<string> =>
+  new Set(
+    store
+      .all<{ order_id: Hex; payment_id: string }>(
+        'SELECT order_id, payment_id FROM held_orders JOIN fiat_orders USING (order_id)',
+      )
+      .flatMap(({ order_id, payment_id }) => (findDoubt(store, order_id, Date.now())?.isLasting ? payment_id : [])),
+  )
 
 /** The payments that did not come back, each with the part of her total that it paid. */
 function listPayments(entries: readonly Entry[]) {
@@ -157,6 +167,7 @@ function claimRows(
   month: string,
   policy: Policy,
   entries: readonly Entry[],
+  unconfirmed: ReadonlySet<string>,
   offer?: OfferRecord,
 ): ClaimRow[] {
   const dated = entries
@@ -187,6 +198,7 @@ function claimRows(
       return []
     const paying = payments.filter(payment => payment.to > from && (isLast || payment.from < to))
     const later = listPayments(transfers).find(payment => payment.to >= to)
+    const doubt = paying.some(({ id }) => unconfirmed.has(id)) ? REASONS.unconfirmed : ''
     return {
       ...describePhase(item, offer),
       dueAmount: own.length === 0 ? null : dueAmount,
@@ -194,7 +206,8 @@ function claimRows(
       monthAmount,
       day: paying.at(-1)?.day ?? '',
       receipt: paying.map(({ id }) => findReceipt(deps.store, id)).join(' '),
-      reason: paidAmount >= dueAmount ? '' : later ? `paid after the month, on ${later.day}` : whyUnpaid(deps, policy),
+      reason:
+        paidAmount >= dueAmount ? doubt : later ? `paid after the month, on ${later.day}` : whyUnpaid(deps, policy),
     }
   })
 }
@@ -203,6 +216,7 @@ function claimRows(
 export async function* draftRows(deps: AccountsDeps, month: string): AsyncGenerator<RowsPage> {
   const { store } = deps
   const offers = new Map(listOffers(store).map(offer => [offer.cover, offer]))
+  const unconfirmed = listUnconfirmed(store)
   for await (const page of policyPages(deps)) {
     // Only a policy with an entry in the month, or with money outstanding, has rows.
     const range =
@@ -228,7 +242,7 @@ export async function* draftRows(deps: AccountsDeps, month: string): AsyncGenera
       const written = entries.filter(entry => entry.month === month && entry.subject.startsWith('sale '))
       const sales = written.length > 0 ? policySales(store, policy.number) : []
       const premiums = premiumRows(sales, written)
-      const claims = claimRows(deps, month, policy, entries, offer)
+      const claims = claimRows(deps, month, policy, entries, unconfirmed, offer)
       if (premiums.length + claims.length === 0) return []
       if (offer) terms[policy.cover] ??= toTerms(offer)
       const earlier = premiumRows(

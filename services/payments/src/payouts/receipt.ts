@@ -34,6 +34,7 @@ async function findOrder(network: Network, { code, blockNumber }: ReceiptCode) {
     state: STATES[state] ?? 'none',
     transaction: found.transactionHash,
     line: undefined,
+    inRun: undefined,
   } as const
 }
 
@@ -57,6 +58,8 @@ async function findInRun(network: Network, wanted: ReceiptCode) {
     state: state === 'open' && record.taken ? 'sent' : state,
     transaction: record.opened.transactionHash,
     line: { runId: record.runId, number: line.number },
+    /** Gives what `readLineStatement` needs. */
+    inRun: () => ({ view, found }),
   } as const
 }
 

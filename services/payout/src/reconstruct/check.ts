@@ -71,7 +71,7 @@ export async function checkSettlements(deps: CheckDeps): Promise<CheckedPayout> 
       steps,
       ...(chain.hinted ? { byProof: true } : {}),
     },
-    describe: manifest => describePayout({ chain, manifest, transaction, covers, steps }),
+    describe: manifest => describePayout({ chain, manifest, transaction, covers, steps, evidence: deps.evidence }),
     workbook: async manifest => (await import('./workbook.ts')).writeWorkbook(deps, covers, generationIn(manifest)),
   }
 }

@@ -15,7 +15,7 @@ import type { ChainReader } from './reader.ts'
 import { type BasketPart, explainPart, explainPayout } from './sentence.ts'
 import type { SettlementTransaction } from './settlement.ts'
 import { nullIfFailed } from './step.ts'
-import type { StepResult } from './types.ts'
+import type { EvidenceChecker, StepResult } from './types.ts'
 import { combineVerdicts, stepVerdict, type Verdict } from './verdict.ts'
 
 export interface PayoutDescription {
@@ -74,6 +74,8 @@ export interface PaidReading {
   explanation: string
   /** Only if the measured index can differ from `value`: why, in English. */
   valueNote?: string
+  /** The measured index, if there is a `valueNote` and the pack could be read. */
+  measured?: string
   /** True if the pack is void now, and null if that could not be read. The verdict is about the time of the settlement. */
   isVoid?: true | null
 }
@@ -95,6 +97,7 @@ export interface DescribeInput {
   transaction: SettlementTransaction
   covers: readonly SettledCover[]
   steps: readonly StepResult[]
+  evidence?: EvidenceChecker
 }
 
 export async function describePayout(input: DescribeInput): Promise<PayoutDescription> {
@@ -111,7 +114,10 @@ export async function describePayout(input: DescribeInput): Promise<PayoutDescri
   }
 }
 
-async function describeCover({ chain, manifest, steps }: DescribeInput, cover: SettledCover): Promise<PaidCover> {
+async function describeCover(
+  { chain, manifest, steps, evidence }: DescribeInput,
+  cover: SettledCover,
+): Promise<PaidCover> {
   const { coverId, contract, paidAssets, payments } = cover
   const asset = await cover
     .asset()
@@ -119,7 +125,7 @@ async function describeCover({ chain, manifest, steps }: DescribeInput, cover: S
     .catch(nullIfFailed)
   const readings = await cover
     .evidence()
-    .then(all => Promise.all(all.map(facts => describeReading(facts, asset))))
+    .then(all => Promise.all(all.map(facts => describeReading(facts, asset, evidence))))
     .catch(nullIfFailed)
   const refundExplanation = await cover.refund?.().catch(nullIfFailed)
   return {
@@ -138,10 +144,14 @@ async function describeCover({ chain, manifest, steps }: DescribeInput, cover: S
 async function describeReading(
   { part, ...facts }: ChainFacts & { part?: BasketPart | undefined },
   asset: Asset | null,
+  evidence: EvidenceChecker | undefined,
 ): Promise<PaidReading> {
   const [{ value, from, to }, formula, terms] = [await facts.anchor(), await facts.formula(), await facts.terms()]
   const isVoid = await readIsVoid(facts).catch(nullIfFailed)
   const valueNote = explainRecorded((await facts.feed().catch(nullIfFailed))?.spec, formula, value)
+  // The steps report a pack that cannot be read or recomputed.
+  const measured =
+    valueNote && evidence && (await (await import('./measured.ts')).readMeasured(evidence, facts).catch(() => null))
   return {
     aepId: facts.aepId,
     ...(part && { part: part.index }),
@@ -153,6 +163,7 @@ async function describeReading(
       ? explainPart(formula, value, part)
       : explainPayout(formula, value, terms.coverAssets, asset ?? undefined),
     ...(valueNote && { valueNote }),
+    ...(measured && { measured }),
     ...(isVoid !== false && { isVoid }),
   }
 }

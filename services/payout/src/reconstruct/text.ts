@@ -1,6 +1,6 @@
 import { type Asset, amountText } from '@nexus/actions/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { CoverSettlement, PaidCover, PayoutDescription } from './describe.ts'
+import type { CoverSettlement, PaidCover, PaidReading, PayoutDescription } from './describe.ts'
 import type { Reconstruction, StepResult } from './types.ts'
 import { stepVerdict } from './verdict.ts'
 
@@ -64,9 +64,14 @@ export function settlementText({ outcome, payoutAssets, refundAssets }: CoverSet
   }[outcome]
 }
 
+function readingText({ measured, explanation, valueNote }: PaidReading): string {
+  const reason = valueNote ? `${explanation} (${valueNote})` : explanation
+  return measured ? `the measured index is ${measured}; ${reason}` : reason
+}
+
 /** Why a cover pays what it does, in English. */
 export const reasonsFor = ({ readings, refundExplanation }: PaidCover): string[] => [
-  ...readings.map(({ explanation, valueNote }) => (valueNote ? `${explanation} (${valueNote})` : explanation)),
+  ...readings.map(readingText),
   ...(refundExplanation ? [refundExplanation] : []),
 ]
 
@@ -97,6 +102,7 @@ const laterNotes = ({ readings, verdict }: PaidCover): string[] =>
 export function renderReconstruction(
   { payoutTx, chainId, ok, steps, byProof }: Reconstruction,
   payout?: PayoutDescription,
+  verdict = ok ? 'every step holds' : 'NOT every step holds',
 ): string {
   const policies = [...new Set(steps.map(({ policyId }) => policyId))]
   return [
@@ -108,7 +114,7 @@ export function renderReconstruction(
       ...linesOf(steps.filter(step => step.policyId === policyId)),
     ]),
     '',
-    ok ? 'every step holds' : 'NOT every step holds',
+    verdict,
     ...new Set(payout?.covers.flatMap(laterNotes)),
     ...(byProof && steps.some(step => !step.ok)
       ? ['A wrong proof file also causes this. To rule that out, check again with --scan.']

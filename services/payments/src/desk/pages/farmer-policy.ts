@@ -6,7 +6,8 @@ import type { Payout } from '../../policies/farmer/payouts.ts'
 import { periodText } from '../../policies/farmer/sentence.ts'
 import type { OfferPhase } from '../../policies/offers/records.ts'
 import type { Sale, SaleState } from '../../policies/premiums/sale-types.ts'
-import { sumOf } from '../../policies/shillings/amounts.ts'
+import { lineWords } from '../../policies/statement/words.ts'
+import { DENIED_MS } from '../../store/holds.ts'
 import { describeFailure } from '../../transfers/connections/failure.ts'
 import {
   actions,
@@ -42,6 +43,7 @@ const DOUBTS = {
   denied: 'The provider reports it as paid, and the payment committee does not see that.',
   contradictory: "The provider's answers contradict each other.",
 } as const
+const WAITS = `The payment committee does not see it yet. If that lasts ${DENIED_MS / 60_000} minutes, it counts as owed again, and she is told.`
 const SMALL =
   'Why it can wait: your provider may pay only whole units, and the keeper leaves amounts below its gas.minTokens in the pool. If the next payout does not list her, ask your administrator to collect it.'
 
@@ -83,41 +85,35 @@ function readingCell({ reading, words: { en } }: OfferPhase): Content {
   return [state, ' ', text(en.value), when(isExplained, () => small(en.measured))]
 }
 
-function readings({ offer, money }: PolicyFile): Content {
-  if (!offer) return quiet('Unknown: the bridge has not read this offer yet.')
-  const rows = money.lines.map(line => ({ ...line, phase: line.phase === null ? undefined : offer.phases[line.phase] }))
+function readings({ standing: { statement } }: PolicyFile): Content {
+  if (!statement) return quiet('Unknown: the bridge has not read this offer yet.')
+  const rows = statement.lines.map(line => ({ ...lineWords(ENGLISH, statement, line), phase: line.phase }))
   return table<(typeof rows)[number]>(
     'Readings',
     [
       {
         title: 'Phase',
         kind: 'lead',
-        cell: ({ phase, kind }) =>
-          phase ? [text(phase.words.en.name), small(periodText(ENGLISH, phase))] : capital(kind),
+        cell: ({ phase, name }) => [text(name), small(phase ? periodText(ENGLISH, phase) : '')],
       },
       { title: 'Reading', kind: 'wide', cell: ({ phase }) => (phase ? readingCell(phase) : '') },
-      { title: 'Trigger', kind: 'wide', cell: ({ phase }) => capital(phase?.words.en.rule ?? '') },
-      {
-        title: 'Due',
-        kind: 'side',
-        cell: ({ phase, dueAmount }) =>
-          dueAmount > 0n || phase?.reading?.payoutWad === 0n ? moneyText(dueAmount, money.currency) : '',
-      },
+      { title: 'Trigger', kind: 'wide', cell: ({ rule }) => capital(rule) },
+      { title: 'Due', kind: 'side', cell: ({ amount }) => amount },
     ],
     rows,
   )
 }
 
-function payoutTable(view: View, { policy, payouts }: PolicyFile): Content {
+function payoutTable(view: View, { policy, standing: { payouts } }: PolicyFile): Content {
   const money = (amount: bigint) => moneyText(amount, policy.currency)
   function status({ state, isReplaced, reason, doubt }: Payout): Content {
-    if (doubt) {
-      const advice = doubt.isLasting
-        ? 'Ask her and the provider. Both officers then decide.'
-        : 'It may need a few minutes.'
-      return [badge('Unconfirmed', doubt.isLasting ? 'bad' : 'warm'), small(`${DOUBTS[doubt.reason]} ${advice}`)]
-    }
+    if (doubt?.isLasting)
+      return [
+        badge('Unconfirmed', 'bad'),
+        small(`${DOUBTS[doubt.reason]} Ask her and the provider. Both officers then decide.`),
+      ]
     const [label, tone] = PAYOUTS[state]
+    if (doubt) return [badge(label, tone), small(WAITS)]
     return [isReplaced ? badge('Ordered again') : badge(label, tone), explain(view, reason)]
   }
   return table<Payout>(
@@ -139,24 +135,24 @@ function payoutTable(view: View, { policy, payouts }: PolicyFile): Content {
   )
 }
 
-function totals({ policy, money, payouts }: PolicyFile): Content {
-  const doubted = sumOf(
-    payouts.filter(({ state, doubt }) => state === 'paid' && doubt),
-    'amount',
-  )
+function totals({ policy, standing: { statement } }: PolicyFile): Content {
   const amount = (units: bigint) => moneyText(units, policy.currency)
-  const due = (units: bigint) =>
-    money.isKnown ? [amount(units), small(money.isEstimate ? 'at the rate of the sale' : '')] : 'unknown'
+  if (!statement) return figures(['Sum insured', amount(policy.sumAmount)], ['Due so far', 'unknown'])
+  const doubted = statement.owed.find(({ kind }) => kind === 'unconfirmed')?.amount
+  const due = (units: bigint) => [amount(units), small(statement.isEstimate ? 'at the rate of the sale' : '')]
   return figures(
-    ['Sum insured', [amount(policy.sumAmount), small(money.rate ? '' : "varies with the day's rate")]],
-    ['Due so far', due(money.dueAmount)],
-    ['Paid', [amount(money.paidAmount - doubted), small(doubted > 0n ? `and ${amount(doubted)} unconfirmed` : '')]],
-    ['Still owed', due(money.outstandingAmount)],
+    ['Sum insured', [amount(statement.sumAmount), small(statement.rate ? '' : "varies with the day's rate")]],
+    ['Due so far', due(statement.dueAmount)],
+    [
+      'Paid',
+      [amount(statement.paidAmount), small(typeof doubted === 'bigint' ? `and ${amount(doubted)} unconfirmed` : '')],
+    ],
+    ['Still owed', due(statement.owedAmount)],
   )
 }
 
 export function policyCard(view: View, file: PolicyFile, language: string): Content {
-  const { policy, standing, offer, payouts } = file
+  const { policy, standing, offer } = file
   const { number } = policy
   const isInsured = policy.status === 'insured'
   const about = [`Policy ${number}`, policy.place || offer?.place, offer && periodText(ENGLISH, offer)]
@@ -170,7 +166,7 @@ export function policyCard(view: View, file: PolicyFile, language: string): Cont
         () => quiet(SMALL),
       ),
       when(isInsured, () => totals(file)),
-      when(payouts.length, () => html`<h3>Payouts</h3>${payoutTable(view, file)}`),
+      when(standing.payouts.length, () => html`<h3>Payouts</h3>${payoutTable(view, file)}`),
       when(isInsured, () => html`<h3>Readings</h3>${readings(file)}`),
       html`<h3>Premium</h3>${premiums(view, file)}`,
       actions(

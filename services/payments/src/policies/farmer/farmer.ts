@@ -10,9 +10,8 @@ import { findOffer, type OfferRecord } from '../offers/records.ts'
 import { getPolicy, type Policy, policiesOf } from '../policies.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { policySales } from '../premiums/sales.ts'
-import { type PolicyMoney, policyMoney } from '../shillings/policy-money.ts'
+import type { BookStatement } from '../statement/from-book.ts'
 import { readCorrespondence } from './correspondence.ts'
-import { type Payout, readPayout } from './payouts.ts'
 import { type Book, readStanding, type Standing } from './standing.ts'
 import type { FarmerText } from './text-queue.ts'
 
@@ -34,11 +33,9 @@ export interface Profile {
 
 export interface PolicyFile {
   policy: Policy
-  standing: Standing
+  standing: Standing & BookStatement
   offer: OfferRecord | undefined
   sales: Sale[]
-  money: PolicyMoney
-  payouts: Payout[]
 }
 
 export interface Farmer extends Profile, PayeeStatus {
@@ -88,14 +85,11 @@ export function findProfile(book: Book, key: string): Profile | undefined {
 
 function readPolicyFile(book: Book, policy: Policy, machineMs: number): PolicyFile {
   const { store } = book
-  const money = policyMoney(store, policy)
   return {
     policy,
     standing: readStanding(book, policy, machineMs),
     offer: findOffer(store, policy.cover),
     sales: policySales(store, policy.number),
-    money,
-    payouts: money.orders.map(order => readPayout(store, order, machineMs)),
   }
 }
 

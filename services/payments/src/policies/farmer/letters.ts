@@ -16,9 +16,10 @@ import { findPolicies, type Policy } from '../policies.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { policySales } from '../premiums/sales.ts'
 import { payoutAmount } from '../shillings/amounts.ts'
-import { policyMoney } from '../shillings/policy-money.ts'
-import { findReceiptCode, readPayout } from './payouts.ts'
-import { manualPinText, phaseSentences, standingSentences, standingText } from './sentence.ts'
+import { readStatement } from '../statement/from-book.ts'
+import { phaseSentences, sumSentence } from '../statement/words.ts'
+import { findReceiptCode } from './payouts.ts'
+import { manualPinText, standingSentences, standingText } from './sentence.ts'
 import {
   applicationStanding,
   type Book,
@@ -72,6 +73,8 @@ export function confirmationLetter(writer: Writer, policy: Policy, sale: Sale, o
   const { ask, pages } = writer.sms
   const { payer, paidAmount, sumAmount, totalAmount, currency } = sale
   const insured = insuredFact(policy, offer, policySales(writer.store, policy.number))
+  const { statement } = readStatement(writer, policy, writer.nowMs)
+  const isInPercent = offer.phases.some(({ terms }) => !terms)
   const isBelowSum = policy.rate !== null && payoutAmount(policy.sumAmount, offer.maxPayoutWad) < policy.sumAmount
   return write(writer, policy, (voice, from) => [
     `${from}:`,
@@ -80,8 +83,9 @@ export function confirmationLetter(writer: Writer, policy: Policy, sale: Sale, o
     ...standingSentences(voice, { ...policy, facts: [insured] }, ask),
     voice.say('decides'),
     offer.hasOneSigner ? voice.say('oneSigner') : '',
-    isBelowSum ? voice.say('percentOf', { sum: voice.money(policy.sumAmount, currency) }) : '',
-    ...phaseSentences(voice, offer),
+    isBelowSum && isInPercent ? voice.say('percentOf', { sum: voice.money(policy.sumAmount, currency) }) : '',
+    isBelowSum && !isInPercent && statement ? sumSentence(voice, statement) : '',
+    ...(statement ? phaseSentences(voice, statement) : []),
     `${voice.say('questions', { ask })}${pages ? `. ${pages}/#/cover/${offer.cover}` : ''}`,
   ])
 }
@@ -133,45 +137,56 @@ export function applicationLetter(writer: Writer, application: Application): Let
 }
 
 /** Her money first, then the readings that decided it. */
-export function resultLetter(writer: Writer, policy: Policy, offer: OfferRecord): Letter | null {
+export function resultLetter(writer: Writer, policy: Policy, isCorrection = false): Letter | null {
   const { ask } = writer.sms
-  const phases = offer.phases.filter(({ reading }) => reading)
+  const standing = readStanding(writer, policy, writer.nowMs)
+  const { statement } = standing
   return write(writer, policy, (voice, from) =>
     withQuestions(voice, ask, [
-      ...standingSentences(voice, readStanding(writer, policy, writer.nowMs), ask),
+      ...standingSentences(voice, standing, ask),
+      isCorrection ? voice.say('correction') : '',
       heirText(writer, voice, policy.person),
       `${from}: ${policy.name}.`,
-      ...phaseSentences(voice, { phases }),
+      statement ? sumSentence(voice, statement) : '',
+      ...(statement ? phaseSentences(voice, statement, ({ reading }) => reading !== null) : []),
     ]),
   )
 }
 
+export type OrderNews = 'paid' | 'returned' | 'unconfirmed'
+
 /**
- * Of an order that was paid or came back. It is one message, because the bridge, the desk and the command share one ID for it.
+ * Tells that an order was paid, came back, or is in doubt. It is one message, because the bridge, the desk and the command share one ID for it.
  * @returns undefined if the book does not have the order in this state, or it pays no policy
  */
-export function orderLetter(writer: Writer, orderId: Hex, state: 'paid' | 'returned'): Letter | null | undefined {
+export function orderLetter(
+  writer: Writer,
+  orderId: Hex,
+  state: OrderNews,
+  isCorrection = false,
+): Letter | null | undefined {
   const { store, sms } = writer
   const known = orderOf(store, orderId)
   const paid = findPolicies(store, 'recipientId = ? ORDER BY createdMs', known?.order.recipientId ?? '').flatMap(
     policy => {
-      const money = policyMoney(store, policy)
-      const order = money.orders.find(one => one.orderId === orderId && one.state === state)
-      return order ? { policy, money, order } : []
+      const { statement, payouts } = readStatement(writer, policy, writer.nowMs)
+      const order = payouts.find(
+        one => one.orderId === orderId && (state === 'unconfirmed' ? one.doubt?.isLasting : one.state === state),
+      )
+      return order ? { policy, restAmount: statement?.restAmount ?? 0n, order } : []
     },
   )
   if (!known || !paid[0]) return undefined
-  const { policy, money, order } = paid[0]
-  if (order.isReplaced) return null
-  const facts: Standing['facts'] = [
-    payoutFact({ ...readPayout(store, order, writer.nowMs), amount: known.order.amount }),
-  ]
-  if (state === 'paid' && money.restAmount > 0n) facts.push({ kind: 'rest', amount: money.restAmount })
+  const { policy, restAmount, order } = paid[0]
+  if (order.isReplaced && !isCorrection) return null
+  const facts: Standing['facts'] = [payoutFact({ ...order, amount: known.order.amount })]
+  if (state === 'paid' && restAmount > 0n) facts.push({ kind: 'rest', amount: restAmount })
   const number = paid.map(one => one.policy.number).join(', ')
   const letter = write(writer, { ...policy, number }, (voice, from) =>
     withQuestions(voice, sms.ask, [
       ...standingSentences(voice, { ...policy, facts }, sms.ask),
       heirText(writer, voice, policy.person),
+      isCorrection ? voice.say('correction') : '',
       `${from}.`,
       facts[0].kind === 'paid' ? voice.say('notReceived', { ask: sms.ask }) : '',
       state === 'paid' ? receiptText(writer, voice, orderId) : '',

@@ -6,14 +6,14 @@ import type { Hex } from 'viem'
 import { moneyText } from '../../formats/currency.ts'
 import { currencyCode } from '../../formats/orders/order.ts'
 import { createVoice } from '../../formats/sms/phrases.ts'
-import { messageText } from '../../formats/sms/text.ts'
+import { localMoney, messageText } from '../../formats/sms/text.ts'
 import { findContact } from '../../people/payees/deaths.ts'
 import { bookNowMs } from '../../store/calendar.ts'
 import { findDoubt } from '../../store/holds.ts'
 import { orderOf } from '../../store/orders.ts'
 import type { Deposits } from '../../transfers/connections/deposits.ts'
 import { findApplications } from '../applications.ts'
-import { findOffer, listOffers, type OfferRecord } from '../offers/records.ts'
+import { findOffer, listOfferResults, listOffers, type OfferRecord } from '../offers/records.ts'
 import { getPolicy, type Policy, policiesOf } from '../policies.ts'
 import { AWAITS_BATCH, type Sale, UNTOLD_CANCELLATION } from '../premiums/sale-types.ts'
 import { findSales, policySales } from '../premiums/sales.ts'
@@ -26,6 +26,7 @@ import {
   endedLetter,
   heirText,
   manualPinLetter,
+  type OrderNews,
   orderLetter,
   receiptText,
   resultLetter,
@@ -144,15 +145,30 @@ export async function queueApplicationNews(deps: NewsDeps): Promise<void> {
   })
 }
 
-const isNews = ({ outcome, payoutWad, readAt, endsAt }: OfferRecord): boolean =>
-  (outcome !== 'open' || payoutWad > 0n) && readAt <= endsAt + NEWS_SECONDS
+/**
+ * Names an offer's result in the IDs of its texts. A reorganisation can lower a payout that she was told of. A node that lags
+ * does so too for a moment, so only a fall that lasts is corrected.
+ */
+function findResultNews({ store, nowMs, lateMs }: NewsDeps, { cover, outcome, payoutWad }: OfferRecord) {
+  const results = listOfferResults(store, cover)
+  const falls = results.filter(
+    (one, n) =>
+      one.payoutWad < (results[n - 1]?.payoutWad ?? 0n) &&
+      (results[n + 1]?.seenAtMs ?? bookNowMs(store, nowMs)) - one.seenAtMs >= lateMs,
+  )
+  const isCorrection = falls.at(-1)?.payoutWad === payoutWad
+  const isUndecided = outcome === 'open' && payoutWad === 0n
+  if (isUndecided && !isCorrection) return undefined
+  const suffix = `:result:${isUndecided ? 'open' : payoutWad}${falls.length > 0 ? `:${falls.length}` : ''}`
+  return { suffix, isCorrection }
+}
 
 /** Each time that her payout grows, and when her cover closes without one. @param done results that everybody has, which it adds to */
 export async function queueResultNews(deps: NewsDeps, done = new Set<string>()): Promise<void> {
   const { store, nowMs } = deps
-  for (const offer of listOffers(store).filter(isNews)) {
-    const suffix = `:result:${offer.payoutWad}`
-    if (done.has(offer.cover + suffix)) continue
+  for (const offer of listOffers(store).filter(({ readAt, endsAt }) => readAt <= endsAt + NEWS_SECONDS)) {
+    const { suffix, isCorrection } = findResultNews(deps, offer) ?? {}
+    if (!suffix || done.has(offer.cover + suffix)) continue
     const sales = store.all<{ id: string; policy: string }>(
       `SELECT id, policy FROM sales WHERE cover = ? AND boughtMs IS NOT NULL AND ${isUntold('sales.id || ?')}`,
       offer.cover,
@@ -162,14 +178,14 @@ export async function queueResultNews(deps: NewsDeps, done = new Set<string>()):
     const isComplete = await queueEach(deps, sales, sale => {
       const policy = getPolicy(store, sale.policy)
       if (policy && policySales(store, policy.number).find(isBought)?.id === sale.id)
-        queueLetter(store, sale.id + suffix, resultLetter(deps, policy, offer), nowMs)
+        queueLetter(store, sale.id + suffix, resultLetter(deps, policy, isCorrection), nowMs)
     })
     if (isComplete) done.add(offer.cover + suffix)
   }
 }
 
 /** A buyer also hears of money that belongs to none of her policies. The desk tells all other people. */
-function otherMoneyLetter(writer: Writer, orderId: Hex): Letter | null {
+function otherMoneyLetter(writer: Writer, orderId: Hex, state: OrderNews, isCorrection: boolean): Letter | null {
   const { store, vault, sms } = writer
   const order = orderOf(store, orderId)?.order
   const entry = order && vault.get(order.payee)
@@ -177,9 +193,15 @@ function otherMoneyLetter(writer: Writer, orderId: Hex): Letter | null {
   if (!order || !contact) return null
   const money = moneyText(order.amount, currencyCode(order.currency))
   const language = languageOf(contact.language ?? '') ?? sms.language
-  const text = messageText(language, 'paid', money, '', { payer: sms.seller, ask: sms.ask })
   const voice = createVoice(language)
-  const sentences = [text, heirText(writer, voice, contact.person), receiptText(writer, voice, orderId)]
+  const sentences = [
+    state === 'unconfirmed'
+      ? `${sms.seller}: ${voice.say(state, { money: localMoney(language, money), ask: sms.ask })}`
+      : messageText(language, state, money, '', { payer: sms.seller, ask: sms.ask }),
+    heirText(writer, voice, contact.person),
+    isCorrection && voice.say('correction'),
+    receiptText(writer, voice, orderId),
+  ]
   return {
     person: contact.person,
     phone: contact.phone ?? contact.to,
@@ -187,23 +209,49 @@ function otherMoneyLetter(writer: Writer, orderId: Hex): Letter | null {
   }
 }
 
+const ANSWER = '(SELECT state FROM payments WHERE id = payment_id)'
+const IS_HELD = 'order_id IN (SELECT order_id FROM held_orders)'
+
+/** `told` is what she heard last. A doubt ends only with its hold: a committee that falls silent has confirmed nothing. */
 const UNTOLD_ORDERS = [
-  ['paid', "told = '' AND state <> 'returned' AND (SELECT state FROM payments WHERE id = payment_id) = 'paid'"],
-  ['returned', "told IN ('', 'paid') AND state = 'returned'"],
+  [
+    'paid',
+    `told IN ('', 'unconfirmed', 'returned') AND state IN ('open', 'sent', 'paid') AND ${ANSWER} = 'paid' AND (told = '' OR NOT ${IS_HELD})`,
+  ],
+  [
+    'returned',
+    `told IN ('', 'unconfirmed', 'paid') AND state IN ('sent', 'returned') AND (state = 'returned' OR ${ANSWER} = 'refused')`,
+  ],
+  ['unconfirmed', `${IS_HELD} AND told NOT IN ('', 'unconfirmed') AND state <> 'returned' AND ${ANSWER} <> 'refused'`],
 ] as const
 
-/** Reads only orders in flight. A text that another sender is handing over is looked at again, because that can fail. */
+/** The first text of each kind has the ID that the desk and the command claim too. Any repeat is numbered. */
+function nextTextId({ store }: NewsDeps, orderId: Hex, state: OrderNews): string {
+  const first = orderTextId(orderId, state)
+  let id = first
+  for (let n = 2; store.get('SELECT id FROM farmer_texts WHERE id = ?', id); n++) id = `${first}:${n}`
+  return id
+}
+
+/**
+ * Tells her of each order, and corrects a text that has turned out false. It reads only orders in flight. A text that another sender
+ * is handing over is looked at again, because that can fail.
+ */
 export async function queueOrderNews(deps: NewsDeps): Promise<void> {
   const { store, nowMs } = deps
   for (const [state, condition] of UNTOLD_ORDERS) {
-    const orders = store.all<{ order_id: Hex }>(
-      `SELECT order_id FROM fiat_orders WHERE ${condition} AND NOT EXISTS
-       (SELECT 1 FROM sms WHERE sms.id = order_id || '${orderTextId('', state)}' AND sms.state = 'asked')`,
+    const orders = store.all<{ order_id: Hex; told: OrderNews | '' }>(
+      `SELECT order_id, told FROM fiat_orders WHERE ${condition} AND (told <> '' OR NOT EXISTS
+       (SELECT 1 FROM sms WHERE sms.id = order_id || '${orderTextId('', state)}' AND sms.state = 'asked'))`,
     )
-    await queueEach(deps, orders, ({ order_id: orderId }) => {
-      if (state === 'paid' && findDoubt(store, orderId, nowMs)?.isLasting) return
-      const letter = orderLetter(deps, orderId, state) ?? (state === 'paid' ? otherMoneyLetter(deps, orderId) : null)
-      queueLetter(store, orderTextId(orderId, state), letter, nowMs)
+    await queueEach(deps, orders, ({ order_id: orderId, told }) => {
+      const isInDoubt = state !== 'returned' && findDoubt(store, orderId, nowMs)?.isLasting === true
+      if (isInDoubt !== (state === 'unconfirmed')) return
+      const isCorrection = told === 'paid' || told === 'returned'
+      let letter = orderLetter(deps, orderId, state, isCorrection)
+      if (letter === undefined)
+        letter = state === 'paid' || told ? otherMoneyLetter(deps, orderId, state, isCorrection) : null
+      queueLetter(store, told ? nextTextId(deps, orderId, state) : orderTextId(orderId, state), letter, nowMs)
       store.run('UPDATE fiat_orders SET told = ? WHERE order_id = ?', state, orderId)
     })
   }

@@ -4,9 +4,8 @@ import { dateText, periodDates } from '../../formats/sms/dates.ts'
 import type { Phrase, Voice } from '../../formats/sms/phrases.ts'
 import { localMoney } from '../../formats/sms/text.ts'
 import type { PinPrompt } from '../../transfers/connections/deposits.ts'
-import type { OfferRecord } from '../offers/records.ts'
-import { phaseText } from '../sms/cover.ts'
-import type { Amount, Fact, Standing } from './standing.ts'
+import type { Amount } from '../statement/statement.ts'
+import type { Fact, Standing } from './facts.ts'
 
 const PHRASES: Readonly<Record<Fact['kind'], Phrase>> = {
   ordered: 'ordered',
@@ -48,7 +47,12 @@ function amountText(voice: Voice, amount: Amount, currency: string): string {
 export const periodText = (voice: Voice, { startsAt, endsAt }: { startsAt: number; endsAt: number }): string =>
   voice.say('period', periodDates(voice.language, startsAt, endsAt))
 
-function factText(voice: Voice, fact: Fact, { name, currency }: Standing, ask: string): string[] {
+export function factSentences(
+  voice: Voice,
+  fact: Fact,
+  { name, currency }: Omit<Standing, 'facts'>,
+  ask: string,
+): string[] {
   const { say, language } = voice
   const money = 'amount' in fact ? amountText(voice, fact.amount, currency) : ''
   const sentence = say(PHRASES[fact.kind], {
@@ -62,21 +66,17 @@ function factText(voice: Voice, fact: Fact, { name, currency }: Standing, ask: s
   })
   return [
     sentence,
-    ...('cause' in fact ? [say(fact.cause[1], { ask })] : []),
+    ...('cause' in fact && ask ? [say(fact.cause[1], { ask })] : []),
     ...('amount' in fact && typeof fact.amount !== 'bigint' ? [say('dayRate', { currency })] : []),
   ]
 }
 
 /** The sentence to read out to her, then what completes it. @param ask the number that she can call */
 export const standingSentences = (voice: Voice, standing: Standing, ask: string): string[] =>
-  standing.facts.flatMap(fact => factText(voice, fact, standing, ask))
+  standing.facts.flatMap(fact => factSentences(voice, fact, standing, ask))
 
 export const standingText = (voice: Voice, standing: Standing, ask: string): string =>
   standingSentences(voice, standing, ask).join(' ')
-
-/** Each phase's trigger, with its final reading. */
-export const phaseSentences = ({ language }: Voice, { phases }: Pick<OfferRecord, 'phases'>): string[] =>
-  phases.map(({ words }) => phaseText(words[language]))
 
 /** For a phone company that shows no prompt. */
 export function manualPinText({ say, language }: Voice, { shortCode, steps }: PinPrompt): string {

@@ -19,7 +19,7 @@ import { listSoldCovers } from '../premiums/sales.ts'
 import { sumOf } from '../shillings/amounts.ts'
 import { readWorkings, type Workings } from '../sms/workings.ts'
 import { toOfferRecord } from './describe.ts'
-import { findOffer, type OfferRecord, saveOffer } from './records.ts'
+import { findOffer, listOffers, type OfferRecord, saveOffer } from './records.ts'
 
 type FollowDeps = Pick<SellerDeps, 'store' | 'chain' | 'network' | 'clock' | 'log'> & {
   config: Pick<SellerDeps['config'], 'confirmMs' | 'lateMs'>
@@ -27,6 +27,7 @@ type FollowDeps = Pick<SellerDeps, 'store' | 'chain' | 'network' | 'clock' | 'lo
 
 /** By default a day. It finds what no anchor's state shows, and evidence that could not be fetched. */
 const QUIET_TURNS = 192
+const MIN_RETRY_MS = 10_000
 
 /** A keeper is about to settle it, or its result is about to become final. */
 function isSettling({ outcome, phases, payoutWad, endsAt }: OfferRecord, nowMs: number): boolean {
@@ -39,6 +40,10 @@ const isUnchanged = (offer: OfferRecord, cover: PoolCover): boolean =>
   offer.outcome === coverOutcome(coverStatuses[cover.status] ?? 'open', cover.payoutWad) &&
   offer.payoutWad === cover.payoutWad &&
   offer.compensationAssets === cover.compensationAssets
+
+/** An earlier release wrote the record, or no store gave the evidence of a reading. */
+const isIncomplete = ({ phases }: OfferRecord): boolean =>
+  phases.some(({ terms, reading }) => !terms || reading?.lacksIndex)
 
 /** Compensation can come at any time. One query of events finds it for all closed offers. */
 async function reopenCompensated({ store, chain, network }: FollowDeps): Promise<void> {
@@ -80,6 +85,12 @@ export function createOfferFollower(
   const feedIds = new Map<Hex, Hex[]>()
   /** By offer: the answers to its `evidenceCalls` before it was last read. */
   const readWith = new Map<Hex, string>()
+  /** By offer: how often it was read again in vain. */
+  const incomplete = new Map(
+    listOffers(store)
+      .filter(isIncomplete)
+      .map(({ cover }) => [cover, 0]),
+  )
   let checkedAtMs = Number.NEGATIVE_INFINITY
 
   /** Their answers change with a new anchor, a dispute, and finality. */
@@ -104,15 +115,27 @@ export function createOfferFollower(
     const known: Workings = workings.get(id) ?? new Map()
     const partReadings = cover.partReadings.map(one => (one && known.has(one.aepId) ? null : one))
     const fresh = await readWorkings(network.manifest, { ...cover, partReadings }, error =>
-      log.warn({ cover: id, ...errorFields(error) }, 'evidence cannot be read, so texts do not say which days counted'),
+      log.warn({ cover: id, ...errorFields(error) }, 'evidence cannot be read, so statements lack the measured index'),
     )
     workings.set(id, new Map([...known, ...fresh]))
     const record = toOfferRecord(cover, workings.get(id))
     if (await hasOneSigner(network, cover.parts)) record.hasOneSigner = true
     const { number } = await headOf(chain)
     saveOffer(store, record, bookNowMs(store, clock.nowMs()), Number(number))
+    if (isIncomplete(record)) incomplete.set(id, incomplete.get(id) ?? 0)
+    else incomplete.delete(id)
     feedIds.set(id, [...new Set(cover.parts.flatMap(part => [part, ...part.fallbacks]).map(({ feedId }) => feedId))])
     doneAtMs.set(id, clock.nowMs())
+  }
+
+  /** Closed offers are completed too. The wait doubles with each try, because evidence can be lost permanently. */
+  async function complete(onError: (error: unknown) => void): Promise<void> {
+    for (const [cover, tries] of incomplete) {
+      if (!isDue(cover, Math.max(MIN_RETRY_MS, readingsMs) * 2 ** tries)) continue
+      incomplete.set(cover, tries + 1)
+      doneAtMs.set(cover, clock.nowMs())
+      await read(cover).catch(onError)
+    }
   }
 
   async function check(offer: OfferRecord, cover: PoolCover | undefined, evidence: string, head: Head): Promise<void> {
@@ -161,6 +184,7 @@ export function createOfferFollower(
     const failures: unknown[] = []
     const note = (error: unknown) => void failures.push(error)
     for (const cover of listSoldCovers(store)) if (!isKnown(cover)) await read(cover).catch(note)
+    await complete(note)
     await every('compensations', readingsMs, () => reopenCompensated(deps)).catch(note)
     await every('results', resultsMs, () => checkOpen(note)).catch(note)
     await every('catalogue', resultsMs, async () => {

@@ -3,7 +3,8 @@ import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import type { SmsLanguage } from '@nexus/kit/sms-languages'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
-import type { PhaseWords } from '../sms/cover.ts'
+import type { PhaseWords } from '../statement/phases.ts'
+import type { PayoutRule } from '../statement/rule.ts'
 
 /** What settlements have made due so far. The assets are those of all holders together. */
 export interface OfferResult {
@@ -21,6 +22,14 @@ export interface PhaseReading {
   anchoredAt: number
   /** Of the whole sum insured, before the phases are combined. */
   payoutWad: bigint
+  /** Its evidence could not be read, so the words have only what the chain records. */
+  lacksIndex?: true
+}
+
+export interface PhaseTerms {
+  /** The phase's name, index and dates. */
+  headings: Record<SmsLanguage, string>
+  rule: PayoutRule
 }
 
 export interface OfferPhase {
@@ -31,16 +40,24 @@ export interface OfferPhase {
   maxPayoutWad: bigint
   /** Null until there is one that can pay. */
   reading: PhaseReading | null
+  /** A record of an earlier release has none until the bridge has read the offer again. */
+  terms?: PhaseTerms
   words: Record<SmsLanguage, PhaseWords>
 }
 
-export interface OfferRecord extends OfferResult {
+/** What a policy's statement needs of its offer. */
+export interface StatedOffer extends OfferResult {
+  assetDecimals: number
+  assetSymbol: string
+  phases: OfferPhase[]
+  outcome: CoverOutcome
+}
+
+export interface OfferRecord extends StatedOffer {
   cover: Hex
   pool: Hex
   place: string
   asset: Address
-  assetDecimals: number
-  assetSymbol: string
   premiumPpm: number
   subsidyBps: number
   maxPayoutWad: bigint
@@ -48,10 +65,8 @@ export interface OfferRecord extends OfferResult {
   startsAt: number
   /** Exclusive. */
   endsAt: number
-  phases: OfferPhase[]
   /** One key signs for half of its gauges or more. */
   hasOneSigner?: true
-  outcome: CoverOutcome
   readAt: number
   /** Its result is in a final block. Only compensation can still be added. */
   isClosed: boolean

@@ -31,6 +31,12 @@ export function toAmount(assets: bigint, rate: TokenRate): bigint {
   return (assets * money + tokens / 2n) / tokens
 }
 
+/** Undoes `toAssetsUp`, where a base unit of the token is worth less than the currency's smallest unit. */
+export function toAmountDown(assets: bigint, rate: TokenRate): bigint {
+  const { money, tokens } = scales(rate)
+  return (assets * money) / tokens
+}
+
 export function toAssetsUp(amount: bigint, rate: TokenRate): bigint {
   const { money, tokens } = scales(rate)
   return (amount * tokens + money - 1n) / money

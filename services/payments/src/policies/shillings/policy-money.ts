@@ -1,12 +1,10 @@
-/** What is due, paid and outstanding to a policy, in its currency. Pages, texts and accounts all ask here. */
+/** A policy's orders by the book, and what they settle in the accounts. People read its statement instead. */
 import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
-import type { OfferRecord } from '../offers/records.ts'
-import { dueAssets, phasePayouts } from '../offers/shares.ts'
+import { computeDues, type Due } from '../statement/dues.ts'
 import { type PayoutState, readAccount } from './account-orders.ts'
-import { dueAmounts, type Exchanged, isNear, payoutAmount, shortAmount, sumOf } from './amounts.ts'
-import type { Holding } from './holdings.ts'
+import { type Exchanged, shortAmount, sumOf } from './amounts.ts'
 import type { PolicyKey } from './offer-rates.ts'
 
 /** With this policy's part of the amount and the tokens. */
@@ -31,11 +29,7 @@ interface Balance {
   orders: PolicyOrder[]
 }
 
-export interface MoneyLine extends Balance {
-  kind: 'phase' | 'refund' | 'compensation'
-  /** From 0. */
-  phase: number | null
-}
+export type MoneyLine = Balance & Pick<Due, 'kind' | 'phase'>
 
 export interface PolicyMoney extends Balance {
   currency: string
@@ -55,37 +49,6 @@ export interface PolicyMoney extends Balance {
   lines: MoneyLine[]
 }
 
-/** `until` is what is due with this line and all before it, at the rate of the sale. */
-function listSteps(offer: OfferRecord, sumAmount: bigint) {
-  let payoutWad = 0n
-  const steps: (Pick<MoneyLine, 'kind' | 'phase'> & { until: bigint })[] = phasePayouts(offer).map((wad, phase) => {
-    payoutWad += wad
-    return { kind: 'phase', phase, until: payoutAmount(sumAmount, payoutWad) }
-  })
-  const { refundAmount, compensationAmount, totalAmount } = dueAmounts(offer, sumAmount)
-  if (refundAmount > 0n) steps.push({ kind: 'refund', phase: null, until: totalAmount - compensationAmount })
-  if (compensationAmount > 0n) steps.push({ kind: 'compensation', phase: null, until: totalAmount })
-  return steps
-}
-
-/** An order at the day's rate rounds down, and leaves tokens for a cent or two. */
-const DUST_AMOUNT = 2n
-
-/** At the day's rate, ordered tokens are worth what their orders pay. @param amount at the rate of the sale */
-function revalue(amount: bigint, { rate, sumAmount, sumAssets }: Holding, live: readonly Exchanged[]): bigint {
-  if (rate || sumAssets === 0n) return amount
-  let [assets, settled, value] = [0n, 0n, 0n]
-  for (const order of live) {
-    assets += order.assets
-    const until = (assets * sumAmount + sumAssets / 2n) / sumAssets
-    if (amount < until - DUST_AMOUNT) return value + (order.amount * (amount - settled)) / (until - settled)
-    value += order.amount
-    settled = until
-    if (amount <= until + DUST_AMOUNT) return value
-  }
-  return value + amount - settled
-}
-
 /** The orders that pay some of the amounts between `from` and `until`, if each follows the one before. */
 function findPaying(orders: readonly PolicyOrder[], from: bigint, until: bigint): PolicyOrder[] {
   let end = 0n
@@ -96,7 +59,7 @@ function findPaying(orders: readonly PolicyOrder[], from: bigint, until: bigint)
 }
 
 /** Reads only the book, by index. */
-export function policyMoney(store: Store, { recipientId, cover }: PolicyKey): PolicyMoney {
+export function readPolicyOrders(store: Store, { recipientId, cover }: PolicyKey) {
   const account = readAccount(store, recipientId)
   const holding = account.holdings.find(one => one.cover === cover)
   const { offer, rate, currency = '', sumAmount = 0n, sumAssets = 0n } = holding ?? {}
@@ -109,34 +72,34 @@ export function policyMoney(store: Store, { recipientId, cover }: PolicyKey): Po
       }),
   )
   const { paid = [], pending = [], returned = [] } = Object.groupBy(orders, ({ state }) => state)
-  const live = [...paid, ...pending]
-  const [paidAmount, orderedAmount] = [sumOf(paid, 'amount'), sumOf(live, 'amount')]
-  const steps =
-    holding && offer
-      ? listSteps(offer, sumAmount).map(one => ({ ...one, until: revalue(one.until, holding, live) }))
-      : []
-  // The bridge can see an order before it reads the result that the order pays.
-  const dueAmount = maxOf(steps.at(-1)?.until ?? 0n, orderedAmount)
-  const unordered = dueAmount - orderedAmount
-  const short = rate ? shortAmount(live, rate) : 0n
+  const insured = { sumAmount, sumAssets, rate }
+  const dues = computeDues(insured, offer, [...paid, ...pending])
+  const waiting = dues.unorderedAmount - dues.restAmount
   const replaced = new Set(account.orders.map(({ known }) => known.order.replaces))
   for (const order of returned)
-    order.isReplaced = replaced.has(order.orderId) || (order !== orders.at(-1) && unordered - short < order.amount)
-  const queue = [...live, ...returned.filter(({ isReplaced }) => !isReplaced)]
+    order.isReplaced = replaced.has(order.orderId) || (order !== orders.at(-1) && waiting < order.amount)
+  return { insured, currency, offer, orders, dues }
+}
+
+export function policyMoney(store: Store, key: PolicyKey): PolicyMoney {
+  const { insured, currency, offer, orders, dues } = readPolicyOrders(store, key)
+  const { dueAmount, dueAssets, restAmount, isEstimate } = dues
+  const { paid = [], pending = [], returned = [] } = Object.groupBy(orders, ({ state }) => state)
+  const paidAmount = sumOf(paid, 'amount')
+  const queue = [...paid, ...pending, ...returned.filter(({ isReplaced }) => !isReplaced)]
   return {
     currency,
-    sumAmount,
-    rate: rate?.rate ?? null,
+    sumAmount: insured.sumAmount,
+    rate: insured.rate?.rate ?? null,
     isKnown: offer !== undefined,
-    isEstimate: !rate && unordered > 0n,
+    isEstimate,
     dueAmount,
     paidAmount,
     outstandingAmount: dueAmount - paidAmount,
-    pendingAmount: orderedAmount - paidAmount,
-    restAmount: rate && short > 0n && isNear(short, unordered, rate) ? unordered : minOf(short, unordered),
-    dueAssets: offer ? dueAssets(offer, sumAssets).totalAssets : 0n,
-    lines: steps.map(({ kind, phase, until }, n) => {
-      const from = steps[n - 1]?.until ?? 0n
+    pendingAmount: sumOf(pending, 'amount'),
+    restAmount,
+    dueAssets,
+    lines: dues.lines.map(({ kind, phase, from, until }) => {
       const settled = maxOf(0n, minOf(paidAmount, until) - from)
       return {
         kind,

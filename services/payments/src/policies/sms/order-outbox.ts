@@ -6,7 +6,7 @@ import { openStore, type Store } from '@nexus/runtime/sqlite'
 import type { SmsEvent } from '../../formats/sms/text.ts'
 import { isNew, outboxMigrations, type SmsState, sendAll } from '../../store/outbox.ts'
 
-export const orderTextId = (orderId: string, event: SmsEvent): string => `${orderId}:${event}`
+export const orderTextId = (orderId: string, event: SmsEvent | 'unconfirmed'): string => `${orderId}:${event}`
 
 const outboxFile = (keyFile: string): string => path.join(path.dirname(keyFile), 'sms.db')
 

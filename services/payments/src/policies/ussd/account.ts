@@ -3,14 +3,13 @@
 import type { Voice } from '../../formats/sms/phrases.ts'
 import { openOtherBooks } from '../../people/other-books/open.ts'
 import { applicationsOf } from '../applications.ts'
-import { readPayout } from '../farmer/payouts.ts'
-import { phaseSentences, standingText } from '../farmer/sentence.ts'
+import { standingText } from '../farmer/sentence.ts'
 import { applicationStanding, type Fact, isCurrent, payoutFact, readStanding, refundFacts } from '../farmer/standing.ts'
-import { findOffer } from '../offers/records.ts'
 import { getPolicy, type Policy, policiesOf } from '../policies.ts'
 import type { SellerDeps } from '../premiums/deps.ts'
 import { policySales } from '../premiums/sales.ts'
-import { policyMoney } from '../shillings/policy-money.ts'
+import { type BookStatement, readStatement } from '../statement/from-book.ts'
+import { phaseSentences, sumSentence } from '../statement/words.ts'
 import { choose, type Dialogue } from './screens.ts'
 
 type AccountDeps = Pick<SellerDeps, 'store' | 'buyers' | 'config' | 'clock'>
@@ -33,6 +32,11 @@ export const findAllPolicies = (deps: AccountDeps, phone: string): Policy[] =>
 function inBookOf(deps: AccountDeps, { number, recipientId }: Policy): AccountDeps {
   const other = openOtherBooks(deps.buyers).find(({ store }) => getPolicy(store, number)?.recipientId === recipientId)
   return other ? { ...deps, store: other.store, buyers: other.buyers } : deps
+}
+
+function readOwnStatement(deps: AccountDeps, policy: Policy): BookStatement {
+  const { store, buyers, clock } = inBookOf(deps, policy)
+  return readStatement({ store, vault: buyers }, policy, clock.nowMs())
 }
 
 /** Asks only if there are several. */
@@ -58,11 +62,12 @@ export async function* showCover(deps: AccountDeps, voice: Voice, phone: string)
       ({ person, reason }) => reason === 'other-person' || !isInsured(policiesOf(store, person)),
     )
   const policy = yield* choosePolicy(voice, policies)
-  const offer = policy?.status === 'insured' && findOffer(inBookOf(deps, policy).store, policy.cover)
+  const statement = policy?.status === 'insured' && readOwnStatement(deps, policy).statement
   const lines = [
     refused && standingText(voice, applicationStanding(refused), config.sms.ask),
     policy && showStanding(inBookOf(deps, policy), voice, policy),
-    offer && phaseSentences(voice, offer).join(' '),
+    statement && statement.dueAmount > 0n && sumSentence(voice, statement),
+    statement && phaseSentences(voice, statement).join(' '),
   ]
   return lines.filter(Boolean).join('\n') || voice.say('noCover')
 }
@@ -72,12 +77,12 @@ export function showPayments(deps: AccountDeps, voice: Voice, policy: Policy | u
   const { store, config } = inBookOf(deps, policy)
   const { name, currency } = policy
   const say = (fact: Fact) => standingText(voice, { name, currency, facts: [fact] }, config.sms.ask)
-  const { orders, restAmount } = policyMoney(store, policy)
+  const { statement, payouts: orders } = readOwnStatement(deps, policy)
   const payouts = orders
     .filter(({ isReplaced }) => !isReplaced)
-    .map(order => payoutFact(readPayout(store, order)))
+    .map(payoutFact)
     .reverse()
-  if (restAmount > 0n) payouts.push({ kind: 'rest', amount: restAmount })
+  if (statement?.restAmount) payouts.push({ kind: 'rest', amount: statement.restAmount })
   const premiums = policySales(store, policy.number)
     .filter(({ paidAmount }) => paidAmount > 0n)
     .map(sale =>

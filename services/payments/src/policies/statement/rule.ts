@@ -1,0 +1,106 @@
+/** A phase's rule of payout as a few steps, and in words: in per cent before a sale, and in her own money after it. */
+import type { Formula } from '@nexus/cover/terms/formula'
+import { payoutSteps } from '@nexus/cover/terms/payout-steps'
+import { type Trigger, triggerOf } from '@nexus/cover/terms/threshold'
+import { partsOf } from '@nexus/cover/terms/trigger'
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import type { Voice } from '../../formats/sms/phrases.ts'
+import { localMoney } from '../../formats/sms/text.ts'
+import { payoutAmount } from '../shillings/amounts.ts'
+
+export interface Curve {
+  formula: Formula
+  unit: string
+}
+
+interface RuleStep {
+  /** The index, as a decimal number. */
+  value: string
+  /** The part of the whole sum insured that this index pays. */
+  payoutWad: bigint
+  /** The payout jumps here and then stays level. Any other step is a point of a slope. */
+  isJump: boolean
+}
+
+export interface PayoutRule {
+  kind: Trigger['kind']
+  unit: string
+  /** Unless the kind is `other`, the first step is the trigger, and the rest lead away from it. */
+  steps: RuleStep[]
+}
+
+/** A sum insured that is promised in her currency. */
+export interface OwnSum {
+  sumAmount: bigint
+  currency: string
+}
+
+/** Of a longer table, a phone gets the first and the last step. Her schedule has all. */
+export const MAX_PHONE_STEPS = 6
+
+const paysLow = (kind: Trigger['kind']): boolean => kind === 'below' || kind === 'up-to'
+
+export const toDecimal = ({ formula }: Curve, x: bigint): string => trimDecimal(unscaleDecimal(x, formula.xDecimals))
+
+function listPoints(formula: Formula, trigger: Trigger): { x: bigint; wad: bigint; isJump: boolean }[] {
+  if (trigger.kind === 'other')
+    return payoutSteps(formula).flatMap(({ from, to, payoutWad }) =>
+      [...new Set([from, to])].flatMap(x => (x === null ? [] : { x, wad: payoutWad, isJump: false })),
+    )
+  const parts = partsOf(formula).filter(({ first, last }) => first + last > 0n)
+  const outwards = paysLow(trigger.kind)
+    ? parts.toReversed().map(({ from, to, first, last }) => ({ from: to, to: from, first: last, last: first }))
+    : parts
+  const points: ReturnType<typeof listPoints> = []
+  for (const { from = trigger.x, to = from, first, last } of outwards) {
+    const before = points.at(-1)
+    const isLevel = first === last
+    if (before?.wad !== first || (!isLevel && before.x !== from))
+      points.push({ x: before ? from : trigger.x, wad: first, isJump: isLevel })
+    if (!isLevel) points.push({ x: to, wad: last, isJump: false })
+  }
+  return points
+}
+
+/** @param ofWhole turns the curve's payout into a part of the whole sum insured */
+export function toRule(curve: Curve, ofWhole: (wad: bigint) => bigint): PayoutRule {
+  const trigger = triggerOf(curve.formula)
+  const steps = listPoints(curve.formula, trigger).map(({ x, wad, isJump }) => ({
+    value: toDecimal(curve, x),
+    payoutWad: ofWhole(wad),
+    isJump,
+  }))
+  return { kind: trigger.kind, unit: curve.unit, steps }
+}
+
+export function indexText(voice: Voice, decimal: string, unit: string): string {
+  const value = localMoney(voice.language, decimal)
+  return unit === 'days' ? voice.say('days', { value }) : `${value} ${unit === 'percent' ? '%' : unit}`.trim()
+}
+
+const BASIS_POINT_WAD = 10n ** 14n
+
+/** An amount is rounded down, as her payout is. A percentage is rounded to two decimals, half up. */
+export function shareText(voice: Voice, payoutWad: bigint, own?: OwnSum): string {
+  if (own) return voice.money(payoutAmount(own.sumAmount, payoutWad), own.currency)
+  const percent = trimDecimal(unscaleDecimal((payoutWad + BASIS_POINT_WAD / 2n) / BASIS_POINT_WAD, 2))
+  return `${localMoney(voice.language, percent)}%`
+}
+
+/** Gives a text such as "pays at 11 days or more (3,500 XOF), 15,000 XOF at 15 days or more". */
+export function ruleText(voice: Voice, { kind, unit, steps }: PayoutRule, own?: OwnSum, maxSteps = Infinity): string {
+  function stepText({ value, payoutWad, isJump }: RuleStep): string {
+    const at = { value: indexText(voice, value, unit) }
+    return voice.say('amountAt', {
+      money: shareText(voice, payoutWad, own),
+      value: isJump ? voice.say(paysLow(kind) ? 'orLess' : 'orMore', at) : at.value,
+    })
+  }
+  const [first, ...more] = steps
+  if (kind === 'other' || !first) return steps.map(stepText).join(', ')
+  const start = voice.say(kind, { value: indexText(voice, first.value, unit) })
+  const share = shareText(voice, first.payoutWad, own)
+  const needsShare = first.payoutWad > 0n && (more.length > 0 || share !== '100%')
+  const shown = steps.length > maxSteps ? more.slice(-1) : more
+  return [needsShare ? `${start} (${share})` : start, ...shown.map(stepText)].join(', ')
+}

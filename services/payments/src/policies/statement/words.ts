@@ -1,0 +1,85 @@
+/** A statement in her language: as sentences for a phone, and as rows for a page or a terminal. It also runs in browsers. */
+import type { Voice } from '../../formats/sms/phrases.ts'
+import { factSentences } from '../farmer/sentence.ts'
+import type { OfferPhase, PhaseTerms } from '../offers/records.ts'
+import { MAX_PHONE_STEPS, type OwnSum, ruleText } from './rule.ts'
+import type { Statement, StatementLine } from './statement.ts'
+
+/** Without a published rate she is promised no amount, so her rules stay in per cent. */
+export const ownSum = ({ rate, sumAmount, currency }: OwnSum & Pick<Statement, 'rate'>): OwnSum | undefined =>
+  rate === null ? undefined : { sumAmount, currency }
+
+/** Gives one sentence with a phase's index, dates and rule. */
+export const termsText = (voice: Voice, { headings, rule }: PhaseTerms, own?: OwnSum, maxSteps?: number): string =>
+  `${headings[voice.language]}: ${ruleText(voice, rule, own, maxSteps)}.`
+
+/** Gives each phase's rule and final index. Her amount for it follows, unless that is her whole payout. */
+export function phaseSentences(voice: Voice, statement: Statement, isShown = (_: OfferPhase) => true): string[] {
+  const { lines, currency } = statement
+  const own = ownSum(statement)
+  return lines.flatMap(({ phase, amount }) => {
+    if (!phase || !isShown(phase)) return []
+    const { trigger, measured } = phase.words[voice.language]
+    const hasAmount = own && amount !== null && lines.length > 1
+    const sentences = [
+      phase.terms ? termsText(voice, phase.terms, own, MAX_PHONE_STEPS) : trigger,
+      measured,
+      hasAmount && voice.say('phaseAmount', { money: voice.money(amount, currency) }),
+    ]
+    return sentences.filter(Boolean).join(' ')
+  })
+}
+
+export const sumSentence = ({ say, money }: Voice, { rate, sumAmount, currency }: Statement): string =>
+  rate === null ? '' : `${say('sumInsured')}: ${money(sumAmount, currency)}.`
+
+/** A field is empty where it does not apply, or is not known yet. */
+export type LineWords = Record<'name' | 'index' | 'rule' | 'amount', string>
+
+export function lineWords(voice: Voice, statement: Statement, { kind, phase, amount }: StatementLine): LineWords {
+  const money = amount === null ? '' : voice.money(amount, statement.currency)
+  if (!phase)
+    return { name: voice.say(kind === 'refund' ? 'premiumBack' : 'compensation'), index: '', rule: '', amount: money }
+  const { name, value, rule } = phase.words[voice.language]
+  return {
+    name,
+    index: value,
+    rule: phase.terms ? ruleText(voice, phase.terms.rule, ownSum(statement)) : rule,
+    amount: money,
+  }
+}
+
+export interface StatementRow {
+  name: string
+  amount: string
+  /** The sentences that explain the amount. */
+  notes: string[]
+}
+
+function lineRow(voice: Voice, statement: Statement, line: StatementLine): StatementRow {
+  const { name, index, rule, amount } = lineWords(voice, statement, line)
+  const notes = [
+    index && voice.say('measured', { value: index }),
+    rule && `${rule.charAt(0).toUpperCase()}${rule.slice(1)}.`,
+    amount ? '' : voice.say('notFinal'),
+  ]
+  return { name, amount, notes: notes.filter(Boolean) }
+}
+
+/** @param ask the number that she can call. A public statement has none, and gives no advice */
+export function statementRows(voice: Voice, statement: Statement, ask = ''): StatementRow[] {
+  const { currency, owed } = statement
+  const total = (name: 'sumInsured' | 'dueSoFar' | 'paid' | 'stillOwed', amount: bigint, notes: string[] = []) => ({
+    name: voice.say(name),
+    amount: voice.money(amount, currency),
+    notes,
+  })
+  const why = owed.flatMap(fact => factSentences(voice, fact, { name: '', currency }, ask))
+  return [
+    total('sumInsured', statement.sumAmount),
+    ...statement.lines.map(line => lineRow(voice, statement, line)),
+    total('dueSoFar', statement.dueAmount),
+    total('paid', statement.paidAmount),
+    total('stillOwed', statement.owedAmount, why),
+  ]
+}
