@@ -6,6 +6,7 @@ import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
 import { Picture } from '../pictures/picture.tsx'
+import { useMeasured } from '../statement/measured.ts'
 import { Facts } from '../ui/lists.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
@@ -34,9 +35,16 @@ export const progressText = (
   })
 
 /** The index, its value so far, and what that pays. */
-export function PartView({ part: { terms, formula, feed, reading } }: { part: Part }) {
+export function PartView({
+  part: { terms, formula, feed, reading },
+  shareWad,
+}: {
+  part: Part
+  shareWad?: bigint | undefined
+}) {
   const words = useWords()
   const { say, locale } = words
+  const value = useMeasured(reading?.isWhole ? reading.aepId : undefined, feed, reading?.value ?? 0n)
   const last =
     reading &&
     say('cover.reading-of', {
@@ -46,13 +54,19 @@ export function PartView({ part: { terms, formula, feed, reading } }: { part: Pa
   return (
     <section className="measured">
       <h2>
-        {indexName(words, feed)}{' '}
-        <strong>{reading ? indexValue(words, feed, reading.value) : say('cover.not-measured')}</strong>
+        {indexName(words, feed)} <strong>{reading ? indexValue(words, feed, value) : say('cover.not-measured')}</strong>
       </h2>
       {reading && !reading.isWhole && <p>{progressText(words, terms, reading)}</p>}
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <Picture feed={feed} season={terms} formula={formula} aepId={reading?.aepId} />
-      <Scale feed={feed} formula={formula} value={reading?.value ?? null} isResult={reading?.isWhole ?? false} />
+      <Scale
+        feed={feed}
+        formula={formula}
+        value={reading && value}
+        shareWad={shareWad}
+        isRecorded={value === reading?.value}
+        isResult={reading?.isWhole ?? false}
+      />
       <Facts
         rows={[
           [say('cover.covers'), formats.period(locale, terms.from, terms.to)],

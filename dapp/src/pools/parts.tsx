@@ -1,4 +1,5 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
+import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { PartView } from '../cover/part.tsx'
 import { Card } from '../ui/layout.tsx'
 import '../pictures/pictures.css'
@@ -13,7 +14,7 @@ export const toPart = ({ windowStartsAt, windowEndsAt, formula, reading }: Measu
 })
 
 /** What each part has measured. Before that, only an earthquake cover has something to show: its map. */
-export function Parts({ cover: { parts, partReadings } }: { cover: CoverDescription }) {
+export function Parts({ cover: { parts, partReadings, basket } }: { cover: CoverDescription }) {
   return parts.map((part, n) => {
     const reading = partReadings[n] ?? null
     const feed = part.untrusted?.feed
@@ -21,7 +22,10 @@ export function Parts({ cover: { parts, partReadings } }: { cover: CoverDescript
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and keep their order
       <Card key={n}>
-        <PartView part={{ ...toPart({ ...part, reading }), feed }} />
+        <PartView
+          part={{ ...toPart({ ...part, reading }), feed }}
+          shareWad={basket ? (part.limit * WAD) / basket.limit : WAD}
+        />
       </Card>
     )
   })

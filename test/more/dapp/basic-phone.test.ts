@@ -22,6 +22,7 @@ import { eventually } from '../../support/process.ts'
 const SECRET = 'a-secret-address-of-the-test'
 const [FARMER, MEMBER, MISTYPED, CORRECTED] = ['254712345650', '254712000150', '254712000250', '254712000350']
 const TRIGGER = 'Rain in the driest 10 days, 1 Feb to 10 Feb 2018: pays below 20 mm, 100% at 0 mm.'
+const OWN_TRIGGER = TRIGGER.replace('100%', '10,000 KES')
 
 describe('a farmer with a basic phone', () => {
   let world: RecordsWorld
@@ -141,7 +142,7 @@ describe('a farmer with a basic phone', () => {
       'END Enter your mobile money PIN when your phone asks. An SMS confirms your cover.',
     ])
     expect(await textTo(FARMER, 'you paid 500 KES'))
-      .to.include(TRIGGER)
+      .to.include(OWN_TRIGGER)
       .and.not.include('http')
     policy = /Policy P\d{10}/.exec(await textTo(FARMER, 'you paid'))?.[0]
     expect((await dial(FARMER, '1', '1')).slice(1)).to.deep.equal([
@@ -208,7 +209,7 @@ describe('a farmer with a basic phone', () => {
     await world.act(accounts.keeper, 'pool', 'settle', maize)
     await world.act(accounts.keeper, 'pool', 'withdraw', poolId, '--account', `${(await purchases(maize))[0]?.holder}`)
     expect(await textTo(FARMER, 'Measured')).to.equal(
-      `7,500 KES is due to you, and will come to your phone. Shamba, ${policy}: Maize. ${TRIGGER} Measured: 5 mm. Questions: 0800 720 600`,
+      `7,500 KES is due to you, and will come to your phone. Shamba, ${policy}: Maize. Sum insured: 10,000 KES. ${OWN_TRIGGER} Measured: 5 mm. Questions: 0800 720 600`,
     )
 
     shop.write('desk.json', { payouts: { bridge: 'bridge.json', wholeUnits: true } })

@@ -14,7 +14,7 @@ const ENTER_PIN = 'Enter your mobile money PIN when your phone asks. An SMS conf
 
 const describeTerms = (year: number) =>
   [
-    `Sowing - Dry spell: most days in a row with rain below 2.5 mm, 15 Mar to 20 Apr ${year}: pays at 14 days or more, 40% at 20 days.`,
+    `Sowing - Dry spell: most days in a row with rain below 2.5 mm, 15 Mar to 20 Apr ${year}: pays at 14 days or more (20%), 40% at 20 days or more.`,
     `Flowering - Drought: total rain, 21 Apr to 31 May ${year}: pays below 150 mm, 80% at 50 mm.`,
     `Harvest - Excess rain: highest total rain in any 3 days in a row, 1 Jul to 31 Jul ${year}: pays at 90 mm or more (40%).`,
     'A measurement decides, not your loss.',

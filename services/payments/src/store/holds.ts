@@ -15,6 +15,7 @@ const FIRST_PAUSE_MS = 250
 /** A member asks its provider once a minute. */
 const MAX_PAUSE_MS = 60_000
 
+/** A lasting denial stands when the committee falls silent, which confirms nothing. */
 export function holdOrders(store: Store, orderIds: Iterable<Hex>, reason: HoldReason, nowMs: number): void {
   store.atomically(() => {
     for (const orderId of orderIds) {
@@ -23,12 +24,15 @@ export function holdOrders(store: Store, orderIds: Iterable<Hex>, reason: HoldRe
       const dueMs = nowMs + Math.ceil(Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 1.25 ** tries))
       store.run(
         `INSERT INTO held_orders (order_id, reason, since_ms, due_ms, tries) VALUES (?, ?, ?, ?, ?)
-         ON CONFLICT (order_id) DO UPDATE SET reason = excluded.reason, due_ms = excluded.due_ms, tries = excluded.tries`,
+         ON CONFLICT (order_id) DO UPDATE SET due_ms = excluded.due_ms, tries = excluded.tries,
+         reason = CASE WHEN excluded.reason = 'silent' AND held_orders.reason = 'denied' AND held_orders.since_ms <= ?
+           THEN 'denied' ELSE excluded.reason END`,
         orderId,
         reason,
         nowMs,
         dueMs,
         tries + 1,
+        nowMs - DENIED_MS,
       )
     }
   })

@@ -10,7 +10,11 @@ import type { ChainReader } from './reader.ts'
  * @param manifest lets all queries share one cached scan
  * @throws NexusError `rpc-unreachable`, exit 75
  */
-export async function openChain(rpcUrl: string, firstBlock = 0n, manifest?: Manifest): Promise<ChainReader> {
+export async function openChain(
+  rpcUrl: string,
+  firstBlock = 0n,
+  manifest?: Manifest,
+): Promise<ChainReader & { client: PublicClient }> {
   const client = createPublicClient({ transport: commandEndpoint(rpcUrl, manifest) }) as PublicClient // no chain definition: any chain will do
   const ask = async <T>(what: string, read: () => Promise<T>): Promise<T> => {
     try {

@@ -4,17 +4,23 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { serveSite } from '@nexus/deploy/site/serve'
 import type { MemberConfig } from '@nexus/payments/formats/config/bridge'
+import { listAlarms } from '@nexus/runtime/alarms'
 import { systemClock } from '@nexus/runtime/clock'
+import { silentLog } from '@nexus/runtime/log'
 import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
 import { type Hex, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { lower } from '../../../../services/cover/src/runs/bytes.ts'
 import { buildMembers } from '../../../../services/cover/src/runs/formats.ts'
 import { type ListSource, loadList } from '../../../../services/cover/src/runs/list.ts'
 import { readLists } from '../../../../services/cover/src/runs/stores.ts'
 import { openDiskCache } from '../../../../services/payments/src/payouts/list-store/disk-cache.ts'
 import { listMessage } from '../../../../services/payments/src/payouts/list-store/protocol.ts'
-import { uploadList } from '../../../../services/payments/src/payouts/list-store/upload.ts'
+import { createRateSender } from '../../../../services/payments/src/payouts/list-store/send-rates.ts'
+import { uploadList, uploadRate } from '../../../../services/payments/src/payouts/list-store/upload.ts'
+import { type OfferRate, rateMessage } from '../../../../services/payments/src/policies/shillings/offer-rates.ts'
+import { fetchRates, ratePath } from '../../../../services/payments/src/policies/shillings/rate-file.ts'
 import { startListStore } from '../../../support/list-stores.ts'
 import { startPostgres } from '../../../support/postgres.ts'
 import { eventually } from '../../../support/process.ts'
@@ -157,6 +163,75 @@ describe("the operators' stores of lists", () => {
     }
     await member.stop()
     await expectWhole((await start(1, { publish }, 'empty.db')).lists)
+  })
+
+  async function signRate(rate: string, seller = publisher, chainId = 1): Promise<OfferRate> {
+    const token = { asset: domain.registry, symbol: 'USDC', decimals: 6 }
+    const terms = {
+      ...token,
+      chainId,
+      cover: word(7),
+      rate,
+      currency: 'XOF',
+      reference: 1,
+      fixedAt: '2027-10-01',
+      exceptions: word(0),
+      seller: lower(seller.address),
+    }
+    return { ...terms, signature: await seller.signMessage({ message: rateMessage(terms) }) }
+  }
+  function sendRate({ url }: { url: string }, rate: OfferRate, account = publisher) {
+    const transport = httpTransport()
+    const deps = { transport, domain, account, members: [url], committee: { ...committee, quorum: 1 } }
+    return uploadRate(deps, rate).finally(transport.close)
+  }
+
+  it('keeps the first rate of each seller and cover, also after it has lost its database, and no forged one', async () => {
+    const { url } = await startSite()
+    const publish = { publicUrl: url, folder: at('site') }
+    const member = await start(1, { publish })
+    const [first, second] = [await signRate('605.5'), await signRate('550')]
+    for (const wrong of [{ ...first, rate: '550' }, await signRate('550', publisher, 2)])
+      expect(await refusal(sendRate(member, wrong))).to.include('that its seller has signed')
+    expect(await refusal(sendRate(member, first, stranger))).to.include('may not store')
+    for (const rate of [await signRate('1', stranger), first, first]) await sendRate(member, rate)
+    await eventually('the public copy', async () => (await fetchRates([url], first))[0])
+    for (const one of [member, await start(1, { publish }, 'empty.db')]) {
+      expect(await refusal(sendRate(one, second))).to.include('the first one stands')
+      expect(await fetchRates([one.url], first)).to.deep.equal([first])
+      expect(one.held()).to.deep.equal([])
+    }
+    for (const forged of [
+      { ...first, rate: '550' },
+      await signRate('550', stranger),
+      await signRate('550', publisher, 2),
+    ]) {
+      writeFileSync(at('site', ratePath(first)), JSON.stringify(forged))
+      expect(await fetchRates([url, member.url], first)).to.deep.equal([first])
+    }
+  })
+
+  it("gets the rate of a cover that was sold earlier, under the seller's former and present key", async () => {
+    const sold = await signRate('605.5', stranger)
+    const publishers: Hex[] = []
+    const member = await start(1, { publishers })
+    const pass = createRateSender({
+      account: publisher,
+      listRates: () => [sold],
+      upload: rate => sendRate(member, rate),
+      clock: { nowMs: () => nowMs },
+      log: silentLog,
+    })
+    async function isAlarmedAnHourLater(): Promise<boolean> {
+      nowMs += 3_600_000
+      await pass()
+      return listAlarms().some(({ code }) => code === 'offer-rate-not-stored')
+    }
+    expect([await isAlarmedAnHourLater(), await isAlarmedAnHourLater()]).to.deep.equal([false, true])
+    publishers.push(publisher.address)
+    expect(await isAlarmedAnHourLater()).to.equal(false)
+    for (const rate of [sold, await signRate('605.5')])
+      expect(await fetchRates([member.url], rate)).to.deep.equal([rate])
   })
 
   it('keeps, limits and publishes lists with PostgreSQL (deep)', async () => {

@@ -9,11 +9,14 @@ import { appendVersion } from '../../../../services/payments/src/people/payees/l
 import { REGISTER, toScreenable } from '../../../../services/payments/src/people/register/checks.ts'
 import { keepAnswer, keepCheck } from '../../../../services/payments/src/people/sanctions/records.ts'
 import { revokeSales } from '../../../../services/payments/src/policies/cancel.ts'
+import { saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
 import { adoptOrderOutbox, openOrderOutbox } from '../../../../services/payments/src/policies/sms/order-outbox.ts'
+import { bookNowMs } from '../../../../services/payments/src/store/calendar.ts'
+import { hear } from '../../../../services/payments/src/store/heard.ts'
 import { holdOrders, releaseOrders } from '../../../../services/payments/src/store/holds.ts'
 import { applyEvent } from '../../../../services/payments/src/store/orders.ts'
 import { cents, type Farmers, openFarmers, phoneOf } from './farmer-world.ts'
-import { offerPhase } from './offer-record.ts'
+import { offerPhase, offerRecord } from './offer-record.ts'
 
 const DROUGHT = { payoutWad: (WAD * 4n) / 10n, outcome: 'payout' } as const
 const TRIGGER = 'Rain, 15 Mar to 14 Apr 2027: pays below 100 mm, 100% at 0 mm.'
@@ -251,6 +254,47 @@ describe('what a farmer is told', () => {
       expect(await only()).to.match(/^2,000 KES was paid/)
     })
 
+    it('gives one account of a denied payout at each moment, and corrects her text each time that it turns out false', async () => {
+      const { store } = world
+      const farmer = await afterDrought()
+      const orderId = farmer.pay(2_000)
+      await world.texts()
+      const clerk = await world.desk.logIn('Olive', 'officer')
+      const page = async () => (await clerk.get(`/farmers/${farmer.policy}`)).body.replace(/(<[^>]*>|\s)+/g, ' ')
+      holdOrders(store, [orderId], 'denied', Date.now())
+      expect(await page()).to.match(/Read out 2,000 KES was paid.* Paid 2,000 KES Still owed 0 KES/)
+      expect(await world.texts()).to.deep.equal([])
+      releaseOrders(store, [orderId])
+      for (const _ of ['once', 'again']) {
+        holdOrders(store, [orderId], 'denied', Date.now() - 3_600_000)
+        expect(await only()).to.match(/^2,000 KES was sent to you, and we are checking.* This corrects our earlier/)
+        expect(await page()).to.match(/Read out 2,000 KES was sent.* Paid 0 KES .*Still owed 2,000 KES/)
+        holdOrders(store, [orderId], 'silent', Date.now())
+        expect(await world.texts()).to.deep.equal([])
+        expect(await world.dial(1, '2')).to.match(/^2,000 KES was sent to you, and we are checking/)
+        releaseOrders(store, [orderId])
+        expect(await only()).to.match(/^2,000 KES was paid/)
+      }
+      hear(store, `N${Number(orderId)}`, { source: 'later', said: 'returned', reason: '', day: '2027-04-21' })
+      expect(await only()).to.match(/^2,000 KES did not reach you.* This corrects our earlier/)
+      applyEvent(store, 'OrderReturned', orderId, 0)
+      expect(await world.texts()).to.deep.equal([])
+    })
+
+    it('corrects a payout that the chain has taken back, unless that was only for a moment', async () => {
+      await afterDrought()
+      await only()
+      const keep = (offer: object) => saveOffer(world.store, offerRecord(offer), bookNowMs(world.store, Date.now()))
+      for (const offer of [{}, DROUGHT, {}]) {
+        keep(offer)
+        expect(await world.texts()).to.deep.equal([])
+      }
+      world.moveTo('2027-04-21')
+      expect(await only()).to.include('The result is not final yet. This corrects our earlier message.')
+      keep(DROUGHT)
+      expect(await only()).to.match(/^2,000 KES is due to you/)
+    })
+
     it("gives her the code of her line's receipt, within one SMS", async () => {
       const farmer = await afterDrought()
       await only()
@@ -283,7 +327,8 @@ describe('what a farmer is told', () => {
         return all(sql, ...values)
       }
       await world.texts()
-      expect(plans.map(plan => plan.includes('fiat_orders_told (told=?'))).to.deep.equal([true, true])
+      const indexes = plans.map(plan => /^SEARCH fiat_orders .*\((told|order_id)=\?/.exec(plan)?.[1])
+      expect(indexes).to.deep.equal(['told', 'told', 'order_id'])
       applyEvent(store, 'OrderReturned', orderId, 0)
       expect(await only()).to.match(/^2,000 KES did not reach you/)
     })

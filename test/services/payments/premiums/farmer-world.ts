@@ -6,6 +6,7 @@ import { expect } from 'chai'
 import { type Hex, stringToHex, toHex, zeroHash } from 'viem'
 import type { Programme } from '../../../../services/payments/src/desk/programme-settings.ts'
 import { defaultSettings } from '../../../../services/payments/src/desk/settings.ts'
+import { currencyDecimals } from '../../../../services/payments/src/formats/currency.ts'
 import { bookVault } from '../../../../services/payments/src/people/vault/book-vault.ts'
 import { openBook } from '../../../../services/payments/src/people/vault/set-up-book.ts'
 import type { VaultEntry } from '../../../../services/payments/src/people/vault/types.ts'
@@ -40,16 +41,18 @@ import { openDesk } from '../desk-world.ts'
 import { programme } from '../programme-world.ts'
 import { offerRecord } from './offer-record.ts'
 
-const { cover, asset } = offerRecord()
+const { asset } = offerRecord()
+const KENYA = { currency: 'KES', rate: '125', cover: offerRecord().cover, firstDay: '2027-02-01' }
 const SMS = { seller: 'Shamba', ask: '0800 720 600', language: 'en' } as const
 const REFERENCE = 7
 export const cents = (shillings: number) => BigInt(shillings * 100)
-/** At 125 KES. */
-const tokens = (shillings: number) => BigInt(shillings * 8_000)
 export const phoneOf = (member: number) => `+2547120000${`${member}`.padStart(2, '0')}`
 
 /** A real, encrypted book with its desk, menu and texts. The test writes the facts that the bridge would. */
-export function openFarmers(databaseUrl?: string) {
+export function openFarmers(databaseUrl?: string, sold = KENYA) {
+  const { currency, cover } = sold
+  const units = (money: number) => BigInt(Math.round(money * 10 ** currencyDecimals(currency)))
+  const tokens = (money: number) => BigInt(Math.ceil((money * 1e6) / Number(sold.rate)))
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-farmers-'))
   const files = { folder: path.join(folder, 'payees'), keyFile: path.join(folder, 'payees.key') }
   createVaultKey(files.keyFile)
@@ -61,7 +64,7 @@ export function openFarmers(databaseUrl?: string) {
     ({
       bridge: { vault: files },
       premiums: { sms: SMS, offers: [{ cover }] },
-      template: { country: 'KE', currency: 'KES' },
+      template: { country: 'KE', currency },
     }) as Programme // all that the pages read
   const payouts = { openVault: () => vault, hasAccount: false, connect: () => expect.fail('a page asked the chain') }
   const desk = openDesk(store, { ...defaultSettings(), readProgramme, payouts })
@@ -72,10 +75,10 @@ export function openFarmers(databaseUrl?: string) {
   function moveTo(day: string, offer?: Partial<OfferRecord>): void {
     today = day
     noteChainTime(store, Date.parse(`${day}T12:00:00Z`) / 1_000)
-    if (offer) saveOffer(store, offerRecord(offer), Date.parse(day))
+    if (offer) saveOffer(store, offerRecord({ cover, ...offer }), Date.parse(day))
   }
-  moveTo('2027-02-01', {})
-  const rate = { rate: '125', currency: 'KES', decimals: 6, symbol: 'USDC', reference: REFERENCE, fixedAt: '' }
+  moveTo(sold.firstDay, {})
+  const rate = { rate: sold.rate, currency, decimals: 6, symbol: 'USDC', reference: REFERENCE, fixedAt: '' }
   const publishRate = () =>
     saveOfferRate(store, { ...rate, chainId: 1, cover, asset, seller: asset, exceptions: '0x', signature: '0x' })
 
@@ -118,15 +121,15 @@ export function openFarmers(databaseUrl?: string) {
             phoneKey: '0x',
           },
           ...{
-            sumAmount: cents(shillings),
+            sumAmount: units(shillings),
             sumAssets: tokens(shillings),
-            totalAmount: cents(shillings) + (known?.sumAmount ?? 0n),
+            totalAmount: units(shillings) + (known?.sumAmount ?? 0n),
           },
           ...{
-            priceAmount: cents(shillings / 20),
+            priceAmount: units(shillings / 20),
             priceAssets: tokens(shillings / 20),
             paidAmount: 0n,
-            currency: 'KES',
+            currency,
           },
           network: 'MPESA_KEN',
           name: 'Maize',
@@ -152,16 +155,23 @@ export function openFarmers(databaseUrl?: string) {
       buy(shillings: number) {
         farmer
           .ask(shillings)
-          .step({ state: 'covered', purchase: 'call', paidAmount: cents(shillings / 20), receipt: 'SB12PREM' })
+          .step({ state: 'covered', purchase: 'call', paidAmount: units(shillings / 20), receipt: 'SB12PREM' })
         return farmer
       },
       /** Orders tokens that were worth `promised` at the sale, and lets the provider answer. */
-      pay(shillings: number, { promised = shillings, failure = '', replaces = zeroHash as Hex } = {}): Hex {
+      pay(
+        shillings: number,
+        { promised = shillings, assets = 0n, failure = '', replaces = zeroHash as Hex } = {},
+      ): Hex {
         const orderId = toHex(++count, { size: 32 })
         const paymentId = `N${count}`
         const since = Date.parse(today) / 1_000
         const answerBy = since + 21 * 86_400 - (findOfferRate(store, cover)?.reference ?? 0)
-        const money = { assets: tokens(promised) || 1n, amount: cents(shillings), currency: stringToHex('KES') }
+        const money = {
+          assets: assets || tokens(promised) || 1n,
+          amount: units(shillings),
+          currency: stringToHex(currency),
+        }
         const order = {
           ...money,
           recipientId,

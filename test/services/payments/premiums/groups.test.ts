@@ -71,6 +71,10 @@ describe('covers that are sold in groups (long)', () => {
       for (const n of [1, 2, 3, 4, 9]) expect(s.shop.movesOn(phoneOf(n))).to.deep.equal([-5_000])
     }
     await check()
+    const rateFile = `${world.stores.urls[0]}/rates/${seller.address.toLowerCase()}-${maize}.json`
+    expect(
+      await eventually('the stored rate', async () => JSON.parse(await (await fetch(rateFile)).text()).rate),
+    ).to.equal('125')
 
     await restore()
     await s.reach('covered', 1)

@@ -434,7 +434,7 @@ describe('premiums by mobile money (long)', () => {
       await alarm('premium-texts')
       shop.gateway.account.hasCredit = true
       expect((await textTo(akinyi)).replace(/P\d{10}/, 'P')).to.equal(
-        `Shamba Coop, Policy P: you paid 501 KES. Maize is insured for up to 10,010 KES, 1 Feb to 10 Feb 2018. A measurement decides the payout, not your loss. It comes to this phone. Rain in the driest 10 days, 1 Feb to 10 Feb 2018: pays below 20 mm, 100% at 0 mm. Questions: 0800 720 600. https://cover.example.org/#/cover/${maize}`,
+        `Shamba Coop, Policy P: you paid 501 KES. Maize is insured for up to 10,010 KES, 1 Feb to 10 Feb 2018. A measurement decides the payout, not your loss. It comes to this phone. Rain in the driest 10 days, 1 Feb to 10 Feb 2018: pays below 20 mm, 10,010 KES at 0 mm. Questions: 0800 720 600. https://cover.example.org/#/cover/${maize}`,
       )
       // 10,010 / 129.5 = 77.2972972…
       expect(await poolsOn(world.rpc, world).purchases(maize)).to.deep.equal([

@@ -81,11 +81,35 @@ describe('the screens of a basic phone', () => {
     ]
     const describeUnder = (limit: bigint) =>
       describeTriggers(createVoice('en'), { parts, basket: { limit } } as unknown as CoverDescription) // all that is read
-    expect(describeUnder(12_000n)).to.include('below 100, 62% at 10.').and.include('at 90 or more (25%).')
+    expect(describeUnder(12_000n)).to.include('below 100, 62.5% at 10.').and.include('at 90 or more (25%).')
     expect(describeUnder(3_000n)).to.include('below 100, 100% at 10.').and.include('at 90 or more.')
     const untrustedDocument = { parts: [{ name: 'flowering' }, { name: 'phase 2' }] }
     const named = { parts, basket: { limit: 3_000n }, untrustedDocument } as unknown as CoverDescription // all that is read
     expect(describeTriggers(createVoice('en'), named)).to.match(/^Flowering, 1 Jan .* at 10\. 1 Jan /)
+  })
+
+  it('state every step and bend of a rule, and only the ends of a long table', () => {
+    const knot = (x: number, below: number, at = below, above = at) => {
+      const wad = (percent: number) => (WAD * BigInt(percent)) / 100n
+      return { x: BigInt(x), below: wad(below), at: wad(at), above: wad(above) }
+    }
+    for (const [knots, rule] of [
+      [[knot(20, 100, 100, 30), knot(50, 30, 0)], 'below 50 (8%), 26.67% at 20 or less'],
+      [[knot(10, 100), knot(20, 30), knot(50, 0)], 'below 50, 8% at 20, 26.67% at 10'],
+      [[knot(10, 0, 30), knot(20, 30), knot(50, 100)], 'at 10 or more (8%), 8% at 20, 26.67% at 50'],
+      [[knot(10, 0), knot(20, 30, 100)], 'above 10, 7.2% at 19, 26.67% at 20 or more'],
+      [[1, 2, 3, 4, 5, 6, 7].map(n => knot(10 * n, 3 * n - 3, 3 * n)), 'at 10 or more (0.8%), 5.6% at 70 or more'],
+    ] as const) {
+      const part = {
+        fallbacks: [],
+        windowStartsAt: 0,
+        windowEndsAt: 86_400,
+        limit: 20n,
+        formula: formula('down', 0, [...knots]),
+      }
+      const cover = { parts: [part], basket: { limit: 75n } } as unknown as CoverDescription // all that is read
+      expect(describeTriggers(createVoice('en'), cover)).to.include(`pays ${rule}.`)
+    }
   })
 
   it('call a payout her total only once it cannot grow', () => {

@@ -307,14 +307,17 @@ function world({ rpc, clock, folder, rain, access, registry, termsStore, book, p
       carriage = 'plain',
       attesting = [0, 1, 2],
       untilFinal = true,
+      data,
     }: {
       window?: typeof WINDOW
       sequence?: number
       carriage?: Carriage
       attesting?: readonly number[]
       untilFinal?: boolean
+      /** Another feed than the chain's, with its one file `rain.csv`. */
+      data?: Rain
     } = {}): Promise<Pack> {
-      const pack = await rainPack(rain, window, sequence)
+      const pack = await rainPack(data ?? rain, window, sequence)
       await clock.moveTo(parseUtcSeconds(WINDOW.to) + 1)
       const configVersion = 1
       const signing = signers.slice(0, QUORUM)
@@ -332,7 +335,7 @@ function world({ rpc, clock, folder, rain, access, registry, termsStore, book, p
             inputs: [
               {
                 name: 'rain.csv',
-                sha256: sha256Hex(CSV),
+                sha256: sha256Hex(data?.inputs[0]?.bytes ?? CSV),
                 obtained: 'own-copy',
                 retrievedAt: formatUtcSeconds(1_331_683_200),
               },

@@ -36,9 +36,9 @@ import {
 import { privateKeyToAccount } from 'viem/accounts'
 import { type BuiltRun, buildRun } from '../../../../services/cover/src/runs/build.ts'
 import { enrolCall, openCall } from '../../../../services/cover/src/runs/calls.ts'
-import { buildMembers, buildReturns, LINES } from '../../../../services/cover/src/runs/formats.ts'
+import { buildMembers, buildReturns, LINES, type NewLine } from '../../../../services/cover/src/runs/formats.ts'
 import { accountOf, coverGroupId, type Origin, sourceIdOf } from '../../../../services/cover/src/runs/groups.ts'
-import { type List, recordsOf } from '../../../../services/cover/src/runs/list.ts'
+import { type List, type ListRoot, recordsOf } from '../../../../services/cover/src/runs/list.ts'
 import { orderIdOf } from '../../../../services/cover/src/runs/order.ts'
 import { runsOf } from '../../../../services/cover/src/runs/reader.ts'
 import { runTypedData, toOrder } from '../../../../services/cover/src/runs/run.ts'
@@ -116,7 +116,9 @@ async function anchorClaim(world: World, feedId: Hex, sequence: number, claim: H
   return { aepId: aepRoot, salt: toHex(leaf.salt), index: 0n, size: 1n, proof: [] }
 }
 
-async function openPool(world: World) {
+type Publish = () => ReturnType<typeof offerOf>
+
+async function openPool(world: World, publishOffer: Publish) {
   const { rpc, asset, registry, clock } = world
   const coverPools = world.deployed['Local#CoverPools'] ?? expect.fail()
   const { abi, bytecode } = JSON.parse(readFileSync('services/chain/generated/artifacts/PayoutRuns.json', 'utf8'))
@@ -128,7 +130,7 @@ async function openPool(world: World) {
   await world.mint(seller.address, dollars(9_000))
   for (const spender of [coverPools, payoutRuns])
     await caller(world, asset, erc20Abi)('approve', spender, dollars(9_000))
-  const offers = [await offerOf(world, world.terms('0', '60'))]
+  const offers = [await publishOffer()]
   const startsAt = (await clock.nowSeconds()) + DAY
   const terms = {
     asset,
@@ -151,13 +153,13 @@ async function openPool(world: World) {
   return { coverPools, payoutRuns, pool: toHex(poolId, { size: 32 }), cover: toHex(poolId + 2n, { size: 32 }) }
 }
 
-export async function playGroupSeason({ isDurable = false } = {}) {
-  const world = await startChain(settlingModule, undefined, undefined, undefined, isDurable)
+/** Opens a pool of one offer, for a seller that is also its group's provider. */
+export async function openGroup(world: World, publishOffer: Publish) {
   const { rpc, asset, registry } = world
   const { client } = rpc
   const store = await serveStore(path.dirname(world.store))
-  const contracts = await openPool(world)
-  const { coverPools, payoutRuns, pool, cover } = contracts
+  const contracts = await openPool(world, publishOffer)
+  const { coverPools, payoutRuns, cover } = contracts
   const [onPools, onRuns] = [caller(world, coverPools, coverPoolsAbi), caller(world, payoutRuns, payoutRunsAbi)]
   const manifest: Manifest = {
     chainId: CHAIN_ID,
@@ -174,58 +176,24 @@ export async function playGroupSeason({ isDurable = false } = {}) {
     listStores: [store.url],
   }
   const reader = runsOf({ client, manifest }, readLists(manifest))
-  const listOf = (...members: ReturnType<typeof share>[]) => store.publish(buildMembers(zeroHash, members))
-  const batches = [
-    listOf(share('Akinyi', 100), share('Baraka', 40), share('Chebet', 80)),
-    listOf(share('Akinyi', 20)),
-  ] as const
   const group: Origin = { kind: 'cover', id: coverGroupId(seller.address, cover) }
-  const list: Origin = { kind: 'list', id: listOf(share('Dalia', 1), share('Esi', 2)).hash }
-  const [groupAccount, listAccount] = [group, list].map(one =>
-    accountOf(payoutRuns, { ...officers, id: sourceIdOf(one) }),
-  )
-  for (const root of batches)
-    await rpc.send(seller, enrolCall(contracts, { ...officers, seller: seller.address, cover }, root))
-  await onPools('buy', cover, dollars(60), groupAccount)
-  await onPools('buy', cover, dollars(40), listAccount)
-  await onPools('buy', cover, dollars(100), wallet.address)
-  await world.anchor()
-  const listed = await client.getContractEvents({
-    address: registry,
-    abi: windowRegistryAbi,
-    eventName: 'PackListed',
-    fromBlock: 0n,
-  })
-  await onPools(
-    'settle',
-    cover,
-    listed.map(({ args }) => args),
-  )
-  await onPools('collect', cover, wallet.address, wallet.address)
-  const listPayout = await onPools('collect', cover, listAccount, listAccount)
+  const enrol = (root: ListRoot) =>
+    rpc.send(seller, enrolCall(contracts, { ...officers, seller: seller.address, cover }, root))
   await onRuns('deposit', asset, seller.address, dollars(1_000))
 
   /** Opens and takes a run, whether it is right or not. */
-  async function order(...wanted: [name: string, dollars: number, replaces?: Hex][]) {
+  async function openRun(origins: Origin[], lines: NewLine[], currency: string) {
     const sendBy = (await world.clock.nowSeconds()) + DAY
     const terms = {
       ...officers,
       asset,
       provider: seller.address,
-      currency: stringToHex('KES'),
+      currency: stringToHex(currency),
       rail: stringToHex('phone', { size: 32 }),
       sendBy,
       answerBy: sendBy + 20 * DAY,
     }
-    const lines = wanted.map(([name, amount, replaces = zeroHash]) => ({
-      ...share(name, amount),
-      origin: (name === 'Dalia' ? list : group).id,
-      payee: zeroHash,
-      amount: BigInt(amount) * 12_500n,
-      reference: 0,
-      replaces,
-    }))
-    const built = await buildRun(await reader.read(), terms, [group, list], lines)
+    const built = await buildRun(await reader.read(), terms, origins, lines)
     store.publish(built.list)
     const sign = ({ privateKey }: Account) =>
       privateKeyToAccount(privateKey).signTypedData(runTypedData(CHAIN_ID, payoutRuns, built.run))
@@ -253,6 +221,62 @@ export async function playGroupSeason({ isDurable = false } = {}) {
     return store.publish(states).hash
   }
 
+  async function stop(): Promise<void> {
+    store.server.close()
+    await world.stop()
+  }
+  const payer = { ...officers, asset }
+  return { ...contracts, manifest, store, reader, payer, group, onPools, onRuns, enrol, openRun, confirm, stop }
+}
+
+export async function playGroupSeason({ isDurable = false } = {}) {
+  const world = await startChain(settlingModule, undefined, undefined, undefined, isDurable)
+  const {
+    rpc: { client },
+    registry,
+  } = world
+  const { payoutRuns, pool, cover, manifest, store, group, onPools, onRuns, enrol, openRun, confirm, stop } =
+    await openGroup(world, () => offerOf(world, world.terms('0', '60')))
+  const listOf = (...members: ReturnType<typeof share>[]) => store.publish(buildMembers(zeroHash, members))
+  const batches = [
+    listOf(share('Akinyi', 100), share('Baraka', 40), share('Chebet', 80)),
+    listOf(share('Akinyi', 20)),
+  ] as const
+  const list: Origin = { kind: 'list', id: listOf(share('Dalia', 1), share('Esi', 2)).hash }
+  const [groupAccount, listAccount] = [group, list].map(one =>
+    accountOf(payoutRuns, { ...officers, id: sourceIdOf(one) }),
+  )
+  for (const root of batches) await enrol(root)
+  await onPools('buy', cover, dollars(60), groupAccount)
+  await onPools('buy', cover, dollars(40), listAccount)
+  await onPools('buy', cover, dollars(100), wallet.address)
+  await world.anchor()
+  const listed = await client.getContractEvents({
+    address: registry,
+    abi: windowRegistryAbi,
+    eventName: 'PackListed',
+    fromBlock: 0n,
+  })
+  await onPools(
+    'settle',
+    cover,
+    listed.map(({ args }) => args),
+  )
+  await onPools('collect', cover, wallet.address, wallet.address)
+  const listPayout = await onPools('collect', cover, listAccount, listAccount)
+
+  function order(...wanted: [name: string, dollars: number, replaces?: Hex][]) {
+    const lines = wanted.map(([name, amount, replaces = zeroHash]) => ({
+      ...share(name, amount),
+      origin: (name === 'Dalia' ? list : group).id,
+      payee: zeroHash,
+      amount: BigInt(amount) * 12_500n,
+      reference: 0,
+      replaces,
+    }))
+    return openRun([group, list], lines, 'KES')
+  }
+
   const first = await order(['Akinyi', 50], ['Baraka', 30], ['Chebet', 60], ['Dalia', 10])
   const returnOf = (number: number, amount: number) =>
     store.publish(buildReturns(first.runId, [{ number, assets: dollars(amount) }]))
@@ -266,10 +290,6 @@ export async function playGroupSeason({ isDurable = false } = {}) {
     refusal: refusal.hash,
     reversal: reversal.hash,
     verdict: await confirm(second),
-  }
-  async function stop(): Promise<void> {
-    store.server.close()
-    await world.stop()
   }
   return {
     rpcUrl: world.url,

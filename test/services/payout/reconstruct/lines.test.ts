@@ -147,7 +147,9 @@ describe('a stranger who follows payout runs (long)', () => {
       payouts: [listPayout, undefined],
     })
     const { stdout } = await run('reconstruct', `${second.runId}:1`, '--store', store.folder)
-    expect(stdout).to.match(/is insured for 40 nxUSD of her group's 300 nxUSD.*✓ index.*\nevery step holds/s)
+    expect(stdout).to.match(
+      /is insured for 40 nxUSD of her group's 300 nxUSD.*✓ index.*\nthe steps in tokens hold; her amount in KES is NOT checked/s,
+    )
     expect(await derive(second, 1)).to.deep.include({ share: [40, 300, 225, 30, 0, 30], status: 0 })
     store.hidden.add(lists.topUp)
     expect((await run('reconstruct', second.code(1))).stdout).to.match(/✓ share .*30 nxUSD was owed\n {2}\? run /)

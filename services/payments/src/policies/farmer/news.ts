@@ -212,7 +212,7 @@ function otherMoneyLetter(writer: Writer, orderId: Hex, state: OrderNews, isCorr
 const ANSWER = '(SELECT state FROM payments WHERE id = payment_id)'
 const IS_HELD = 'order_id IN (SELECT order_id FROM held_orders)'
 
-/** `told` is what she heard last. A doubt ends only with its hold: a committee that falls silent has confirmed nothing. */
+/** `told` is what she heard last. After bad news, she hears "paid" only once nothing holds the order. */
 const UNTOLD_ORDERS = [
   [
     'paid',

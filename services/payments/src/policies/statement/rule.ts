@@ -1,5 +1,5 @@
 /** A phase's rule of payout as a few steps, and in words: in per cent before a sale, and in her own money after it. */
-import type { Formula } from '@nexus/cover/terms/formula'
+import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
 import { payoutSteps } from '@nexus/cover/terms/payout-steps'
 import { type Trigger, triggerOf } from '@nexus/cover/terms/threshold'
 import { partsOf } from '@nexus/cover/terms/trigger'
@@ -57,7 +57,10 @@ function listPoints(formula: Formula, trigger: Trigger): { x: bigint; wad: bigin
     const isLevel = first === last
     if (before?.wad !== first || (!isLevel && before.x !== from))
       points.push({ x: before ? from : trigger.x, wad: first, isJump: isLevel })
-    if (!isLevel) points.push({ x: to, wad: last, isJump: false })
+    if (isLevel) continue
+    // Where a slope ends in a jump, its last index is the one before.
+    const end = payoutAt(formula, to).payoutWad === last ? to : to + (to > from ? -1n : 1n)
+    points.push({ x: end, wad: payoutAt(formula, end).payoutWad, isJump: false })
   }
   return points
 }
