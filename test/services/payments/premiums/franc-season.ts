@@ -81,7 +81,7 @@ export async function startFrancSeason() {
   const phases = offers[0]?.parts ?? expect.fail('the design gave no basket')
 
   async function publishBasket() {
-    const sale = { asset: world.asset, coverAssets: '1', reportingDeadline: '2012-06-01T00:00:00Z' }
+    const sale = { asset: world.asset, coverAssets: '1', reportingDeadline: '2013-06-01T00:00:00Z' }
     const parts = []
     for (const { terms, limit, windows } of phases)
       parts.push({
