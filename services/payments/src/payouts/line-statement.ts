@@ -2,6 +2,7 @@
 import type { Readable } from '@nexus/actions/reading'
 import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { findOrigin } from '@nexus/cover/runs/check'
+import { readClaims } from '@nexus/cover/runs/claims'
 import { spendingOf } from '@nexus/cover/runs/funding'
 import { findGroup } from '@nexus/cover/runs/history'
 import type { RunLine } from '@nexus/cover/runs/one-line'
@@ -43,6 +44,12 @@ function findMismatch(rate: OfferRate, lines: readonly EarlierLine[]): string | 
   return undefined
 }
 
+/** A line that its provider has given back is not on its way. It is owed either way, so the claim changes only the reason. */
+async function withClaim(view: RunsView, line: EarlierLine): Promise<EarlierLine> {
+  const isBack = line.state === 'open' && (await readClaims(view, line.runId)).isClaimed(line.number)
+  return isBack ? { ...line, state: 'returned' } : line
+}
+
 /** Counts the members and lines that `readLineStatement` downloads. */
 export function countRecords(view: RunsView, { record, line }: RunLine): number {
   const group = findGroup(view, record.run, line.origin)
@@ -68,7 +75,8 @@ export async function readLineStatement(
   if (unread.length > 0) return unknown(`no store gives the list ${unread[0]}`)
   const member = members.get(line.member)
   if (!member) return unknown('she is on no list of this group')
-  const { sumAssets, lines } = member
+  const { sumAssets } = member
+  const lines = await Promise.all(member.lines.map(one => withClaim(view, one)))
   const mismatch = findMismatch(rate, lines)
   if (mismatch) return unknown(mismatch)
   const cover = await describeCover(network, group.cover)

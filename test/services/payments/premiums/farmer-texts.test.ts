@@ -10,6 +10,8 @@ import { REGISTER, toScreenable } from '../../../../services/payments/src/people
 import { keepAnswer, keepCheck } from '../../../../services/payments/src/people/sanctions/records.ts'
 import { revokeSales } from '../../../../services/payments/src/policies/cancel.ts'
 import { saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
+import { recordRefusal } from '../../../../services/payments/src/policies/shillings/account-orders.ts'
+import { recordLimits } from '../../../../services/payments/src/policies/shillings/minimum.ts'
 import { adoptOrderOutbox, openOrderOutbox } from '../../../../services/payments/src/policies/sms/order-outbox.ts'
 import { bookNowMs } from '../../../../services/payments/src/store/calendar.ts'
 import { hear } from '../../../../services/payments/src/store/heard.ts'
@@ -314,6 +316,28 @@ describe('what a farmer is told', () => {
       expect(await world.dial(1, '2')).to.match(/^1,999.50 KES was paid.* 0.50 KES is due to you. So small/)
       expect(await world.dial(2, '2')).to.match(/^12 KES is due to you. So small an amount may wait/)
       expect(await world.dial(3, '2')).to.match(/^14 KES is due to you, and will come/)
+    })
+
+    it("lets an amount below the provider's minimum wait, and states what rounding her last one up adds", async () => {
+      const farmer = world.enrol(1, 'A').buy(200)
+      recordLimits(world.store, '0x01', { minAmount: cents(100), maxAmount: undefined })
+      world.moveTo('2027-04-10', { ...DROUGHT, outcome: 'open' })
+      expect(await world.dial(1, '2')).to.match(/^80 KES is due to you. So small/)
+      world.moveTo('2027-04-20', DROUGHT)
+      expect(await world.dial(1, '2')).to.match(/^80 KES is due to you, and will come/)
+      farmer.pay(100, { promised: 80 })
+      const { body } = await (await world.desk.logIn('Olive', 'officer')).get(`/farmers/${farmer.policy}`)
+      expect(body.replace(/(<[^>]*>|\s)+/g, ' ')).to.match(
+        /Paid 100 KES Still owed 0 KES.* 80 KES Added by the insurer 20 KES/,
+      )
+    })
+
+    it('tells her of a line that the bridge refused, before a verdict returns it', async () => {
+      const farmer = await afterDrought()
+      await only()
+      recordRefusal(world.store, farmer.pay(2_000), 'its payee is unknown')
+      world.store.run("UPDATE fiat_orders SET payment_id = 'never sent'")
+      for (const said of [await only(), await world.dial(1, '2')]) expect(said).to.match(/^2,000 KES did not reach you/)
     })
 
     it('looks at no order again that she was told of, until it is reversed', async () => {

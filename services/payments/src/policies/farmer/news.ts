@@ -210,6 +210,8 @@ function otherMoneyLetter(writer: Writer, orderId: Hex, state: OrderNews, isCorr
 }
 
 const ANSWER = '(SELECT state FROM payments WHERE id = payment_id)'
+/** The provider has refused it, or the bridge has without asking. The chain says so only days later. */
+const IS_REFUSED = `coalesce(${ANSWER}, (SELECT 'refused' FROM order_refusals WHERE orderId = order_id)) = 'refused'`
 const IS_HELD = 'order_id IN (SELECT order_id FROM held_orders)'
 
 /** `told` is what she heard last. After bad news, she hears "paid" only once nothing holds the order. */
@@ -220,7 +222,7 @@ const UNTOLD_ORDERS = [
   ],
   [
     'returned',
-    `told IN ('', 'unconfirmed', 'paid') AND state IN ('sent', 'returned') AND (state = 'returned' OR ${ANSWER} = 'refused')`,
+    `told IN ('', 'unconfirmed', 'paid') AND state IN ('sent', 'returned') AND (state = 'returned' OR ${IS_REFUSED})`,
   ],
   ['unconfirmed', `${IS_HELD} AND told NOT IN ('', 'unconfirmed') AND state <> 'returned' AND ${ANSWER} <> 'refused'`],
 ] as const

@@ -24,9 +24,10 @@ export const listAccountOrders = (store: Store, recipientId: Hex): KnownOrder[] 
   findRecipientOrders(store, recipientId).reverse()
 
 /** The provider knows days before the chain whether she has her money. */
-function readState(store: Store, { state, paymentId }: KnownOrder): PayoutState {
+function readState(store: Store, { orderId, state, paymentId }: KnownOrder): PayoutState {
   const answer = store.get<{ state: string }>('SELECT state FROM payments WHERE id = ?', paymentId)?.state
   if (state === 'returned' || answer === 'refused') return 'returned'
+  if (state === 'sent' && !answer && findRefusal(store, orderId)) return 'returned'
   return state === 'paid' || answer === 'paid' ? 'paid' : 'pending'
 }
 

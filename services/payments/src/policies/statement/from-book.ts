@@ -11,6 +11,7 @@ import { holdCauses, payoutCause } from '../farmer/causes.ts'
 import { type Payout, readPayout } from '../farmer/payouts.ts'
 import type { OfferRecord } from '../offers/records.ts'
 import type { Policy } from '../policies.ts'
+import { findMinAmount } from '../shillings/minimum.ts'
 import { readPolicyOrders } from '../shillings/policy-money.ts'
 import type { Insured } from './dues.ts'
 import { type Obstacle, policyStatement, type Statement } from './statement.ts'
@@ -64,7 +65,11 @@ export function readStatement(book: Book, policy: Policy, machineMs = Date.now()
       note: `not delivered: ${describeFailure(failed.reason || 'its order was returned')}`,
     },
     findHold: () => findHold(book, policy.person),
-    minAmount: findSmallest(insured, policy.currency, offer),
+    // Her last payout is rounded up to the provider's minimum, so only an earlier one waits for that.
+    minAmount: maxOf(
+      findSmallest(insured, policy.currency, offer),
+      offer.outcome === 'open' ? findMinAmount(book.store) : 0n,
+    ),
   })
   return { statement, payouts }
 }

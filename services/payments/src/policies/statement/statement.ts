@@ -38,8 +38,9 @@ export interface StatementInput extends Insured {
 }
 
 export interface StatementLine {
-  kind: Due['kind']
-  /** It has the measured index and the rule. A refund or compensation has none. */
+  /** `added` is what the seller pays beyond her due, as when it rounds her last payout up to the provider's minimum. */
+  kind: Due['kind'] | 'added'
+  /** It has the measured index and the rule. Lines of the other kinds have none. */
   phase: OfferPhase | undefined
   /** Null while the phase is not measured or not settled. */
   amount: bigint | null
@@ -87,13 +88,15 @@ function explainOwed({ offer, payments, failure, findHold, minAmount = 0n }: Sta
   return owed
 }
 
-function listLines({ phases, outcome }: StatedOffer, dues: readonly Due[]): StatementLine[] {
-  return dues.map(({ kind, phase: number, from, until }) => {
+function listLines({ phases, outcome }: StatedOffer, dues: Dues): StatementLine[] {
+  const lines = dues.lines.map(({ kind, phase: number, from, until }) => {
     const phase = number === null ? undefined : phases[number]
     const reading = phase?.reading
     const isDecided = until > from || outcome !== 'open' || (reading?.isFinal && reading.payoutWad === 0n)
     return { kind, phase, amount: isDecided ? until - from : null }
   })
+  const added = outcome === 'open' ? 0n : dues.dueAmount - (dues.lines.at(-1)?.until ?? 0n)
+  return added > 0n ? [...lines, { kind: 'added', phase: undefined, amount: added }] : lines
 }
 
 export function policyStatement(input: StatementInput): Statement {
@@ -106,7 +109,7 @@ export function policyStatement(input: StatementInput): Statement {
     currency,
     rate: rate?.rate ?? null,
     sumAmount,
-    lines: listLines(offer, dues.lines),
+    lines: listLines(offer, dues),
     dueAmount,
     paidAmount,
     owedAmount: dueAmount - paidAmount,

@@ -39,7 +39,12 @@ export type LineWords = Record<'name' | 'index' | 'rule' | 'amount', string>
 export function lineWords(voice: Voice, statement: Statement, { kind, phase, amount }: StatementLine): LineWords {
   const money = amount === null ? '' : voice.money(amount, statement.currency)
   if (!phase)
-    return { name: voice.say(kind === 'refund' ? 'premiumBack' : 'compensation'), index: '', rule: '', amount: money }
+    return {
+      name: voice.say(kind === 'compensation' || kind === 'added' ? kind : 'premiumBack'),
+      index: '',
+      rule: '',
+      amount: money,
+    }
   const { name, value, rule } = phase.words[voice.language]
   return {
     name,
