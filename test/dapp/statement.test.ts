@@ -175,7 +175,6 @@ describe('one policy in CFA francs, of which a run paid 550 a token where 605.5 
     try {
       await page.goto(`${site.url}/#/r/${code}`)
       expectInOrder(await page.locator('.policy').innerHTML(), [`${xof(OWED)} less than`, ...ROWS, '605.5 XOF'])
-      await page.screenshot({ path: '/tmp/st-receipt.png', fullPage: true })
       expect([await barriers(page), await isTooWide(page)]).to.deep.equal([[], false])
       hideRate()
       await page.reload()
