@@ -25,7 +25,12 @@ export function listOfferChoices(visit: Visit): Choice[] {
     const [first, second] = own
     if (!pool || !first || !second || own.length === open.length) return []
     const title = name ?? first.phases[0]?.words.en.name
-    return [[pool, `${title} by each row's place, such as ${first.place}, from ${toDay(first.startsAt * 1_000)}`]]
+    return [
+      [
+        pool,
+        `Each row's place among ${own.length}, such as ${first.place}: ${title}, from ${toDay(first.startsAt * 1_000)}`,
+      ],
+    ]
   })
   const covers = open.map(({ cover, place, phases, startsAt }): Choice => {
     const name = offers.find(one => one.cover === cover)?.name ?? `${place}, ${phases[0]?.words.en.name}`

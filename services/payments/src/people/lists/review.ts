@@ -31,7 +31,7 @@ const isConsent = (header: string): boolean =>
   !/photo|foto|pictur|video|record|market|research/.test(header) &&
   /^(informed )?\S+( given)?$|data|shar|pay|donnee|dato|بيانات/.test(header)
 
-const isRemarks = wordSet(
+export const isRemarks = wordSet(
   'remark, remarks, comment, comments, note, notes, maoni, observations, observaciones, ملاحظات',
   'observation, obs, remarque, remarques, commentaire, commentaires, observación, comentario, comentarios, nota, notas, maelezo',
   'ملاحظة, الملاحظات, تعليق, አስተያየት, ማስታወሻ, ምርመራ',

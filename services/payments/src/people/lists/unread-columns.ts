@@ -3,6 +3,7 @@ import { excerpt } from '@nexus/kit/tables/refusal'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Template } from '../../formats/template.ts'
 import { type Header, NAME_PARTS } from './header.ts'
+import { isRemarks } from './review.ts'
 import { usedColumns } from './settle-columns.ts'
 
 /** What Kobo and ODK add to each submission. */
@@ -36,5 +37,7 @@ export function warnOfUnread(
   const advice = hasNames
     ? ''
     : '. No names were found, so nobody is checked by name: if a column has them, call it "name"'
-  return [{ code: 'unread-column', message: `${subject} not read${advice}` }]
+  const hasRemarks = header.mapping.status !== '' && [...unread].some(place => isRemarks(names[place] ?? ''))
+  const exception = hasRemarks ? '. Remarks are only checked for a death or a withdrawal' : ''
+  return [{ code: 'unread-column', message: `${subject} not read${exception}${advice}` }]
 }
