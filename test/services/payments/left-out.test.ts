@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { settleCover } from '@nexus/lib/actions'
-import { anchorReading, skipTo } from '@nexus/lib/testing'
+import { anchorReading, mintTokens, skipTo } from '@nexus/lib/testing'
 import { expect } from 'chai'
 import { artifacts } from 'hardhat'
 import { createTestClient, type Hex, http, parseAbi, toHex } from 'viem'
@@ -9,6 +9,7 @@ import { accountOf, coverGroupId } from '../../../services/cover/src/runs/groups
 import { readTemplate, type TableTemplate } from '../../../services/payments/src/formats/template.ts'
 import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
 import { planRecovery } from '../../../services/payments/src/payouts/late-orders.ts'
+import { createListGroup } from '../../../services/payments/src/payouts/list-group.ts'
 import { listMessages } from '../../../services/payments/src/payouts/messages.ts'
 import { orderFileText } from '../../../services/payments/src/payouts/order-file.ts'
 import { erasePayouts } from '../../../services/payments/src/payouts/record.ts'
@@ -196,6 +197,20 @@ describe('people whom a run leaves out (long)', () => {
     expect([await ask(), await ask(9_900n), await ask(10_000n)]).to.deep.equal([[], ['giveBack'], ['markSent']])
     const again = { orderId: toHex(1, { size: 32 }), order: { ...order, assets: 1n } }
     expect(await ask(10_000n, [again])).to.deep.equal(['markSent', 'giveBack'])
+  })
+
+  it('include a list whose account cannot be emptied, beside one that is paid', async () => {
+    const accounts: Hex[] = []
+    for (const person of ['ann', 'ben']) {
+      const { account } = await createListGroup(w.network, w.vault, w.terms, [{ person, amount: 1n }])
+      await mintTokens(w.client, { manifest: w.manifest, to: account, assets: 2_000_000n })
+      accounts.push(account)
+    }
+    const [address = expect.fail()] = accounts
+    await createTestClient({ mode: 'hardhat', transport: http(w.rpcUrl) }).setCode({ address, bytecode: '0x5f5ffd' })
+    expect(await prepare({ rate: '120' }))
+      .to.contain('1 person, 240 KES')
+      .and.contain(`blocks the account ${address}, so the list`)
   })
 
   it('leave the list when they are erased', async () => {

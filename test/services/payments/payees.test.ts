@@ -240,9 +240,15 @@ describe('payees in a book that others can write', () => {
     expect(await pay()).to.deep.equal(['32'])
   })
 
-  it('asks for no signature after a death between the two, and takes no unborn heir', async () => {
+  it('asks for no signature after a new number or a death between the two, and takes no unborn heir', async () => {
     b = await openPayees(w, 10)
     const number = await b.prepare()
+    await b.edit('number', { phone: '0712345032' }, '2')
+    await b.sign()
+    for (const path of [`/payouts/${number}`, `/payouts/${number}/requests`])
+      expect((await b.approver.get(path)).body)
+        .to.contain('A payee has changed')
+        .and.not.to.contain('in your wallet')
     await b.edit('death', DEATH)
     expect((await b.approver.get(`/payouts/${number}`)).body)
       .to.match(/Ann Moraa.*has died/)

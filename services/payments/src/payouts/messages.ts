@@ -6,7 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, TypedDataDefinition } from 'viem'
 import { findingText } from '../formats/finding.ts'
-import { findOrderChanges } from '../people/payees/changes.ts'
+import { findOrderChanges, hasReplacedPayee, PAYEE_REPLACED } from '../people/payees/changes.ts'
 import { deathFindings } from '../people/payees/dead-orders.ts'
 import { changesTypedData } from '../people/payees/message.ts'
 import { eachOrder, requireBatch } from '../store/batches.ts'
@@ -31,6 +31,7 @@ export function listMessages(
   const draft = findRun(store, number)
   if (draft) messages.push({ ...runTypedData(draft.chainId, draft.contract, draft.run), message: { ...draft.run } })
   const changes = officer === 'approver' ? findOrderChanges(store, eachOrder(store, number)) : []
+  if (!batch.approval && hasReplacedPayee(store, changes)) throw inputError('outdated', PAYEE_REPLACED, { number })
   if (changes.length > 0) messages.push(changesTypedData(batch, changes))
   return { signer: first.recipient[officer], messages }
 }

@@ -587,6 +587,11 @@ describe('premiums by mobile money (long)', () => {
       const has = (what: string, sql: string) => eventually(what, async () => book.prepare(sql).get())
       const { payouts } = shop.pawapay
       const paid = shop.pawapay.wallet.entries.reduce((sum, { id, cents }) => (payouts.has(id) ? sum - cents : sum), 0)
+      await has("pawaPay's minimum of one shilling", "SELECT 1 FROM provider_limits WHERE minAmount = '100'")
+      await has(
+        'the text to the old number',
+        "SELECT 1 FROM farmer_texts WHERE id LIKE '%:number:%' AND state = 'sent'",
+      )
       await has('all answers', `SELECT count(*) FROM payments WHERE state = 'paid' HAVING count(*) = ${payouts.size}`)
       await world.clock.moveTo(seconds('2018-05-02'))
       await has(

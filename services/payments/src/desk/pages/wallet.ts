@@ -4,9 +4,10 @@ import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData, toHex } from 'viem'
 import { listMessages, planOpening } from '../../payouts/messages.ts'
-import { findOrderChanges } from '../../people/payees/changes.ts'
+import { findOrderChanges, hasReplacedPayee, PAYEE_REPLACED } from '../../people/payees/changes.ts'
 import { bigintJson, eachOrder, listPending, requireBatch } from '../../store/batches.ts'
 import { importOf } from '../../store/ledger.ts'
+import { pageMessage } from '../messages.ts'
 import { type Content, link, note, quiet, when } from '../parts.ts'
 import { type Download, readNumber, type Visit } from '../routes.ts'
 import { changesTable } from './payee-changes.ts'
@@ -37,6 +38,7 @@ export function walletForm(visit: Visit, number: number): Content {
       ? html`<p>Load ${link(`${path}/requests?file`, 'the next transaction')} into the Safe's Transaction Builder, until none is left.</p>`
       : undefined
   const changes = step === 'approve' ? findOrderChanges(visit.store, eachOrder(visit.store, number)) : []
+  if (hasReplacedPayee(visit.store, changes)) return note(pageMessage(PAYEE_REPLACED))
   return [
     when(changes.length, () => [
       note(

@@ -6,6 +6,7 @@ import { type Recipient, recipientIdOf } from '../../formats/orders/order.ts'
 import { targetKey } from '../../formats/same-person.ts'
 import type { DraftOrder } from '../../store/batches.ts'
 import { requireSignature, type SigningChain } from '../../store/onchain/signature.ts'
+import { readEntries } from '../register/entries.ts'
 import { commitmentOf } from '../vault/entry.ts'
 import type { KeptEntry, VaultEntry } from '../vault/types.ts'
 import { appendVersion, findCurrent, followsDeath, type PayeeVersion, type SignedKind } from './log.ts'
@@ -61,6 +62,12 @@ export function findOrderChanges(store: Store, orders: Iterable<DraftOrder>): Pa
   }
   return [...changes.values()]
 }
+
+export const PAYEE_REPLACED = 'a payee has changed since these orders were prepared: have an officer prepare them again'
+
+/** Whether signing these changes would bring back a number or an heir that the book has replaced since. */
+export const hasReplacedPayee = (store: Store, changes: readonly PayeeChange[]): boolean =>
+  changes.some(({ entry }) => (readEntries(store, entry.person).at(-1) ?? entry).payee !== entry.payee)
 
 export interface SignedChanges extends Omit<Recipient, 'id'> {
   changes: readonly PayeeChange[]
