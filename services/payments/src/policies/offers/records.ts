@@ -1,10 +1,9 @@
 /** The book's copy of each sold offer, so that pages, menus and documents never ask the chain. Times are the chain's, in unix seconds. */
 import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
+import type { Trigger } from '@nexus/cover/terms/threshold'
 import type { SmsLanguage } from '@nexus/kit/sms-languages'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Address, Hex } from 'viem'
-import type { PhaseWords } from '../statement/phases.ts'
-import type { PayoutRule } from '../statement/rule.ts'
 
 /** What settlements have made due so far. The assets are those of all holders together. */
 export interface OfferResult {
@@ -24,6 +23,36 @@ export interface PhaseReading {
   payoutWad: bigint
   /** Its evidence could not be read, so the words have only what the chain records. */
   lacksIndex?: true
+}
+
+/** A phase of a cover in one language. */
+export interface PhaseWords {
+  /** The seller's name for the phase, and the index without its steps. */
+  name: string
+  /** Such as "pays below 20 mm, 100% at 0 mm". */
+  rule: string
+  /** A sentence with the index, its dates and its rule. */
+  trigger: string
+  /** The measured index, such as "5 mm", also before it is final. Empty if it is unknown. */
+  value: string
+  /** The final reading in sentences, with the days that counted where they are known. Empty until then. */
+  measured: string
+}
+
+export interface RuleStep {
+  /** The index, as a decimal number. */
+  value: string
+  /** The part of the whole sum insured that this index pays. */
+  payoutWad: bigint
+  /** The payout jumps here and then stays level. Any other step is a point of a slope. */
+  isJump: boolean
+}
+
+export interface PayoutRule {
+  kind: Trigger['kind']
+  unit: string
+  /** Unless the kind is `other`, the first step is the trigger, and the rest lead away from it. */
+  steps: RuleStep[]
 }
 
 export interface PhaseTerms {

@@ -13,23 +13,9 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import { smsLanguages } from '@nexus/kit/sms-languages'
 import { periodDates } from '../../formats/sms/dates.ts'
 import { inEachLanguage, type Voice } from '../../formats/sms/phrases.ts'
-import type { OfferPhase, StatedOffer } from '../offers/records.ts'
+import type { OfferPhase, PhaseWords, StatedOffer } from '../offers/records.ts'
 import type { Workings } from '../sms/workings.ts'
 import { type Curve, indexText, MAX_PHONE_STEPS, ruleText, toDecimal, toRule } from './rule.ts'
-
-/** A phase of a cover in one language. */
-export interface PhaseWords {
-  /** The seller's name for the phase, and the index without its steps. */
-  name: string
-  /** Such as "pays below 20 mm, 100% at 0 mm". */
-  rule: string
-  /** A sentence with the index, its dates and its rule. */
-  trigger: string
-  /** The measured index, such as "5 mm", also before it is final. Empty if it is unknown. */
-  value: string
-  /** The final reading in sentences, with the days that counted where they are known. Empty until then. */
-  measured: string
-}
 
 export interface Phase {
   /** The seller's, or empty. */

@@ -6,27 +6,12 @@ import { partsOf } from '@nexus/cover/terms/trigger'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { Voice } from '../../formats/sms/phrases.ts'
 import { localMoney } from '../../formats/sms/text.ts'
+import type { PayoutRule, RuleStep } from '../offers/records.ts'
 import { payoutAmount } from '../shillings/amounts.ts'
 
 export interface Curve {
   formula: Formula
   unit: string
-}
-
-interface RuleStep {
-  /** The index, as a decimal number. */
-  value: string
-  /** The part of the whole sum insured that this index pays. */
-  payoutWad: bigint
-  /** The payout jumps here and then stays level. Any other step is a point of a slope. */
-  isJump: boolean
-}
-
-export interface PayoutRule {
-  kind: Trigger['kind']
-  unit: string
-  /** Unless the kind is `other`, the first step is the trigger, and the rest lead away from it. */
-  steps: RuleStep[]
 }
 
 /** A sum insured that is promised in her currency. */
