@@ -45,7 +45,7 @@ export type Column = keyof typeof NAMES
 export const COLUMNS = Object.keys(NAMES) as Column[] // the keys of a literal
 
 /** These count only in a list without one of the headers above: beside "Name", "Member name" can be somebody else's. */
-const FALLBACK_HEADERS: Partial<Record<Column, RegExp>> = {
+export const FALLBACK_HEADERS: Partial<Record<Column, RegExp>> = {
   name: /^(?:(?:(?:farmer|member|client|customer|insured|policyholder|payee|grower|producer|applicant|participant|beneficiary)s?)?(?:full)?names?|(?:full)?names?of(?:the)?(?:farmer|member|client|insured|payee)s?|(?:ma)?jina(?:kamili)?(?:[ly]a(?:mkulima|mwanachama))?|noms|nomd(?:u|el)(?:membre|producteur|agriculteur|assure)|nombredel(?:socio|productor|agricultor|asegurado)|اسم(?:المزارع|العضو))$/,
   phone: /^(?:(?:mobile|tel|telephone|mpesa|cell)no|cellphone|mpesa(?:line|phone)?|(?:namba(?:ri)?ya)?simu)$/,
 }

@@ -90,6 +90,9 @@ export const paidAt = (vault: Pick<IndexedVault, 'entries' | 'entriesAt'>, phone
     person => vault.entries(person).at(-1)?.to === phone,
   )
 
+export const findSpelling = (known: readonly string[], person: string): string =>
+  known.includes(person) ? person : (known.findLast(other => personKey(other) === personKey(person)) ?? person)
+
 /** How a vault finds a person by the ID in a list. */
 export function idFinders({ peopleWithId, entries }: Pick<IndexedVault, 'peopleWithId' | 'entries'>) {
   const findListed = (known: readonly string[], id: string) =>
@@ -100,8 +103,8 @@ export function idFinders({ peopleWithId, entries }: Pick<IndexedVault, 'peopleW
     personListedAs: (id: string) => findListed(peopleWithId(id), id),
     spelling(id: string): string {
       const known = peopleWithId(id)
-      if (known.includes(id)) return id
-      return known.findLast(other => personKey(other) === personKey(id)) ?? findListed(known, id) ?? id
+      const spelled = findSpelling(known, id)
+      return known.includes(spelled) ? spelled : (findListed(known, id) ?? id)
     },
   }
 }
