@@ -2428,6 +2428,7 @@ const runIn = log => ({
   id: log.topics[1],
   officers: log.data.subarray(0, 64),
   payer: [0, 1, 3].map(n => hashAt(log.data, n)).join(),
+  isMarked: wordAt(log.data, 7)[31] === 1,
   lines: { hash: hashAt(log.data, 9), total: numberAt(log.data, 4), count: numberAt(log.data, 8) },
   sources: pieces(log.data.subarray(15 * 32), 6 * 32).map(one => ({
     id: hashAt(one, 0),
@@ -2437,12 +2438,39 @@ const runIn = log => ({
   })),
 })
 
+/** The returned lines of a marked run, in the order of their return. None counts while a verdict that is not replaced is unread. */
+async function returnsOfMarked(store, run, logs, assets, unread) {
+  const decisions = logs.filter(({ name }) => name === 'answered' || name === 'abandoned')
+  let [returned, paid, missing] = [new Set(), new Set(), []]
+  for (const [n, { name, data }] of decisions.entries()) {
+    if (name === 'abandoned') {
+      for (const at of assets.keys()) if (!paid.has(at)) returned.add(at)
+      continue
+    }
+    const root = { hash: hashAt(data, 3), total: numberAt(data, 0), count: run.lines.count }
+    const { fault, salt, kept } = await readSumList(store, LIST.states, root)
+    if (fault === 'unread') missing.push(root.hash)
+    if (fault || !kept.every(one => isStateOf(assets, one))) continue
+    if (salt === hex(keccak256(concat(bytesOf(run.id), unsigned(BigInt(n), 4)))))
+      [returned, paid, missing] = [new Set(), new Set(), []]
+    for (const { record, at } of kept) {
+      if (record[0] === 1) paid.add(at)
+      if (record[0] === 2) returned.add(at)
+    }
+  }
+  unread.push(...missing)
+  return missing.length > 0 ? new Set() : returned
+}
+
+const isStateOf = (assets, { record, at }) => record[0] < 3 && weightOf(record) === (record[0] === 1 ? assets[at] : 0n)
+
 /** Her lines of an earlier run, without those whose tokens came back. The provider repays returned lines in the order of their return. */
 async function spentIn(store, run, logs, isHers, unread) {
   const changed = logs.findLast(({ name }) => name === 'changed')
   let back = changed ? numberAt(changed.data, 1) - numberAt(changed.data, 2) : 0n
   const whole = logs.find(({ name, data }, n) => {
-    if (name !== 'abandoned') return name === 'returned' && canonical(rootAt(data, 0)) === canonical(run.lines)
+    if (name !== 'abandoned')
+      return name === 'returned' && !run.isMarked && canonical(rootAt(data, 0)) === canonical(run.lines)
     return !logs.slice(0, n).some(one => one.name === 'answered' && numberAt(one.data, 0) > 0n)
   })
   if (whole && back === run.lines.total) return 0n
@@ -2456,10 +2484,10 @@ async function spentIn(store, run, logs, isHers, unread) {
     if (fault === 'unread') unread.push(root.hash)
     return salt === run.id && kept.every(isValid) ? kept : null
   }
-  const returned = new Set()
+  const returned = run.isMarked ? await returnsOfMarked(store, run, logs, assets, unread) : new Set()
   let open = [...assets.keys()]
   let isVerdictValid = true
-  for (const log of logs) {
+  for (const log of run.isMarked ? [] : logs) {
     let lines = []
     if (log === whole) lines = [...assets.keys()]
     else if (log.name === 'abandoned') lines = isVerdictValid ? open : []
@@ -2470,8 +2498,7 @@ async function spentIn(store, run, logs, isHers, unread) {
       lines = (await readOwn(LIST.returns, rootAt(log.data, 0), isValid))?.map(lineOf) ?? []
     } else if (log.name === 'answered') {
       const root = { hash: hashAt(log.data, 3), total: numberAt(log.data, 0), count: run.lines.count }
-      const isValid = ({ record, at }) => record[0] < 3 && weightOf(record) === (record[0] === 1 ? assets[at] : 0n)
-      const states = await readOwn(LIST.states, root, isValid)
+      const states = await readOwn(LIST.states, root, one => isStateOf(assets, one))
       isVerdictValid = states !== null
       open = unread.includes(root.hash) ? [] : open.filter(at => states?.[at].record[0] !== 1)
       lines = states?.flatMap(({ record, at }) => (record[0] === 2 ? at : [])) ?? []
@@ -2562,7 +2589,9 @@ async function auditLine(runId, place, options) {
 
 function printLine(result) {
   const { runId, number: place, assets, share, ok } = result.line
-  const rest = result.steps ? print(result) : "no group cover's payout is behind it, so no evidence was checked"
+  const rest = result.steps
+    ? print(result, 'the steps in tokens hold; her local money is NOT checked')
+    : "no group cover's payout is behind it, so no evidence was checked"
   return `line ${place} of run ${runId}\n  ${ok ? '✓' : '✗'} share      takes ${assets}; ${brief(share)}\n\n${rest}`
 }
 
@@ -2637,7 +2666,7 @@ const brief = value =>
     .replace(/0x([0-9a-f]{8})[0-9a-f]{24,}([0-9a-f]{6})/gi, '0x$1…$2')
     .replace(/["{}]/g, '')
 
-function print({ payoutTx, chainId, ok, steps }) {
+function print({ payoutTx, chainId, ok, steps }, success = 'every step holds') {
   const lines = [`settlement ${payoutTx} on chain ${chainId}`]
   let [policy, under] = []
   for (const { policyId, part, step, ok: holds, expected, actual, note } of steps) {
@@ -2650,7 +2679,7 @@ function print({ payoutTx, chainId, ok, steps }) {
     if (!holds && expected)
       lines.push(`      ${says} ${canonical(expected)}`, `      ${'derived'.padEnd(says.length)} ${canonical(actual)}`)
   }
-  return [...lines, '', ok ? 'every step holds' : 'NOT every step holds'].join('\n')
+  return [...lines, '', ok ? success : 'NOT every step holds'].join('\n')
 }
 
 async function main() {

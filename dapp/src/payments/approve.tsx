@@ -144,6 +144,9 @@ function Orders({
       </ul>
       {count > MAX_SHOWN && <p>{say('payments.more', { shown: MAX_SHOWN })}</p>}
       {unknown > 0 && <p role="alert">{say('approve.unknown', { count: unknown })}</p>}
+      {!!examined?.confirmedAgain && (
+        <p role="alert">{say('approve.confirmed-again', { count: examined.confirmedAgain })}</p>
+      )}
       <Sending
         name={`approve.${first.orderId.slice(2, 34)}`}
         plan={plan}

@@ -1,6 +1,7 @@
 /** The lines of payout runs, for staff. Only a network that has them loads this. */
 import { LINES } from '@nexus/cover/runs/formats'
 import type { RunRecord } from '@nexus/cover/runs/history'
+import { listConfirmedAgain } from '@nexus/cover/runs/legacy/confirmed'
 import { listFault, loadList, recordsOf } from '@nexus/cover/runs/list'
 import { isReturnedWhole, readLines, readStates } from '@nexus/cover/runs/states'
 import { NexusError } from '@nexus/kit/errors'
@@ -26,7 +27,7 @@ export async function examineRun(suite: Suite, draft: RunDraft) {
   }
   const list = await loadList(view.lists, draft.run.lines)
   const amounts = Array.from(recordsOf(LINES, list), ({ amount, assets }) => ({ amount, assets }))
-  return { draft, list, amounts }
+  return { draft, list, amounts, confirmedAgain: (await listConfirmedAgain(view, draft.run, list)).length }
 }
 export type ExaminedRun = Exclude<Awaited<ReturnType<typeof examineRun>>, string>
 

@@ -65,6 +65,7 @@ export function describePayments(
     return { operator, member, listen, publish, url: `http://127.0.0.1:${port}` }
   })
   const ownUrls = seats.map(({ url }) => url)
+  const allUrls = [...new Set([...ownUrls, ...listPartnerUrls(world)])].sort()
   const publicStores = manifest.publicStores?.toSorted() ?? []
   const publishers = chain.payoutRuns ? [findListKey(world) ?? zeroAddress] : []
   const members = seats.map(({ operator, member, listen, publish, url }) => {
@@ -80,7 +81,13 @@ export function describePayments(
       officers,
       lists,
     })
-    return createService(file, member, { ...settings, databaseFile: findDatabase(member) })
+    // Without partners, `lists.stores` names all other members.
+    const others = allUrls.length > ownUrls.length && { members: allUrls.filter(other => other !== url) }
+    return createService(file, member, {
+      ...settings,
+      ...(chain.payoutRuns && others),
+      databaseFile: findDatabase(member),
+    })
   })
 
   const { premiums, purpose, rate, country } = payments
@@ -95,7 +102,7 @@ export function describePayments(
     vault: findVault(world),
     purpose,
     accepts: [{ asset: asset.address, decimals: asset.decimals, rate: getMaxRate(payments) }],
-    members: [...new Set([...ownUrls, ...listPartnerUrls(world)])].sort(),
+    members: allUrls,
     listStores: chain.payoutRuns && publicStores,
     premiums: premiums && {
       ...premiums,

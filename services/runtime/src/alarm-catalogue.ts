@@ -319,6 +319,12 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         "Start the members that are down, and check that the bridge reaches them and the operators' stores. The run then goes on by itself.",
     },
+    'lines-undecided': {
+      when: 'A member of the payment committee cannot decide some lines of a run, or too few others sign its verdict. Open lines return at the last deadline, even if they were paid.',
+      remedy:
+        "Start the members that are down, and check this member's `members` and its access to the provider. Ask the provider about the named payments. Add the ID of a line that it never got, or of its run, to the `unpaidFile` of each member.",
+      level: 'warn',
+    },
     'run-refused': {
       when: 'The bridge has given a whole run back. Ends when its officers open another.',
       remedy: 'Order again. If the run was wrong, find out first who made and signed it.',

@@ -125,6 +125,9 @@ function meetOnce({ schedule, struck }: World, kind: Trouble['kind'], year: numb
   return found
 }
 
+/** pawaPay forgets a payout that it rejects, so the committee finds it unpaid only after the run's last day for sending. */
+const SEND_DAYS = 7
+
 async function payPhones(world: World, year: number, phase: number, beganMs?: number): Promise<void> {
   const { network, pawapay, schedule, calendar, runRates } = world
   const parties = `--approver ${network.addressIn('manager')} --provider ${findSeller(world)}`
@@ -151,7 +154,7 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
     if (has(schedule, 'late-answers', 'reversed-answers')) allowAlarms(world, ['payments-unconfirmed'], 3)
     if (has(schedule, 'reversed-answers')) allowAlarms(world, ['payments-refused'], 3)
     if (empty) {
-      allowAlarms(world, ['payments-refused'], 6)
+      allowAlarms(world, ['payments-refused'], 6 + SEND_DAYS)
       const last = pawapay.payouts.size + (empty.target % Math.min(10, orders))
       pawapay.wallet.covers = () => pawapay.payouts.size < last
     }
@@ -161,22 +164,22 @@ async function payPhones(world: World, year: number, phase: number, beganMs?: nu
       world,
       'the provider to pay or refuse each line',
       async () => {
-        const { opened, returned } = await countLines(world)
+        const { opened, returned, claimed } = await countLines(world)
         expect(opened).to.be.above(before.opened)
-        expect(pawapay.payouts.size + returned).to.be.at.least(opened)
+        expect(pawapay.payouts.size + returned + claimed).to.be.at.least(opened)
       },
       3,
     )
     if (beganMs) world.payoutSeconds.push(Math.round((performance.now() - beganMs) / 1_000))
     if (empty) await hearAlarm(world, 'payments-refused', 'wallet')
     pawapay.wallet.covers = covers
-    await confirmPayments(world)
+    await confirmPayments(world, empty ? SEND_DAYS : 0)
     const { runs } = await countLines(world)
     while (runRates.length < runs) runRates.push(rate)
   }
 }
 
-const confirmPayments = (world: World) =>
+const confirmPayments = (world: World, moreDays: number) =>
   waitUntil(
     world,
     'the committee to confirm each payment',
@@ -185,7 +188,7 @@ const confirmPayments = (world: World) =>
       const { opened, paid, returned } = await countLines(world)
       expect(paid + returned).to.equal(opened)
     },
-    5,
+    5 + moreDays,
   )
 
 export async function closeSeason(world: World, season: Season): Promise<void> {

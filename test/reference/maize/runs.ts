@@ -48,14 +48,14 @@ async function readRunsOf(world: World, generation: number) {
     const said = verdict
       ? await lists.states({ hash: verdict.states, total: verdict.paidAssets, count: run.count })
       : []
-    const returned = new Set(
+    expect(run.rail.slice(-2), `the mark of run ${runId}`).to.equal('01')
+    const givenBack = new Set(
       (await Promise.all(returns.filter(isOwn).map(one => lists.returns(one.args.lines)))).flat(),
     )
     const isAbandoned = abandoned.some(isOwn)
-    const states = lines.map((_, n) =>
-      returned.has(n) || (isAbandoned && said[n] !== 'paid') ? 'returned' : (said[n] ?? 'open'),
-    )
-    runs.push({ runId, cents: Number(run.amount), sources, lines, states, isReleased: released.some(isOwn) })
+    const states = lines.map((_, n) => (isAbandoned && said[n] !== 'paid' ? 'returned' : (said[n] ?? 'open')))
+    const claimed = [...givenBack].filter(n => states[n] !== 'returned').length
+    runs.push({ runId, claimed, cents: Number(run.amount), sources, lines, states, isReleased: released.some(isOwn) })
   }
   return runs
 }
@@ -73,6 +73,8 @@ export async function countLines(world: World) {
     opened: sum(runs.map(one => one.lines.length)),
     paid: count('paid'),
     returned: count('returned'),
+    /** Given back by the provider, and without a verdict so far. */
+    claimed: sum(runs.map(one => one.claimed)),
     released: count(
       'paid',
       runs.filter(one => one.isReleased),

@@ -7,10 +7,11 @@ import { skipToFinality } from '@nexus/lib/testing'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, toHex } from 'viem'
 import { enrolCall } from '../../../services/cover/src/runs/calls.ts'
-import { buildMembers, buildReturns, LINES } from '../../../services/cover/src/runs/formats.ts'
+import { buildMembers, buildReturns, LINES, type LineState } from '../../../services/cover/src/runs/formats.ts'
 import { accountOf, coverGroupId } from '../../../services/cover/src/runs/groups.ts'
 import { loadList, recordsOf } from '../../../services/cover/src/runs/list.ts'
 import { recipientIdOf } from '../../../services/cover/src/runs/order.ts'
+import type { Run } from '../../../services/cover/src/runs/run.ts'
 import { buildVerdict, verdictLeaf } from '../../../services/cover/src/runs/verdict.ts'
 import { readCommitteeVersion, signAnchorCall, signingOperators } from '../../../services/lib/src/testing/committee.ts'
 import { feedOf } from '../../../services/payments/src/formats/orders/order.ts'
@@ -84,8 +85,17 @@ export async function startRunOrders(owners: readonly string[]) {
       await lists.publish(returns)
       await send(runs, 'giveBack', [run, returns.root, 0n, 0n], provider)
     }
-    const { verdict, list } = await buildVerdict(await requireRuns(network), runId, () => 'paid')
-    await lists.publish(list)
+    await judge({ runId, run }, number => (refused && lines[number]?.person === refused ? 'returned' : 'paid'))
+  }
+
+  /** The committee's verdict becomes final, and is applied. */
+  async function judge(
+    { runId, run }: { runId: Hex; run: Run },
+    findingOf: (number: number) => LineState,
+    { isPublished = true } = {},
+  ) {
+    const { verdict, list } = await buildVerdict(await requireRuns(network), runId, findingOf)
+    if (isPublished) await lists.publish(list)
     const to = Number((await network.client.getBlock()).timestamp)
     const window = { feedId: feedOf(manifest.chainId, runs.address, provider), sequence: ++count, from: to - 1, to }
     const pack = sealPack(window, [fromHex(verdictLeaf(runId, verdict))])
@@ -115,6 +125,7 @@ export async function startRunOrders(owners: readonly string[]) {
     listRuns,
     lastRun,
     pay,
+    judge,
     fiat,
     /** Or gives her another number. */
     addBuyer: (person: string, to: string) =>

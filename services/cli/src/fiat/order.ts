@@ -108,7 +108,10 @@ export async function signOrders(options: OrderOptions): Promise<void> {
       await writePrivate(name, orderFileText(await signDraft({ network, vault }, account, part)))
     }
   }
-  const notes = hasPromises && review ? [`Rate: ${review.exchange}`, ...review.warnings] : []
+  const notes =
+    hasPromises && review
+      ? [`Rate: ${review.exchange}`, ...review.warnings.filter(one => !leftOwed?.includes(one))]
+      : []
   const document = {
     orders: total.count,
     assets: total.assets,

@@ -29,16 +29,17 @@ export function findWholeReturn(record: RunRecord): RunStep | undefined {
   return undefined
 }
 
-/**
- * The tokens that the provider has given back beyond all returned lines, by the events alone. They fund the lines that are returned
- * later. Until then they are the provider's, and no member is owed them.
- */
-export function claimedAssets(record: RunRecord): bigint {
-  if (!isMarked(record.run)) return 0n
-  let [paid, returned] = [0n, 0n]
-  for (const step of listDecisions(record)) {
-    if (step.kind === 'verdict') paid = step.verdict.paidAssets
-    returned = maxOf(returned, step.kind === 'verdict' ? step.verdict.returnedAssets : record.run.assets - paid)
-  }
-  return maxOf(0n, creditedAssets(record) - returned)
+/** The total of a marked run's returned lines, by its events alone. If two decisions have crossed, the next verdict corrects it. */
+export function decidedAssets(record: RunRecord): bigint {
+  const last = listDecisions(record).at(-1)
+  const { paidAssets = 0n, returnedAssets = 0n } = record.steps.findLast(step => step.kind === 'verdict')?.verdict ?? {}
+  if (findWholeReturn(record)) return record.run.assets
+  return last?.kind === 'abandon' ? record.run.assets - paidAssets : returnedAssets
 }
+
+/**
+ * The tokens that the provider has given back beyond all returned lines. They fund the lines that are returned later. Until then they
+ * are the provider's, and no member is owed them.
+ */
+export const claimedAssets = (record: RunRecord): bigint =>
+  isMarked(record.run) ? maxOf(0n, creditedAssets(record) - decidedAssets(record)) : 0n

@@ -164,6 +164,7 @@ export function pawaPay(
   }
 
   return {
+    knows: async payment => (await findPayout(ask, payment)) !== null,
     async problemOf({ to, bank }) {
       const found = await findWallet(ask, companies, { phone: to.replace('+', ''), network: bank })
       return typeof found === 'string' ? WALLET_PROBLEMS[found] : null

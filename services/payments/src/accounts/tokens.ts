@@ -4,6 +4,8 @@ import { assetAt } from '@nexus/actions/asset'
 import { reading } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { minOf } from '@nexus/cover/onchain/pools/shares'
+import { foldRuns } from '@nexus/cover/runs/history'
+import { claimedAssets } from '@nexus/cover/runs/rule'
 import { NexusError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
@@ -22,6 +24,8 @@ export interface Holding {
   bondAssets: bigint
   /** Since the start. */
   lostAssets: bigint
+  /** What it gave back beyond the lines that the committee or a deadline has returned. Left out if there is none. */
+  claimedAssets?: bigint
 }
 
 export interface TokenBalances {
@@ -65,7 +69,7 @@ async function readLocked({ client, manifest }: Network, bridge: Address, toBloc
 
 /** A run holds the escrow of its open lines, and the rest as bond. */
 async function readRunHolding({ client, manifest }: Network, bridge: Address, asset: Address, blockNumber: bigint) {
-  const held = { depositAssets: 0n, escrowAssets: 0n, bondAssets: 0n, lostAssets: 0n }
+  const held = { depositAssets: 0n, escrowAssets: 0n, bondAssets: 0n, lostAssets: 0n, claimedAssets: 0n }
   const address = manifest.payoutRuns
   // A network can get the contract after the month's end.
   if (!address || !(await client.getCode({ address, blockNumber }))) return held
@@ -77,14 +81,17 @@ async function readRunHolding({ client, manifest }: Network, bridge: Address, as
     args: [asset, bridge],
     blockNumber,
   })
-  const losses = await readEvents(client, { ...query, eventName: 'RunBondLost' })
-  for (const { args } of await readEvents(client, { ...query, eventName: 'RunOpened', args: { provider: bridge } })) {
-    if (args.run.asset.toLowerCase() !== asset.toLowerCase()) continue
-    const progress = await client.readContract({ ...runs, functionName: 'progressOf', args: [args.runId], blockNumber })
-    const escrowAssets = minOf(progress.heldAssets, args.run.assets - progress.paidAssets - progress.returnedAssets)
+  const events = await readEvents(client, query)
+  const losses = events.filter(event => event.eventName === 'RunBondLost')
+  for (const record of foldRuns(events).runs.values()) {
+    const { runId, run } = record
+    if (!isAddressEqual(run.provider, bridge) || !isAddressEqual(run.asset, asset)) continue
+    const progress = await client.readContract({ ...runs, functionName: 'progressOf', args: [runId], blockNumber })
+    const escrowAssets = minOf(progress.heldAssets, run.assets - progress.paidAssets - progress.returnedAssets)
     held.escrowAssets += escrowAssets
     held.bondAssets += progress.heldAssets - escrowAssets
-    for (const loss of losses) if (loss.args.runId === args.runId) held.lostAssets += loss.args.assets
+    held.claimedAssets += claimedAssets(record)
+    for (const loss of losses) if (loss.args.runId === runId) held.lostAssets += loss.args.assets
   }
   return held
 }
@@ -124,6 +131,7 @@ export async function readTokenBalances(
         escrowAssets: own.reduce((sum, order) => (order.isOpen ? sum + order.assets : sum), inRuns.escrowAssets),
         bondAssets: own.reduce((sum, order) => (order.hasBond ? sum + order.assets : sum), inRuns.bondAssets),
         lostAssets: own.reduce((sum, order) => sum + order.lost, inRuns.lostAssets),
+        ...(inRuns.claimedAssets > 0n && { claimedAssets: inRuns.claimedAssets }),
       }
     }
     const holdings = await Promise.all(assets.map(readHolding))
@@ -145,6 +153,8 @@ export function addBalances(total: TokenBalances, other: TokenBalances): TokenBa
     const sum = { ...holding }
     for (const field of ['bridgeAssets', 'depositAssets', 'escrowAssets', 'bondAssets', 'lostAssets'] as const)
       sum[field] += other.holdings[n]?.[field] ?? 0n
+    const claimed = other.holdings[n]?.claimedAssets
+    if (claimed) sum.claimedAssets = (sum.claimedAssets ?? 0n) + claimed
     return sum
   })
   return { ...total, holdings }

@@ -1,10 +1,11 @@
 /** What a member of the payment committee sees of one provider, and what it confirms by that. */
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { Log } from '@nexus/runtime/log'
+import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { MemberConfig } from '../formats/config/bridge.ts'
 import { currencyDecimals } from '../formats/currency.ts'
+import { inTurns } from '../formats/in-turns.ts'
 import { currencyCode } from '../formats/orders/order.ts'
 import { paysVouchers, readTemplate } from '../formats/template.ts'
 import type { OrderState } from '../store/orders.ts'
@@ -19,8 +20,13 @@ export interface Sight {
   answers: ProviderAnswers
   /** Brings the provider's answers into the folder. Some providers must be asked for each payment. */
   fetch(payments: readonly { id: string; amount: bigint; currency: Hex }[]): Promise<void>
+  /** Whether the provider has each payment. Empty if it has no way to say so. */
+  lookUp(ids: readonly string[]): Promise<Map<string, boolean | 'unclear'>>
   close(): void
 }
+
+/** After so many failed requests in a row, the provider counts as down. */
+const MAX_FAILURES = 32
 
 export function openSight(store: Store, { address, payments }: MemberConfig['providers'][number], log: Log): Sight {
   const { folder } = payments
@@ -41,6 +47,22 @@ export function openSight(store: Store, { address, payments }: MemberConfig['pro
       )
       await delivery.exchange()
     },
+    async lookUp(ids) {
+      const { knows } = delivery
+      if (!knows) return new Map()
+      const known = new Map<string, boolean | 'unclear'>(ids.map(id => [id, 'unclear']))
+      let failures = 0
+      await inTurns(ids, async id => {
+        if (failures >= MAX_FAILURES) return
+        try {
+          known.set(id, await knows(id))
+          failures = 0
+        } catch (error) {
+          if (failures++ === 0) log.warn({ payment: id, ...errorFields(error) }, 'the provider gives no clear answer')
+        }
+      })
+      return known
+    },
     close: delivery.close,
   }
 }
@@ -50,7 +72,7 @@ interface Claim {
   state: OrderState
   /** What the member is asked to sign. */
   isPaid: boolean
-  answer: RailAnswer
+  answer: Pick<RailAnswer, 'kind'>
   /** By people at the member's institution. */
   isFoundUnpaid: boolean
 }

@@ -5,6 +5,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import type { Report } from '@nexus/kit/report'
+import { callsMigration } from '@nexus/runtime/calls'
 import { connectChain, headOf, requireChainId } from '@nexus/runtime/chain'
 import { parseConfig } from '@nexus/runtime/config'
 import { signerCheck } from '@nexus/runtime/doctor/signer'
@@ -39,11 +40,23 @@ import { isRetiredSequence, retireForgottenSequences } from './journal/member.ts
 import { createBook } from './legacy/follow.ts'
 import { createDecisionInbox } from './payees/member-decisions.ts'
 import { followRuns } from './runs/events.ts'
-import { checkRequestSchema, reviewMs, sealVerdict, verdictRequestSchema } from './runs/protocol.ts'
+import { startMemberLoops } from './runs/member-loops.ts'
+import {
+  checkRequestSchema,
+  reviewMs,
+  sealVerdict,
+  type VerdictRequest,
+  verdictRequestSchema,
+} from './runs/protocol.ts'
 import { createReview } from './runs/review.ts'
 
 const signedMigration = `
   CREATE TABLE signed_answers (feed_id TEXT NOT NULL, sequence INTEGER NOT NULL, aep_id TEXT NOT NULL, PRIMARY KEY (feed_id, sequence)) STRICT`
+
+/** `managed_contracts` is where `openContracts` keeps its search for the dispute contract. */
+const watchMigration = `
+  CREATE TABLE managed_contracts (address TEXT PRIMARY KEY, block_number INTEGER NOT NULL) STRICT;
+  CREATE INDEX signed_answers_pack ON signed_answers (aep_id)`
 
 /** Applied in order; never edit one that was released. */
 export const memberMigrations = [
@@ -58,6 +71,8 @@ export const memberMigrations = [
   listBlobsMigration,
   publishedMigration,
   rateFilesMigration,
+  callsMigration,
+  watchMigration,
 ]
 
 /**
@@ -110,6 +125,8 @@ export const claimSequence = (store: Store, answers: Answers): boolean =>
 /** The IDs of orders and runs in a file that people keep. It is read each time, so that they need not restart anything. */
 const unpaidIn = (file: string | undefined): Set<string> =>
   new Set(file !== undefined && existsSync(file) ? readLimited(file).toString().toLowerCase().split(/\s+/) : [])
+
+const NUMBER_USED = { problem: 'this member has signed another pack with that number, or was restored in the last day' }
 
 /** Signs verdicts on runs and answers on orders for the payment committee, after it has looked at the answers of the provider's bank itself. */
 export async function startMember(config: MemberConfig, deps: { log?: Log } = {}): Promise<Running> {
@@ -181,14 +198,18 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
     }
     /** One after the other: they share the database. The first takes longest, and nobody waits for it yet. */
     let last: Promise<unknown> = readChain().catch(error => log.warn(errorFields(error), 'the chain is read later'))
+    function enqueue<T>(work: () => Promise<T>): Promise<T> {
+      const result = last.then(work)
+      last = result.catch(() => {})
+      return result
+    }
     const underWay = new Map<string, Promise<object>>()
     /** A bridge that got no reply in time asks again. This must not make more work. */
     function inTurn(key: string, work: () => Promise<object>): Promise<object> {
       const known = underWay.get(key)
       if (known) return known
-      const reply = last.then(work).finally(() => underWay.delete(key))
+      const reply = enqueue(work).finally(() => underWay.delete(key))
       underWay.set(key, reply)
-      last = reply.catch(() => {})
       return reply
     }
     const server = createServer(log, createMetrics('nexus_fiat_member'), {
@@ -204,13 +225,26 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
     })
     server.post('/decisions', async ({ body }) => {
       const signed = parseConfig(body, signedDecisionSchema.array().max(1_000), 'decisions')
-      const work = last.then(readChain).then(() => decisions.receive(signed))
-      last = work.catch(() => {})
-      await work
+      await enqueue(() => readChain().then(() => decisions.receive(signed)))
       return {}
     })
     if (runs) {
-      const review = createReview({ store, runs, lists, account, sights, readUnpaid, applyDecision: decisions.apply })
+      const hasSigned = (aepId: Hex) =>
+        store.get('SELECT aep_id FROM signed_answers WHERE aep_id = ?', aepId) !== undefined
+      const parts = {
+        store,
+        runs,
+        lists,
+        registry,
+        account,
+        sights,
+        readUnpaid,
+        hasSigned,
+        applyDecision: decisions.apply,
+      }
+      const review = createReview(parts)
+      const reviewAndSign = async (pack: VerdictRequest) =>
+        (await review.checkVerdict(pack, await readChain())) ?? (await sign(sealVerdict(pack).reportOf)) ?? NUMBER_USED
       server.post('/runs', async ({ body }) => {
         const { runId } = parseConfig(body, checkRequestSchema, 'run')
         return inTurn(runId, async () => review.checkRun(runId, await readChain()))
@@ -218,16 +252,11 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       server.post('/verdicts', async ({ body, socket }) => {
         const pack = parseConfig(body, verdictRequestSchema, 'verdict')
         socket.setTimeout(reviewMs(pack)) // the server ends a silent connection much sooner
-        const sealed = sealVerdict(pack)
-        const used = {
-          problem: 'this member has signed another pack with that number, or was restored in the last day',
-        }
-        return inTurn(
-          `${sealed.aepId} ${pack.signature}`,
-          async () => (await review.checkVerdict(pack, await readChain())) ?? (await sign(sealed.reportOf)) ?? used,
-        )
+        return inTurn(`${sealVerdict(pack).aepId} ${pack.signature}`, () => reviewAndSign(pack))
       })
       lists.serve(server, { keep, repeat })
+      const signVerdict = (pack: VerdictRequest) => enqueue(() => reviewAndSign(pack))
+      startMemberLoops({ keep, repeat }, { ...parts, config, chain, log, review, readChain, enqueue, signVerdict })
     }
     const url = await serve(server, config.listen)
     const feeds = [fiatOrders, payoutRuns ?? []]

@@ -39,7 +39,7 @@ export function escrowText(store: Store, confirmedSequence = 0): string {
 }
 
 export const REFUSAL_WAIT =
-  'A refused payout can be ordered again once the provider has repeated its refusal, because some pay after they have said "failed". A connected provider is asked for that after 15 minutes.'
+  'A refused payout can be ordered again once the provider has repeated its refusal, because some pay after they have said "failed". A connected provider is asked for that after 15 minutes. In a payout run, the payment committee must then find it unpaid, which takes one challenge window. If the provider has no record of it, that window begins after the last day for sending.'
 
 /** Why refused payouts are not owed again yet. Empty if there are none. */
 export function refusalsText(store: Store): string {

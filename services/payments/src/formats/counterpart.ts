@@ -22,6 +22,8 @@ export interface Counterpart {
   checkCurrency?(currency: string): Promise<string | null>
   /** @param known names of answers that we have @param taken files that the counterpart has */
   answers(known: ReadonlySet<string>, taken: () => Iterable<Uint8Array>): AsyncIterable<AnswerFile>
+  /** Whether it has ever accepted a payment, if it can say so expressly. @throws NexusError if the answer is not clear */
+  knows?(payment: string): Promise<boolean>
   /** What the last look for answers left there. */
   skipped?(): Skipped[]
   /** Reports can change under their old names, and must be fetched again. */

@@ -5,7 +5,7 @@ import { recordsOf } from '@nexus/cover/runs/list'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
-import type { ListedRun } from '../payouts/runs/lines.ts'
+import type { PlannedRun } from '../payouts/runs/approve.ts'
 import { ordersAt, readEach, toMulticalls } from '../store/onchain/contract.ts'
 import type { OrderFile } from './order-file.ts'
 
@@ -37,7 +37,7 @@ export async function planApproval(
     vault,
     view,
   }: { name: string; file: OrderFile; approver: Address; vault?: Payees; view?: RunsView | undefined },
-): Promise<{ calls: PlannedCall[]; orders: OrderFile['orders']; listed?: ListedRun }> {
+): Promise<{ calls: PlannedCall[]; orders: OrderFile['orders']; listed?: PlannedRun }> {
   const at = ordersAt(manifest)
   if (!isForNetwork(file, manifest))
     throw inputError('wrong-chain', `${name} is for another chain or deployment`, { file: name })

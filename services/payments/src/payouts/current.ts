@@ -1,5 +1,6 @@
 /** Where each payment stands on chain, for those who tell people. It needs no ledger. */
 import { reading } from '@nexus/actions/reading'
+import { readClaims } from '@nexus/cover/runs/claims'
 import { LINES } from '@nexus/cover/runs/formats'
 import { isSameOfficers } from '@nexus/cover/runs/groups'
 import type { RunRecord } from '@nexus/cover/runs/history'
@@ -16,7 +17,10 @@ import { toDraftOrder } from './runs/lines.ts'
 import { readRuns } from './runs/view.ts'
 
 export type CurrentPayment = Pick<KnownOrder, 'orderId' | 'code' | 'order' | 'state' | 'isLate'> &
-  Pick<DraftOrder, 'line'>
+  Pick<DraftOrder, 'line'> & {
+    /** The provider has given it back, and the committee has not found it unpaid. */
+    isClaimed?: true
+  }
 
 /** Of somebody else's run, it reads one chunk. */
 async function paysVault(view: RunsView, { run }: RunRecord, vault: Vault): Promise<boolean> {
@@ -67,13 +71,22 @@ export async function* eachCurrentPayment(network: Network, vault?: Vault): Asyn
   const { runs, replaced } = await selectRuns(view, vault)
   for (const record of runs) {
     const draft = { ...record, chainId: view.chainId, contract: view.payoutRuns }
+    const { isClaimed } = await readClaims(view, record.runId)
     for await (const lines of readLines(view, record.runId))
       for (const one of lines) {
         const { orderId, order, line } = toDraftOrder(draft, one)
         if (one.state === 'returned' && replaced.has(orderId)) continue
         const state = one.state === 'open' && record.taken ? 'sent' : one.state
         const code = receiptCodeOf(record.opened.blockNumber, orderId, one.number)
-        yield { orderId, order, line, code, state, isLate: state === 'sent' && timestamp >= record.run.answerBy }
+        yield {
+          orderId,
+          order,
+          line,
+          code,
+          state,
+          isLate: state === 'sent' && timestamp >= record.run.answerBy,
+          ...(isClaimed(one.number) && { isClaimed: true }),
+        }
       }
   }
 }

@@ -15,6 +15,7 @@ import { type Review, reviewImport } from './review/review.ts'
 import { type ListedRun, withLines } from './runs/lines.ts'
 import { checkPromises } from './runs/promises.ts'
 import { requireRuns } from './runs/view.ts'
+import { readRunWarnings } from './runs/warnings.ts'
 
 interface ReviewedFile extends Pick<OrderFile, 'chainId' | 'contract'> {
   orders: readonly DraftOrder[]
@@ -45,7 +46,8 @@ export async function reviewOrderFile(
   // This pass comes first, so that the lines are hashed before the book is locked.
   const findings: Finding[] = []
   const orderProblems = listOfferRates(store).length > 0 ? await checkOrders(store, network, single) : []
-  const lineProblems = listed && (await checkPromises(deps, await requireRuns(network), listed.draft, orders))
+  const view = listed && (await requireRuns(network))
+  const lineProblems = view && (await checkPromises(deps, view, listed.draft, orders))
   let row = 0
   let waiting = 0
   for await (const [{ order, line }, person] of withPayees(store, vault, orders)) {
@@ -80,6 +82,7 @@ export async function reviewOrderFile(
     return reviewImport(store, number, at)
   })
   review.findings.push(...findings)
+  if (view) review.warnings.push(...(await readRunWarnings(view, listed)))
   if (waiting > 0) review.warnings.push(`For ${waiting} of these people, ${OPEN_HIT}`)
   return review
 }

@@ -20,6 +20,7 @@ import { buildList, type List, memoryLists, proveRecord, recordsOf } from '../..
 import { readLine, readProgress } from '../../../../services/cover/src/runs/one-line.ts'
 import { orderIdOf, recipientIdOf } from '../../../../services/cover/src/runs/order.ts'
 import { readOwed } from '../../../../services/cover/src/runs/owed.ts'
+import { markRail } from '../../../../services/cover/src/runs/rule.ts'
 import {
   type FundedRun,
   hashSources,
@@ -300,6 +301,41 @@ describe('payout runs, computed beside the real contract', () => {
     await w.asProvider('deposit', ...args, 650n)
     await w.asProvider('repay', built.run)
     expect(await owed(north)).to.deep.equal([500n, 750n, 0n])
+  })
+
+  describe('with the mark (INV-RUN-11)', () => {
+    async function payMarked(...lines: NewLine[]) {
+      const terms = await w.terms()
+      const built = await buildRun(await look(), { ...terms, rail: markRail(terms.rail) }, [north], lines)
+      await store.publish(built.list)
+      return take(built)
+    }
+    const payBoth = () => payMarked(lineOf(north, ana, 500n), lineOf(north, ben, 500n))
+
+    it('owes both lines after a reversal that the provider passed off as the open line', async () => {
+      const built = await payBoth()
+      await answer(built, 'paid')
+      await giveBack(built, buildReturns(built.runId, [{ number: 0, assets: 500n }]), 0n)
+      expect(await owed(north)).to.deep.equal([0n, 250n, 1000n])
+      await answer(built, 'returned')
+      await w.wait(120)
+      await rejects(w.asProvider('releaseBond', built.run), /revert/)
+      await w.asProvider('abandon', built.run)
+      expect(await owed(north)).to.deep.equal([500n, 750n, 1000n])
+    })
+
+    it("keeps a repaid line returned in a lost list's replacement, though it was paid after all", async () => {
+      const built = await payBoth()
+      const { states } = await answer(built, 'returned', 'returned')
+      const again = await payMarked(lineOf(north, ana, 500n))
+      hidden.add(states)
+      expect(await answer(built, 'paid', 'paid')).to.include({ paidAssets: 500n, returnedAssets: 500n })
+      await w.compensate(0, 2500n)
+      expect(await owed(north)).to.deep.equal([500n, 1000n, 2000n])
+      hidden.clear()
+      expect(await owed(north)).to.deep.equal([500n, 1000n, 2000n])
+      expect(await check(again)).to.deep.equal({ kind: 'right' })
+    })
   })
 
   it('gives equal payments different order IDs, within a run and across runs', async () => {

@@ -67,6 +67,17 @@ export async function startRunsWorld(offers: number) {
     id: coverGroupId(getAddress(seller.address), coverOf(offer)),
   })
 
+  /** @returns what applies the verdict once it is final */
+  async function anchorVerdict({ runId, run }: { runId: Hex; run: Run }, verdict: Verdict) {
+    const now = await time.latest()
+    const salt = idOf(`salt ${now}`)
+    const aepId = leafHash({ salt, content: verdictLeaf(runId, verdict) })
+    const feedId = await client.readContract({ ...at, functionName: 'feedOf', args: [run.provider] })
+    const report = await pools.nextReport(w, 0n, { from: now - 1, to: now }, { feedId })
+    await count(anchor(w.evidence, { ...report, aepRoot: aepId }))
+    return () => asProvider('answer', run, verdict, { aepId, salt, index: 0n, size: 1n, proof: [] })
+  }
+
   return {
     at,
     client,
@@ -121,16 +132,12 @@ export async function startRunsWorld(offers: number) {
       await asProvider('abandon', run)
     },
     /** The committee anchors the verdict, and it is applied once it is final. */
-    async answer({ runId, run }: { runId: Hex; run: Run }, verdict: Verdict) {
-      const now = await time.latest()
-      const salt = idOf(`salt ${now}`)
-      const aepId = leafHash({ salt, content: verdictLeaf(runId, verdict) })
-      const feedId = await client.readContract({ ...at, functionName: 'feedOf', args: [run.provider] })
-      const report = await pools.nextReport(w, 0n, { from: now - 1, to: now }, { feedId })
-      await count(anchor(w.evidence, { ...report, aepRoot: aepId }))
+    async answer(funded: { runId: Hex; run: Run }, verdict: Verdict) {
+      const apply = await anchorVerdict(funded, verdict)
       await time.increase(CHALLENGE)
-      await asProvider('answer', run, verdict, { aepId, salt, index: 0n, size: 1n, proof: [] })
+      await apply()
     },
+    anchorVerdict,
     wait: (days: number) => time.increase(days * DAY),
     snapshot: () => networkHelpers.takeSnapshot(),
   }

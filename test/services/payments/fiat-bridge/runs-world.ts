@@ -15,6 +15,7 @@ import { openCall } from '../../../../services/cover/src/runs/calls.ts'
 import { buildMembers, type NewLine } from '../../../../services/cover/src/runs/formats.ts'
 import { accountOf, sourceIdOf } from '../../../../services/cover/src/runs/groups.ts'
 import { runsOf } from '../../../../services/cover/src/runs/reader.ts'
+import { markRail } from '../../../../services/cover/src/runs/rule.ts'
 import { runTypedData } from '../../../../services/cover/src/runs/run.ts'
 import { type Running, startBridge } from '../../../../services/payments/src/bridge/bridge.ts'
 import { startMember } from '../../../../services/payments/src/bridge/member.ts'
@@ -45,7 +46,7 @@ const log = process.env['BRIDGE_LOG'] ? createLog('test', 'info') : silentLog
 export const alarm = (code: string): Promise<string> =>
   eventually(code, async () => listAlarms().find(one => one.code === code)?.message)
 
-export async function startRunsBridge(pollMs = 100) {
+export async function startRunsBridge(pollMs = 100, { isMarked = false } = {}) {
   const world = await startRecords()
   const { file, rpc, clock } = world
   const { chainId, fiatOrders, registry, deployedAtBlock: fromBlock, payoutRuns = expect.fail() } = world.manifest
@@ -92,6 +93,7 @@ export async function startRunsBridge(pollMs = 100) {
     const config = memberSchema.parse({
       ...(await configure(operator, `member-${n}`)),
       providers: [{ address: seller.address, payments: paymentsIn('seen') }],
+      turnMs: 3_600_000,
       unpaidFile: file('unpaid.txt'),
       lists: { publishers: [listKey(vault).address] },
     })
@@ -157,7 +159,7 @@ export async function startRunsBridge(pollMs = 100) {
       ...payer,
       provider: provider.address,
       currency: currencyHex('KES'),
-      rail: railHex('spreadsheet'),
+      rail: isMarked ? markRail(railHex('spreadsheet')) : railHex('spreadsheet'),
       sendBy,
       answerBy: sendBy + 60 * DAY,
     }
@@ -242,6 +244,7 @@ export async function startRunsBridge(pollMs = 100) {
     lists,
     reader,
     send,
+    mint,
     draft,
     readSent,
     stopBridge,

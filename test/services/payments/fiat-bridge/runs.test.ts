@@ -143,8 +143,7 @@ describe('a payout run, through a running bridge and committee', () => {
       const view = await w.reader.read()
       const nowSeconds = Number((await w.network.client.getBlock()).timestamp)
       const pack = await draftVerdict(view, view.runs.get(run.runId) ?? expect.fail(), {
-        lines: [0],
-        finding: 'paid',
+        findingOf: number => (number === 0 ? 'paid' : 'open'),
         nowSeconds,
         lastSequence: 0,
       })
@@ -267,7 +266,7 @@ describe('a payout run, through a running bridge and committee', () => {
         const view = await w.reader.read()
         const record = view.runs.get(run.runId) ?? expect.fail()
         const pack = {
-          ...(await draftVerdict(view, record, { lines: [0], finding: 'paid', nowSeconds, lastSequence: 0 })),
+          ...(await draftVerdict(view, record, { findingOf: () => 'paid', nowSeconds, lastSequence: 0 })),
           ...changes,
         }
         const signature = await privateKeyToAccount(seller.privateKey).signTypedData(

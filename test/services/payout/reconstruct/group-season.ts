@@ -36,11 +36,18 @@ import {
 import { privateKeyToAccount } from 'viem/accounts'
 import { type BuiltRun, buildRun } from '../../../../services/cover/src/runs/build.ts'
 import { enrolCall, openCall } from '../../../../services/cover/src/runs/calls.ts'
-import { buildMembers, buildReturns, LINES, type NewLine } from '../../../../services/cover/src/runs/formats.ts'
+import {
+  buildMembers,
+  buildReturns,
+  LINES,
+  type LineState,
+  type NewLine,
+} from '../../../../services/cover/src/runs/formats.ts'
 import { accountOf, coverGroupId, type Origin, sourceIdOf } from '../../../../services/cover/src/runs/groups.ts'
 import { type List, type ListRoot, recordsOf } from '../../../../services/cover/src/runs/list.ts'
 import { orderIdOf } from '../../../../services/cover/src/runs/order.ts'
 import { runsOf } from '../../../../services/cover/src/runs/reader.ts'
+import { markRail } from '../../../../services/cover/src/runs/rule.ts'
 import { runTypedData, toOrder } from '../../../../services/cover/src/runs/run.ts'
 import { readLists } from '../../../../services/cover/src/runs/stores.ts'
 import { buildVerdict, verdictLeaf } from '../../../../services/cover/src/runs/verdict.ts'
@@ -181,6 +188,11 @@ export async function openGroup(world: World, publishOffer: Publish) {
     rpc.send(seller, enrolCall(contracts, { ...officers, seller: seller.address, cover }, root))
   await onRuns('deposit', asset, seller.address, dollars(1_000))
 
+  let rail = stringToHex('phone', { size: 32 })
+  function markRuns(): void {
+    rail = markRail(rail)
+  }
+
   /** Opens and takes a run, whether it is right or not. */
   async function openRun(origins: Origin[], lines: NewLine[], currency: string) {
     const sendBy = (await world.clock.nowSeconds()) + DAY
@@ -189,7 +201,7 @@ export async function openGroup(world: World, publishOffer: Publish) {
       asset,
       provider: seller.address,
       currency: stringToHex(currency),
-      rail: stringToHex('phone', { size: 32 }),
+      rail,
       sendBy,
       answerBy: sendBy + 20 * DAY,
     }
@@ -209,8 +221,12 @@ export async function openGroup(world: World, publishOffer: Publish) {
   }
 
   let sequence = 0
-  async function confirm({ runId, run }: BuiltRun): Promise<Hex> {
-    const { verdict, list: states } = await buildVerdict(await reader.read(), runId, () => 'paid')
+  async function confirm({ runId, run }: BuiltRun, finding: LineState = 'paid'): Promise<Hex> {
+    const { verdict, list: states } = await buildVerdict(
+      await runsOf({ client, manifest }, readLists(manifest)).read(),
+      runId,
+      () => finding,
+    )
     const feedId = await client.readContract({
       address: payoutRuns,
       abi: payoutRunsAbi,
@@ -226,7 +242,21 @@ export async function openGroup(world: World, publishOffer: Publish) {
     await world.stop()
   }
   const payer = { ...officers, asset }
-  return { ...contracts, manifest, store, reader, payer, group, onPools, onRuns, enrol, openRun, confirm, stop }
+  return {
+    ...contracts,
+    manifest,
+    store,
+    reader,
+    payer,
+    group,
+    onPools,
+    onRuns,
+    enrol,
+    openRun,
+    markRuns,
+    confirm,
+    stop,
+  }
 }
 
 export async function playGroupSeason({ isDurable = false } = {}) {
@@ -235,7 +265,7 @@ export async function playGroupSeason({ isDurable = false } = {}) {
     rpc: { client },
     registry,
   } = world
-  const { payoutRuns, pool, cover, manifest, store, group, onPools, onRuns, enrol, openRun, confirm, stop } =
+  const { payoutRuns, pool, cover, manifest, store, group, onPools, onRuns, enrol, openRun, markRuns, confirm, stop } =
     await openGroup(world, () => offerOf(world, world.terms('0', '60')))
   const listOf = (...members: ReturnType<typeof share>[]) => store.publish(buildMembers(zeroHash, members))
   const batches = [
@@ -268,7 +298,7 @@ export async function playGroupSeason({ isDurable = false } = {}) {
   function order(...wanted: [name: string, dollars: number, replaces?: Hex][]) {
     const lines = wanted.map(([name, amount, replaces = zeroHash]) => ({
       ...share(name, amount),
-      origin: (name === 'Dalia' ? list : group).id,
+      origin: (['Dalia', 'Esi'].includes(name) ? list : group).id,
       payee: zeroHash,
       amount: BigInt(amount) * 12_500n,
       reference: 0,
@@ -304,6 +334,8 @@ export async function playGroupSeason({ isDurable = false } = {}) {
     lists,
     order,
     confirm,
+    onRuns,
+    markRuns,
     stop,
   }
 }

@@ -166,4 +166,13 @@ describe('a stranger who follows payout runs (long)', () => {
     expect(stdout).to.match(/WRONG +line 0 pays.*: 1 wrong payments/s)
     expect(status).to.equal(3)
   })
+
+  it("counts a marked run's replaced verdict, and not its provider's return", async () => {
+    season.markRuns()
+    const [paid, refused] = [await season.order(['Esi', 3]), await season.order(['Esi', 5])]
+    await season.onRuns('giveBack', paid.run, paid.list.root, 0n, 0n)
+    season.store.hidden.add(await season.confirm(refused, 'returned'))
+    await season.confirm(refused, 'returned')
+    expect((await derive(await season.order(['Esi', 17]), 0)).share).to.deep.equal([2, 3, 30, 20, 3, 17])
+  })
 })

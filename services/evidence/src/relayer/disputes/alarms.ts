@@ -33,7 +33,7 @@ export function describeRevision({ finalAt }: WatchedAnchor, isAtStake: boolean,
 }
 
 /** @returns a function that replaces the alarms about anchored evidence */
-export function createDisputeAlarms(): (findings: Findings) => void {
+export function createDisputeAlarms(service = 'relayer'): (findings: Findings) => void {
   const setLies = createAlarmGroup('false-evidence')
   const setBlocked = createAlarmGroup('cannot-dispute')
   const setUnchecked = createAlarmGroup('evidence-not-checked')
@@ -47,13 +47,13 @@ export function createDisputeAlarms(): (findings: Findings) => void {
     setBlocked(
       blocked.map(({ lie, obstacle }) => ({
         subject: lie.aepId,
-        message: `this relayer cannot dispute evidence ${lie.aepId}: ${obstacle} Or use another account ${byHand(lie)}`,
+        message: `this ${service} cannot dispute evidence ${lie.aepId}: ${obstacle} Or use another account ${byHand(lie)}`,
       })),
     )
     setUnchecked(
       unchecked.map(anchor => ({
         subject: anchor.aepId,
-        message: `this relayer cannot confirm evidence ${anchor.aepId}: ${anchor.reason}. If it is false, dispute it ${byHand(anchor)}`,
+        message: `this ${service} cannot confirm evidence ${anchor.aepId}: ${anchor.reason}. If it is false, dispute it ${byHand(anchor)}`,
       })),
     )
   }

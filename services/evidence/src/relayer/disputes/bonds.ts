@@ -29,7 +29,7 @@ export function watchBonds({ chain, database, sender }: BondsDeps) {
       database
         .all<OwnDispute>(
           `SELECT substr(key, length('dispute:') + 1) AS aepId, target AS address, block_number AS blockNumber
-           FROM calls WHERE key GLOB 'dispute:*' AND success`,
+           FROM calls WHERE key LIKE 'dispute:%' AND success = 1`,
         )
         .filter(({ aepId }) => !paidOut.has(aepId)),
     /** Has the bonds of ended disputes paid out. @returns how many disputes are open */

@@ -80,6 +80,7 @@ const HOLDINGS = [
   ['Locked as bonds', 'bondAssets'],
   ['Free deposit for bonds', 'depositAssets'],
   ['Bonds lost so far', 'lostAssets'],
+  ["Given back, and the provider's unless found unpaid", 'claimedAssets'],
 ] as const
 
 export function tokensSection({ tokens }: MonthSummary): Section {
@@ -88,12 +89,14 @@ export function tokensSection({ tokens }: MonthSummary): Section {
     title: 'Tokens on chain',
     columns: ['Item', ...symbols],
     figures: symbols.length,
-    rows: HOLDINGS.map(([title, field]) => ({
-      cells: [
-        title,
-        ...(tokens?.holdings.map(one => withThousands(unscaleDecimal(one[field], one.decimals))) ?? [UNKNOWN]),
-      ],
-    })),
+    rows: HOLDINGS.filter(([, field]) => field !== 'claimedAssets' || tokens?.holdings.some(one => one[field])).map(
+      ([title, field]) => ({
+        cells: [
+          title,
+          ...(tokens?.holdings.map(one => withThousands(unscaleDecimal(one[field] ?? 0n, one.decimals))) ?? [UNKNOWN]),
+        ],
+      }),
+    ),
     note: tokens
       ? `At block ${tokens.block}, ${tokens.isMonthEnd ? "the month's last" : `of ${timeText(tokens.atMs)}, not at the month's end`}. The tokens of confirmed payouts join the free deposit.`
       : 'The chain was not read.',

@@ -1,5 +1,6 @@
 /** A run's lines as orders. They come from its list, so whoever writes the book cannot forge one. */
 import { setImmediate } from 'node:timers/promises'
+import { type Claims, readClaims } from '@nexus/cover/runs/claims'
 import { LINES, type Line } from '@nexus/cover/runs/formats'
 import type { RunRecord } from '@nexus/cover/runs/history'
 import { readLineIndex } from '@nexus/cover/runs/line-index'
@@ -44,10 +45,10 @@ export function toLineOrder(
   }
 }
 
-/** An unread list may have returned any line. @throws NexusError `list-unread` */
-export async function requireStates(view: RunsView, runId: Hex): Promise<LineStates> {
-  const states = await readStates(view, runId)
-  const [hash] = states.unread
-  if (hash === undefined) return states
+/** An unread list may have returned or given back any line. @throws NexusError `list-unread` */
+export async function requireStates(view: RunsView, runId: Hex): Promise<LineStates & Claims> {
+  const [states, claims] = [await readStates(view, runId), await readClaims(view, runId)]
+  const [hash] = [...states.unread, ...claims.unread]
+  if (hash === undefined) return { ...states, ...claims }
   throw tryAgainError('list-unread', `cannot read the list ${hash}, which says what became of its lines`, { hash })
 }

@@ -1,9 +1,10 @@
-/** What a bridge asks the members of the payment committee about a run: `POST /runs` before it pays, and `POST /verdicts` afterwards. */
+/** What a bridge or a member asks the members of the payment committee about a run: `POST /runs` before it pays, and `POST /verdicts` afterwards. */
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { type LineState, lineStates } from '@nexus/cover/runs/formats'
 import type { RunRecord } from '@nexus/cover/runs/history'
 import type { Run, Verdict } from '@nexus/cover/runs/run'
-import { buildVerdict, verdictLeaf } from '@nexus/cover/runs/verdict'
+import { readStates } from '@nexus/cover/runs/states'
+import { buildVerdict, laterState, verdictLeaf } from '@nexus/cover/runs/verdict'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { fromHex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
@@ -11,7 +12,7 @@ import { hash } from '@nexus/runtime/config'
 import { type Hex, isHex } from 'viem'
 import { z } from 'zod'
 import { feedOf } from '../../formats/orders/order.ts'
-import { packFields, sealPack } from '../../formats/orders/pack.ts'
+import { type PackHeader, packFields, sealPack } from '../../formats/orders/pack.ts'
 
 const signed = z.object({ signature: z.custom<Hex>(isHex) })
 const declined = z.object({ problem: z.string().regex(/^\P{C}{1,1000}$/u) })
@@ -43,7 +44,10 @@ export const verdictPackSchema = z.strictObject({
 })
 export type VerdictPack = z.infer<typeof verdictPackSchema>
 
-/** The provider signs this when it asks for a verdict. The pack's ID contains feed, run and verdict. */
+/** All of a pack that its ID depends on. */
+export type SealableVerdict = Omit<VerdictPack, 'steps' | 'findings'>
+
+/** The provider or a member signs this when it asks for a verdict. The pack's ID contains feed, run and verdict. */
 export const requestedMessage = (aepId: Hex) =>
   ({
     domain: { name: 'Nexus run check', version: '1' },
@@ -68,18 +72,26 @@ export const findingAt = (findings: string, number: number): LineState => lineSt
 export const listFound = ({ findings }: VerdictPack): number[] =>
   Array.from(findings.matchAll(/[12]/g), ({ index }) => index)
 
-export const verdictIn = ({ verdict }: VerdictPack): Verdict => ({
+export const verdictIn = ({ verdict }: SealableVerdict): Verdict => ({
   paidAssets: BigInt(verdict.paidAssets),
   returnedAssets: BigInt(verdict.returnedAssets),
   deniedAssets: BigInt(verdict.deniedAssets),
   states: verdict.states,
 })
 
-export const sealVerdict = (pack: VerdictPack) => sealPack(pack, [fromHex(verdictLeaf(pack.runId, verdictIn(pack)))])
+export const verdictToJson = (verdict: Verdict): VerdictPack['verdict'] => ({
+  paidAssets: `${verdict.paidAssets}`,
+  returnedAssets: `${verdict.returnedAssets}`,
+  deniedAssets: `${verdict.deniedAssets}`,
+  states: verdict.states,
+})
+
+export const sealVerdict = (pack: SealableVerdict) =>
+  sealPack(pack, [fromHex(verdictLeaf(pack.runId, verdictIn(pack)))])
 
 interface Draft {
-  lines: Iterable<number>
-  finding: Exclude<LineState, 'open'>
+  /** `open` leaves a line as it is. */
+  findingOf(number: number): LineState
   nowSeconds: number
   /** The highest that is known to be used. */
   lastSequence: number
@@ -88,10 +100,13 @@ interface Draft {
 export async function draftVerdict(
   view: RunsView,
   { runId, run, steps }: RunRecord,
-  { lines, finding, nowSeconds, lastSequence }: Draft,
+  { findingOf, nowSeconds, lastSequence }: Draft,
 ): Promise<VerdictPack> {
-  const codes = new Uint8Array(run.count)
-  for (const number of lines) codes[number] = lineStates.indexOf(finding)
+  const { stateOf } = await readStates(view, runId)
+  const codes = new Uint8Array(run.count).map((_, number) => {
+    const next = laterState(stateOf(number), findingOf(number))
+    return next === stateOf(number) ? 0 : lineStates.indexOf(next)
+  })
   const findings = codes.join('')
   const { verdict } = await buildVerdict(view, runId, number => findingAt(findings, number))
   return {
@@ -103,20 +118,15 @@ export async function draftVerdict(
     runId,
     steps: steps.length,
     findings,
-    verdict: {
-      paidAssets: `${verdict.paidAssets}`,
-      returnedAssets: `${verdict.returnedAssets}`,
-      deniedAssets: `${verdict.deniedAssets}`,
-      states: verdict.states,
-    },
+    verdict: verdictToJson(verdict),
   }
 }
 
-export const answerCall = (run: Run, pack: VerdictPack) =>
+export const answerCall = (run: Run, pack: SealableVerdict) =>
   ({ abi: payoutRunsAbi, functionName: 'answer', args: [run, verdictIn(pack), sealVerdict(pack).prove(0)] }) as const
 
 /** As the contract orders verdicts: above 0 if the pack is later than the last one that was applied, and 0 if it is that one. */
-export const compareWithApplied = (pack: VerdictPack, applied: { observedAt: number; sequence: number }): number =>
+export const compareWithApplied = (pack: PackHeader, applied: { observedAt: number; sequence: number }): number =>
   pack.to - applied.observedAt || pack.sequence - applied.sequence
 
 /** What the members who did not sign have said, for the end of a message. */

@@ -1,15 +1,21 @@
 /** A member's side of protocol.ts. It takes nothing on the bridge's word. */
+
+import { isFinal } from '@nexus/chain/states'
 import { checkRun, type RunCheck } from '@nexus/cover/runs/check'
-import type { ListStore } from '@nexus/cover/runs/list'
+import type { LineState } from '@nexus/cover/runs/formats'
+import { isMarked } from '@nexus/cover/runs/rule'
 import { findUnreadVerdict, readStates } from '@nexus/cover/runs/states'
-import { buildVerdict, changesTotals, verdictLeaf } from '@nexus/cover/runs/verdict'
+import { buildVerdict, changesTotals, laterState, verdictLeaf } from '@nexus/cover/runs/verdict'
 import type { RunsView } from '@nexus/cover/runs/view'
-import type { Store } from '@nexus/runtime/sqlite'
-import { type Hex, isAddressEqual, type LocalAccount, recoverTypedDataAddress } from 'viem'
-import { feedOf, linePaymentId } from '../../formats/orders/order.ts'
-import { isConfirmed, type Sight } from '../confirm.ts'
+import type { Registry } from '@nexus/runtime/registry'
+import { type Hex, type LocalAccount, recoverTypedDataAddress } from 'viem'
+import { feedOf } from '../../formats/orders/order.ts'
+import type { MemberLists } from '../../payouts/list-store/member.ts'
+import type { Sight } from '../confirm.ts'
 import type { FollowedRun, FollowedRuns } from './events.ts'
-import { pageLines } from './lines.ts'
+import { readFindings } from './findings.ts'
+import { type ObserveDeps, observeLines } from './observe.ts'
+import { mergePending, readPending } from './pending.ts'
 import { projectRun } from './project.ts'
 import {
   type CheckReply,
@@ -18,22 +24,19 @@ import {
   listFound,
   requestedMessage,
   sealVerdict,
-  type VerdictPack,
   type VerdictReply,
   type VerdictRequest,
   verdictIn,
 } from './protocol.ts'
 
-export interface ReviewDeps {
-  store: Store
+export interface ReviewDeps extends ObserveDeps {
   runs: FollowedRuns
-  lists: ListStore
+  lists: MemberLists
+  registry: Registry
   account: Pick<LocalAccount, 'signTypedData'>
   /** By provider, in lower case. */
   sights: ReadonlyMap<string, Sight>
-  /** The IDs of lines and runs that people at this institution found not to be paid. */
-  readUnpaid(): ReadonlySet<string>
-  applyDecision(orderId: Hex, payment: string): void
+  hasSigned(aepId: Hex): boolean
 }
 
 /** This member's endpoint can be behind the bridge's. */
@@ -41,17 +44,17 @@ const MAX_AHEAD_SECONDS = 600
 const NOT_SEEN = 'this member does not see the run in a final block yet'
 const OTHER_PROVIDER = 'this member does not check that provider'
 
-/** A later verdict outdates those that await finality. If anybody could get one at will, no paid line would ever be confirmed. */
-async function checkRequest(record: FollowedRun, request: VerdictRequest, provider: Hex): Promise<string | null> {
-  const { findings, signature = '0x' } = request
-  if (!findings.includes('1'))
-    return findings.includes('2') || changesTotals(record, verdictIn(request)) ? null : 'the verdict says nothing new'
+/** @param accounts in lower case */
+async function isRequestedBy(request: VerdictRequest, accounts: readonly string[]): Promise<boolean> {
+  const { signature = '0x' } = request
   const message = requestedMessage(sealVerdict(request).aepId)
-  const signer = await recoverTypedDataAddress({ ...message, signature }).catch(() => undefined)
-  return signer && isAddressEqual(signer, provider) ? null : "only the run's provider may ask to confirm a payment"
+  return accounts.includes((await recoverTypedDataAddress({ ...message, signature }).catch(() => '')).toLowerCase())
 }
 
-export function createReview({ store, runs, lists, account, sights, readUnpaid, applyDecision }: ReviewDeps) {
+export type Review = ReturnType<typeof createReview>
+
+export function createReview(deps: ReviewDeps) {
+  const { store, runs, lists, registry, account, sights } = deps
   const checks = new Map<Hex, RunCheck>()
   /** For each run, the number of its steps when a pack first named more. */
   const behind = new Map<Hex, { steps: number; sinceSeconds: number }>()
@@ -74,58 +77,73 @@ export function createReview({ store, runs, lists, account, sights, readUnpaid, 
     }
   }
 
-  /** All lines, because a file of answers that names an unknown payment is read again each time. */
-  async function expectLines(view: RunsView, record: FollowedRun, { answers }: Sight): Promise<void> {
-    const { runId, run } = record
-    if (store.get('SELECT id FROM payments WHERE id = ?', linePaymentId(runId, run.count - 1))) return
-    for await (const lines of pageLines(view, record))
-      store.atomically(() => {
-        for (const { number, amount } of lines) answers.expect({ id: linePaymentId(runId, number), amount })
-      })
+  /** Why no payment of a run may be confirmed. Without an objection, the member's book has the run's lines afterwards. */
+  async function findObjection(view: RunsView, record: FollowedRun) {
+    const check = await recompute(record)
+    // A run that repaid the lines of a lost verdict can never be recomputed again. Its payments are still true.
+    const isVerdict = (hash: Hex) => view.runs.values().some(({ steps }) => findUnreadVerdict(steps, [hash]))
+    const isExcused =
+      check.kind === 'unknown' && isMarked(record.run) && check.unread.length > 0 && check.unread.every(isVerdict)
+    if (check.kind !== 'right' && !isExcused) return check
+    await projectRun(store, () => view, record)
+    return undefined
   }
 
-  /** INV-FIAT-7 */
-  async function findUnconfirmed(
-    view: RunsView,
-    record: FollowedRun,
-    sight: Sight,
-    pack: VerdictPack,
+  /**
+   * A later verdict outdates those that await finality, so nobody but the provider and the members gets one at will.
+   * @param news what the request finds beyond the earlier verdicts
+   */
+  async function checkRequest(
+    { view, record, sight }: { view: RunsView; record: FollowedRun; sight: Sight },
+    request: VerdictRequest,
+    news: ReadonlySet<LineState>,
+  ): Promise<string | null> {
+    const isOfMarked = isMarked(record.run)
+    if (isOfMarked && (await isRequestedBy(request, registry.configuration()?.operators ?? []))) return null
+    if (findUnreadVerdict(record.steps, (await readStates(view, record.runId)).unread))
+      return 'this member cannot read the list of an earlier verdict'
+    if ((isOfMarked || news.has('paid')) && (await isRequestedBy(request, [sight.address.toLowerCase()]))) return null
+    if (news.has('paid'))
+      return `only the run's provider${isOfMarked ? ' or a member' : ''} may ask to confirm a payment`
+    return news.has('returned') || changesTotals(record, verdictIn(request)) ? null : 'the verdict says nothing new'
+  }
+
+  /** INV-FIAT-7. A pending verdict vouches for a line only if it is final or has this member's signature: it could be a false one. */
+  async function checkFindings(
+    subject: { view: RunsView; record: FollowedRun; sight: Sight },
+    pack: VerdictRequest,
     nowSeconds: number,
-  ): Promise<number[]> {
-    const { runId, run } = record
-    const { stateOf } = await readStates(view, runId)
-    // Until `sendBy`, a bridge may still hand over a line that has waited.
-    const unpaid = nowSeconds >= run.sendBy ? readUnpaid() : new Set()
-    function isSeen(number: number, isRead: boolean): boolean {
-      const payment = linePaymentId(runId, number)
-      const row = isRead
-        ? store.get<{ order_id: Hex }>('SELECT order_id FROM fiat_orders WHERE payment_id = ?', payment)
-        : undefined
-      if (row) applyDecision(row.order_id, payment)
-      return isConfirmed({
-        state: stateOf(number) === 'open' ? 'sent' : stateOf(number),
-        isPaid: findingAt(pack.findings, number) === 'paid',
-        answer: sight.answers.ask(payment),
-        isFoundUnpaid: isRead && (unpaid.has(runId) || (row !== undefined && unpaid.has(row.order_id))),
-      })
+  ): Promise<VerdictReply | undefined> {
+    const { view, record } = subject
+    const { stateOf } = await readStates(view, record.runId)
+    const { pending } = await readPending(view, record, registry)
+    const askedOf = (number: number) => findingAt(pack.findings, number)
+    const pendingOf = mergePending(pending)
+    const vouchedOf = mergePending(pending.filter(({ aepId, state }) => isFinal(state) || deps.hasSigned(aepId)))
+    const adds = (number: number, found: LineState, known: LineState) => {
+      const before = laterState(stateOf(number), known)
+      return laterState(before, found) !== before
     }
-    await expectLines(view, record, sight)
-    const found = listFound(pack)
-    const asked: { id: string; amount: bigint; currency: Hex }[] = []
-    // A provider can pay after it has refused, so only what is known to be paid is not asked again.
-    for await (const lines of pageLines(view, record, found))
-      for (const { number, amount } of lines)
-        if (findingAt(pack.findings, number) !== 'paid' || !isSeen(number, false))
-          asked.push({ id: linePaymentId(runId, number), amount, currency: run.currency })
-    await sight.fetch(asked)
-    sight.answers.refresh()
-    const unconfirmed: number[] = []
-    for await (const lines of pageLines(view, record, found))
-      for (const { number } of lines) if (!isSeen(number, true)) unconfirmed.push(number)
-    return unconfirmed
+    const listBeyond = (knownOf: typeof askedOf) =>
+      listFound(pack).filter(number => !isMarked(record.run) || adds(number, askedOf(number), knownOf(number)))
+    const problem = await checkRequest(subject, pack, new Set(listBeyond(pendingOf).map(askedOf)))
+    if (problem !== null) return { problem }
+    for (let number = 0; number < record.run.count; number++)
+      if (adds(number, pendingOf(number), askedOf(number)))
+        return { problem: `the verdict does not repeat what a pending one says of line ${number}` }
+    const objection = await findObjection(view, record)
+    if (objection && pack.findings.includes('1')) return { problem: objection.reason }
+    const numbers = listBeyond(vouchedOf)
+    const isCalledPaid = (number: number) => askedOf(number) === 'paid'
+    const observe = (some: readonly number[]) => observeLines(deps, { ...subject, isCalledPaid }, some)
+    const findingOf = await readFindings({ view, record, nowSeconds, observe }, numbers)
+    const unconfirmed = numbers.filter(number => findingOf(number) !== askedOf(number))
+    return unconfirmed.length > 0 ? { unconfirmed } : undefined
   }
 
   return {
+    findObjection,
+
     async checkRun(runId: Hex, nowSeconds: number): Promise<CheckReply> {
       const record = runs.find(runId)
       if (!record) {
@@ -139,11 +157,14 @@ export function createReview({ store, runs, lists, account, sights, readUnpaid, 
         : { problem: check.reason }
     },
 
-    /** Stores the verdict's list if the pack may be signed. @returns why it may not */
+    /** Stores the verdict and its list if the pack may be signed. @returns why it may not */
     async checkVerdict(pack: VerdictRequest, nowSeconds: number): Promise<VerdictReply | undefined> {
       const { runId, findings } = pack
       const record = runs.find(runId)
-      if (record?.state !== 'taken' || record.steps.length !== pack.steps) {
+      const laterSteps = record?.steps.slice(pack.steps) ?? []
+      // The verdict on a marked run does not depend on returns, so the provider cannot outdate a request by one.
+      const isOutdated = laterSteps.some(({ kind }) => kind !== 'return' || !(record && isMarked(record.run)))
+      if (record?.state !== 'taken' || record.steps.length < pack.steps || isOutdated) {
         await noteBehind(runId, nowSeconds)
         return { problem: record ? "this member's final block shows the run in another state" : NOT_SEEN }
       }
@@ -153,21 +174,13 @@ export function createReview({ store, runs, lists, account, sights, readUnpaid, 
       if (!sight || pack.feedId !== feedOf(view.chainId, view.payoutRuns, provider)) return { problem: OTHER_PROVIDER }
       if (findings.length !== count) return { problem: `the run has ${count} lines, not ${findings.length}` }
       if (pack.to > nowSeconds + MAX_AHEAD_SECONDS) return { problem: "the pack's window ends in the future" }
-      const problem = await checkRequest(record, pack, sight.address)
-      if (problem !== null) return { problem }
-      const check = await recompute(record)
-      if (check.kind === 'right') await projectRun(store, () => view, record)
-      else if (findings.includes('1')) return { problem: check.reason }
-      // An unpublished return costs only the provider. Without a verdict's list, its lines would lose their state.
-      const { unread } = await readStates(view, runId)
-      if (findUnreadVerdict(record.steps, unread))
-        return { problem: 'this member cannot read the list of an earlier verdict' }
-      const unconfirmed = await findUnconfirmed(view, record, sight, pack, nowSeconds)
-      if (unconfirmed.length > 0) return { unconfirmed }
+      const refusal = await checkFindings({ view, record, sight }, pack, nowSeconds)
+      if (refusal) return refusal
       const { verdict, list } = await buildVerdict(view, runId, number => findingAt(findings, number))
       if (verdictLeaf(runId, verdict) !== verdictLeaf(runId, verdictIn(pack)))
         return { problem: 'the verdict does not follow from its findings and the lists that this member has' }
       await lists.publish(list)
+      lists.keepOwn(sealVerdict(pack).listNodes())
       return undefined
     },
   }

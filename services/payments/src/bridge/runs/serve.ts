@@ -1,5 +1,6 @@
 /** A bridge's work on PayoutRuns. Its loops wake after each look at the chain, and make no request for a finished run. */
 
+import { claimedAssets } from '@nexus/cover/runs/rule'
 import type { Head } from '@nexus/runtime/chain'
 import type { Frame } from '@nexus/runtime/frame'
 import type { Metrics } from '@nexus/runtime/metrics'
@@ -60,7 +61,7 @@ export function serveRuns(
   const readRefused = sparingly(() => listRefused(deps))
   const [paying, confirming] = [createAttempts(deps), createAttempts(deps)]
   const dispatches = new Map<Hex, Dispatch>()
-  /** Of the unfinished runs, once the book shows their last event. */
+  /** Of the runs that may need a verdict, once the book shows their last event. */
   const tallies = new WeakMap<FollowedRun, Tally>()
   const gauge = metrics.gauge('runs', 'Payout runs by state.', ['state'])
   let shortfalls: Shortfall[] = []
@@ -88,6 +89,7 @@ export function serveRuns(
     await projectRun(store, runs.view, record)
     if (isFinished(record)) {
       dispatches.delete(runId)
+      if (claimedAssets(record) > 0n) tallies.set(record, await readTally(record))
       if (refused.length > 0) await settlement.giveBack(record, await readTally(record), NONE, refused)
       return false
     }

@@ -14,7 +14,7 @@ import { createGathering } from './gather.ts'
 import { sumAssets, type Tally } from './tally.ts'
 
 /** By run: the lines that the book calls refused or reversed, and that are not returned yet. */
-export function listRefused({ store }: RunDeps): Map<Hex, number[]> {
+export function listRefused({ store }: Pick<RunDeps, 'store'>): Map<Hex, number[]> {
   const rows = store.all<{ run_id: Hex | null; line: number }>(
     `SELECT run_id, line FROM fiat_orders WHERE ${AWAITS_RETURN}`,
   )

@@ -8,7 +8,10 @@ import type { FollowedRun } from './events.ts'
 import { requireStates } from './lines.ts'
 
 interface OnChain {
+  /** For the bridge, a line that it has given back is returned: it neither pays it nor gives it back again. */
   stateOf(number: number): LineState
+  /** The lines that are given back, and wait for a verdict. */
+  claimed: number[]
   assetsOf(number: number): bigint
   /** Of the lines in each state. The contract's totals differ if a return came between a verdict's signing and its use. */
   assets: Record<LineState, bigint>
@@ -35,15 +38,18 @@ export function createTallies({ store, runs }: RunDeps) {
 
   async function readOnChain({ runId, run }: FollowedRun): Promise<OnChain> {
     const view = runs.view()
-    const { stateOf } = await requireStates(view, runId)
+    const states = await requireStates(view, runId)
+    const stateOf = (number: number) => (states.isClaimed(number) ? 'returned' : states.stateOf(number))
+    const claimed: number[] = []
     const { assetsOf } = await readLineIndex(view, run)
     const assets = { open: 0n, paid: 0n, returned: 0n }
     let openCount = 0
     for (let number = 0; number < run.count; number++) {
       assets[stateOf(number)] += assetsOf(number)
       if (stateOf(number) === 'open') openCount++
+      if (states.isClaimed(number)) claimed.push(number)
     }
-    return { stateOf, assetsOf, assets, openCount }
+    return { stateOf, claimed, assetsOf, assets, openCount }
   }
 
   function addAnswers({ runId, run }: FollowedRun, onChain: OnChain): Tally {

@@ -4,15 +4,21 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
+import { anchorStateOf } from '@nexus/chain/states'
 import { requireRun } from '@nexus/cover/runs/history'
+import { isMarked } from '@nexus/cover/runs/rule'
 import { readStates } from '@nexus/cover/runs/states'
+import { laterState } from '@nexus/cover/runs/verdict'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { unpackHeader } from '@nexus/kit/report'
+import { readEvents } from '@nexus/runtime/events'
 import { httpTransport } from '@nexus/runtime/transport'
 import { decodeFunctionData, type Hex } from 'viem'
 import { feedOf } from '../../formats/orders/order.ts'
 import { readCommittee, readLatestSequence } from '../../store/onchain/read-committee.ts'
 import { encodeAnchor, postToMembers } from '../committee.ts'
+import { type Anchors, mergePending, readPending } from './pending.ts'
 import {
   answerCall,
   compareWithApplied,
@@ -24,6 +30,24 @@ import {
   type VerdictPack,
   verdictReplySchema,
 } from './protocol.ts'
+
+async function readAnchors({ client, manifest }: Readable, feedId: Hex): Promise<Anchors> {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const fromBlock = BigInt(manifest.deployedAtBlock)
+  const events = await reading(() =>
+    readEvents(client, { ...registry, eventName: 'AepAnchored', args: { feedId }, fromBlock, strict: true }),
+  )
+  return {
+    anchorsWithin: () =>
+      events.map(({ args, blockNumber }) => ({
+        ...args,
+        ...unpackHeader(args.header),
+        blockNumber: Number(blockNumber),
+      })),
+    stateOf: async aepId =>
+      anchorStateOf(await reading(() => client.readContract({ ...registry, functionName: 'stateOf', args: [aepId] }))),
+  }
+}
 
 /**
  * Asks the payment committee to sign that lines of a run were not paid, and plans the call that anchors this.
@@ -39,8 +63,14 @@ export async function planUnpaidLines(
   const record = requireRun(view, unpaid.runId)
   const { runId, run } = record
   const { stateOf, isFunded } = await readStates(view, runId)
+  const feedId = feedOf(view.chainId, view.payoutRuns, run.provider)
+  const anchors = isMarked(run) && (await readAnchors({ client, manifest }, feedId))
+  const pendingOf = mergePending(anchors ? (await readPending(view, record, anchors)).pending : [])
   const named =
-    unpaid.lines ?? [...Array(run.count).keys()].filter(number => stateOf(number) !== 'paid' && !isFunded(number))
+    unpaid.lines ??
+    [...Array(run.count).keys()].filter(
+      number => laterState(stateOf(number), pendingOf(number)) !== 'paid' && !isFunded(number),
+    )
   if (record.state !== 'taken' || named.length === 0 || named.some(number => number >= run.count || isFunded(number)))
     throw inputError(
       'wrong-order',
@@ -48,13 +78,10 @@ export async function planUnpaidLines(
       { runId },
     )
   const nowSeconds = Number((await reading(() => client.getBlock())).timestamp)
-  const lastSequence = await readLatestSequence(
-    client,
-    manifest.registry,
-    feedOf(view.chainId, view.payoutRuns, run.provider),
-  )
-  const lines = named.filter(number => stateOf(number) !== 'returned')
-  const pack = await draftVerdict(view, record, { lines, finding: 'returned', nowSeconds, lastSequence })
+  const lastSequence = await readLatestSequence(client, manifest.registry, feedId)
+  const lines = new Set(named.filter(number => stateOf(number) !== 'returned'))
+  const findingOf = (number: number) => (lines.has(number) ? 'returned' : pendingOf(number))
+  const pack = await draftVerdict(view, record, { findingOf, nowSeconds, lastSequence })
   const committee = await readCommittee(client, manifest.registry)
   const transport = httpTransport()
   const replies = await postToMembers(
@@ -88,7 +115,7 @@ export async function planUnpaidLines(
     functionName,
     args,
   }
-  return { call, pack, lines: listFound(pack).length, signatures }
+  return { call, pack, lines: lines.size, signatures }
 }
 
 /** Plans the call that applies a final verdict; none if that was done. @throws NexusError `outdated` */

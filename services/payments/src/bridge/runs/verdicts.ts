@@ -1,9 +1,11 @@
-/** Has the committee confirm the paid lines of each run, and applies its verdicts in order. */
+/** Has the committee confirm the paid and the given-back lines of each run, and applies its verdicts in order. */
 import { isFinal } from '@nexus/chain/states'
-import { changesTotals } from '@nexus/cover/runs/verdict'
+import type { LineState } from '@nexus/cover/runs/formats'
+import { isMarked } from '@nexus/cover/runs/rule'
+import { changesTotals, laterState } from '@nexus/cover/runs/verdict'
 import type { Store } from '@nexus/runtime/sqlite'
 import { encodeFunctionData, type Hex } from 'viem'
-import { feedOf } from '../../formats/orders/order.ts'
+import { feedOf, linePaymentId } from '../../formats/orders/order.ts'
 import { listPaidDecisions } from '../../payouts/payout-decisions.ts'
 import { holdOrders, readHolds, releaseOrders } from '../../store/holds.ts'
 import { readCommittee } from '../../store/onchain/read-committee.ts'
@@ -12,6 +14,7 @@ import { sendDecisions } from '../payees/member-decisions.ts'
 import type { RunDeps } from './deps.ts'
 import type { FollowedRun } from './events.ts'
 import { createGathering } from './gather.ts'
+import { mergePending, readPending } from './pending.ts'
 import {
   answerCall,
   compareWithApplied,
@@ -25,6 +28,7 @@ import {
   type VerdictPack,
   verdictReplySchema,
 } from './protocol.ts'
+import { createRests } from './rests.ts'
 import { returnKey } from './settle.ts'
 import type { Tally } from './tally.ts'
 
@@ -47,12 +51,16 @@ export const findVerdictPack = (own: Store, aepId: Hex): VerdictPack | undefined
   return row && JSON.parse(row.pack)
 }
 
+const listHaving = ({ findings }: VerdictPack, state: LineState, numbers: Iterable<number>): number[] =>
+  [...numbers].filter(number => findingAt(findings, number) === state)
+
 export function createVerdicts(deps: RunDeps) {
   const { own, store, runs, registry, config, transport, submit, isCalled, clock, log } = deps
   const { chainId, timeoutMs } = config.chain
   const isGathered = createGathering(deps)
+  const rests = createRests(deps)
   const restsUntilMs = new Map<Hex, number>()
-  /** Tallies whose paid lines are all before the committee. */
+  /** Tallies whose paid and given-back lines are all before the committee. */
   let covered = new WeakSet<Tally>()
   let pending: Pending[] = own
     .all<{ aep_id: Hex; pack: string; state: PackState }>(
@@ -87,7 +95,7 @@ export function createVerdicts(deps: RunDeps) {
       .flatMap(({ order_id, line }) => (lines.has(line) ? order_id : []))
 
   function markAnchored(one: Pending): void {
-    const orderIds = listOrderIds(one.pack.runId, new Set(listFound(one.pack)))
+    const orderIds = listOrderIds(one.pack.runId, new Set(listHaving(one.pack, 'paid', listFound(one.pack))))
     store.atomically(() => {
       releaseOrders(store, orderIds)
       for (const orderId of orderIds)
@@ -136,7 +144,9 @@ export function createVerdicts(deps: RunDeps) {
       replies.filter(reply => 'unconfirmed' in reply),
       committee.quorum - signatures,
     )
-    holdOrders(store, listOrderIds(pack.runId, denied ?? new Set(found)), denied ? 'denied' : 'silent', clock.nowMs())
+    const held = new Set(listHaving(pack, 'paid', denied ?? found))
+    rests.add(record, listHaving(pack, 'returned', denied ?? found))
+    holdOrders(store, listOrderIds(pack.runId, held), denied ? 'denied' : 'silent', clock.nowMs())
     restsUntilMs.set(pack.runId, clock.nowMs() + (denied?.size ?? found.length) * REST_MS_PER_LINE)
     move(one, 'dropped')
   }
@@ -168,12 +178,12 @@ export function createVerdicts(deps: RunDeps) {
   /** The lines of the next verdict: those that are not held, or else those whose hold is over, with all that earlier packs have. */
   function chooseLines(record: FollowedRun, tally: Tally, earlier: readonly Pending[]): number[] | undefined {
     const last = earlier.at(-1)?.pack.findings ?? ''
-    const isClaimed = (number: number) => findingAt(last, number) === 'paid'
+    const isProposed = (number: number) => findingAt(last, number) === 'paid'
     const { paid, returned } = tally.assets
     const isOff = changesTotals(record, { paidAssets: paid, returnedAssets: returned })
-    if (isOff && earlier.length === 0) return [] // it only corrects the contract's totals
-    if (tally.paid.every(isClaimed)) {
-      covered.add(tally)
+    if (isOff && earlier.length + tally.claimed.length === 0) return [] // it only corrects the contract's totals
+    if (tally.paid.every(isProposed)) {
+      if (tally.claimed.every(number => findingAt(last, number) === 'returned')) covered.add(tally)
       return undefined
     }
     const holds = readHolds(store, clock.nowMs())
@@ -186,9 +196,23 @@ export function createVerdicts(deps: RunDeps) {
         .map(({ order_id, line }) => [line, holds.get(order_id)]),
     )
     const having = (hold: 'due' | undefined) =>
-      tally.paid.filter(number => !isClaimed(number) && held.get(number) === hold)
+      tally.paid.filter(number => !isProposed(number) && held.get(number) === hold)
     const further = [having(undefined), having('due')].find(({ length }) => length > 0)
-    return further?.concat(tally.paid.filter(number => isClaimed(number) && held.get(number) !== 'paused'))
+    return further?.concat(tally.paid.filter(number => isProposed(number) && held.get(number) !== 'paused'))
+  }
+
+  /** The given-back lines that members can find unpaid by now: those that the provider has refused, and from `sendBy` the unsent ones. */
+  function chooseReturns(record: FollowedRun, { claimed }: Tally, earlier: readonly Pending[]): Set<number> {
+    const last = earlier.at(-1)?.pack.findings ?? ''
+    const resting = rests.listResting(record)
+    const isPastSendBy = deps.nowSeconds() >= record.run.sendBy
+    return new Set(
+      claimed.filter(number => {
+        if (findingAt(last, number) === 'returned' || resting.has(number)) return false
+        const { kind } = deps.rail.ask(linePaymentId(record.runId, number))
+        return kind === 'refused' || (kind === 'unknown' && isPastSendBy)
+      }),
+    )
   }
 
   async function propose(record: FollowedRun, tally: Tally): Promise<void> {
@@ -198,19 +222,22 @@ export function createVerdicts(deps: RunDeps) {
     if (isChanging(record) || clock.nowMs() < (restsUntilMs.get(runId) ?? 0)) return
     const earlier = pending.filter(({ pack }) => pack.runId === runId)
     const lines = chooseLines(record, tally, earlier)
+    // Apart from new payments, so that a return which the members cannot see yet never fails their confirmation.
+    const returns = lines ? new Set<number>() : chooseReturns(record, tally, earlier)
     const count = earlier.length + steps.filter(({ kind }) => kind === 'verdict').length
-    const isWhole = tally.unanswered === 0 && lines?.length === tally.paid.length
-    if (!lines || !(isWhole || isGathered(`verdict ${runId}`, count))) return
+    const isWhole = tally.unanswered === 0 && (!lines || lines.length === tally.paid.length)
+    if ((!lines && returns.size === 0) || !(isWhole || isGathered(`verdict ${runId}`, count))) return
     const last = own.get<{ last: number | null }>('SELECT max(sequence) AS last FROM run_packs')?.last ?? 0
     const feedId = feedOf(chainId, runs.address, record.run.provider)
     const lastSequence = Math.max(last, await registry.latestSequence(feedId))
+    if (isMarked(record.run)) await registry.sync()
     if (isChanging(record)) return
-    const pack = await draftVerdict(runs.view(), record, {
-      lines,
-      finding: 'paid',
-      nowSeconds: deps.nowSeconds(),
-      lastSequence,
-    })
+    const view = runs.view()
+    const pendingOf = mergePending((await readPending(view, record, registry)).pending)
+    const paid = new Set(lines)
+    const findingOf = (number: number) =>
+      returns.has(number) ? 'returned' : laterState(pendingOf(number), paid.has(number) ? 'paid' : 'open')
+    const pack = await draftVerdict(view, record, { findingOf, nowSeconds: deps.nowSeconds(), lastSequence })
     const one: Pending = { aepId: sealVerdict(pack).aepId, pack, state: 'asking' }
     own.run(
       "INSERT INTO run_packs (aep_id, sequence, pack, state) VALUES (?, ?, ?, 'asking')",

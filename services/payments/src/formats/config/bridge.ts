@@ -1,6 +1,14 @@
 import { publishSchema, resolvePublish } from '@nexus/evidence/relayer/publish/config'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
-import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom, url } from '@nexus/runtime/config'
+import {
+  address,
+  chainSchema,
+  milliseconds,
+  payingServiceSchema,
+  readPayingConfig,
+  resolveFrom,
+  url,
+} from '@nexus/runtime/config'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { z } from 'zod'
 import { premiumsSchema, resolvePremiums } from './premiums.ts'
@@ -80,6 +88,10 @@ export const memberSchema = payingServiceSchema.extend({
   unpaidFile: z.string().optional(),
   /** This institution's own officers. If two of them sign that their order was paid, that counts as a row of decisions.csv. */
   officers: z.array(address).optional(),
+  /** URLs of the other members, which it asks to sign the verdicts that it starts. Left out, `lists.stores`. */
+  members: z.array(url).optional(),
+  /** Between two looks at the providers, and between two members' turns to start a verdict. Left out, 300 times `chain.pollMs`. */
+  turnMs: milliseconds.optional(),
   /** The lists of groups and runs. */
   lists: lists.optional(),
 })

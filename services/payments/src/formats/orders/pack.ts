@@ -57,6 +57,13 @@ export function sealPack({ feedId, sequence, from, to }: PackHeader, answers: re
       receiptsRoot: NO_RECEIPTS,
       configVersion,
     }),
+    /** The bytes whose SHA-256 is each leaf and each inner node, the root last. */
+    listNodes: (): Uint8Array[] => [
+      ...leaves.map(({ salt, content }) => Buffer.concat([Uint8Array.of(0), salt, content])),
+      ...levels.flatMap(level =>
+        level.flatMap((_, n) => (n % 2 === 1 ? [Buffer.concat([Uint8Array.of(1), ...level.slice(n - 1, n + 1)])] : [])),
+      ),
+    ],
     prove(place: number) {
       const index = indexes.get(nameOf(place)) ?? -1
       const leaf = leaves[index]

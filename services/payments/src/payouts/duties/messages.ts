@@ -8,6 +8,8 @@ export const say = defineMessages('payments', {
   approveAbout: 'Opens the orders that the first officer has signed. The provider then pays each person.',
   approver: 'Only the approver can do this.',
   approveCall: 'Approve signed orders: transaction {step} of {steps}.',
+  confirmedAgain:
+    'Payments that were confirmed before, and that only the provider says came back: {count}. Find each reversal on its statement first, or people are paid twice.',
   allApproved: 'All of these orders are approved already.',
   approved: 'The orders are with the provider.',
   signTask: 'Sign orders for {amount} on the payments desk. People who wait: {count}',

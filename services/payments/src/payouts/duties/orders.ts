@@ -28,9 +28,10 @@ export const approveOrders = defineAction({
   async plan({ chain, account }, { orders }) {
     const name = 'the file of orders'
     const file = readOrderFile(name, JSON.parse(orders))
-    const { calls } = await planApproval(chain, { name, file, approver: account })
+    const { calls, listed } = await planApproval(chain, { name, file, approver: account })
     if (calls.length === 0) throw refusal('nothing-due', say('allApproved'))
-    return { calls: inSteps('approveCall', calls) }
+    const count = listed?.confirmedAgain ?? 0
+    return { calls: inSteps('approveCall', calls), ...(count > 0 && { warnings: [say('confirmedAgain', { count })] }) }
   },
 })
 

@@ -10,6 +10,7 @@ import { assetOfPool, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { accountOf, isSameOfficers, type Officers } from '@nexus/cover/runs/groups'
 import { creditedAssets, foldRuns, type GroupRecord, type RunRecord } from '@nexus/cover/runs/history'
 import { isTaken, readUnfinishedRuns } from '@nexus/cover/runs/late'
+import { claimedAssets, listDecisions } from '@nexus/cover/runs/rule'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { dustAssets } from '../../store/onchain/chain.ts'
@@ -64,12 +65,12 @@ export async function readWithoutRun(
   }
 
   async function ofReturns(record: RunRecord): Promise<Waiting[]> {
-    const { runId, run, steps } = record
-    const assets = creditedAssets(record) - sum(drawn.get(runId) ?? [])
+    const { runId, run } = record
+    const assets = creditedAssets(record) - claimedAssets(record) - sum(drawn.get(runId) ?? [])
     if (assets <= 0n) return []
     const asset = await assetAt(network, run.asset)
     // A later run spends the groups' remainders first, and leaves as much of the returns.
-    const returnedAt = findLastReturn(steps)
+    const returnedAt = findLastReturn(listDecisions(record))
     const isFollowed = runs.some(({ opened }) => opened.blockNumber > returnedAt)
     return isFollowed && assets <= dustAssets(asset) * BigInt(run.count) ? [] : [{ asset, assets, id: runId }]
   }

@@ -17,6 +17,8 @@ import { openRateFiles } from './rate-files.ts'
 import { addListRoutes } from './routes.ts'
 
 export interface MemberLists extends ListStore {
+  /** Stores files of this operator's own, each under its SHA-256. */
+  keepOwn(files: readonly Uint8Array[]): void
   /** Takes lists in, serves them, and copies them to the public store. Call it before the server listens. */
   serve(server: FastifyInstance, frame: Pick<Frame, 'keep' | 'repeat'>): void
 }
@@ -57,12 +59,15 @@ export function openMemberLists(
   )
   const rates = openRateFiles(store, clock, rate => fetchRates([...own, ...others], rate, download))
 
+  function keepOwn(files: readonly Uint8Array[]): void {
+    for (const bytes of files) blobs.keep(bytes, account.address.toLowerCase())
+    onStored()
+  }
+
   return {
     get,
-    async publish({ head, chunks }) {
-      for (const bytes of [...chunks, head]) blobs.keep(bytes, account.address.toLowerCase())
-      onStored()
-    },
+    keepOwn,
+    publish: async ({ head, chunks }) => keepOwn([...chunks, head]),
     serve(server, { keep, repeat }) {
       keep('requests for lists', transport)
       const mayStore = (signer: string) =>

@@ -4,7 +4,7 @@
  * head without chunks.
  */
 import type { Hex } from '@nexus/kit/canonical'
-import { hashTypedData, isHex, type LocalAccount, recoverAddress } from 'viem'
+import { hashTypedData, isHex, type LocalAccount, recoverAddress, stringToHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { z } from 'zod'
 import type { Vault } from '../../people/vault/types.ts'
@@ -35,6 +35,14 @@ export const listMessage = ({ chainId, registry }: ListDomain, primaryType: 'Sto
   primaryType,
   message: { root },
 })
+
+/** With its signature here, an operator says that its member judges marked runs. Earlier releases lack the route. */
+export const RULE_PATH = '/lists/rule'
+export const ruleReplySchema = z.object({ signature: z.string() })
+
+/** A receipt for a text that is the hash of no list. */
+export const ruleMessage = (domain: ListDomain) =>
+  listMessage(domain, 'ListStored', stringToHex('Nexus marked runs', { size: 32 }))
 
 /** In lower case. Undefined for anything that is no signature. */
 export async function findSigner(

@@ -15,6 +15,8 @@ import {
   type ListDomain,
   type ListSigner,
   listMessage,
+  RULE_PATH,
+  ruleMessage,
   SIGNATURE_HEADER,
 } from './protocol.ts'
 import type { RateFiles } from './rate-files.ts'
@@ -83,6 +85,12 @@ export function addListRoutes(server: FastifyInstance, deps: ListRoutesDeps): vo
     await rates.keep(rate, publisher)
     deps.onStored()
     return { receipt: await account.signTypedData(listMessage(domain, 'ListStored', root)) }
+  })
+
+  let ruleSignature: string | undefined
+  server.get(RULE_PATH, async () => {
+    ruleSignature ??= await account.signTypedData(ruleMessage(domain))
+    return { signature: ruleSignature }
   })
 
   addListRoute(server, blobs.read)

@@ -3,6 +3,7 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { openCall } from '@nexus/cover/runs/calls'
 import { checkRun } from '@nexus/cover/runs/check'
+import { listConfirmedAgain } from '@nexus/cover/runs/legacy/confirmed'
 import { loadList } from '@nexus/cover/runs/list'
 import { runsOf } from '@nexus/cover/runs/reader'
 import { readLists } from '@nexus/cover/runs/stores'
@@ -35,16 +36,23 @@ export async function requireRight({ client }: Readable, view: RunsView, draft: 
   })
 }
 
+export interface PlannedRun extends ListedRun {
+  call: PlannedCall
+  /** How many of its lines repeat a confirmed payment, on the provider's word alone. */
+  confirmedAgain: number
+}
+
 /** The call by which the approver herself opens a run. Undefined if it was opened before. @throws as `requireRight` */
 export async function planRun(
   network: Readable,
   draft: RunDraft & { signature: Hex },
   name: string,
   known?: RunsView,
-): Promise<(ListedRun & { call: PlannedCall }) | undefined> {
+): Promise<PlannedRun | undefined> {
   const view = known ?? (await readPublicRuns(network))
   if (view.runs.has(draft.runId)) return undefined
   await requireRight(network, view, draft, name)
   const call = openCall(view.payoutRuns, draft, { initiator: draft.signature, approver: '0x' })
-  return { draft, list: await loadList(view.lists, draft.run.lines), call }
+  const list = await loadList(view.lists, draft.run.lines)
+  return { draft, list, call, confirmedAgain: (await listConfirmedAgain(view, draft.run, list)).length }
 }

@@ -13,8 +13,10 @@ import type { PayoutDeps } from '../deps.ts'
 import type { Pricer } from '../price.ts'
 import type { DraftRequest } from '../request.ts'
 import type { ListedRun } from './lines.ts'
+import { chooseRail } from './mark.ts'
 import { groupIdOf, listFundedGroups, readShares } from './shares.ts'
 import { listMemberLists } from './view.ts'
+import { readRunWarnings } from './warnings.ts'
 
 export interface RunRequest extends DraftRequest {
   /** Whether a person may get a payment now. */
@@ -78,13 +80,14 @@ export async function draftRun(
     ...payer,
     provider,
     currency: currencyHex(template.currency),
-    rail: railHex(railOf(template)),
+    rail: await chooseRail(deps.network, view, payer, railHex(railOf(template))),
     sendBy: pricer.sendBy,
     answerBy: pricer.sendBy + answerSecondsWith(0, request.answerSeconds),
   }
   try {
     const { runId, run, sources, list } = await buildRun(view, terms, origins, lines())
-    return { listed: { draft: { chainId, contract, runId, run, sources }, list }, notes: [...notes] }
+    const listed = { draft: { chainId, contract, runId, run, sources }, list }
+    return { listed, notes: [...notes, ...(await readRunWarnings(view, listed))] }
   } catch (error) {
     if (error instanceof NexusError && error.code === 'nobody-to-pay') return { notes: [...notes] }
     throw error

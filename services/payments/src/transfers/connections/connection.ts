@@ -105,6 +105,8 @@ export interface Link {
   check(payee: Named): Promise<NameCheck>
   /** Why somebody cannot be paid; null if nothing is against it, undefined without a clear answer. */
   problemOf(payee: Named): Promise<string | null | undefined>
+  /** As `Counterpart.knows`. */
+  knows?: Counterpart['knows']
   balance(): Promise<Balance | null>
   close(): void
 }
@@ -211,6 +213,7 @@ export function openLink(
       if (result === 'unknown') return undefined
       return result === 'none' ? 'the account belongs to somebody with another name' : null
     },
+    knows: counterpart.knows,
     balance: () => counterpart.balance(),
     close: () => transport.close(),
   }

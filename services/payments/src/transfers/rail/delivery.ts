@@ -1,13 +1,14 @@
 import { errorFields, type Log } from '@nexus/runtime/log'
 import { moneyText } from '../../formats/currency.ts'
 import { CLOSED_FILE, type History } from '../../store/history.ts'
-import { openLink, readConnection } from '../connections/connection.ts'
+import { type Link, openLink, readConnection } from '../connections/connection.ts'
 
 export interface Delivery {
   /** Brings files to the bank and its answers back, as far as the bank can be reached. @returns how many files it does not take */
   exchange(): Promise<number>
   /** The balance of the account, as the bank said last; undefined if it does not say. */
   balance(): string | undefined
+  knows?: Link['knows']
   close(): void
 }
 
@@ -44,6 +45,7 @@ export function openDelivery(
       }
     },
     balance: () => left,
+    knows: link.knows,
     close: () => link.close(),
   }
 }

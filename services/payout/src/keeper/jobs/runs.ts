@@ -1,6 +1,8 @@
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
+import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { abandonableAt, dueFunctionOf, openAssetsOf, type RunStanding } from '@nexus/cover/runs/late'
 import { recipientIdOf } from '@nexus/cover/runs/order'
+import { isMarked } from '@nexus/cover/runs/rule'
 import type { Hex } from '@nexus/kit/canonical'
 import { decodeAbiParameters, encodeAbiParameters, getAbiItem } from 'viem'
 import { DAY, eventsOf, HOUR, type Job, type Overdue, type Plan, sourceOf, type View } from '../tasks/job.ts'
@@ -18,12 +20,14 @@ export interface RunsDeps {
 const RUNS = 'runs'
 /** Not a job: the runs that name a recipient are recorded under it. */
 const OF_SOURCE = 'run-source'
+/** Nor is this: it has the paid and returned assets of each verdict on a run. */
+const VERDICTS = 'run-verdicts'
 const COMMAND = 'nexus fiat recover'
 /** A payment is in whole units of its currency, and leaves less than this many tokens owed. */
 export const ROUNDING_TOKENS = 0.05
 
 const runParameters = getAbiItem({ abi: payoutRunsAbi, name: 'abandon' }).inputs
-const events = eventsOf(payoutRunsAbi, 'RunOpened', 'RunTaken', 'RunChanged')
+const events = eventsOf(payoutRunsAbi, 'RunOpened', 'RunTaken', 'RunAnswered', 'RunChanged')
 const STEPS = {
   abandon: 'take back the open lines of',
   takeBond: 'take the bond of the silent provider of',
@@ -37,6 +41,16 @@ async function readRun(view: View, address: Hex, id: string): Promise<RunStandin
   const [[run], runId] = [decodeAbiParameters(runParameters, lower(data)), lower(id)]
   const call = { address, abi: payoutRunsAbi, functionName: 'progressOf', args: [runId] }
   return { runId, run, progress: await view.read<RunStanding['progress']>(call) }
+}
+
+/** As `claimedAssets`, from what a keeper records. No run can pay these tokens out yet. */
+function findClaimed(view: View, { runId, run, progress }: RunStanding): bigint {
+  if (!isMarked(run)) return 0n
+  const [paid = 0n, returned = 0n] = view.values(VERDICTS, runId).at(-1)?.split(' ').map(BigInt) ?? []
+  return maxOf(
+    0n,
+    progress.returnedAssets - progress.debtAssets - (progress.isAbandoned ? run.assets - paid : returned),
+  )
 }
 
 /** What the people behind an account of PayoutRuns wait for: `assets` that need a run, and runs that are not confirmed. */
@@ -54,9 +68,10 @@ export async function readWaiting(view: View, address: Hex, token: Token, of: { 
   const people = Math.max(1, ...runs.map(({ run }) => run.count))
   const unlessRounding = (assets: bigint) => (token.wholeTokens(assets) >= ROUNDING_TOKENS * people ? assets : 0n)
   const returns = await Promise.all(
-    runs.map(async ({ runId, run: { initiator, approver }, progress }) => {
+    runs.map(async one => {
+      const { runId, run, progress } = one
       if (progress.returnedAssets === 0n) return 0n
-      const assets = await readOwed(recipientIdOf({ initiator, approver, id: runId }))
+      const assets = maxOf(0n, (await readOwed(recipientIdOf({ ...run, id: runId }))) - findClaimed(view, one))
       // A later run spends the account's remainders first, and leaves as much of the returns.
       return runId === runs.at(-1)?.runId ? assets : unlessRounding(assets)
     }),
@@ -104,6 +119,8 @@ export function createRunsJob({ payoutRuns, tokens, onChanged }: RunsDeps): Job 
 
   const source = sourceOf(RUNS, payoutRuns, events, ({ eventName, args }) => {
     onChanged()
+    if (eventName === 'RunAnswered')
+      return [{ kind: VERDICTS, id: args.runId, value: `${args.verdict.paidAssets} ${args.verdict.returnedAssets}` }]
     if (eventName !== 'RunOpened') return [{ kind: RUNS, id: args.runId }]
     const { runId, run, sources } = args
     const { initiator, approver, asset } = run

@@ -82,13 +82,14 @@ export async function paymentServices(
     if (payoutRuns) writeManifest(layout.manifest, { ...readManifest(layout.manifest), listStores })
   }
 
-  const members = operators.map((_, index) => {
-    const { port, url } = take()
+  const seats = operators.map(take)
+  const members = seats.map(({ port, url }, index) => {
     const { keystore, passphrase } = layout.operator(index)
     const config = configure(`member-${index + 1}`, {
       account: { keystoreFile: keystore, passphraseFile: passphrase },
       listen: { port },
       providers: providers.map(provider => ({ address: provider.account.address, payments: paymentsOf(provider) })),
+      members: seats.map(seat => seat.url).filter(other => other !== url),
       lists: payoutRuns && describeLists(index),
     })
     return { url, config }

@@ -45,6 +45,15 @@ export function watchRuns({ rpc, layout }: NetworkDeps) {
   const count = async (state: LineState) =>
     (await readAll()).flatMap(({ lines }) => lines).filter(line => line.state === state).length
   const readReports = () => readEvents(rpc.client, { ...contract, eventName: 'RunReported', fromBlock, strict: true })
+  /** Lets the challenge window of each verdict pass. */
+  const decided = (state: LineState, lines: number) =>
+    waitFor(`${lines} ${state} lines`, async () => {
+      if ((await count(state)) >= lines) return true
+      const anchors = (await chainEvents(rpc, manifest).anchors()).filter(({ feedId }) => feeds.includes(feedId))
+      const finalAt = Math.max(0, ...anchors.map(one => one.finalAt))
+      if (finalAt > (await clock.nowSeconds())) await clock.moveTo(finalAt)
+      return false
+    })
 
   return {
     contract,
@@ -57,15 +66,7 @@ export function watchRuns({ rpc, layout }: NetworkDeps) {
         const latest = new Map((await readReports()).map(({ args }) => [args.runId, args.paidAssets]))
         return [...latest.values()].reduce((sum, one) => sum + one, 0n) >= assets
       }),
-    returned: (lines: number) => waitFor(`${lines} returned lines`, async () => (await count('returned')) >= lines),
-    /** Lets the challenge window of each verdict pass. */
-    confirmed: (lines: number) =>
-      waitFor(`${lines} paid lines`, async () => {
-        if ((await count('paid')) >= lines) return true
-        const anchors = (await chainEvents(rpc, manifest).anchors()).filter(({ feedId }) => feeds.includes(feedId))
-        const finalAt = Math.max(0, ...anchors.map(one => one.finalAt))
-        if (finalAt > (await clock.nowSeconds())) await clock.moveTo(finalAt)
-        return false
-      }),
+    returned: (lines: number) => decided('returned', lines),
+    confirmed: (lines: number) => decided('paid', lines),
   }
 }

@@ -1,0 +1,129 @@
+import { writeFileSync } from 'node:fs'
+import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
+import { silentLog } from '@nexus/runtime/log'
+import { openStore } from '@nexus/runtime/sqlite'
+import { expect } from 'chai'
+import { checkRun } from '../../../services/cover/src/runs/check.ts'
+import { buildReturns } from '../../../services/cover/src/runs/formats.ts'
+import { readLine, readProgress } from '../../../services/cover/src/runs/one-line.ts'
+import { isMarked } from '../../../services/cover/src/runs/rule.ts'
+import { linesRootOf } from '../../../services/cover/src/runs/run.ts'
+import { openSight } from '../../../services/payments/src/bridge/confirm.ts'
+import { memberMigrations } from '../../../services/payments/src/bridge/member.ts'
+import { readFindings } from '../../../services/payments/src/bridge/runs/findings.ts'
+import { observeLines } from '../../../services/payments/src/bridge/runs/observe.ts'
+import { planApproval } from '../../../services/payments/src/payouts/approve-orders.ts'
+import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
+import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts'
+import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
+import { testAccount } from './premiums/promise-world.ts'
+import { startRunOrders } from './run-orders-world.ts'
+
+/** One season, in order. Each of three phases pays Ann and Cara 2,000 KES. */
+describe("what officers can order after a provider's return (long)", function () {
+  this.bail(true)
+  let w: Awaited<ReturnType<typeof startRunOrders>>
+  before(async () => {
+    w = await startRunOrders(['ben,Ben Kiptoo,0712345022'])
+    await w.rates.fix({ cover: w.maize, rate: '125' }, w.terms.asset)
+    for (const [n, person] of ['ann', 'cara'].entries()) {
+      await w.addBuyer(person, `+25471234503${n}`)
+      await w.sellInGroup(person, w.maize, 6_000, '125')
+    }
+    await w.measure(w.maize, '0', 0)
+  })
+  after(() => w?.stop())
+
+  const asProvider = (name: string, ...args: unknown[]) => w.send(w.runs, name, args, w.terms.provider)
+  const request = { admits: () => true, rateWad: 0n, sendSeconds: 7 * 86_400, answerSeconds: 21 * 86_400, retry: true }
+  const draft = () => draftPayouts(w, { ...w.terms, ...request })
+  const owedShillings = async () => ((await draft()).listed?.draft.run.amount ?? 0n) / 100n
+  async function order(drafted = draft()) {
+    const file = await signDraft(w, testAccount(1), await drafted)
+    const { calls } = await planApproval(w.network, { name: 'the file', file, approver: w.terms.approver })
+    for (const call of calls) await w.send(call, call.functionName, [...call.args], w.terms.approver)
+    const one = await w.lastRun()
+    await asProvider('take', one.run)
+    return one
+  }
+
+  it('warns both of a confirmed line of a run from before the quorum, and marks the next run', async () => {
+    await w.stores.stop(0)
+    const early = draft()
+    expect((await early).leftOwed?.join()).to.contain('upgrade and start a quorum')
+    await w.stores.start(0)
+    const one = await order(early)
+    await w.judge(one, () => 'paid')
+    await asProvider('giveBack', one.run, linesRootOf(one.run), one.run.assets, 0n)
+    const parties = `--approver ${w.terms.approver} --provider ${w.terms.provider}`
+    for (const command of [
+      `order --template pawapay ${parties} --retry --out again.json --key-env OFFICER`,
+      'approve again.json --key-env MANAGER --yes',
+    ])
+      expect((await w.fiat(command)).match(/repeats 2 payments that the committee confirmed/g), command).to.have.length(
+        1,
+      )
+    expect([one, await w.lastRun()].map(({ run }) => isMarked(run))).to.deep.equal([false, true])
+  })
+
+  it('is nothing for a confirmed run that the key gives back whole', async () => {
+    await w.pay()
+    const { run } = await w.lastRun()
+    await asProvider('giveBack', run, linesRootOf(run), run.assets, 0n)
+    expect(await draft()).to.include({ listed: undefined, refusedBefore: 0 })
+    expect(await w.fiat('show')).to.match(/^2 paid\n2 payments given back/)
+  })
+
+  it('does not change by a list that comes late', async () => {
+    await w.measure(w.maize, '0', 1)
+    expect(`${(await draft()).leftOwed}`).not.to.match(/repeats|quorum/)
+    const one = await order()
+    const withheld = buildReturns(one.runId, one.lines.slice(0, 1))
+    await asProvider('giveBack', one.run, withheld.root, 0n, 0n)
+    await w.judge(one, number => (number === 0 ? 'paid' : 'returned'))
+    const second = await order()
+    await w.judge(second, () => 'paid')
+    await w.lists.publish(withheld)
+    expect(await checkRun(await requireRuns(w.network), second)).to.deep.equal({ kind: 'right' })
+    await w.measure(w.maize, '0', 2)
+    expect((await order()).lines.map(({ amount }) => amount)).to.deep.equal([200_000n, 200_000n])
+  })
+
+  it('has members find a line unpaid only if it is given back, sending has ended, and pawaPay denies having it', async () => {
+    const { runId, run, lines } = await w.lastRun()
+    const returns = buildReturns(runId, lines.slice(1))
+    await w.lists.publish(returns)
+    await asProvider('giveBack', run, returns.root, 0n, 0n)
+    const pawapay = await servePawaPay('secret')
+    writeFileSync(w.file('token'), 'secret', { mode: 0o600 })
+    writeFileSync(w.file('pawapay.json'), JSON.stringify({ url: pawapay.url, tokenFile: 'token', pawapay: {} }))
+    const store = openStore(w.file('member.db'), memberMigrations)
+    const payments = { template: 'pawapay', folder: w.file('seen'), connection: w.file('pawapay.json') }
+    const sight = openSight(store, { address: run.provider, payments }, silentLog)
+    const subject = { view: await requireRuns(w.network), record: await w.lastRun(), sight }
+    const observe = (numbers: readonly number[]) =>
+      observeLines({ store, readUnpaid: () => new Set(), applyDecision() {} }, subject, numbers)
+    const find = async (nowSeconds: number) =>
+      [0, 1].map(await readFindings({ ...subject, nowSeconds, observe }, [0, 1])).join()
+    const found = [await find(run.sendBy - 1), await find(run.sendBy)]
+    await pawapay.close()
+    found.push(await find(run.sendBy))
+    sight.close()
+    store.close()
+    expect(found).to.deep.equal(['open,open', 'open,returned', 'open,open'])
+  })
+
+  it('is the refused line, once a verdict has replaced one whose list is lost', async () => {
+    const one = await w.lastRun()
+    const findingOf = (number: number) => (number === 0 ? 'paid' : 'returned')
+    await w.judge(one, findingOf, { isPublished: false })
+    expect(await owedShillings()).to.equal(0n)
+    await w.judge(one, findingOf)
+    expect(await owedShillings()).to.equal(2_000n)
+    const view = await requireRuns(w.network)
+    expect(await readProgress(view, await readLine(view, await w.lastRun(), 1))).to.include({
+      state: 'returned',
+      isKnown: true,
+    })
+  })
+})
