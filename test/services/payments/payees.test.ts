@@ -252,6 +252,7 @@ describe('payees in a book that others can write', () => {
     await b.edit('death', DEATH)
     expect((await b.approver.get(`/payouts/${number}`)).body)
       .to.match(/Ann Moraa.*has died/)
+      .and.match(/It cannot be approved.*A person has died/s)
       .and.not.to.match(/Not deceased|in your wallet/)
     expect((await b.approver.get(`/payouts/${number}/requests`)).body).to.contain('A person has died')
     expect(await b.edit('heir', { ...HEIR, birthDate: '2095-01-20' })).to.contain('date of birth is in the future')

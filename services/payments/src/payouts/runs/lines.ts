@@ -84,7 +84,8 @@ export function sumPayments(orders: readonly DraftOrder[], listed: ListedRun | u
 
 /** A run's lines by their origin. It holds one origin's at a time, if they lie together. */
 export function* eachOriginLines({ list }: ListedRun): Generator<[Hex, Line[]]> {
-  const last = new Map(recordsOf(LINES, list).map(({ origin, number }) => [origin, number] as const))
+  const last = new Map<Hex, number>()
+  for (const { origin, number } of recordsOf(LINES, list)) last.set(origin, number)
   const open = new Map<Hex, Line[]>()
   for (const line of recordsOf(LINES, list)) {
     const own = open.get(line.origin) ?? []
