@@ -36,6 +36,7 @@ const DATA = [
   'deploy/operate/{Dockerfile,**/*.*}',
   'node_modules/@ethereum-attestation-service/eas-contracts/{LICENSE,package.json}',
   'node_modules/@ethereum-attestation-service/eas-contracts/artifacts/contracts/*.sol/{EAS,SchemaRegistry}.json',
+  'node_modules/@openzeppelin/contracts/{README.md,package.json,build/contracts/TimelockController.json}',
   'node_modules/@safe-global/safe-singleton-factory/{LICENSE,package.json}',
   'node_modules/@safe-global/safe-smart-account/{LICENSE,package.json}',
   'node_modules/@safe-global/safe-smart-account/build/artifacts/contracts/!(test)/**/!(*.dbg).json',

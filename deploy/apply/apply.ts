@@ -32,6 +32,7 @@ import { planGivenCalls } from './steps/given-calls.ts'
 import { planArbiterIssuers } from './steps/issuers.ts'
 import { planKeys } from './steps/keys.ts'
 import { planEndpoints, planNode, planServices, RESTART } from './steps/node.ts'
+import { planOfficers } from './steps/officers.ts'
 import { planPayments } from './steps/payments.ts'
 import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
@@ -48,6 +49,7 @@ export type { ApplyDeps }
 const networkSteps: readonly Step[] = [
   planDeployment,
   planSafes,
+  planOfficers,
   planAdmin,
   planSuccessorContracts,
   planSuccessorContracts, // records what it has deployed
@@ -113,8 +115,8 @@ export interface ApplyOptions {
   confirm(plan: NetworkPlan): Promise<boolean>
 }
 
-/** The longest chain of Safes' transactions has the powers, the bonds, and three for the hand-over. */
-const MAX_ROUNDS = 8
+/** The longest chain of Safes' transactions has the powers, the bonds, three for the hand-over, and one for each officer. */
+const MAX_ROUNDS = 10
 
 function refuseToSign(): never {
   throw inputError('no-key', 'no signing key given: add --keystore FILE and --passphrase FILE, or --key-env NAME')

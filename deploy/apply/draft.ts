@@ -72,7 +72,10 @@ export function draftSafes(owners: readonly Address[], officers: readonly (reado
   const admin = draft('admin', { owners, threshold: 2 })
   const others = officers.map((keys, n) => {
     const name = `officer-${n + 1}`
-    return [name, draft(name, { owners: [...keys, admin.address], threshold: keys.length })] as const
+    return [
+      name,
+      { ...draft(name, { owners: [...keys, admin.address], threshold: keys.length }), recoverable: true },
+    ] as const
   })
   return { admin, ...Object.fromEntries(others) }
 }

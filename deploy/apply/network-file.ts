@@ -82,6 +82,10 @@ export function checkNetworkFile(file: NetworkFile, fileName: string, json?: unk
     problems.push('the chart does not serve the site: remove site.listen, and publish the folder yourself')
   if (file.run === 'helm' && (file.backup || file.heartbeat))
     problems.push("the chart has no backup and no heartbeat: remove these fields, and use your cluster's")
+  if (file.trustee && (file.run === 'helm' || !file.payments?.premiums))
+    problems.push('"trustee" needs the book of payments.premiums, on a node that the chart does not run')
+  if (file.trustee && file.trustee.keyFile === file.backup?.keyFile)
+    problems.push('trustee.keyFile is the key of your backups, which opens every key of the node: make another')
   if (problems.length > 0) throw badNetwork(fileName, ...problems)
 }
 

@@ -25,7 +25,18 @@ const safeSchema = z
     address: account.optional().describe('The plan names that of a new Safe'),
     owners: z.array(account).min(1).max(20),
     threshold: z.int().min(1).describe('How many owners must sign'),
+    recoverable: z
+      .boolean()
+      .optional()
+      .describe('The seats, or without seats the admin, can replace its owners after 90 days, unless they cancel'),
+    recovery: z.iso
+      .date()
+      .optional()
+      .describe(
+        "Today's date starts a recovery: the listed owners get the Safe without its present owners' signatures",
+      ),
   })
+  .refine(({ recovery, recoverable }) => !recovery || recoverable, '"recoverable": true beside "recovery"')
   .refine(({ owners, threshold }) => threshold <= owners.length, 'a threshold of at most the number of owners')
   .refine(
     ({ owners, address }) => new Set([...owners, address]).size > owners.length,
@@ -153,6 +164,9 @@ const firstGenerationSchema = z.strictObject({
     .optional()
     .describe('An outside monitor, which notices when the node stops calling it'),
   backup: backupSchema.optional().describe('The bucket for the encrypted backups of the node'),
+  trustee: backupSchema
+    .optional()
+    .describe("A trustee's bucket and key, for encrypted exports of the book without signing keys or logins"),
   contacts: fileName
     .optional()
     .describe(
@@ -192,6 +206,7 @@ export const networkSchema = firstGenerationSchema.extend({
 })
 
 export type NetworkFile = z.infer<typeof networkSchema>
+export type SafeEntry = z.infer<typeof safeSchema>
 export type OwnOperator = z.infer<typeof ownOperatorSchema>
 
 export const listOwnOperators = ({ operators }: NetworkFile): OwnOperator[] => operators.filter(one => 'name' in one)

@@ -184,6 +184,7 @@ export function describeNode(world: World) {
     alerts: file.alerts && toChannels(file.alerts, '..'),
     heartbeat: file.heartbeat && toHeartbeat(file.heartbeat),
     backup: file.backup && resolveBackup(file.backup, from('..')),
+    trustee: file.trustee && resolveBackup(file.trustee, from('..')),
   }
   return { services, node, outside: [...outside] }
 }

@@ -14,6 +14,8 @@ export interface Owners {
   threshold: number
 }
 
+export const ownersText = ({ owners, threshold }: Owners): string => `${threshold} of ${owners.join(', ')}`
+
 export interface Safe extends Owners {
   address: Address
   nonce: number

@@ -3,19 +3,14 @@ import { rm } from 'node:fs/promises'
 import { createWiring } from '@nexus/actions/send-calls'
 import { safeTxTypedData } from '@nexus/governance/break-glass'
 import type { Call } from '@nexus/governance/call'
-import { approvalOf, batchOf, encodeExecution } from '@nexus/governance/safe'
-import { type Address, concat, type Hex, hashTypedData, parseAbi, recoverAddress } from 'viem'
+import { approvalOf, approvalsAbi, batchOf, encodeExecution } from '@nexus/governance/safe'
+import { type Address, concat, type Hex, hashTypedData, recoverAddress } from 'viem'
 import { type Admin, type Calls, type Drafter, send, toCall } from '../step.ts'
 import type { World } from '../world.ts'
 import { draftName, readDraft, writeDraft } from './draft-file.ts'
 import { ensurePart, locatePart, type Safe } from './safe.ts'
 
 const DELEGATE_CALL = 1
-
-export const approvalsAbi = parseAbi([
-  'function approveHash(bytes32 hash)',
-  'function approvedHashes(address owner, bytes32 hash) view returns (uint256)',
-])
 
 export const toTypedData = ({ file }: World, { address, nonce }: Safe, calls: readonly Call[]) =>
   safeTxTypedData({

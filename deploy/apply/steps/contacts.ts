@@ -44,13 +44,25 @@ async function listOfficials(world: World): Promise<Officials> {
   }
 }
 
+/** Silence gives a recoverable Safe away. */
+const warnOfUntoldSafes = ({ file }: World, contacts: readonly Contact[]) =>
+  Object.entries(file.safes ?? {})
+    .filter(([, { address, recoverable }]) => recoverable && !contacts.some(({ account }) => account === address))
+    .map(([name, { address }]) =>
+      warning(`nobody tells ${name} of a recovery of its Safe: add ${address} to "contacts" (docs/how-to/duties.md)`),
+    )
+
 export const planContacts: Step = async world => {
   if (!world.hasNode) return []
   const { file, folder, manifest } = world
   if (!file.contacts) {
     const remove: Change = { kind: 'change', text: `remove ${COPY}`, run: () => rm(folder.at(COPY)) }
     const advice = 'nobody tells seats and arbiters of their duties: add "contacts" (docs/how-to/duties.md)'
-    return [...(folder.has(COPY) ? [remove] : []), ...(file.seats || file.arbiters ? [warning(advice)] : [])]
+    return [
+      ...(folder.has(COPY) ? [remove] : []),
+      ...(file.seats || file.arbiters ? [warning(advice)] : []),
+      ...warnOfUntoldSafes(world, []),
+    ]
   }
   const contacts = readNamed(world, file.contacts)
   function planCopy(name: string, content: string, text: string): Change[] {
@@ -66,5 +78,6 @@ export const planContacts: Step = async world => {
     ...planCopy(COPY, toJson(contacts), `tell ${count} seats and accounts of their duties, as ${file.contacts} says`),
     ...planCopy(`${HOME}/${names.manifest}`, toJson(manifest), `write ${HOME}/${names.manifest}`),
     ...listGaps(await listOfficials(world), contacts).map(gap => warning(`${file.contacts}: ${gap}`)),
+    ...warnOfUntoldSafes(world, contacts),
   ]
 }

@@ -1,7 +1,24 @@
-import { durationText } from '@nexus/kit/time'
+import { DAY, durationText } from '@nexus/kit/time'
+import { isDevelopmentChain } from '@nexus/runtime/chain'
 import { listFixed } from '../deployment.ts'
 import { names } from '../folder.ts'
+import type { NetworkFile } from '../schema.ts'
 import { type Item, type Step, warning } from '../step.ts'
+
+/** A dispute must arrive within half the window, and a rollup can take a day to include a transaction past its stopped sequencer. */
+const OUTAGE_SECONDS = DAY
+
+function warnOfShortWindow({ chain, rules }: NetworkFile, isFixed: boolean): Item[] {
+  if (isDevelopmentChain(chain.id) || rules.challengeWindow >= 2 * OUTAGE_SECONDS) return []
+  const remedy = isFixed
+    ? 'It cannot be changed, so keep large sums off this network'
+    : `For real money, set rules.challengeWindow to at least ${durationText(2 * OUTAGE_SECONDS)}`
+  return [
+    warning(
+      `the challenge window of ${durationText(rules.challengeWindow)} can be shorter than an outage of the chain or of the honest operators. False evidence then becomes final undisputed, and pays. ${remedy}`,
+    ),
+  ]
+}
 
 export const planDeployment: Step = async world => {
   const { file, folder, contracts, asset, tokenWarning, bondAssets } = world
@@ -13,7 +30,9 @@ export const planDeployment: Step = async world => {
     if (keeper) folder.lock.keys[names.keeper] = keeper
     await folder.saveLock()
   }
-  if (!contracts) return folder.lock.fixed ? [] : [{ kind: 'change', text: `write ${names.lock}`, run: record }]
+  const warnings = warnOfShortWindow(file, folder.lock.fixed !== undefined || !contracts)
+  if (!contracts)
+    return folder.lock.fixed ? warnings : [{ kind: 'change', text: `write ${names.lock}`, run: record }, ...warnings]
   const { rules } = file
   const permanent = [
     `the token of bonds: ${asset.symbol} ${file.token === 'test token' ? '(anyone can mint it)' : asset.address}`,
@@ -35,6 +54,7 @@ export const planDeployment: Step = async world => {
       },
     },
     ...permanent.map((text): Item => ({ kind: 'permanent', text })),
+    ...warnings,
     ...(tokenWarning ? [warning(tokenWarning)] : []),
     ...(bondAssets === 0n
       ? [warning('without bonds, nothing compensates for false evidence, however the network grows')]

@@ -7,6 +7,7 @@ import type { SeatsFile } from '../../network/seats.ts'
 import { names } from '../folder.ts'
 import { type Admin, type AnyCall, type Item, wait } from '../step.ts'
 import type { World } from '../world.ts'
+import { listOfficerPowers } from './officers.ts'
 import { listNodePowers } from './succession.ts'
 
 const HAND_OVER_GAS = 45_000_000n
@@ -31,7 +32,8 @@ export function planHandOverCalls(world: World, seats: SeatsFile, text: string):
     await handOver.execute(folder.at(names.manifest), say)
     for (const one of handOver.arbiters) say(`for the seats to confirm: ${accreditedText(one)}`)
     if (handOver.arbiters.length > 0) say(HOW_TO_REVOKE)
-    for (const power of [...handOver.left, ...listNodePowers(world)]) say(`the admin keeps: ${power}`)
+    for (const power of [...handOver.left, ...listNodePowers(world), ...(await listOfficerPowers(world))])
+      say(`the admin keeps: ${power}`)
   }
   /** Deploys what the admin's next call needs, and stops there. */
   async function calls(admin: Admin): Promise<AnyCall[]> {

@@ -96,6 +96,8 @@ function listLosses({ file, own, partners }: World): string[] {
   const losses: string[] = []
   if (!file.backup && file.run !== 'helm')
     losses.push('the node makes no backups: add "backup" (docs/how-to/backup.md)')
+  if (file.payments?.premiums && !file.trustee && file.run !== 'helm')
+    losses.push('only you have the book, so no successor could pay your buyers: add "trustee" (docs/how-to/backup.md)')
   if (partners.length === 0 && !own.some(({ store }) => store))
     losses.push(
       `packs and lists that are newer than the last backup are on one disk. Without them, a payout cannot be verified${file.payments ? ', nor a group paid' : ''}: give an operator a "store" in S3 (docs/how-to/backup.md)`,

@@ -1,12 +1,17 @@
 /** The Safes of the file exist, and have the owners that it lists. */
 import { rm } from 'node:fs/promises'
 import { createWiring } from '@nexus/actions/send-calls'
+import type { Call } from '@nexus/governance/call'
+import { findTimelock } from '@nexus/governance/officers/recovery'
+import { approvalsAbi } from '@nexus/governance/safe'
 import { isDevelopmentChain } from '@nexus/runtime/chain'
-import { type Address, getAddress, hashTypedData } from 'viem'
+import { hashTypedData } from 'viem'
 import { badNetwork } from '../network-file.ts'
 import { draftName, isSpent } from '../safes/draft-file.ts'
-import { createOwnerCalls, deploySafe, type Owners, predictSafe, readSafe, type Safe } from '../safes/safe.ts'
-import { approvalsAbi, hasApproved, toTypedData } from '../safes/transaction.ts'
+import { createOptInCalls, createOptOutCall, DELAY_TEXT, estimateOptInGas, planRecovery } from '../safes/recovery.ts'
+import { createOwnerCalls, deploySafe, ownersText, predictSafe, readSafe, type Safe } from '../safes/safe.ts'
+import { hasApproved, toTypedData } from '../safes/transaction.ts'
+import type { SafeEntry } from '../schema.ts'
 import { type Item, type Step, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
@@ -14,23 +19,23 @@ import type { World } from '../world.ts'
 const CREATION_GAS = 6_000_000n
 const CHANGE_GAS = 200_000n
 
-const ownersText = ({ owners, threshold }: Owners) => `${threshold} of ${owners.join(', ')}`
-
 export const planSafes: Step = async world => {
-  const { client, file, folder, safes } = world
+  const { client, file, folder, manifest, safes } = world
   const items: Item[] = []
   for (const [name, wanted] of Object.entries(file.safes ?? {})) {
     const safe = wanted.address && (await readSafe(client, wanted.address)) && safes.get(wanted.address)
-    items.push(...(safe ? await planOwners(world, name, safe, wanted) : [planCreation(world, name, wanted)]))
-    if (wanted.threshold === wanted.owners.length)
+    items.push(...(safe ? await planSafe(world, name, safe, wanted) : [planCreation(world, name, wanted)]))
+    if (wanted.threshold === wanted.owners.length && !wanted.recoverable)
       items.push(warning(`safes.${name} is lost with any one of its keys: add an owner`))
   }
   for (const name of [...safes.values()].filter(safe => isSpent(world, safe)).map(safe => draftName(safe.address)))
     items.push({ kind: 'change', text: `remove ${name}, whose nonce is used`, run: () => rm(folder.at(name)) })
-  return isDevelopmentChain(file.chain.id) ? items : [...items, ...(await warnOfSingleKeys(world))]
+  if (!isDevelopmentChain(file.chain.id) && !manifest.governance && (safes.get(file.admin)?.threshold ?? 1) === 1)
+    items.push(warning('one key holds every power: make the admin a two-of-three Safe (docs/how-to/keys.md)'))
+  return items
 }
 
-function planCreation({ fileName }: World, name: string, wanted: Owners & { address?: Address | undefined }): Item {
+function planCreation({ fileName }: World, name: string, wanted: SafeEntry): Item {
   const address = predictSafe(name, wanted)
   if (!wanted.address) throw badNetwork(fileName, `safes.${name}: add "address": "${address}", which these owners give`)
   if (wanted.address !== address)
@@ -40,19 +45,45 @@ function planCreation({ fileName }: World, name: string, wanted: Owners & { addr
     )
   return {
     kind: 'change',
-    text: `create the Safe "${name}" at ${address}, for ${ownersText(wanted)}`,
-    gas: CREATION_GAS,
+    text: `create the Safe "${name}" at ${address}, for ${ownersText(wanted)}${wanted.recoverable ? `. They then sign to ${describeOptIn(name)}` : ''}`,
+    gas: CREATION_GAS + (wanted.recoverable ? estimateOptInGas() : 0n),
     run: admin => deploySafe(createWiring(admin), name, wanted),
   }
 }
 
-async function planOwners(world: World, name: string, safe: Safe, wanted: Owners): Promise<Item[]> {
-  const calls = createOwnerCalls(safe, wanted)
+const describeOptIn = (name: string) =>
+  `let the seats, or without seats the admin, recover the Safe "${name}" after ${DELAY_TEXT} without its objection`
+
+/** Without `recoverable`, the Safe's modules stay as they are. */
+async function planSafe(world: World, name: string, safe: Safe, wanted: SafeEntry): Promise<Item[]> {
+  const timelock = await findTimelock(world, safe.address)
+  const recovery =
+    timelock && wanted.recoverable !== false && (await planRecovery(world, name, safe, wanted, timelock.address))
+  const { items = [], isRecovering = false } = recovery || {}
+  const calls = isRecovering ? [] : createOwnerCalls(safe, wanted)
+  const labels = calls.length > 0 ? [`give the Safe "${name}" to ${ownersText(wanted)}`] : []
+  const optsIn = wanted.recoverable && !timelock
+  if (optsIn) {
+    calls.push(...(await createOptInCalls(world, safe.address)))
+    labels.push(describeOptIn(name))
+    items.push(warning(`the Safe "${name}" cannot be recovered until its present owners have signed for that`))
+  } else if (timelock && wanted.recoverable === false) {
+    calls.push(createOptOutCall(safe.address, timelock))
+    labels.push(`let nobody recover the Safe "${name}"`)
+  }
+  const gas = optsIn ? estimateOptInGas() : CHANGE_GAS
+  return [...(await planTransaction(world, safe, { label: labels.join(', and '), calls, gas })), ...items]
+}
+
+async function planTransaction(
+  world: World,
+  safe: Safe,
+  { label, calls, gas }: { label: string; calls: readonly Call[]; gas: bigint },
+): Promise<Item[]> {
   if (calls.length === 0) return []
-  const label = `give the Safe "${name}" to ${ownersText(wanted)}`
   const change = { kind: 'change', gas: CHANGE_GAS } as const
   const items: Item[] = [
-    { ...change, text: label, from: safe.address, calls: async () => calls.map(call => ({ ...call, label })) },
+    { ...change, gas, text: label, from: safe.address, calls: async () => calls.map(call => ({ ...call, label })) },
   ]
   // A Safe that owns another has no key to sign with. It approves on chain.
   const hash = hashTypedData(toTypedData(world, safe, calls))
@@ -61,15 +92,4 @@ async function planOwners(world: World, name: string, safe: Safe, wanted: Owners
     if (!(await hasApproved(world, safe, from, hash)))
       items.push({ ...change, text: `approve as its owner ${from}: ${label}`, from, calls: async () => [approval] })
   return items
-}
-
-async function warnOfSingleKeys({ client, file, manifest, safes }: World): Promise<Item[]> {
-  const { initiator, approver } = file.payments?.premiums ?? {}
-  const texts: string[] = []
-  if (!manifest.governance && (safes.get(file.admin)?.threshold ?? 1) === 1)
-    texts.push('one key holds every power: make the admin a two-of-three Safe')
-  for (const address of [initiator ?? [], approver ?? []].flat().map(one => getAddress(one)))
-    if (!safes.has(address) && !(await readSafe(client, address)))
-      texts.push(`if the officer ${address} loses its key, its buyers cannot be paid: use a Safe before you sell`)
-  return texts.map(text => warning(`${text} (docs/how-to/keys.md)`))
 }

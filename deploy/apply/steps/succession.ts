@@ -11,6 +11,7 @@ import { type Item, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { compareArbiters } from './arbiters.ts'
 import { listUnbonded, readWantedCommittee } from './committee.ts'
+import { listOfficerPowers } from './officers.ts'
 
 export async function describeSuccession(world: World, seats: SeatsFile): Promise<Item[]> {
   const { admin } = world.file
@@ -32,7 +33,9 @@ export async function describeSuccession(world: World, seats: SeatsFile): Promis
       ),
     ...arbiters.map(text => `for the seats to confirm as an arbiter: ${text}`),
     ...(arbiters.length > 0 ? [HOW_TO_REVOKE] : []),
-    ...[...left, ...listNodePowers(world)].map(power => `the admin keeps: ${power}`),
+    ...[...left, ...listNodePowers(world), ...(await listOfficerPowers(world))].map(
+      power => `the admin keeps: ${power}`,
+    ),
   ].map(warning)
 }
 

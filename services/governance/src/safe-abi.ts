@@ -1,4 +1,4 @@
-import { keccak256, parseAbi, stringToHex } from 'viem'
+import { type Address, concat, type Hex, keccak256, pad, parseAbi, stringToHex, zeroHash } from 'viem'
 
 // Apart from safe.ts, which deploys, so that a browser can load it.
 
@@ -23,6 +23,14 @@ export const safeAbi = parseAbi([
   'function getTransactionHash(address to, uint256 value, bytes data, uint8 operation, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, uint256 nonce) view returns (bytes32)',
   'function execTransaction(address to, uint256 value, bytes data, uint8 operation, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, bytes signatures) payable returns (bool success)',
 ])
+
+export const approvalsAbi = parseAbi([
+  'function approveHash(bytes32 hash)',
+  'function approvedHashes(address owner, bytes32 hash) view returns (uint256)',
+])
+
+/** Stands for the signature of an owner that sends the transaction, or has approved its hash. */
+export const approvalOf = (owner: Address): Hex => concat([pad(owner), zeroHash, '0x01'])
 
 export const multiSendAbi = parseAbi(['function multiSend(bytes transactions) payable'])
 

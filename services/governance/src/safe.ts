@@ -6,15 +6,13 @@ import {
   type Hex,
   type LocalAccount,
   numberToHex,
-  pad,
   size,
   zeroAddress,
-  zeroHash,
 } from 'viem'
 import type { Call } from './call.ts'
-import { guardSlots, multiSendAbi, safeAbi } from './safe-abi.ts'
+import { approvalOf, approvalsAbi, guardSlots, multiSendAbi, safeAbi } from './safe-abi.ts'
 
-export { guardSlots, multiSendAbi, safeAbi }
+export { approvalOf, approvalsAbi, guardSlots, multiSendAbi, safeAbi }
 
 /** `uint8 operation | address to | uint256 value | uint256 length | data`, one after the other. */
 export const batchOf = (calls: readonly Call[]): Hex =>
@@ -44,9 +42,6 @@ export const encodeExecution = (multiSend: Address, calls: readonly Call[], sign
     functionName: 'execTransaction',
     args: [...toTransaction(multiSend, calls), signatures],
   })
-
-/** Stands for the signature of an owner that sends the transaction, or has approved its hash. */
-export const approvalOf = (owner: Address): Hex => concat([pad(owner), zeroHash, '0x01'])
 
 const byAddress = (a: LocalAccount, b: LocalAccount) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1)
 

@@ -362,6 +362,7 @@ export type NexusErrorCode =
   | 'not-a-safe'
   | 'not-a-table'
   | 'not-a-track'
+  | 'not-allowed'
   | 'not-an-event'
   | 'not-an-outage-feed'
   | 'not-anchored'

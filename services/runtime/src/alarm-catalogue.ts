@@ -95,8 +95,8 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
         'Free some space or move the folder to a larger disk: with less than 64 MiB, the service accepts nothing.',
     },
     'backup-old': {
-      when: 'A scheduled backup is two hours late.',
-      remedy: 'Run `nexus node backup`, and mend what it names.',
+      when: 'A scheduled backup, or export for the trustee, is two hours late.',
+      remedy: 'Run `nexus node backup`, for the export with `--trustee`, and mend what it names.',
     },
     'heartbeat-failing': {
       when: 'The outside monitor has not taken ten heartbeats in a row.',

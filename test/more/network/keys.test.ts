@@ -1,21 +1,43 @@
 import { cpSync, existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { planDeclared } from '@nexus/actions/action'
+import { messageText } from '@nexus/actions/message'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { openChain, openNetwork } from '@nexus/cli/shared/network'
 import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { startRelayer } from '@nexus/evidence/relayer/relayer'
+import { addCallWords } from '@nexus/governance/call-words'
 import { listIssuers } from '@nexus/governance/credentials'
+import { asRailReads, decodeCalls } from '@nexus/governance/decode'
+import { warningLines } from '@nexus/governance/effects/read'
+import { cancelRecovery } from '@nexus/governance/officers/duties'
 import { safeAbi } from '@nexus/governance/safe'
 import { DAY } from '@nexus/kit/time'
 import { checkSignature } from '@nexus/payments/store/onchain/signature'
 import { describeAdminKeys } from '@nexus/payout/control/admin-keys'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
-import { type Address, erc20Abi, getAddress, parseEther, toHex } from 'viem'
+import {
+  type Address,
+  createPublicClient,
+  createWalletClient,
+  decodeFunctionData,
+  encodeFunctionData,
+  erc20Abi,
+  getAddress,
+  type Hex,
+  http,
+  keccak256,
+  parseAbi,
+  parseEther,
+  toHex,
+  zeroHash,
+} from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { listDuties } from '../../../services/lib/src/duties/list.ts'
 import { nexus } from '../../support/nexus.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
 import { eventually } from '../../support/process.ts'
@@ -306,6 +328,168 @@ describe('a network whose admin is a Safe', () => {
     expect(globSync('calls.json*', { cwd: at('') })).to.deep.equal(['calls.json.sent'])
   })
 
+  const [FIRST, SECOND, HEIR, STRANGER] = [40, 41, 42, 43]
+  const officerSafe = (): Address => read('network.json').safes['officer-2'].address
+  function editOfficer(changes: object): void {
+    const { safes } = read('network.json')
+    edit({ safes: { ...safes, 'officer-2': { ...safes['officer-2'], ...changes } } })
+  }
+  async function modulesOf(address: Address) {
+    const args = [toHex(1, { size: 20 }), 9n] as const
+    return (await chain.client.readContract({ address, abi: safeAbi, functionName: 'getModulesPaginated', args }))[0]
+  }
+
+  describe("the recovery of an officer's Safe", () => {
+    const abi = [
+      ...JSON.parse(readFileSync('test/generated/artifacts/TimelockController.json', 'utf8')).abi,
+      ...safeAbi,
+      ...parseAbi(['function execTransactionFromModule(address, uint256, bytes, uint8)']),
+    ]
+    const encode = (functionName: string, ...args: unknown[]) => encodeFunctionData({ abi, functionName, args })
+    const network = () => deps.openNetwork(at('manifest.json'))
+    const plan = () => planNetwork(deps, at('network.json'))
+    let timelock: Address
+
+    async function succeeds(who: number, { to, data }: { to: Address; data: Hex }, gas = 3_000_000n) {
+      const wallet = createWalletClient({ account: accountAt(who), transport: http(chain.url) })
+      const hash = await wallet.sendTransaction({ to, data, gas, chain: null })
+      return (await chain.client.waitForTransactionReceipt({ hash, pollingInterval: 20 })).status === 'success'
+    }
+    const byManager = (data: Hex) => ({
+      to: read('manifest.json').accessManager,
+      value: 0n,
+      data: encodeFunctionData({ abi: accessManagerAbi, functionName: 'execute', args: [timelock, data] }),
+    })
+    const schedule = (to: Address, calls: Hex[], seconds = 90 * DAY) =>
+      encode(
+        'scheduleBatch',
+        calls.map(() => to),
+        calls.map(() => 0n),
+        calls,
+        zeroHash,
+        zeroHash,
+        seconds,
+      )
+    async function readDuties() {
+      const { duties, unread } = await listDuties(await network(), officerSafe())
+      expect(unread).to.deep.equal([])
+      return duties
+    }
+
+    before(async () => {
+      for (const who of [FIRST, SECOND, STRANGER])
+        await chain.request('anvil_setBalance', person(who), toHex(parseEther('1')))
+      editOfficer({ owners: [FIRST, SECOND].map(person), threshold: 2 })
+      editOfficer({ address: /"(0x\w+)"/.exec(`${await plan().catch(String)}`)?.[1] })
+      await applyOn('server', DI)
+    })
+
+    it('comes with the Safes of a new file, which must not share their key', async () => {
+      expect(await modulesOf(read('network.json').safes['officer-1'].address)).to.have.length(1)
+      const line = `deploy init other.json --organisation Mutual --token test --site http://127.0.0.1:7410 --owners ${[ANA, BEN].map(person)}`
+      const refusal = await run(`${line} --officer ${person(FIRST)} --officer ${person(FIRST).toLowerCase()}`).catch(
+        String,
+      )
+      expect(refusal).to.include('one person could sign for both')
+      expect(existsSync(at('other.json'))).to.equal(false)
+    })
+
+    it('needs the owners of an existing Safe, and takes no timelock that somebody has prepared', async () => {
+      editOfficer({ recoverable: true })
+      expect((await apply(FIRST)).left.warnings.join()).to.include('"officer-2" cannot be recovered until')
+      const [creation] = read(`decisions/safe-${officerSafe().slice(0, 10)}.json`).transactions
+      expect([await succeeds(DI, creation), await succeeds(DI, creation)]).to.deep.equal([true, false])
+      await apply(SECOND)
+      expect(await modulesOf(officerSafe()), 'the first signature was for the prepared one').to.deep.equal([])
+      await apply(FIRST)
+      timelock = (await modulesOf(officerSafe()))[0] ?? expect.fail()
+    })
+
+    it("is not open to a stranger or an earlier admin, and the admin cannot hurry it or take the officer's veto", async () => {
+      const shorten = encode('updateDelay', 0)
+      const proposal = schedule(timelock, [shorten])
+      for (const who of [STRANGER, DEPLOYER, FIRST])
+        for (const call of [{ to: timelock, data: proposal }, byManager(proposal)])
+          expect(await succeeds(who, call)).to.equal(false)
+      const unseat = encode('revokeRole', keccak256(toHex('CANCELLER_ROLE')), officerSafe())
+      for (const data of [shorten, unseat, schedule(timelock, [shorten], 90 * DAY - 1)])
+        expect(await succeeds(DI, byManager(data))).to.equal(false)
+
+      expect(await succeeds(DI, byManager(proposal))).to.equal(true)
+      expect((await readDuties()).map(({ task }) => task.key)).to.deep.equal(['officer.otherTask'])
+      expect((await apply(DI)).done.join()).to.include('which the file does not ask for')
+      expect(await readDuties()).to.deep.equal([])
+    })
+
+    it('tells voters the new owners, and explains nothing that does more', async () => {
+      const reader = await network()
+      const inSafe = (data: Hex, operation = 0) =>
+        encode('execTransactionFromModule', officerSafe(), 0, data, operation)
+      async function warningsOf(call: Hex) {
+        const proposal = byManager(schedule(officerSafe(), [call, inSafe(encode('changeThreshold', 1))]))
+        return warningLines(
+          await addCallWords(reader, await decodeCalls(asRailReads(reader.manifest), [proposal])),
+        ).join()
+      }
+      const add = encode('addOwnerWithThreshold', person(HEIR), 1)
+      expect(await warningsOf(inSafe(add))).to.include(`after 90 days, unless it cancels; new owners: ${person(HEIR)}`)
+      for (const call of [inSafe(add, 1), inSafe(encode('enableModule', person(HEIR)))])
+        expect(await warningsOf(call)).to.include('cannot explain')
+    })
+
+    it('tells the officer, whose owners cancel it together, and is not proposed again unasked', async () => {
+      editOfficer({ owners: [person(HEIR)], threshold: 1, recovery: '2027-02-01' })
+      await apply(DI)
+      const [duty = expect.fail()] = await readDuties()
+      expect(messageText(duty.task)).to.include(`New owners: ${person(HEIR)}`)
+      expect(duty.deadline).to.equal((await now()) + 90 * DAY)
+      const { input } = duty.action
+      for (const who of [STRANGER, FIRST])
+        expect(await succeeds(who, { to: timelock, data: encode('cancel', input['operation']) })).to.equal(false)
+      async function cancel(who: number) {
+        const { calls } = await planDeclared({ chain: await network(), account: person(who) }, cancelRecovery, input)
+        for (const call of calls) await succeeds(who, { to: call.address, data: encodeFunctionData(call) })
+        return (await readDuties()).length
+      }
+      expect(await cancel(STRANGER).catch(String)).to.include('Only the Safe and its owners')
+      expect([await cancel(FIRST), await cancel(SECOND)]).to.deep.equal([1, 0])
+      const { changes, warnings } = await plan()
+      expect(changes).to.deep.equal([])
+      expect(warnings.join()).to.include('"officer-2" was cancelled')
+    })
+
+    it('gives the Safe to the successor after 90 days of silence, however little gas a stranger sends', async () => {
+      editOfficer({ recovery: '2027-02-02' })
+      await apply(DI)
+      const { timestamp, transactions } = await chain.client.getBlock({ includeTransactions: true })
+      const sent = decodeFunctionData({ abi: accessManagerAbi, data: transactions[0]?.input ?? '0x' })
+      const { args = [] } = decodeFunctionData({ abi, data: sent.args[1] as Hex })
+      const execution = { to: timelock, data: encode('executeBatch', ...args.slice(0, -1)) }
+      await chain.moveTo(Number(timestamp) + 90 * DAY - 3_600)
+      expect(await succeeds(STRANGER, execution)).to.equal(false)
+      await chain.moveTo(Number(timestamp) + 90 * DAY)
+      const client = createPublicClient({ transport: http(chain.url, { retryCount: 0 }) })
+      let gas = 60_000n
+      while (gas < 400_000n && !(await client.call({ ...execution, gas }).catch(() => false))) gas += 2_000n
+      expect(await succeeds(STRANGER, execution, gas)).to.equal(true)
+      expect(await ownersOf(officerSafe())).to.deep.equal([person(HEIR)])
+      expect((await plan()).changes).to.deep.equal([])
+    })
+
+    it('ends with all that is scheduled when the Safe opts out, also if it opts in again', async () => {
+      await chain.request('anvil_setBalance', person(HEIR), toHex(parseEther('1')))
+      expect(await succeeds(DI, byManager(schedule(timelock, [encode('updateDelay', 0)])))).to.equal(true)
+      for (const recoverable of [false, true]) {
+        editOfficer({ recoverable, recovery: undefined })
+        await apply(HEIR)
+      }
+      expect(await modulesOf(officerSafe()))
+        .to.have.length(1)
+        .and.not.include(timelock)
+      expect(await readDuties()).to.deep.equal([])
+    })
+  })
+
   describe('later (deep)', () => {
     it('goes from one key to another, and back', async () => {
       const roles = await rolesOf(person(DI))
@@ -381,6 +565,29 @@ describe('a network whose admin is a Safe', () => {
       await run(`nvm execute --decision ${id} --yes`)
       await chain.moveTo(noticedAt + 4.25 * DAY)
       expect(await readCommittee()).not.to.include(leaver)
+    })
+
+    it('lets the seats, and no longer the admin, recover a Safe that opted in before the hand-over', async () => {
+      const { safes } = read('network.json')
+      const { address } = Object.assign(safes['officer-1'], { owners: [person(HEIR)], recovery: '2027-06-01' })
+      edit({ safes })
+      await apply(BEN)
+      const name = `decisions/recovery-${address.slice(0, 10)}.json`
+      const canSend = (account: Address) => chain.client.call({ ...read(name)[0], account }).then(Boolean, () => false)
+      expect([await canSend(safe), await canSend(read('manifest.json').governance.safe)]).to.deep.equal([false, true])
+      const opened = await run(`nvm open --seat 0 --calls ${name} --reason silent --yes`, 0)
+      const id = /decision: (\w+)/.exec(opened)?.[1]
+      expect(await run(`nvm show --decision ${id}`))
+        .to.include('constitutional')
+        .and.include(`new owners: ${person(HEIR)}`)
+      await chain.request('anvil_setBalance', person(4), toHex(parseEther('1')))
+      for (const seat of [0, 1, 2, 3, 4])
+        await run(`nvm vote --decision ${id} --seat ${seat} --choice yes --reason agreed --yes`, seat)
+      await chain.moveTo((await now()) + 7 * DAY)
+      await run(`nvm execute --decision ${id} --yes`)
+      await chain.moveTo((await now()) + 90 * DAY)
+      await apply(BEN)
+      expect(await ownersOf(address)).to.deep.equal([person(HEIR)])
     })
   })
 })

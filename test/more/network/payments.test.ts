@@ -6,17 +6,29 @@ import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { createValues } from '@nexus/cli/node/values/values'
 import { openChain, openNetwork } from '@nexus/cli/shared/network'
 import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
+import { openFolder } from '@nexus/deploy/apply/folder'
+import { parseNetworkFile } from '@nexus/deploy/apply/network-file'
 import { mergeSettings, type Settings } from '@nexus/deploy/apply/overlay'
 import { serveSite } from '@nexus/deploy/site/serve'
 import { type Running, startBridge } from '@nexus/payments/bridge/bridge'
 import { startMember } from '@nexus/payments/bridge/member'
 import { readBridgeConfig, readMemberConfig } from '@nexus/payments/formats/config/bridge'
+import { readOrderFile } from '@nexus/payments/payouts/order-file'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
+import { listFolder } from '@nexus/runtime/backup/plan'
 import { silentLog } from '@nexus/runtime/log'
+import { listOwnChecks } from '@nexus/runtime/node/checks'
+import { readNodeConfig } from '@nexus/runtime/node/config'
 import { expect } from 'chai'
-import { erc20Abi, getAddress, toHex } from 'viem'
+import { type Address, createWalletClient, erc20Abi, getAddress, http, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { predictSafe } from '../../../deploy/apply/safes/safe.ts'
+import { planDeployment } from '../../../deploy/apply/steps/contracts.ts'
+import { planOfficers } from '../../../deploy/apply/steps/officers.ts'
+import { readWorld } from '../../../deploy/apply/world.ts'
+import { listDuties } from '../../../services/lib/src/duties/list.ts'
+import { startS3Sandbox } from '../../services/evidence/relayer/support/s3.ts'
 import { nexus } from '../../support/nexus.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
@@ -30,10 +42,12 @@ const manager = privateKeyToAccount(keyAt(2)).address
 describe('payments in the network file', () => {
   let chain: PlainNode
   let root: string
+  let successors: string
   let port: number
   let deps: ApplyDeps
   let pawapay: Awaited<ReturnType<typeof servePawaPay>>
   let gateway: Awaited<ReturnType<typeof serveSmsGateway>>
+  let s3: Awaited<ReturnType<typeof startS3Sandbox>>
   const running: Pick<Running, 'stop'>[] = []
 
   const at = (name: string) => path.join(root, name)
@@ -51,6 +65,7 @@ describe('payments in the network file', () => {
   async function run(line: string, signer = 0): Promise<string> {
     const env = {
       HOME: root,
+      NEXUS_HOME: path.dirname(deps.vault.keyFile),
       NEXUS_EVENT_CACHE: 'off',
       NEXUS_RPC: chain.url,
       NEXUS_MANIFEST: 'manifest.json',
@@ -80,6 +95,7 @@ describe('payments in the network file', () => {
 
   before(async () => {
     root = mkdtempSync(path.join(tmpdir(), 'nexus-apply-payments-'))
+    successors = mkdtempSync(path.join(tmpdir(), 'nexus-successors-'))
     port = await reserveNodePorts()
     chain = await startPlainNode({
       rich: [admin.address, manager],
@@ -89,6 +105,7 @@ describe('payments in the network file', () => {
     await chain.request('evm_setAutomine', true)
     pawapay = await servePawaPay('secret')
     gateway = await serveSmsGateway(at('phones'), 0)
+    s3 = await startS3Sandbox(successors)
     deps = {
       client: await openChain({ rpc: chain.url }),
       rpcUrls: [chain.url],
@@ -126,8 +143,8 @@ describe('payments in the network file', () => {
   })
   after(async () => {
     await Promise.all(running.map(one => one.stop()))
-    await Promise.all([chain?.stop(), pawapay?.close(), gateway?.close()])
-    rmSync(root, { recursive: true, force: true })
+    await Promise.all([chain?.stop(), pawapay?.close(), gateway?.close(), s3?.close()])
+    for (const folder of [root, successors]) rmSync(folder, { recursive: true, force: true })
   })
 
   it('funds the bridge once, even if apply is cut off, and sends the difference of a raised total', async () => {
@@ -213,8 +230,10 @@ describe('payments in the network file', () => {
     await run(`node join ${site} --organisation University ${urls} --payments pawapay.json --dir partner`)
     return member
   }
-  async function startPayments(): Promise<Running> {
-    for (const name of ['partner/member', 'node/operator-3-member', 'node/operator-4-member'])
+  async function startPayments(
+    members = ['partner/member', 'node/operator-3-member', 'node/operator-4-member'],
+  ): Promise<Running> {
+    for (const name of members)
       running.push(await startMember(readMemberConfig(at(`${name}/member.json`)), { log: silentLog }))
     const bridge = await startBridge(readBridgeConfig(at('node/payments/bridge.json')), { log: silentLog })
     running.push(bridge)
@@ -228,6 +247,9 @@ describe('payments in the network file', () => {
   const order = (from: string, out: string) => run(`fiat order ${shared} --provider ${from} --rate 130 --out ${out}`, 1)
   async function approve(file: string, bridge: Running, paid: number): Promise<void> {
     await run(`fiat approve ${file} --yes`, 2)
+    await awaitPaid(bridge, paid)
+  }
+  async function awaitPaid(bridge: Running, paid: number): Promise<void> {
     await eventually('the order to be paid', async () => {
       await passHours(0.5)
       await chain.request('anvil_mine', toHex(70)) // until it is final
@@ -303,5 +325,127 @@ describe('payments in the network file', () => {
     await order(provider(), 'later.json')
     await approve('later.json', bridge, 2)
     expect(pawapay.wallet.entries.map(({ cents }) => cents)).to.deep.equal([-130_000, -130_000])
+  })
+
+  const [silent, heir] = [privateKeyToAccount(keyAt(3)), privateKeyToAccount(keyAt(4))]
+  function describeSafe(name: string, owners: Address[], recoverable?: boolean) {
+    return {
+      address: predictSafe(name, { owners, threshold: 1 }),
+      owners,
+      threshold: 1,
+      ...(recoverable && { recoverable }),
+    }
+  }
+
+  it('refuses one key for both officers in a new file, and warns of it in an older one', async () => {
+    function tryKeyInSafe(recoverable?: boolean) {
+      const inner = describeSafe('inner', [officer])
+      const outer = describeSafe('outer', [manager, inner.address], recoverable)
+      return tryEdit({ safes: { inner, outer }, payments: { premiums: { approver: outer.address } } })
+    }
+    const problem = `the key of ${officer} alone signs for both officers`
+    expect(await tryKeyInSafe(true)).to.include(`trial.json: ${problem}`)
+    expect(await tryKeyInSafe())
+      .to.include(problem)
+      .and.not.include('trial.json')
+  })
+
+  it("names the admin's power over both officers, and a short window, on a chain for real money", async () => {
+    const safes = {
+      first: describeSafe('first', [officer, admin.address]),
+      second: describeSafe('second', [manager, admin.address]),
+    }
+    const payments = { premiums: { initiator: safes.first.address, approver: safes.second.address } }
+    const file = parseNetworkFile(mergeSettings(read('network.json'), { safes, payments }), 'network.json')
+    const world = await readWorld(deps, file, at('network.json'), openFolder(root))
+    file.chain.id = 10
+    const readTexts = async () =>
+      [...(await planOfficers(world)), ...(await planDeployment(world))].map(({ text }) => text).join()
+    expect(await readTexts())
+      .to.include('the admin has the power to sign for both officers')
+      .and.include('with "recoverable": true')
+      .and.include('window of 1 hour can be shorter than an outage')
+    file.rules.challengeWindow = 2 * 86_400
+    expect(await readTexts()).not.to.include('outage')
+  })
+
+  it("pays what a silent officer has locked, from the recovered Safe and the trustee's export alone", async () => {
+    const [insurer, kept] = [root, (name: string) => path.join(successors, name)]
+    for (const name of ['trustee.key', 'same.key']) writeFileSync(kept(name), 'ab'.repeat(32), { mode: 0o600 })
+    const trustee = { s3: s3.bucket('trustee'), keyFile: kept('trustee.key') }
+    const approver = describeSafe('approver', [silent.address, admin.address], true)
+    edit({ trustee, safes: { approver }, payments: { premiums: { approver: approver.address } } })
+    await apply()
+    const pair = `--template pawapay --approver ${approver.address}`
+    writeFileSync(at('people.csv'), 'ID,Name,Phone\n2,Baraka Test,0722345678\n')
+    const countLists = () => listFolder(at('site/stores/operator-3/lists')).files.length
+    const listed = countLists() // hers will have a head and one chunk
+    rmSync(at('accounts.csv'), { force: true })
+    await run(
+      `fiat import people.csv ${pair} --initiator ${officer} --consent forms --by officer --amount 1 --accounts accounts.csv`,
+    )
+    await eventually('her list on the site', async () => countLists() >= listed + 2 || undefined)
+    await Promise.all(running.splice(0).map(one => one.stop()))
+    await run('node backup --trustee')
+    write('node/node.json', { ...read('node/node.json'), backup: { ...trustee, keyFile: kept('same.key') } })
+    expect(await run('node backup --trustee').catch(String)).to.include('has the key of your backups')
+    const checks = listOwnChecks(at('node'), readNodeConfig(at('node')))
+    expect((await Promise.all(checks.map(one => one.run()))).flat().map(({ found }) => found)).to.deep.equal([
+      'there is no backup yet',
+      'the last export for the trustee is 0 h old',
+    ])
+    await mintPayout()
+
+    write('trustee.json', { trustee })
+    await run(`node restore trustee.json --trustee --dir ${kept('network')}`)
+    root = kept('network')
+    expect(listFolder(root).files.filter(name => !name.startsWith('site/stores/'))).to.have.members([
+      ...[
+        '.gitignore',
+        'network.json',
+        'network.lock.json',
+        'manifest.json',
+        'operators.json',
+        'partner/relayer/card.json',
+      ],
+      ...['node/node.json', 'home/payees.key', 'home/payees/book.json', 'home/payments/payments.db'],
+    ])
+    // The successors bring their own access to the provider and the gateway.
+    for (const name of ['pawapay.json', 'pawapay.token', 'gateway.json']) renameSync(path.join(insurer, name), at(name))
+    rmSync(insurer, { recursive: true })
+    deps.vault = { folder: at('home/payees'), keyFile: at('home/payees.key') }
+    const { keys, gasKeys } = read('network.lock.json')
+    const own = [1, 2, 3].map(n => ({ name: `successor-${n}`, url: `https://127.0.0.1:${port + 25 + n}` }))
+    edit({
+      operators: [read('network.json').operators[0], ...own],
+      revokedKeys: [keys.payments, keys.keeper, gasKeys.desk],
+      safes: { approver: { owners: [heir.address], recovery: '2027-02-02' } },
+    })
+    await apply()
+    const { duties } = await listDuties(await deps.openNetwork(at('manifest.json')), silent.address)
+    expect(duties.map(({ kind }) => kind)).to.deep.equal(['officer.cancelRecovery'])
+    await passHours(90 * 24)
+    expect((await apply()).done.join()).to.include('recover the Safe "approver"')
+
+    running.push(await serveSite(at('site'), { host: '127.0.0.1', port: port + 10 }))
+    const bridge = await startPayments(own.map(({ name }) => `node/${name}-member`))
+    await run('pay reconcile --lost-journal')
+    await run(`fiat order ${pair} --provider ${provider()} --rate 130 --out orders.json`, 1)
+    const { run: draft = expect.fail() } = readOrderFile('orders.json', read('orders.json'))
+    async function approveAs(owner: typeof heir) {
+      const signature = await owner.signTypedData({
+        domain: { chainId: 31_337, verifyingContract: approver.address },
+        types: { SafeMessage: [{ name: 'message', type: 'bytes' }] },
+        primaryType: 'SafeMessage',
+        message: { message: draft.runId },
+      })
+      const args = [draft.run, draft.sources, draft.signature, signature] as const
+      const wallet = createWalletClient({ account: admin, transport: http(chain.url) })
+      return wallet.writeContract({ ...runs(), functionName: 'open', args, chain: null }).then(Boolean, () => false)
+    }
+    const earlier = pawapay.wallet.entries.length
+    expect([await approveAs(silent), await approveAs(heir)]).to.deep.equal([false, true])
+    await awaitPaid(bridge, earlier + 1)
+    expect(pawapay.wallet.entries.slice(earlier).map(({ cents }) => cents)).to.deep.equal([-130_000])
   })
 })

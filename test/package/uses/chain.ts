@@ -78,7 +78,11 @@ export const withChains: readonly Use[] = [
   {
     title: 'deploys a network with EAS, after a rehearsal',
     loads: ['@nomicfoundation/ignition-core', '@safe-global/safe-singleton-factory', 'hardhat', 'viem'],
-    reads: ['@ethereum-attestation-service/eas-contracts', '@safe-global/safe-smart-account'],
+    reads: [
+      '@ethereum-attestation-service/eas-contracts',
+      '@openzeppelin/contracts',
+      '@safe-global/safe-smart-account',
+    ],
     async run({ defer, nexus, read }) {
       await nexus('deploy key deployer')
       const address = `0x${JSON.parse(read('deployer/keystore.json')).address.replace(/^0x/, '')}` as const
@@ -94,6 +98,13 @@ export const withChains: readonly Use[] = [
       expect(version).to.match(/^1\.\d+\.\d+$/)
       const verified = await nexus(`deploy verify --rpc ${node.url} --manifest manifest.json`)
       expect(verified).to.match(/ is CoverPools$/m)
+
+      const [officer, ...owners] = [1, 2, 3].map(() => privateKeyToAddress(generatePrivateKey()))
+      const file = `other/network.json --rpc ${node.url}`
+      await nexus(
+        `deploy init ${file} --organisation Mutual --token test --site http://127.0.0.1:7410 --owners ${owners} --officer ${officer}`,
+      )
+      expect(await nexus(`deploy plan ${file}`)).to.contain('recover the Safe "officer-1"')
     },
   },
   {

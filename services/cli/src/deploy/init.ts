@@ -144,7 +144,18 @@ async function askForSafes(questions: Questions, input: Input<typeof options>, i
       const text = `Which one or two keys has the officer who ${job} payouts to phones or banks (empty: later)?`
       officers.push(await questions.ask(undefined, { flag: '--officer', text, read: parseAddresses }))
     }
-  return { owners, officers: officers.filter(keys => keys.length > 0) }
+  const named = officers.filter(keys => keys.length > 0)
+  requireDifferentOfficers(named)
+  return { owners, officers: named }
+}
+
+function requireDifferentOfficers(officers: readonly (readonly string[])[]): void {
+  const shared = officers.find(keys => officers.some(other => other !== keys && keys.every(key => other.includes(key))))
+  if (shared)
+    throw inputError(
+      'usage',
+      `--officer: two officers have ${shared.join(' and ')}, so one person could sign for both, and redirect every payout. Give each officer keys of their own`,
+    )
 }
 
 async function ask(input: Input<typeof options>, isReal: boolean) {

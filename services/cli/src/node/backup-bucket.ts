@@ -6,11 +6,10 @@ import { fileURLToPath } from 'node:url'
 import { isStoreFailure, openBucket, readCredentials, storeFailure } from '@nexus/evidence/relayer/s3/client'
 import { type Archive, downloadBackup, pruneBackups, uploadBackup } from '@nexus/runtime/backup/archive'
 import { openBackupCipher } from '@nexus/runtime/backup/cipher'
-import { type BackupConfig, backupSchema, resolveBackup } from '@nexus/runtime/backup/config'
+import { type BackupConfig, type BackupKind, backupSchema, resolveBackup } from '@nexus/runtime/backup/config'
 import { createBackup } from '@nexus/runtime/backup/create'
-import { WORK_FOLDER } from '@nexus/runtime/backup/manifest'
 import type { Node } from '@nexus/runtime/backup/plan'
-import { recordBackup, scheduleBackups } from '@nexus/runtime/backup/schedule'
+import { locateWork, recordBackup, scheduleBackups } from '@nexus/runtime/backup/schedule'
 import { systemClock } from '@nexus/runtime/clock'
 import { readConfig, resolveFrom } from '@nexus/runtime/config'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
@@ -23,11 +22,11 @@ const CHECK_TIMEOUT_MS = 10_000
 /** The next attempt keeps the chunks that this one has uploaded. */
 const BACKUP_TIMEOUT_MS = 6 * 3_600_000
 
-function openArchive({ s3, keyFile }: BackupConfig, timeoutMs = REQUEST_TIMEOUT_MS): Archive {
+export function openArchive({ s3, keyFile }: BackupConfig, kind: BackupKind, timeoutMs = REQUEST_TIMEOUT_MS): Archive {
   readCredentials(s3.credentialsFile) // its errors name the file, and those of a request do not
   const bucket = openBucket(s3, { timeoutMs })
   function nameBucket(error: unknown): never {
-    throw isStoreFailure(error) ? storeFailure(`backup.s3 (${s3.url}): ${error.message}`, error.cause) : error
+    throw isStoreFailure(error) ? storeFailure(`${kind}.s3 (${s3.url}): ${error.message}`, error.cause) : error
   }
   return {
     cipher: openBackupCipher(keyFile),
@@ -41,33 +40,48 @@ function openArchive({ s3, keyFile }: BackupConfig, timeoutMs = REQUEST_TIMEOUT_
 }
 
 /** For the doctor. It writes nothing, so only a backup shows that uploads work. */
-export async function checkBackupBucket(config: BackupConfig): Promise<Finding> {
+export async function checkBackupBucket(config: BackupConfig, kind: BackupKind = 'backup'): Promise<Finding> {
   try {
-    const { bucket, cipher } = openArchive(config, CHECK_TIMEOUT_MS)
+    const { bucket, cipher } = openArchive(config, kind, CHECK_TIMEOUT_MS)
     await bucket.list(`${cipher.id}/`)
     return good('bucket', `${config.s3.url} can be listed`)
   } catch (error) {
     return bad(
       'bucket',
       (error as Error).message,
-      'Check that the store runs, and the URL, region and files under "backup".',
+      `Check that the store runs, and the URL, region and files under "${kind}".`,
     )
   }
 }
 
-/** @throws NexusError `store-in-use` while another backup of this node runs */
-export async function backUpToBucket(node: Node, config: BackupConfig) {
-  const archive = openArchive(config)
-  const work = path.join(node.folder, WORK_FOLDER)
+export const backUpToBucket = (node: Node, config: BackupConfig) =>
+  sendToBucket(node.folder, 'backup', config, async out => {
+    const { folder: _, ...result } = await createBackup({ ...node, withSecrets: true }, out)
+    return result
+  })
+
+/**
+ * @param create makes the folder that is uploaded
+ * @throws NexusError `store-in-use` while this node makes another of the same kind
+ */
+export async function sendToBucket<Result>(
+  node: string,
+  kind: BackupKind,
+  config: BackupConfig,
+  create: (out: string) => Promise<Result>,
+) {
+  const archive = openArchive(config, kind)
+  const work = locateWork(node, kind)
   mkdirSync(work, { recursive: true, mode: 0o700 })
   const lock = openStore(path.join(work, 'lock.db'), ['CREATE TABLE held (id INTEGER)'])
   const clean = () => rmSync(path.join(work, 'staging'), { recursive: true, force: true })
   try {
     clean()
     const now = new Date()
-    const { folder, ...result } = await createBackup({ ...node, withSecrets: true }, path.join(work, 'staging', 'copy'))
+    const folder = path.join(work, 'staging', 'copy')
+    const result = await create(folder)
     const snapshot = await uploadBackup(archive, folder, now)
-    recordBackup(node.folder, now.getTime())
+    recordBackup(node, now.getTime(), kind)
     await pruneBackups(archive, config.keepDays)
     return { ...result, bucket: config.s3.url, snapshot }
   } finally {
@@ -79,14 +93,19 @@ export async function backUpToBucket(node: Node, config: BackupConfig) {
 /** @param file any JSON file with the section `backup` @returns the name of the snapshot */
 export async function fetchFromBucket(file: string, folder: string, snapshot?: string): Promise<string> {
   const { backup } = readConfig(file, z.object({ backup: backupSchema }))
-  const archive = openArchive(resolveBackup(backup, resolveFrom(file)))
+  const archive = openArchive(resolveBackup(backup, resolveFrom(file)), 'backup')
   const [, name] = await newFolder(folder, temporary => downloadBackup(archive, temporary, snapshot))
   return name
 }
 
 /** Each backup is a process of its own: copying would block the node. @returns what stops them */
-export function startBackups(folder: string, config: BackupConfig, clock = systemClock): () => Promise<void> {
+export function startBackups(
+  folder: string,
+  config: BackupConfig & { kind?: BackupKind },
+  clock = systemClock,
+): () => Promise<void> {
   const args = [fileURLToPath(import.meta.resolve('../main.ts')), 'node', 'backup', '--dir', folder]
+  if (config.kind === 'trustee') args.push('--trustee')
   const backUp = (signal: AbortSignal) =>
     new Promise<void>((resolve, reject) => {
       execFile(process.execPath, args, { signal, timeout: BACKUP_TIMEOUT_MS }, (error, _, stderr) =>

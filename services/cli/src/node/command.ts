@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { backupKinds } from '@nexus/runtime/backup/config'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import { NODE_FILE } from '@nexus/runtime/config'
 import { runUntilStopped } from '@nexus/runtime/lifecycle'
@@ -49,8 +50,12 @@ async function run({ dir, json }: Input<typeof nodeOptions>): Promise<void> {
   await runUntilStopped(
     async () => {
       const node = await startNode(dir, config, readSpecs(), readSpecs)
-      const stopBackups = config.backup && (await import('./backup-bucket.ts')).startBackups(cwd, config.backup)
-      return { ...node, stop: async () => void (await Promise.all([stopBackups?.(), node.stop()])) }
+      const stops = [() => node.stop()]
+      for (const kind of backupKinds) {
+        const schedule = config[kind]
+        if (schedule) stops.push((await import('./backup-bucket.ts')).startBackups(cwd, { ...schedule, kind }))
+      }
+      return { ...node, stop: async () => void (await Promise.all(stops.map(stop => stop()))) }
     },
     serving => emit(json === true, serving, () => `the node is listening at ${serving.url}`),
   )
@@ -115,8 +120,14 @@ const node = group('Run any services of Nexus as one program, with one configura
       ...nodeOptions,
       ...configOption,
       out: optional('folder', 'New folder for the copy (default: the bucket in node.json, encrypted)'),
+      trustee: {
+        ...flag(
+          'Export the book to the bucket of "trustee" in node.json: encrypted, and without signing keys or logins',
+        ),
+        conflicts: 'out',
+      },
     },
-    run: backUpNode,
+    run: async input => (input.trustee ? (await import('./trustee.ts')).exportForTrustee(input) : backUpNode(input)),
   }),
   restore: action({
     description:
@@ -129,8 +140,17 @@ const node = group('Run any services of Nexus as one program, with one configura
       ...nodeOptions,
       lostDisk: flag('The last databases of payments are lost: put back those of the backup, and the book'),
       snapshot: optional('name', 'Day or name of a backup in the bucket (default: the newest)'),
+      trustee: {
+        ...flag(
+          'Fetch the export that "trustee" in the JSON file names. --dir is then a new folder for the whole network',
+        ),
+        conflicts: 'lostDisk',
+      },
     },
-    run: input => restoreNode(input.backup, input),
+    async run(input) {
+      const restore = input.trustee ? (await import('./trustee.ts')).restoreForTrustee : restoreNode
+      await restore(input.backup, input)
+    },
   }),
   site: action({
     description:

@@ -41,6 +41,7 @@ export async function examineNode(options: {
       ...checkAlerts(settings),
       ...(await Promise.all(listOwnChecks(dir, settings).map(runOnce))).flat(),
       ...(settings.backup ? [await checkBackupBucket(settings.backup)] : []),
+      ...(settings.trustee ? [await checkBackupBucket(settings.trustee, 'trustee')] : []),
       ...(options.testAlert && settings.alerts ? await sendTestAlert(settings.alerts, 'Nexus node') : []),
     ],
   }

@@ -19,14 +19,14 @@ export const keys = {
     name: 'admin, or any holder of a role',
     term: 'Whoever deployed the network, until the hand-over. Afterwards only the Safe and contracts hold roles, unless the seats grant one',
     worst:
-      "All that its roles allow. The admin has every role: it can appoint its own committee and so decide payouts, void true evidence, take operators' bonds, and award the commons up to their limit",
+      "All that its roles allow. The admin has every role: it can appoint its own committee and so decide payouts, void true evidence, take operators' bonds, and award the commons up to their limit. It can give an officer's recoverable Safe to new owners after 90 days, unless the officer cancels. As a co-owner of an officer's Safe with one key, it signs for that officer at once, also after the hand-over. With both Safes, it alone can redirect their payouts",
     functions: { GrievanceRail: 'startAfter' },
   },
   seat: {
     name: 'seat',
     term: 'Each of the institutions, until its term ends or the others replace it',
     worst:
-      'Propose, delay a decision by voting no, and stop its own replacement as a lost key. It takes two seats to pause or veto',
+      "Propose, delay a decision by voting no, and stop its own replacement as a lost key. It takes two seats to pause or veto. It takes a constitutional decision to give an officer's recoverable Safe to new owners after 90 days, and the officer can cancel that",
     functions: {
       NexusValidationModule: 'cast open relay relayDated withdrawBallots',
       LostSeats: 'announce nameStandIn stop stopFor',
@@ -154,9 +154,9 @@ export const keys = {
   },
   officer: {
     name: 'officer',
-    term: "The initiator or the approver of a person's payments, permanently",
+    term: "The initiator or the approver of a person's payments. The account stays permanently, but a Safe can get new owners",
     worst:
-      "Refuse to sign, or lose its key: that person's money then stays in the contract without end. So an officer should be an account whose keys can be replaced. It takes both officers to redirect a payment",
+      "Refuse to sign, or lose its key: that person's money then stays in the contract. If the officer is a recoverable Safe, the seats, or without seats the admin, can name successors after 90 days. An officer who objects cancels that, and still blocks without end. It takes both officers to redirect a payment",
     functions: { FiatOrders: 'open openBatch', PayoutRuns: 'open' },
   },
   provider: {

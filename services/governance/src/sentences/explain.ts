@@ -8,6 +8,7 @@ import { contractsOf, type Named, type Network, type Rail, type RailAddresses, r
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import { withCarried } from '../effects/from-arguments.ts'
 import { namesOf } from '../effects/names.ts'
+import { recoveryAbi } from '../officers/recovery.ts'
 import { isRound } from '../rail/actions/rounds.ts'
 import { addWords } from '../rail/actions/words.ts'
 import { createdProposals, listRails } from '../rail/list.ts'
@@ -78,14 +79,11 @@ export async function findUnlisted(network: Network, listed: readonly Named[], c
   const contracts = rails.flatMap(rail => railContracts(rail, `:${rail.id}`))
   for (const address of unknown)
     if (await isRound(network, address)) contracts.push({ name: 'QuadraticRound', address, abi: quadraticRoundAbi })
-  // No factory vouches for a register of residents, so only its council's one function is read, and its sentence says so.
+  // No factory vouches for these. The sentence of a register says so, and that of a timelock asks its Safe.
   for (const { to: address, data } of calls.flatMap(withCarried))
-    if (
-      unknown.includes(address) &&
-      !contracts.some(one => one.address === address) &&
-      functionCalled(councilAbi, data)
-    )
-      contracts.push({ name: `ResidentRegister:${address}`, address, abi: councilAbi })
+    for (const [name, abi] of Object.entries({ ResidentRegister: councilAbi, TimelockController: recoveryAbi }))
+      if (unknown.includes(address) && !contracts.some(one => one.address === address) && functionCalled(abi, data))
+        contracts.push({ name: `${name}:${address}`, address, abi })
   return { rails, contracts }
 }
 

@@ -25,6 +25,7 @@ const SAFEGUARDS: ReadonlySet<string> = new Set<SentenceKey>([
   'proposalThreshold',
   'quorum',
   'recover',
+  'recoverSafe',
   'superQuorum',
   'guardian',
   'noGuardian',

@@ -28,6 +28,7 @@ import {
   setTrack,
   setTransferClass,
 } from './powers.ts'
+import { keepSafe, recoverSafe } from './recovery.ts'
 import type { SentenceKey } from './texts.ts'
 
 /** Null: these arguments have no sentence here. */
@@ -161,6 +162,7 @@ const table: Readonly<Record<string, Entries>> = {
     executeBatch: carrier('carry'),
     updateDelay: 'timelockDelay',
   },
+  TimelockController: { scheduleBatch: recoverSafe, cancel: keepSafe },
   AccessManager: {
     multicall: carrier('carry'),
     execute: carrier('carry'),

@@ -3,6 +3,9 @@ export const callSentences = {
   // Calls that carry others
   carry: 'make the following calls through {contract}',
   schedule: 'schedule the following calls in {contract}, which can run them later',
+  recoverSafe:
+    'change the owners of the Safe {safe} after {delay}, unless it cancels; new owners: {added}; removed owners: {removed}; signatures needed afterwards: {threshold}',
+  keepSafe: 'cancel a recovery of the Safe {safe}',
   unschedule: 'cancel the call of {functions} that {caller} has scheduled',
 
   // Seats and the rules of the NVM

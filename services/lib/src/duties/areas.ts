@@ -4,6 +4,7 @@ import { stakingArea } from '@nexus/governance/committee/staking-area'
 import { disputeDuties } from '@nexus/governance/disputes/duties/area'
 import { complaintArea } from '@nexus/governance/grievance/duties/area'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
+import { officerArea } from '@nexus/governance/officers/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { paymentsArea } from '@nexus/payments/payouts/duties/duties'
 import { roundArea } from './round-area.ts'
@@ -16,6 +17,7 @@ export const areas: readonly DutyArea[] = [
   disputeDuties,
   holderArea,
   paymentsArea,
+  officerArea,
   railArea,
   roundArea,
 ]

@@ -3,12 +3,13 @@
 import type { Duty, DutyArea, DutyContext } from '@nexus/actions/duty'
 import { generationOf, listGenerations } from '@nexus/chain/generations'
 import { nvmDuties } from '@nexus/governance/nvm/duties'
+import { officerArea } from '@nexus/governance/officers/duties'
 import { railArea } from '@nexus/governance/rail/duties/area'
 import { stringify } from 'viem'
 import { roundArea } from './round-area.ts'
 
 /** In these, one ID is one duty. Cases and committees are numbered anew in each generation. */
-const WITH_SHARED_IDS: readonly DutyArea[] = [nvmDuties, railArea, roundArea]
+const WITH_SHARED_IDS: readonly DutyArea[] = [nvmDuties, officerArea, railArea, roundArea]
 
 export async function findInGenerations(area: DutyArea, context: DutyContext): Promise<Duty[]> {
   const { chain, readItem } = context

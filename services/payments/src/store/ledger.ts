@@ -242,8 +242,10 @@ export function succeedLedger(lost: string, folder: string, at: string): string[
 /** Where the key was when the ledger was encrypted; null for a plain ledger. */
 export const ledgerKeyFile = (store: Store): string | null => readKeyRecord(store)?.keyFile ?? null
 
+export const LEDGER_SCHEMA = 'nexus_payments'
+
 function openTables(folder: string, options: StoreOptions = { sharing: 'keep' }): Store {
-  if (isPostgresUrl(folder)) return openPostgres(folder, 'nexus_payments', migrations)
+  if (isPostgresUrl(folder)) return openPostgres(folder, LEDGER_SCHEMA, migrations)
   const file = ledgerFile(folder)
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })

@@ -8,7 +8,7 @@ import type { Check } from '../doctor/check.ts'
 import { fault } from '../doctor/fault.ts'
 import { good, warning } from '../finding.ts'
 import { errorFields } from '../log.ts'
-import type { BackupConfig } from './config.ts'
+import type { BackupConfig, BackupKind } from './config.ts'
 import { WORK_FOLDER } from './manifest.ts'
 
 const HOUR_MS = 3_600_000
@@ -17,7 +17,16 @@ const RETRY_MS = 600_000
 /** A backup may be this late before it is an alarm. */
 const GRACE_MS = 2 * HOUR_MS
 
-type Schedule = Pick<BackupConfig, 'everyHours'>
+type Schedule = Pick<BackupConfig, 'everyHours'> & { kind?: BackupKind }
+
+const words = {
+  backup: { noun: 'backup', subject: 'node', command: 'nexus node backup' },
+  trustee: { noun: 'export for the trustee', subject: 'trustee', command: 'nexus node backup --trustee' },
+} as const
+
+/** Each kind has its own state and lock, so that neither holds up the other. */
+export const locateWork = (folder: string, kind: BackupKind = 'backup'): string =>
+  path.join(folder, WORK_FOLDER, kind === 'backup' ? '' : kind)
 
 const stateSchema = z.object({
   firstTriedMs: z.number().optional(),
@@ -26,7 +35,7 @@ const stateSchema = z.object({
 })
 type State = z.infer<typeof stateSchema>
 
-const stateFile = (folder: string) => path.join(folder, WORK_FOLDER, 'state.json')
+const stateFile = (folder: string) => path.join(folder, 'state.json')
 
 function readState(folder: string): State {
   try {
@@ -44,22 +53,24 @@ function writeState(folder: string, state: State): void {
   renameSync(temporary, file)
 }
 
-export const recordBackup = (folder: string, succeededMs: number): void => writeState(folder, { succeededMs })
+export const recordBackup = (folder: string, succeededMs: number, kind?: BackupKind): void =>
+  writeState(locateWork(folder, kind), { succeededMs })
 
 /** Runs until the signal. @param backUp calls `recordBackup`, as a backup by hand does */
 export async function scheduleBackups(
   folder: string,
-  { everyHours }: Schedule,
+  { everyHours, kind }: Schedule,
   { backUp, signal, clock }: { backUp(signal: AbortSignal): Promise<void>; signal: AbortSignal; clock: Clock },
 ): Promise<void> {
+  const work = locateWork(folder, kind)
   async function attempt(): Promise<number> {
-    const state = readState(folder)
+    const state = readState(work)
     if (Math.abs(clock.nowMs() - (state.succeededMs ?? Number.NEGATIVE_INFINITY)) < everyHours * HOUR_MS) return LOOK_MS
-    writeState(folder, { firstTriedMs: clock.nowMs(), ...state })
+    writeState(work, { firstTriedMs: clock.nowMs(), ...state })
     try {
       await backUp(signal)
     } catch (error) {
-      if (!signal.aborted) writeState(folder, { ...readState(folder), error: errorFields(error).error })
+      if (!signal.aborted) writeState(work, { ...readState(work), error: errorFields(error).error })
     }
     return RETRY_MS
   }
@@ -70,17 +81,20 @@ export async function scheduleBackups(
 
 export function backupCheck(folder: string, schedule: Schedule | undefined, clock: Clock = systemClock): Check {
   const startedMs = clock.nowMs()
+  const kind = schedule?.kind ?? 'backup'
+  const work = locateWork(folder, kind)
+  const { noun, subject, command } = words[kind]
   async function run() {
     if (!schedule) return [warning('backup', 'the node makes no backups', 'Add "backup": docs/how-to/backup.md.')]
-    const { succeededMs, firstTriedMs = startedMs, error } = readState(folder)
+    const { succeededMs, firstTriedMs = startedMs, error } = readState(work)
     const ageMs = Math.abs(clock.nowMs() - (succeededMs ?? firstTriedMs))
     const hasNone = succeededMs === undefined
-    const age = hasNone ? 'there is no backup yet' : `the last backup is ${Math.floor(ageMs / HOUR_MS)} h old`
+    const age = hasNone ? `there is no ${noun} yet` : `the last ${noun} is ${Math.floor(ageMs / HOUR_MS)} h old`
     const found = error ? `${age}: ${error}` : age
     if (ageMs > GRACE_MS + (hasNone ? 0 : schedule.everyHours * HOUR_MS))
-      return [fault('backup', { code: 'backup-old', subject: 'node' }, found)]
-    return [hasNone || error ? warning('backup', found, 'Run `nexus node backup`.') : good('backup', found)]
+      return [fault(kind, { code: 'backup-old', subject }, found)]
+    return [hasNone || error ? warning(kind, found, `Run \`${command}\`.`) : good(kind, found)]
   }
   // A node that was off gets ten minutes to catch up.
-  return { name: 'the backup', everyMs: LOOK_MS, confirmations: 20, run }
+  return { name: `the ${noun}`, everyMs: LOOK_MS, confirmations: 20, run }
 }

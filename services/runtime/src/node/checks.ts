@@ -13,7 +13,10 @@ import type { NodeConfig } from './config.ts'
 import type { ServiceSpec } from './service.ts'
 
 /** The checks of the node's own settings. `nexus node doctor` runs them once, and the node all the time. */
-export const listOwnChecks = (folder: string, config: NodeConfig): Check[] => [backupCheck(folder, config.backup)]
+export const listOwnChecks = (folder: string, config: NodeConfig): Check[] => [
+  backupCheck(folder, config.backup),
+  ...(config.trustee ? [backupCheck(folder, { ...config.trustee, kind: 'trustee' })] : []),
+]
 
 const anyChain = z.object(chainSchema.shape)
 const commonSchema = z.object({

@@ -27,6 +27,8 @@ export const nodeSchema = z.strictObject({
   heartbeat: heartbeatSchema.optional(),
   /** Where its encrypted backups go, and how often. */
   backup: backupSchema.optional(),
+  /** Where the encrypted exports of the book go, for a trustee. They have no account's key and no login. */
+  trustee: backupSchema.optional(),
   /** A service that gives no sign of life for this long is killed and started again. Left out, two minutes. */
   hungMs: milliseconds.min(1_000).optional(),
   logLevel: logLevelSchema,
@@ -49,6 +51,7 @@ export function readNodeConfig(folder: string): NodeConfig {
   const config = readConfig(path.join(folder, NODE_FILE), nodeSchema)
   const at = (file: string) => path.resolve(folder, file)
   if (config.backup) config.backup = resolveBackup(config.backup, at)
+  if (config.trustee) config.trustee = resolveBackup(config.trustee, at)
   return { ...config, ...resolveAlerts(config, at) }
 }
 

@@ -31,7 +31,7 @@ const PAGE = 2_000
 
 const movedTables = () => ledgerTables().filter(({ name }) => !OWN_TABLES.includes(name))
 
-function* eachRow(store: Store, table: string): Generator<Row> {
+export function* eachRow(store: Store, table: string): Generator<Row> {
   for (let after = -1; ; ) {
     const rows = store.all(`SELECT rowid AS moved, * FROM ${table} WHERE rowid > ? ORDER BY rowid LIMIT ${PAGE}`, after)
     yield* rows

@@ -3,8 +3,9 @@
 import { actionCall, defineAction } from '@nexus/actions/action'
 import { refusal } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
+import { unlessUnknown } from '@nexus/actions/unless-unknown'
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
-import { type Address, BaseError, ContractFunctionExecutionError, parseAbi, zeroHash } from 'viem'
+import { type Address, parseAbi, zeroHash } from 'viem'
 import { say } from './messages.ts'
 
 const safeAbi = parseAbi(['function getOwners() view returns (address[])'])
@@ -23,16 +24,6 @@ export async function findRecovery({ client }: Readable, account: Address) {
   )
   return found.find(Boolean) ?? null
 }
-
-const NO_SUCH_FUNCTION = /^(ContractFunction(Reverted|ZeroData)|AbiDecoding\w+|PositionOutOfBounds)Error$/
-
-/** Undefined if the contract has no such function. A failed request still throws. */
-const unlessUnknown = <T>(answer: Promise<T>): Promise<T | undefined> =>
-  answer.catch(error => {
-    const isAnswer = (cause: unknown) => cause instanceof BaseError && NO_SUCH_FUNCTION.test(cause.name)
-    if (error instanceof ContractFunctionExecutionError && error.walk(isAnswer)) return undefined
-    throw error
-  })
 
 export const stopRecovery = defineAction({
   name: 'payments.stopRecovery',

@@ -34,13 +34,13 @@ export const defaultKeyFile = (): string => path.resolve(nexusHome(), 'ledger.ke
  * Finds the key of an encrypted ledger. It never makes one.
  * @throws NexusError `no-ledger-key`, `wrong-ledger-key`, `secret-readable`
  */
-export function findCipher(store: Store, place: string, record: KeyRecord, chosen: string | undefined): Cipher {
+export function findKey(store: Store, place: string, record: KeyRecord, chosen: string | undefined) {
   const candidates = chosen === undefined ? [defaultKeyFile(), record.keyFile] : [path.resolve(chosen)]
   const files = candidates.filter(file => existsSync(file))
   for (const file of files) {
     const key = readKeyFile(file)
     const cipher = key && createCipher(key, record.salt)
-    if (cipher?.proof === record.proof) return cipher
+    if (cipher?.proof === record.proof) return { cipher, file }
   }
   const [keyFile = candidates[0]] = files
   const purposes = store
@@ -54,6 +54,9 @@ export function findCipher(store: Store, place: string, record: KeyRecord, chose
     { keyFile },
   )
 }
+
+export const findCipher = (store: Store, place: string, record: KeyRecord, chosen: string | undefined): Cipher =>
+  findKey(store, place, record, chosen).cipher
 
 /**
  * The key for a ledger that has none yet. An existing key file is used, so one backup serves all ledgers of a user.

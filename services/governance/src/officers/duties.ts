@@ -1,0 +1,98 @@
+/** A recovery gives an officer's Safe away if the officer stays silent. */
+import { type ActionContext, type ActionPlan, actionCall, defineAction } from '@nexus/actions/action'
+import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
+import { addressField, hashField } from '@nexus/actions/fields'
+import { refusal } from '@nexus/actions/message'
+import type { Readable } from '@nexus/actions/reading'
+import { type Address, concat, encodeFunctionData, getAddress, type Hex, zeroAddress } from 'viem'
+import { approvalOf, approvalsAbi, safeAbi } from '../safe-abi.ts'
+import { say } from './messages.ts'
+import { describeOwnerChange, findTimelock, listOperations, readOwnerChange, recoveryAbi } from './recovery.ts'
+
+const readOwners = ({ client }: Readable, safe: Address) =>
+  client.readContract({ address: safe, abi: safeAbi, functionName: 'getOwners' })
+
+const listPending = async (chain: Readable, timelock: Address) =>
+  (await listOperations(chain, timelock)).filter(({ state }) => state === 'pending')
+
+/** Owners approve on chain, and the last one sends. So they need neither the admin's files nor Safe's own service. */
+async function planAsOwner(
+  { chain, account }: ActionContext,
+  safe: Address,
+  to: Address,
+  data: Hex,
+): Promise<ActionPlan> {
+  const { client } = chain
+  const sender = getAddress(account)
+  const owners = await readOwners(chain, safe)
+  if (!owners.includes(sender)) throw refusal('not-allowed', say('who'))
+  const contract = { address: safe, abi: [...safeAbi, ...approvalsAbi] } as const
+  const transaction = [to, 0n, data, 0, 0n, 0n, 0n, zeroAddress, zeroAddress] as const
+  const nonce = await client.readContract({ ...contract, functionName: 'nonce' })
+  const hash = await client.readContract({
+    ...contract,
+    functionName: 'getTransactionHash',
+    args: [...transaction, nonce],
+  })
+  const hasApproved = async (owner: Address) =>
+    (await client.readContract({ ...contract, functionName: 'approvedHashes', args: [owner, hash] })) > 0n
+  const approvals: Hex[] = []
+  for (const owner of owners.toSorted((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1)))
+    if (owner === sender || (await hasApproved(owner))) approvals.push(approvalOf(owner))
+  const count = Number(await client.readContract({ ...contract, functionName: 'getThreshold' })) - approvals.length
+  if (count > 0)
+    return {
+      calls: [actionCall(say('approveCall', { safe }), { ...contract, functionName: 'approveHash', args: [hash] })],
+      warnings: [say('needsMore', { count })],
+    }
+  const args = [...transaction, concat(approvals)]
+  return { calls: [actionCall(say('cancelCall', { safe }), { ...contract, functionName: 'execTransaction', args })] }
+}
+
+export const cancelRecovery = defineAction({
+  name: 'officer.cancelRecovery',
+  title: say('cancel'),
+  about: say('cancelAbout'),
+  who: say('who'),
+  done: say('sent'),
+  fields: { safe: addressField(say('safe')), operation: hashField(say('operation')) },
+  async plan(context, { safe, operation }): Promise<ActionPlan> {
+    const { chain, account } = context
+    const timelock = await findTimelock(chain, safe)
+    if (!timelock || !(await listPending(chain, timelock.address)).some(({ id }) => id === operation))
+      throw refusal('no-recovery', say('notPending'))
+    const call = { address: timelock.address, abi: recoveryAbi, functionName: 'cancel', args: [operation] } as const
+    if (getAddress(account) === safe) return { calls: [actionCall(say('cancelCall', { safe }), call)] }
+    return planAsOwner(context, safe, timelock.address, encodeFunctionData(call))
+  },
+})
+
+const cancel: DutyKind = { name: cancelRecovery.name, role: 'officer', action: cancelRecovery }
+
+async function findOfSafe({ chain, account }: DutyContext, safe: Address): Promise<Duty[]> {
+  const timelock = await findTimelock(chain, safe)
+  if (!timelock || (account !== safe && !(await readOwners(chain, safe)).includes(account))) return []
+  return (await listPending(chain, timelock.address)).map(({ id, calls, readyAt }) => {
+    const change = readOwnerChange(safe, calls)
+    // With the time in its ID, an operation that is scheduled again is told again.
+    return toDuty(cancel, `${safe}:${id}:${readyAt}`, {
+      task: change ? say('task', { safe, ...describeOwnerChange(change) }) : say('otherTask', { safe }),
+      ifSilent: say('silent'),
+      deadline: readyAt,
+      page: '#/mine',
+      input: { safe, operation: id },
+    })
+  })
+}
+
+/** The admin writes the manifest. So a Safe has this duty whether or not the manifest names it. */
+async function findDuties(context: DutyContext): Promise<Duty[]> {
+  const { initiator = [], approver = [] } = context.chain.manifest.officers ?? {}
+  const safes = new Set([context.account, initiator, approver].flat().map(one => getAddress(one)))
+  const found = await Promise.all(
+    [...safes].map(safe => context.readItem(`the recovery of ${safe}`, () => findOfSafe(context, safe))),
+  )
+  return found.flatMap(duties => duties ?? [])
+}
+
+export const officerArea: DutyArea = { title: say('title'), kinds: [cancel], actions: [cancelRecovery], findDuties }
