@@ -10,7 +10,7 @@ import { isMarked } from '../../../services/cover/src/runs/rule.ts'
 import { linesRootOf } from '../../../services/cover/src/runs/run.ts'
 import { openSight } from '../../../services/payments/src/bridge/confirm.ts'
 import { memberMigrations } from '../../../services/payments/src/bridge/member.ts'
-import { readFindings } from '../../../services/payments/src/bridge/runs/findings.ts'
+import { readFindings, surveyRun } from '../../../services/payments/src/bridge/runs/findings.ts'
 import { observeLines } from '../../../services/payments/src/bridge/runs/observe.ts'
 import { planApproval } from '../../../services/payments/src/payouts/approve-orders.ts'
 import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
@@ -111,6 +111,14 @@ describe("what officers can order after a provider's return (long)", function ()
     sight.close()
     store.close()
     expect(found).to.deep.equal(['open,open', 'open,returned', 'open,open'])
+  })
+
+  it('has members repeat a pending verdict that an emptier one could outdate', async () => {
+    const observe = async () => () => ({ answer: 'unknown' }) as const
+    const inquiry = { view: await requireRuns(w.network), record: await w.lastRun(), nowSeconds: 0, observe }
+    const pending = [{ codes: Uint8Array.of(1, 0) }, { codes: Uint8Array.of(1, 2) }]
+    expect(await surveyRun(inquiry, pending, new Set())).to.include({ isDue: false })
+    expect(await surveyRun(inquiry, pending.toReversed(), new Set())).to.include({ isDue: true })
   })
 
   it('is the refused line, once a verdict has replaced one whose list is lost', async () => {

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { contractsMigration } from '@nexus/evidence/relayer/disputes/contracts'
 import { publishedMigration } from '@nexus/evidence/relayer/publish/ledger'
 import { signReport } from '@nexus/evidence/relayer/signatures'
 import type { Hex } from '@nexus/kit/canonical'
@@ -53,10 +54,7 @@ import { createReview } from './runs/review.ts'
 const signedMigration = `
   CREATE TABLE signed_answers (feed_id TEXT NOT NULL, sequence INTEGER NOT NULL, aep_id TEXT NOT NULL, PRIMARY KEY (feed_id, sequence)) STRICT`
 
-/** `managed_contracts` is where `openContracts` keeps its search for the dispute contract. */
-const watchMigration = `
-  CREATE TABLE managed_contracts (address TEXT PRIMARY KEY, block_number INTEGER NOT NULL) STRICT;
-  CREATE INDEX signed_answers_pack ON signed_answers (aep_id)`
+const signedPacksMigration = 'CREATE INDEX signed_answers_pack ON signed_answers (aep_id)'
 
 /** Applied in order; never edit one that was released. */
 export const memberMigrations = [
@@ -72,7 +70,8 @@ export const memberMigrations = [
   publishedMigration,
   rateFilesMigration,
   callsMigration,
-  watchMigration,
+  contractsMigration,
+  signedPacksMigration,
 ]
 
 /**

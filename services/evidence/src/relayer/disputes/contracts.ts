@@ -35,6 +35,9 @@ const HOLD_COMMITTEE = toFunctionSelector(getAbiItem({ abi: evidenceRegistryAbi,
 /** A longer search goes on at the next call, so that it holds up no alarm. */
 const MAX_RANGES = 200
 
+export const contractsMigration =
+  'CREATE TABLE managed_contracts (address TEXT PRIMARY KEY, block_number INTEGER NOT NULL) STRICT'
+
 export type Contracts = ReturnType<typeof openContracts>
 
 /**

@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
 import type { Store } from '@nexus/runtime/sqlite'
+import { contractsMigration } from './contracts.ts'
 
 export const disputesMigration = `
   -- A reorg can anchor the same root with another report, so the whole report is the key.
@@ -8,7 +9,7 @@ export const disputesMigration = `
     aep_id TEXT NOT NULL, feed_id TEXT NOT NULL, header TEXT NOT NULL, contradiction TEXT, PRIMARY KEY (aep_id, feed_id, header)
   ) STRICT;
   CREATE TABLE feed_specs (feed_id TEXT PRIMARY KEY, spec TEXT NOT NULL) STRICT;
-  CREATE TABLE managed_contracts (address TEXT PRIMARY KEY, block_number INTEGER NOT NULL) STRICT;
+  ${contractsMigration};
 `
 
 export const gapsMigration = `

@@ -69,6 +69,8 @@ export interface Survey {
   findings: Map<number, LineState>
   /** The lines that would still be open after it. */
   undecided: number[]
+  /** Whether a pending verdict will change any line. */
+  isChanging: boolean
 }
 
 /**
@@ -99,11 +101,16 @@ export async function surveyRun(
     if (next !== expectedOf(number)) findings.set(number, next)
   }
   const undecided = all.filter(number => expectedOf(number) === 'open' && !findings.has(number))
+  const isChanging = all.some(number => expectedOf(number) !== stateOf(number))
+  const survey = { findings, undecided, isChanging }
   // A replacement may leave findings for later, so nothing follows it until it is applied.
-  if (unread.length > 0) return { isDue: pending.length === 0, findings, undecided }
+  if (unread.length > 0) return { ...survey, isDue: pending.length === 0 }
   const totals = await sumStates(inquiry, stateOf)
   const isOff = changesTotals(record, totals) || totals.returnedAssets !== decidedAssets(record)
-  return { isDue: findings.size > 0 || (isOff && pending.length === 0), findings, undecided }
+  // A provider can keep a signed verdict back, anchor it after a fuller one, and apply it first. The contract then refuses the fuller one.
+  const lastOf = mergePending(pending.slice(-1))
+  const isOvertaken = all.some(number => laterState(stateOf(number), lastOf(number)) !== expectedOf(number))
+  return { ...survey, isDue: findings.size > 0 || isOvertaken || (isOff && pending.length === 0) }
 }
 
 /** @returns why a verdict of others is false. What this member cannot see, or what has changed since, is no reason */

@@ -142,7 +142,7 @@ export function createWatch(deps: WatchDeps) {
 
   /** @returns what somebody must do now, if anything */
   async function findWork(one: Case, committee: Configuration): Promise<(() => unknown) | undefined> {
-    const { record, nowSeconds, applicable, pending, undecided } = one
+    const { record, nowSeconds, applicable, isChanging, undecided } = one
     const { runId, run, steps } = record
     const to = runs.address
     if (applicable.length > 0) {
@@ -156,7 +156,7 @@ export function createWatch(deps: WatchDeps) {
         }
     }
     if (one.isDue) return () => start(one, committee)
-    if (undecided.length === 0 || pending.length > 0 || nowSeconds < run.answerBy) return undefined
+    if (undecided.length === 0 || isChanging || nowSeconds < run.answerBy) return undefined
     // Keepers see no open assets once the provider has given their tokens back.
     if (nowSeconds < abandonableAt({ runId, run, progress: await runs.readProgress(runId) })) return undefined
     const data = encodeFunctionData({ abi: payoutRunsAbi, functionName: 'abandon', args: [run] })
