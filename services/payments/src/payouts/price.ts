@@ -88,9 +88,10 @@ function requireOutlasted(voucher: VoucherTerms, answerBy: number, currency: str
 }
 
 export const belowMinimumText = (minAmount: bigint, currency: string): string =>
-  `it is less than the provider's minimum of ${moneyText(minAmount, currency)}, and joins the next payout`
+  `it is less than the provider's minimum of ${moneyText(minAmount, currency)}, and joins the next payout of the same cover or list. If none follows, pay it by cash voucher or another provider`
 
-const ifReturned = (last: PastOrder | undefined) => (last?.state === 'returned' ? last.order : undefined)
+const findReplaced = (orders: readonly PastOrder[]): Order | undefined =>
+  orders.findLast((one, n) => one.isOutstanding || (one.state === 'returned' && n === orders.length - 1))?.order
 
 /** Prices one draft, and counts what it leaves out. @throws NexusError `bad-rate`, `not-supported` */
 export function createPricer(request: DraftRequest, sendBy: number, others?: OtherPayments) {
@@ -128,13 +129,13 @@ export function createPricer(request: DraftRequest, sendBy: number, others?: Oth
         ...priceClaim(claim, { provider, formerAccounts, step, todaysRate, maxAmount, roundUpAmount }),
         reference: claim.rate.reference,
         answerBy: sendBy + answerSecondsWith(claim.rate.reference, answerSeconds),
-        replaced: ifReturned(claim.orders.at(-1)),
+        replaced: findReplaced(claim.orders),
       })),
       {
         ...priceAtDayRate(own, dayAssets, isBuyer, maxAmount),
         reference: 0,
         answerBy: sendBy + (claims.length > 0 ? answerSecondsWith(0, answerSeconds) : answerSeconds),
-        replaced: ifReturned(earlier.findLast(one => !claims.some(claim => claim.orders.includes(one)))),
+        replaced: findReplaced(earlier.filter(one => !claims.some(claim => claim.orders.includes(one)))),
       },
     ]
     restAmount += sumOf(priced, 'restAmount')

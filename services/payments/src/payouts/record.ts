@@ -9,7 +9,7 @@ import { readReference } from '../policies/shillings/reference.ts'
 import { type BatchTerms, bigintJson, type DraftOrder, parseOrder } from '../store/batches.ts'
 import { bookDay, bookNowMs, toMonth } from '../store/calendar.ts'
 import { personal } from '../store/encryption/personal.ts'
-import type { OpenedOrder } from '../store/orders.ts'
+import { AWAITS_RETURN, type OpenedOrder } from '../store/orders.ts'
 import { TEXT_SUFFIX } from '../transfers/paid-texts.ts'
 
 export interface NewBatch extends Omit<BatchTerms, 'saleRate' | 'aheadMs'> {
@@ -69,7 +69,7 @@ export function recordBatch(store: Store, vault: Pick<Vault, 'get'>, batch: NewB
       number,
       ++row,
       `${order.amount}`,
-      refused.get(owedKey(order)) ?? null,
+      findReplaced(refused.get(owedKey(order)) ?? [], order) ?? null,
       ...DETAILS.map(detail => personal(store, details[detail] ?? '')),
     )
     refused.delete(owedKey(order))
@@ -122,16 +122,29 @@ export function recordOpened(store: Store, vault: Pick<Vault, 'get'>, batch: Ope
 
 const owedKey = (order: DraftOrder['order']): string => `${order.recipientId} ${readReference(order)}`
 
-/** By recipient and offer: the payment whose money is owed again, and that no order has taken up. */
-const findRefused = (store: Store): Map<string, string> =>
-  new Map(
-    store
-      .all<{ id: string; terms: string }>(
-        `SELECT id, terms FROM payout_orders JOIN payments ON id = paymentId
-         WHERE state = 'refused' AND id NOT IN (SELECT replaces FROM payments WHERE replaces IS NOT NULL AND state <> 'imported') ORDER BY batch`,
-      )
-      .map(({ id, terms }) => [owedKey(parseOrder(terms).order), id]),
+interface RefusedPayment {
+  id: string
+  orderId: string
+  terms: string
+  /** Its line has not returned on chain yet, as far as the book knows. */
+  isWaiting: number
+}
+
+/** By recipient and offer: the refused payments that no order has taken up. */
+const findRefused = (store: Store): Map<string, RefusedPayment[]> =>
+  Map.groupBy(
+    store.all<RefusedPayment>(
+      `SELECT id, orderId, terms,
+         CASE WHEN runId IS NOT NULL AND orderId IN (SELECT order_id FROM fiat_orders WHERE ${AWAITS_RETURN}) THEN 1 ELSE 0 END AS isWaiting
+       FROM payout_orders JOIN payments ON id = paymentId
+       WHERE state = 'refused' AND id NOT IN (SELECT replaces FROM payments WHERE replaces IS NOT NULL AND state <> 'imported') ORDER BY batch`,
+    ),
+    ({ terms }) => owedKey(parseOrder(terms).order),
   )
+
+/** An order that never reached the chain is named by no other. One that waits for its verdict has no money in this order. */
+const findReplaced = (refused: readonly RefusedPayment[], { replaces }: DraftOrder['order']): string | undefined =>
+  refused.findLast(({ orderId, isWaiting }) => orderId === replaces || !isWaiting)?.id
 
 /** Takes a batch that nobody has approved out of the ledger. */
 export function dropBatch(store: Store, number: number): void {

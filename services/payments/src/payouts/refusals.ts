@@ -37,11 +37,14 @@ export function findRefusalCause(book: Store | undefined, past: PastOrder): Fail
   return BANK_CAUSES.get(reason) ?? explainFailure(reason).cause
 }
 
-/** The returned payments from some funds that no later one has followed. */
+/** The returned payments from some funds whose money no later one has taken up. */
 export function listLastReturned({ claims, dayAssets }: AccountClaims, earlier: readonly PastOrder[]): PastOrder[] {
   const unpaid = claims.filter(({ amount }) => amount > 0n).map(({ orders }) => orders.at(-1))
   const atDayRate = earlier.findLast(one => dayAssets > 0n && !claims.some(({ orders }) => orders.includes(one)))
-  return [earlier.at(-1), ...unpaid, atDayRate].flatMap(last => (last?.state === 'returned' ? last : []))
+  const outstanding = earlier.filter(({ isOutstanding }) => isOutstanding)
+  return [...outstanding, earlier.at(-1), ...unpaid, atDayRate].flatMap(last =>
+    last?.state === 'returned' ? last : [],
+  )
 }
 
 /** Finds the returned payment that stops further ones to this payee. An unknown reason stops them. */

@@ -47,7 +47,7 @@ export function openOtherPayments(network: Network, view: RunsView, officers: Of
         const { isClaimed } = await readClaims(view, runId)
         for await (const lines of readLines(view, runId))
           for (const line of lines)
-            if (line.state === 'returned' || isClaimed(line.number))
+            if (line.state === 'returned' || (line.state === 'open' && isClaimed(line.number)))
               refused.set(line.member, toPastOrder(view, run, line, states))
             else refused.delete(line.member)
       } catch (error) {

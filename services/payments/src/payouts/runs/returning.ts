@@ -31,7 +31,7 @@ export async function listReturning(store: Store, view: RunsView, payer: Payer):
       for await (const lines of readLines(view, runId))
         for (const line of lines.filter(({ isFunded }) => !isFunded))
           if (line.state === 'returned') returning.push({ ...line, currency, why: AWAITS_TOKENS })
-          else if (isClaimed(line.number) || inBook.has(line.number))
+          else if ((line.state === 'open' && isClaimed(line.number)) || inBook.has(line.number))
             returning.push({ ...line, currency, why: AWAITS_VERDICT })
     } catch (error) {
       listFault(error) // `readShares` names the list

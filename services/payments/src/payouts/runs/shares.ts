@@ -1,14 +1,15 @@
 /** What the members of a group are owed, and at which rate. It is read from the chain and its lists, so a restored book orders nothing twice. */
 import { balanceOf, listReturns, readBasis } from '@nexus/cover/runs/funding'
 import { accountOf, type Origin, type Payer, sourceIdOf } from '@nexus/cover/runs/groups'
-import { findGroup, listOrigins } from '@nexus/cover/runs/history'
+import { findGroup, listOrigins, requireRun } from '@nexus/cover/runs/history'
 import { recipientIdOf } from '@nexus/cover/runs/order'
 import { type EarlierLine, type MemberOwed, readOwed } from '@nexus/cover/runs/owed'
+import { isMarked } from '@nexus/cover/runs/rule'
 import { toOrder } from '@nexus/cover/runs/run'
 import { readStates } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Hex } from 'viem'
+import { type Hex, zeroHash } from 'viem'
 import { findOffer } from '../../policies/offers/records.ts'
 import type { Sale } from '../../policies/premiums/sale-types.ts'
 import { dueAmounts, sumOf } from '../../policies/shillings/amounts.ts'
@@ -143,9 +144,15 @@ export async function readShares(deps: PayoutDeps, view: RunsView, payer: Payer,
   if (blocked) notes.push(describeBlocked(store, view, payer, origin))
   const returned = new Map<EarlierLine, PastOrder>()
   for (const { lines } of members.values())
-    for (const line of lines)
-      if (line.state === 'returned')
-        returned.set(line, toPastOrder(view, line.run, line, await readStates(view, line.runId)))
+    for (const line of lines.filter(({ state }) => state === 'returned')) {
+      const states = await readStates(view, line.runId)
+      const returnedAt = states.stepOf(line.number)?.at.blockNumber ?? 0n
+      const takesUp = ({ replaces, runId }: EarlierLine) =>
+        replaces !== zeroHash && requireRun(view, runId).opened.blockNumber > returnedAt
+      // Earlier releases named a returned line only if it was her last, so their runs do not show what was taken up.
+      const isOutstanding = isMarked(line.run) && !lines.some(takesUp)
+      returned.set(line, { ...toPastOrder(view, line.run, line, states), isOutstanding })
+    }
   function fundsOf(id: Hex): Funds {
     const owed = members.get(id)
     if (!owed) return noFunds()

@@ -17,6 +17,8 @@ export interface PastOrder extends Pick<ChainOrder, 'order' | 'state'> {
   orderId?: Hex
   /** A deadline returned it, so it may have been paid. */
   isAbandoned?: boolean
+  /** It came back, and no later line has taken up its money. Lines of later phases may have been ordered while it was open. */
+  isOutstanding?: boolean
 }
 
 /** What one offer has brought into an account, and no order has taken. */
