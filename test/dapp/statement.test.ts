@@ -18,6 +18,7 @@ import { findOffer, saveOffer } from '../../services/payments/src/policies/offer
 import { ratePath } from '../../services/payments/src/policies/shillings/rate-file.ts'
 import { type Farmers, openFarmers } from '../services/payments/premiums/farmer-world.ts'
 import { type FrancSeason, startFrancSeason } from '../services/payments/premiums/franc-season.ts'
+import { offerRecord } from '../services/payments/premiums/offer-record.ts'
 import { nexus } from '../support/nexus.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { builtPages } from './support/recorded-run.ts'
@@ -216,6 +217,8 @@ describe('one policy in CFA francs, of which a run paid 550 a token where 605.5 
     const { manifest, cover } = season
     const whole = await season.readOffer()
     saveOffer(store, { ...whole, isClosed: true, phases: whole.phases.map(({ terms, ...earlier }) => earlier) }, 0)
+    // Nobody has bought this one, and the chain does not know it.
+    saveOffer(store, offerRecord(), 0)
     const chain = connectChain(
       chainSchema.parse({ chainId: manifest.chainId, rpcUrls: [season.rpcUrl], confirmations: 1 }),
     )

@@ -91,6 +91,7 @@ function Statement({ found: { kind, rate, statement }, payout }: StatementProps)
       <p>
         {say('receipt.policy.rate')} <bdi>{promised}</bdi>
       </p>
+      <p>{say('receipt.policy.compare')}</p>
       {payout && (
         <p>
           <a href={`#/payout/${payout}`}>{say('receipt.why.more')}</a>

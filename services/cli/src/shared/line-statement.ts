@@ -66,5 +66,6 @@ export function statementText(found: LineStatement): string[] {
       `  ${printable(name)}${amount && `: ${amount}`}`,
       ...notes.map(note => `    ${printable(note)}`),
     ]),
+    '  Compare the sum insured with her schedule. If it differs, this is not the rate of her sale.',
   ]
 }

@@ -128,10 +128,11 @@ export function createOfferFollower(
     doneAtMs.set(id, clock.nowMs())
   }
 
-  /** Closed offers are completed too. The wait doubles with each try, because evidence can be lost permanently. */
+  /** Completes sold offers, also closed ones. The wait doubles with each try, because evidence can be lost permanently. */
   async function complete(onError: (error: unknown) => void): Promise<void> {
-    for (const [cover, tries] of incomplete) {
-      if (!isDue(cover, Math.max(MIN_RETRY_MS, readingsMs) * 2 ** tries)) continue
+    for (const cover of incomplete.size > 0 ? listSoldCovers(store) : []) {
+      const tries = incomplete.get(cover)
+      if (tries === undefined || !isDue(cover, Math.max(MIN_RETRY_MS, readingsMs) * 2 ** tries)) continue
       incomplete.set(cover, tries + 1)
       doneAtMs.set(cover, clock.nowMs())
       await read(cover).catch(onError)
