@@ -492,6 +492,7 @@ export type NexusErrorCode =
   | 'same-name'
   | 'same-person'
   | 'schema'
+  | 'search-unfinished'
   | 'season-in-month'
   | 'seat-lapsed'
   | 'secret-readable'
