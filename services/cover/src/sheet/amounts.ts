@@ -12,7 +12,9 @@ import { namesUnit } from '../terms/written-values.ts'
 
 const NUMBER = String.raw`\d(?:[\d.,]*\d)?`
 const CURRENCY = String.raw`(?:\p{L}{0,3}\p{Sc}|\p{L}{2,10})`
-const MONEY = `${NUMBER} ?${CURRENCY}|${CURRENCY} ?${NUMBER}`
+/** Spaces can group its thousands: `10 000`. */
+const SUM = String.raw`(?:\d{1,3}(?:\s\d{3})+(?:[.,]\d+)?|${NUMBER})`
+const MONEY = `${SUM} ?${CURRENCY}|${CURRENCY} ?${SUM}`
 const AMOUNT = new RegExp(`: ?(${MONEY})(?= ?(?:[,;]|$))`, 'gu')
 const VALUE = `(-?${NUMBER})(?: ?([^\\d\\s].*?))??`
 const RATE = new RegExp(`^(?:then )?(${MONEY}) (?:per|an?) (.+?) (?:from ${VALUE} )?(?:down |up )?to ${VALUE}$`, 'iu')
