@@ -1,77 +1,25 @@
-/** Gives a Safe its timelock, and changes its owners through that when they do not sign. */
-import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
+/** Changes a Safe's owners through its timelock, when they do not sign. */
+import type { PlannedCall } from '@nexus/actions/planned-call'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
-import type { Call } from '@nexus/governance/call'
 import {
   listOperations,
   type Operation,
   RECOVERY_SECONDS,
   recoveryAbi,
-  type Timelock,
   toModuleCall,
 } from '@nexus/governance/officers/recovery'
-import { safeAbi } from '@nexus/governance/safe'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
-import { isDeployed, placed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
-import {
-  type Address,
-  concat,
-  encodeFunctionData,
-  type Hex,
-  keccak256,
-  type PublicClient,
-  size,
-  stringify,
-  stringToHex,
-  toHex,
-  zeroAddress,
-  zeroHash,
-} from 'viem'
+import { type Address, concat, encodeFunctionData, type Hex, keccak256, stringify, stringToHex, zeroHash } from 'viem'
 import type { SafeEntry } from '../schema.ts'
-import { type Item, planDecision, send, wait, warning } from '../step.ts'
+import { type Item, planDecision, send, toCall, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { createOwnerCalls, ownersText, type Safe } from './safe.ts'
+import { createAccessRepairs } from './timelock.ts'
 
 const RECOVERY_GAS = 400_000n
 const abi = recoveryAbi
 
 export const DELAY_TEXT = durationText(RECOVERY_SECONDS)
-
-const { resolve } = createRequire(import.meta.url)
-const readArtifact = () =>
-  JSON.parse(readFileSync(resolve('@openzeppelin/contracts/build/contracts/TimelockController.json'), 'utf8'))
-
-/** A byte of code costs 200 gas to store, and up to 40 to send and log. The rest is for the roles and the Safe. */
-export const estimateOptInGas = (): bigint => 240n * BigInt(size(readArtifact().bytecode)) + 400_000n
-
-/**
- * The Safe creates the timelock in the transaction that enables it, which fails if that timelock exists already. So nobody can have
- * started the delay, or shortened it, before the Safe was watching.
- */
-export async function createOptInCalls({ client, manifest }: World, safe: Address): Promise<Call[]> {
-  // Proposers can cancel, which is why the Safe is one. Anybody executes, and the timelock has no admin.
-  const args = [RECOVERY_SECONDS, [manifest.accessManager, safe], [zeroAddress], zeroAddress]
-  const artifact = readArtifact()
-  for (let salt = 0; ; salt++) {
-    const { address, data } = placed(artifact, args, toHex(salt, { size: 32 }))
-    if (await isDeployed({ client: client as PublicClient }, address)) continue // it only reads
-    return [
-      { to: SINGLETON_FACTORY, value: 0n, data },
-      {
-        to: safe,
-        value: 0n,
-        data: encodeFunctionData({ abi: safeAbi, functionName: 'enableModule', args: [address] }),
-      },
-    ]
-  }
-}
-
-export const createOptOutCall = (safe: Address, { previous, address }: Timelock): Call => ({
-  to: safe,
-  value: 0n,
-  data: encodeFunctionData({ abi: safeAbi, functionName: 'disableModule', args: [previous, address] }),
-})
 
 const toBatch = ({ calls, salt }: Pick<Operation, 'calls' | 'salt'>) =>
   [calls.map(({ to }) => to), calls.map(({ value }) => value), calls.map(({ data }) => data), zeroHash, salt] as const
@@ -106,7 +54,11 @@ export async function planRecovery(world: World, name: string, safe: Safe, wante
       data: encodeFunctionData({ abi, functionName: 'scheduleBatch', args }),
     })
   }
-  const items = planProposals(world, safe.address, timelock, proposals)
+  const manager = { address: world.manifest.accessManager, abi: accessManagerAbi, functionName: 'execute' }
+  const items = planManagerCalls(world, safe.address, [
+    ...(await createAccessRepairs(world, name, timelock)),
+    ...proposals.map(({ label, data }) => ({ ...manager, label, args: [timelock, data] })),
+  ])
   if (isCancelled)
     items.push(
       warning(
@@ -123,15 +75,14 @@ interface Proposal {
   data: Hex
 }
 
-function planProposals(world: World, safe: Address, timelock: Address, proposals: readonly Proposal[]): Item[] {
+function planManagerCalls(world: World, safe: Address, calls: PlannedCall[]): Item[] {
   const topic = `recovery-${safe.slice(0, 10)}`
-  if (proposals.length === 0) return planDecision(world, topic)
-  const manager = { address: world.manifest.accessManager, abi: accessManagerAbi, functionName: 'execute' }
+  if (calls.length === 0) return planDecision(world, topic)
   return planDecision(world, topic, {
-    text: proposals.map(({ label }) => label).join(', and '),
-    subject: keccak256(concat([timelock, ...proposals.map(({ data }) => data)])),
+    text: calls.map(({ label }) => label).join(', and '),
+    subject: keccak256(concat(calls.map(call => toCall(call).data))),
     gas: RECOVERY_GAS,
-    createCalls: async () => proposals.map(({ label, data }) => ({ ...manager, label, args: [timelock, data] })),
+    createCalls: async () => calls,
   })
 }
 

@@ -5,7 +5,7 @@ import { type Address, getAddress } from 'viem'
 import { badNetwork } from '../network-file.ts'
 import { type Owners, readSafe } from '../safes/safe.ts'
 import type { SafeEntry } from '../schema.ts'
-import { type Step, warning } from '../step.ts'
+import { type Note, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
 type Safes = ReadonlyMap<Address, Owners | undefined>
@@ -40,6 +40,32 @@ function listControlled(safes: Safes, signer: Address): Set<Address> {
 async function findSharedKeys(world: World, officers: readonly Address[], source: 'file' | 'chain') {
   const safes = await readOwnership(world, officers, source)
   return [...safes.keys()].filter(key => !safes.get(key) && officers.every(one => listControlled(safes, key).has(one)))
+}
+
+/**
+ * The hand-over waits while the admin, or an earlier admin's Safe, can sign alone for a recoverable Safe. Every such Safe counts,
+ * because the file can name its officers later. The files of earlier releases have none.
+ */
+export async function listOfficerWaits(world: World): Promise<Note[]> {
+  const admins = [world.file.admin, ...world.otherAdmins.filter(one => world.safes.has(one))]
+  const waits: Note[] = []
+  for (const [name, { address, recoverable }] of Object.entries(world.file.safes ?? {})) {
+    if (!recoverable || !address || admins.includes(address)) continue
+    for (const source of ['file', 'chain'] as const) {
+      const safes = await readOwnership(world, [address], source)
+      const admin = admins.find(one => listControlled(safes, one).has(address))
+      if (!admin) continue
+      const step =
+        source === 'file' ? `take it out of safes.${name}.owners, and apply` : 'complete its change of owners'
+      waits.push(
+        wait(
+          `the hand-over waits while the admin ${admin} can sign alone for the Safe "${name}": ${step} (docs/how-to/keys.md)`,
+        ),
+      )
+      break
+    }
+  }
+  return waits
 }
 
 /** No role shows this power, so the hand-over does not end it. */

@@ -2,17 +2,25 @@
 import { rm } from 'node:fs/promises'
 import { createWiring } from '@nexus/actions/send-calls'
 import type { Call } from '@nexus/governance/call'
-import { findTimelock } from '@nexus/governance/officers/recovery'
+import { findTimelock, listTimelocks } from '@nexus/governance/officers/recovery'
 import { approvalsAbi } from '@nexus/governance/safe'
 import { isDevelopmentChain } from '@nexus/runtime/chain'
 import { hashTypedData } from 'viem'
 import { badNetwork } from '../network-file.ts'
 import { draftName, isSpent } from '../safes/draft-file.ts'
-import { createOptInCalls, createOptOutCall, DELAY_TEXT, estimateOptInGas, planRecovery } from '../safes/recovery.ts'
+import { DELAY_TEXT, planRecovery } from '../safes/recovery.ts'
 import { createOwnerCalls, deploySafe, ownersText, predictSafe, readSafe, type Safe } from '../safes/safe.ts'
+import {
+  createOptInCalls,
+  createOptOutCalls,
+  describeExtensions,
+  ensureTimelock,
+  estimateTimelockGas,
+  findUnusedTimelock,
+} from '../safes/timelock.ts'
 import { hasApproved, toTypedData } from '../safes/transaction.ts'
 import type { SafeEntry } from '../schema.ts'
-import { type Item, type Step, warning } from '../step.ts'
+import { type Admin, type Item, type Step, warning } from '../step.ts'
 import type { World } from '../world.ts'
 
 /** With Safe's own contracts, which most chains have already. */
@@ -35,7 +43,8 @@ export const planSafes: Step = async world => {
   return items
 }
 
-function planCreation({ fileName }: World, name: string, wanted: SafeEntry): Item {
+function planCreation(world: World, name: string, wanted: SafeEntry): Item {
+  const { fileName } = world
   const address = predictSafe(name, wanted)
   if (!wanted.address) throw badNetwork(fileName, `safes.${name}: add "address": "${address}", which these owners give`)
   if (wanted.address !== address)
@@ -46,8 +55,11 @@ function planCreation({ fileName }: World, name: string, wanted: SafeEntry): Ite
   return {
     kind: 'change',
     text: `create the Safe "${name}" at ${address}, for ${ownersText(wanted)}${wanted.recoverable ? `. They then sign to ${describeOptIn(name)}` : ''}`,
-    gas: CREATION_GAS + (wanted.recoverable ? estimateOptInGas() : 0n),
-    run: admin => deploySafe(createWiring(admin), name, wanted),
+    gas: CREATION_GAS + (wanted.recoverable ? estimateTimelockGas() : 0n),
+    async run(admin) {
+      await deploySafe(createWiring(admin), name, wanted)
+      if (wanted.recoverable) await ensureTimelock(world, createWiring(admin), address)
+    },
   }
 }
 
@@ -62,28 +74,35 @@ async function planSafe(world: World, name: string, safe: Safe, wanted: SafeEntr
   const { items = [], isRecovering = false } = recovery || {}
   const calls = isRecovering ? [] : createOwnerCalls(safe, wanted)
   const labels = calls.length > 0 ? [`give the Safe "${name}" to ${ownersText(wanted)}`] : []
-  const optsIn = wanted.recoverable && !timelock
-  if (optsIn) {
-    calls.push(...(await createOptInCalls(world, safe.address)))
+  if (wanted.recoverable !== undefined)
+    for (const text of await describeExtensions(world, safe.address, timelock?.address))
+      items.push(
+        warning(`the Safe "${name}" has ${text}. Unless they chose it, its owners should remove it in Safe's app`),
+      )
+  if (wanted.recoverable && !timelock) {
+    const { address, exists } = await findUnusedTimelock(world, safe.address)
     labels.push(describeOptIn(name))
     items.push(warning(`the Safe "${name}" cannot be recovered until its present owners have signed for that`))
-  } else if (timelock && wanted.recoverable === false) {
-    calls.push(createOptOutCall(safe.address, timelock))
-    labels.push(`let nobody recover the Safe "${name}"`)
+    // Calls of an address without code would succeed, and do nothing.
+    if (!exists) {
+      const text = `deploy a timelock for the Safe "${name}". Its owners then sign to ${labels.join(', and ')}`
+      const run = (admin: Admin) => ensureTimelock(world, createWiring(admin), safe.address)
+      return [{ kind: 'change', text, gas: estimateTimelockGas(), run }, ...items]
+    }
+    calls.push(...createOptInCalls(world, safe.address, address))
+  } else if (wanted.recoverable === false) {
+    const timelocks = await listTimelocks(world, safe.address)
+    calls.push(...createOptOutCalls(safe.address, timelocks))
+    if (timelocks.length > 0) labels.push(`let nobody recover the Safe "${name}"`)
   }
-  const gas = optsIn ? estimateOptInGas() : CHANGE_GAS
-  return [...(await planTransaction(world, safe, { label: labels.join(', and '), calls, gas })), ...items]
+  return [...(await planTransaction(world, safe, labels.join(', and '), calls)), ...items]
 }
 
-async function planTransaction(
-  world: World,
-  safe: Safe,
-  { label, calls, gas }: { label: string; calls: readonly Call[]; gas: bigint },
-): Promise<Item[]> {
+async function planTransaction(world: World, safe: Safe, label: string, calls: readonly Call[]): Promise<Item[]> {
   if (calls.length === 0) return []
   const change = { kind: 'change', gas: CHANGE_GAS } as const
   const items: Item[] = [
-    { ...change, gas, text: label, from: safe.address, calls: async () => calls.map(call => ({ ...call, label })) },
+    { ...change, text: label, from: safe.address, calls: async () => calls.map(call => ({ ...call, label })) },
   ]
   // A Safe that owns another has no key to sign with. It approves on chain.
   const hash = hashTypedData(toTypedData(world, safe, calls))

@@ -8,7 +8,8 @@ import { badNetwork } from '../network-file.ts'
 import { type Item, planDecision, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
 import { listUnbonded, readWantedCommittee } from './committee.ts'
-import { planHandOverCalls } from './hand-over.ts'
+import { hasGivenPowers, planHandOverCalls } from './hand-over.ts'
+import { listOfficerWaits } from './officers.ts'
 import { describeSuccession } from './succession.ts'
 
 export const planSeats: Step = async world => {
@@ -29,6 +30,7 @@ export const planSeats: Step = async world => {
   requireDistinctHolders(seats)
   if (manifest.governance) return planSuccessors(world, seats)
   for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, now)
+  const waits = hasGivenPowers(world) ? [] : await listOfficerWaits(world)
   const newest = world.generations?.at(-1) ?? world
   const wanted = await readWantedCommittee(newest)
   if (
@@ -37,10 +39,15 @@ export const planSeats: Step = async world => {
     (!wanted && !world.hasNode) ||
     (await listUnbonded(newest, wanted)).some(({ isOurs, isSlashed }) => !isOurs || isSlashed)
   )
-    return [wait('the hand-over to the seats follows the announcement of the committee')]
+    return [wait('the hand-over to the seats follows the announcement of the committee'), ...waits]
   const holders = file.seats.map(({ name, owner, p256, slhDsa }) => `${name} (${owner ?? p256 ?? slhDsa})`)
+  const text = `hand every power to ${holders.join(', ')}`
+  // One apply can end the waits and go on to the hand-over, so the plan describes it in either case.
   return [
-    planHandOverCalls(world, seats, `hand every power to ${holders.join(', ')}`),
+    ...waits,
+    waits.length > 0
+      ? wait(`as soon as that is done, apply goes on to ${text}`)
+      : planHandOverCalls(world, seats, text),
     { kind: 'permanent', text: 'the hand-over: afterwards, the seats decide on every change' },
     ...(await describeSuccession(world, seats)),
   ]

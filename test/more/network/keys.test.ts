@@ -394,15 +394,14 @@ describe('a network whose admin is a Safe', () => {
       expect(existsSync(at('other.json'))).to.equal(false)
     })
 
-    it('needs the owners of an existing Safe, and takes no timelock that somebody has prepared', async () => {
+    it('needs the owners of an existing Safe, before which the admin cannot start the delay', async () => {
       editOfficer({ recoverable: true })
       expect((await apply(FIRST)).left.warnings.join()).to.include('"officer-2" cannot be recovered until')
-      const [creation] = read(`decisions/safe-${officerSafe().slice(0, 10)}.json`).transactions
-      expect([await succeeds(DI, creation), await succeeds(DI, creation)]).to.deep.equal([true, false])
+      timelock = read(`decisions/safe-${officerSafe().slice(0, 10)}.json`).transactions[0].to
+      expect(await succeeds(DI, byManager(schedule(timelock, [encode('updateDelay', 0)])))).to.equal(false)
+      expect(await modulesOf(officerSafe())).to.deep.equal([])
       await apply(SECOND)
-      expect(await modulesOf(officerSafe()), 'the first signature was for the prepared one').to.deep.equal([])
-      await apply(FIRST)
-      timelock = (await modulesOf(officerSafe()))[0] ?? expect.fail()
+      expect(await modulesOf(officerSafe())).to.deep.equal([timelock])
     })
 
     it("is not open to a stranger or an earlier admin, and the admin cannot hurry it or take the officer's veto", async () => {
@@ -532,9 +531,16 @@ describe('a network whose admin is a Safe', () => {
       expect(await readCommittee()).not.to.include(leaver)
     })
 
-    it('hands over to the seats', async () => {
+    it("hands over to the seats, once the admin has left the officer's Safe", async () => {
       edit({ seats: [0, 1, 2, 3, 4, 5].map(n => ({ name: `Seat ${n}`, owner: person(n), until: '2029-01-01' })) })
-      for (const who of [BEN, CY, DI, BEN]) await apply(who)
+      const { changes, waits } = await planNetwork(deps, at('network.json'))
+      expect(changes.join()).not.to.include('hand every power')
+      expect(waits.join()).to.include('take it out of safes.officer-1.owners')
+      const { safes } = read('network.json')
+      safes['officer-1'].owners = [person(SUCCESSOR)]
+      edit({ safes })
+      for (const who of [DI, BEN, CY, DI, BEN]) await apply(who)
+      expect(await ownersOf(safes['officer-1'].address)).to.deep.equal([person(SUCCESSOR)])
       const seats = read('manifest.json').governance.safe
       expect(await rolesOf(safe)).to.deep.equal([])
       expect(await rolesOf(seats)).to.include(0n)

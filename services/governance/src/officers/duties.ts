@@ -4,16 +4,26 @@ import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } fro
 import { addressField, hashField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
+import { unlessUnknown } from '@nexus/actions/unless-unknown'
 import { type Address, concat, encodeFunctionData, getAddress, type Hex, zeroAddress } from 'viem'
 import { approvalOf, approvalsAbi, safeAbi } from '../safe-abi.ts'
 import { say } from './messages.ts'
-import { describeOwnerChange, findTimelock, listOperations, readOwnerChange, recoveryAbi } from './recovery.ts'
+import {
+  describeOwnerChange,
+  listOperations,
+  listTimelocks,
+  readOwnerChange,
+  readSafeOwners,
+  recoveryAbi,
+} from './recovery.ts'
 
-const readOwners = ({ client }: Readable, safe: Address) =>
-  client.readContract({ address: safe, abi: safeAbi, functionName: 'getOwners' })
-
-const listPending = async (chain: Readable, timelock: Address) =>
-  (await listOperations(chain, timelock)).filter(({ state }) => state === 'pending')
+/** Finds the timelock in which an operation is pending. It reads no events, so a wrong manifest cannot stop a cancellation. */
+async function findPending(chain: Readable, safe: Address, id: Hex) {
+  const ask = { abi: recoveryAbi, functionName: 'isOperationPending', args: [id] } as const
+  for (const one of await listTimelocks(chain, safe))
+    if (await unlessUnknown(chain.client.readContract({ ...ask, address: one.address }))) return one
+  return undefined
+}
 
 /** Owners approve on chain, and the last one sends. So they need neither the admin's files nor Safe's own service. */
 async function planAsOwner(
@@ -24,7 +34,7 @@ async function planAsOwner(
 ): Promise<ActionPlan> {
   const { client } = chain
   const sender = getAddress(account)
-  const owners = await readOwners(chain, safe)
+  const owners = await readSafeOwners(chain, safe)
   if (!owners.includes(sender)) throw refusal('not-allowed', say('who'))
   const contract = { address: safe, abi: [...safeAbi, ...approvalsAbi] } as const
   const transaction = [to, 0n, data, 0, 0n, 0n, 0n, zeroAddress, zeroAddress] as const
@@ -58,9 +68,8 @@ export const cancelRecovery = defineAction({
   fields: { safe: addressField(say('safe')), operation: hashField(say('operation')) },
   async plan(context, { safe, operation }): Promise<ActionPlan> {
     const { chain, account } = context
-    const timelock = await findTimelock(chain, safe)
-    if (!timelock || !(await listPending(chain, timelock.address)).some(({ id }) => id === operation))
-      throw refusal('no-recovery', say('notPending'))
+    const timelock = await findPending(chain, safe, operation)
+    if (!timelock) throw refusal('no-recovery', say('notPending'))
     const call = { address: timelock.address, abi: recoveryAbi, functionName: 'cancel', args: [operation] } as const
     if (getAddress(account) === safe) return { calls: [actionCall(say('cancelCall', { safe }), call)] }
     return planAsOwner(context, safe, timelock.address, encodeFunctionData(call))
@@ -69,11 +78,19 @@ export const cancelRecovery = defineAction({
 
 const cancel: DutyKind = { name: cancelRecovery.name, role: 'officer', action: cancelRecovery }
 
-async function findOfSafe({ chain, account }: DutyContext, safe: Address): Promise<Duty[]> {
-  const timelock = await findTimelock(chain, safe)
-  if (!timelock || (account !== safe && !(await readOwners(chain, safe)).includes(account))) return []
-  return (await listPending(chain, timelock.address)).map(({ id, calls, readyAt }) => {
-    const change = readOwnerChange(safe, calls)
+async function findOfSafe({ chain, account, readItem }: DutyContext, safe: Address): Promise<Duty[]> {
+  const timelocks = await listTimelocks(chain, safe)
+  if (timelocks.length === 0) return []
+  const owners = await readSafeOwners(chain, safe)
+  if (account !== safe && !owners.includes(account)) return []
+  const lists = await Promise.all(
+    timelocks.map(({ address }) =>
+      readItem(`the timelock ${address} of ${safe}`, () => listOperations(chain, address)),
+    ),
+  )
+  const pending = lists.flatMap(operations => operations ?? []).filter(({ state }) => state === 'pending')
+  return pending.map(({ id, calls, readyAt }) => {
+    const change = readOwnerChange(safe, owners, calls)
     // With the time in its ID, an operation that is scheduled again is told again.
     return toDuty(cancel, `${safe}:${id}:${readyAt}`, {
       task: change ? say('task', { safe, ...describeOwnerChange(change) }) : say('otherTask', { safe }),

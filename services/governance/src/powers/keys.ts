@@ -19,7 +19,7 @@ export const keys = {
     name: 'admin, or any holder of a role',
     term: 'Whoever deployed the network, until the hand-over. Afterwards only the Safe and contracts hold roles, unless the seats grant one',
     worst:
-      "All that its roles allow. The admin has every role: it can appoint its own committee and so decide payouts, void true evidence, take operators' bonds, and award the commons up to their limit. It can give an officer's recoverable Safe to new owners after 90 days, unless the officer cancels. As a co-owner of an officer's Safe with one key, it signs for that officer at once, also after the hand-over. With both Safes, it alone can redirect their payouts",
+      "All that its roles allow. The admin has every role: it can appoint its own committee and so decide payouts, void true evidence, take operators' bonds, and award the commons up to their limit. It can give an officer's recoverable Safe to new owners after 90 days, unless the officer cancels. As a co-owner of an officer's Safe with one key, it signs for that officer at once. With both Safes, it alone can redirect their payouts. Apply hands over only once that power has ended for every recoverable Safe; in other Safes it stays",
     functions: { GrievanceRail: 'startAfter' },
   },
   seat: {
