@@ -22,7 +22,7 @@ export type { SenderDeps, SenderStep }
 /**
  * Makes calls happen once each, through kills, lost connections, reorgs and fee spikes. A signed transaction is stored
  * before it leaves; a nonce is used for at most one mined transaction, so sending again is always safe. Nothing is sent that
- * would revert now. Only one process may use an account.
+ * would revert now. Two processes on one account delay each other: the call that loses a nonce takes the next, once that loss is final.
  */
 export interface Sender {
   /** Durable when it returns; safe to repeat. */

@@ -215,7 +215,7 @@ describe('payees in a book that others can write', () => {
     b = await openPayees(w, 10)
     const sms = { seller: 'Shamba', ask: '0800 720 600', language: 'en' } as const
     const writer = { ...b, sms, nowMs: Date.now(), onError: (error: unknown) => expect.fail(`${error}`) }
-    async function texts(delivery: 'sent' | 'deferred') {
+    async function texts(delivery: 'sent' | 'deferred' | 'refused') {
       const sent: string[] = []
       const deliver: Deliver = async ({ phone, text }) => {
         sent.push(`${phone} ${text}`)
@@ -238,6 +238,13 @@ describe('payees in a book that others can write', () => {
     queueNumberNews(writer)
     expect((await texts('sent')).map(text => text.slice(0, 13))).to.deep.equal(['+254712345022'])
     expect(await pay()).to.deep.equal(['32'])
+
+    await b.edit('number', { phone: '0712345033' })
+    queueNumberNews(writer)
+    const haveFailed = () => waiting().map(one => one.hasTextFailed)
+    expect(haveFailed()).to.deep.equal([undefined])
+    await texts('refused')
+    expect(haveFailed()).to.deep.equal([true])
   })
 
   it('asks for no signature after a new number or a death between the two, and takes no unborn heir', async () => {

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs'
+import { inspect } from 'node:util'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { silentLog } from '@nexus/runtime/log'
 import { openStore } from '@nexus/runtime/sqlite'
@@ -10,14 +11,28 @@ import { isMarked } from '../../../services/cover/src/runs/rule.ts'
 import { linesRootOf } from '../../../services/cover/src/runs/run.ts'
 import { openSight } from '../../../services/payments/src/bridge/confirm.ts'
 import { memberMigrations } from '../../../services/payments/src/bridge/member.ts'
-import { readFindings, surveyRun } from '../../../services/payments/src/bridge/runs/findings.ts'
+import { readFindings, refuteVerdict, surveyRun } from '../../../services/payments/src/bridge/runs/findings.ts'
 import { observeLines } from '../../../services/payments/src/bridge/runs/observe.ts'
+import { draftVerdict } from '../../../services/payments/src/bridge/runs/protocol.ts'
+import { chooseSequence, mayUseSequence } from '../../../services/payments/src/bridge/runs/sequences.ts'
 import { planApproval } from '../../../services/payments/src/payouts/approve-orders.ts'
 import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
 import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts'
 import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
 import { testAccount } from './premiums/promise-world.ts'
 import { startRunOrders } from './run-orders-world.ts'
+
+describe('the sequence numbers of verdicts', () => {
+  it('leave each member one for a retry that nobody else may use', () => {
+    const committee = { operators: ['a', 'b', 'c', 'd'], nowSeconds: 100_001 }
+    const listUsers = (sequence: number) =>
+      [...committee.operators, 'provider', ''].filter(account => mayUseSequence(sequence, { ...committee, account }))
+    for (const account of committee.operators) {
+      expect(listUsers(chooseSequence(7, { ...committee, account }, false))).to.have.length(6)
+      expect(listUsers(chooseSequence(7, { ...committee, account }, true))).to.deep.equal([account])
+    }
+  })
+})
 
 /** One season, in order. Each of three phases pays Ann and Cara 2,000 KES. */
 describe("what officers can order after a provider's return (long)", function () {
@@ -38,12 +53,12 @@ describe("what officers can order after a provider's return (long)", function ()
   const request = { admits: () => true, rateWad: 0n, sendSeconds: 7 * 86_400, answerSeconds: 21 * 86_400, retry: true }
   const draft = () => draftPayouts(w, { ...w.terms, ...request })
   const owedShillings = async () => ((await draft()).listed?.draft.run.amount ?? 0n) / 100n
-  async function order(drafted = draft()) {
+  async function order(drafted = draft(), reply = 'take') {
     const file = await signDraft(w, testAccount(1), await drafted)
     const { calls } = await planApproval(w.network, { name: 'the file', file, approver: w.terms.approver })
     for (const call of calls) await w.send(call, call.functionName, [...call.args], w.terms.approver)
     const one = await w.lastRun()
-    await asProvider('take', one.run)
+    await asProvider(reply, one.run)
     return one
   }
 
@@ -121,6 +136,25 @@ describe("what officers can order after a provider's return (long)", function ()
     expect(await surveyRun(inquiry, pending.toReversed(), new Set())).to.include({ isDue: true })
   })
 
+  it('has no return disputed that the provider claimed before it paid, or that repeats a trusted verdict', async () => {
+    const [view, record] = [await requireRuns(w.network), await w.lastRun()]
+    const observe = async () => () => ({ answer: 'paid' }) as const
+    async function refute(line: number, vouched: 'open' | 'returned') {
+      const findingOf = (number: number) => (number === line ? 'returned' : 'open')
+      const pack = await draftVerdict(view, record, { findingOf, nowSeconds: 0, lastSequence: 0 })
+      const codes = Uint8Array.from(pack.findings, Number)
+      return refuteVerdict({ view, record, nowSeconds: 0, observe }, { pack, codes }, () => vouched)
+    }
+    expect(await refute(0, 'open')).to.equal('the provider has paid line 0')
+    expect(await refute(0, 'returned')).to.equal(undefined)
+    expect(await refute(1, 'open')).to.equal(undefined)
+  })
+
+  it('names the day until which a claim can wait for its verdict', async () => {
+    const day = new Date((await w.lastRun()).run.sendBy * 1_000).toISOString().slice(0, 10)
+    expect(inspect(await draft(), { depth: 4 })).to.contain(`can check that only from ${day}`)
+  })
+
   it('is the refused line, once a verdict has replaced one whose list is lost', async () => {
     const one = await w.lastRun()
     const findingOf = (number: number) => (number === 0 ? 'paid' : 'returned')
@@ -133,5 +167,11 @@ describe("what officers can order after a provider's return (long)", function ()
       state: 'returned',
       isKnown: true,
     })
+  })
+
+  it('tells a run that the provider never took from one without an answer', async () => {
+    await order(draft(), 'abandon')
+    const next = await draftPayouts(w, { ...w.terms, ...request, retry: false })
+    expect(inspect(next, { depth: 4 })).to.contain('abandoned before the provider took it')
   })
 })

@@ -1,7 +1,13 @@
 /** The changed payees that `nexus fiat approve` shows and signs. */
 import { inputError } from '@nexus/kit/errors'
 import { maskAccount, maskId } from '@nexus/payments/formats/same-person'
-import { checkChanges, findOrderChanges, keepChanges, type PayeeChange } from '@nexus/payments/people/payees/changes'
+import {
+  checkChanges,
+  findOrderChanges,
+  keepChanges,
+  type PayeeChange,
+  TEXT_FAILED,
+} from '@nexus/payments/people/payees/changes'
 import { CHANGE_WORDS, changesTypedData } from '@nexus/payments/people/payees/message'
 import { listWaitingChanges } from '@nexus/payments/people/payees/waiting'
 import { knownName } from '@nexus/payments/people/register/identity'
@@ -18,10 +24,10 @@ import { openRegister, type VaultOptions, withProgramme } from './shared.ts'
 type Options = VaultOptions & { ledger?: string; initiator?: string }
 
 /** Logs must not name people, so only a terminal gets names and whole numbers. */
-function changeRow({ entry, earlierNumber }: PayeeChange): Row {
+function changeRow({ entry, earlierNumber, hasTextFailed }: PayeeChange): Row {
   const { isTTY } = process.stderr
   const show = (to: string) => (isTTY ? to : maskAccount(to))
-  const numbers = `${show(entry.to)}${earlierNumber ? `, was ${show(earlierNumber)}` : ''}`
+  const numbers = `${show(entry.to)}${earlierNumber ? `, was ${show(earlierNumber)}` : ''}${hasTextFailed ? `. ${TEXT_FAILED}` : ''}`
   return isTTY ? [`ID ${entry.person}`, `${knownName(entry)} ${numbers}`] : [`ID ${maskId(entry.person)}`, numbers]
 }
 

@@ -1,16 +1,18 @@
 /** What later runs tell of a verdict whose list is lost. */
-import { zeroHash } from 'viem'
+import { type Hex, zeroHash } from 'viem'
 import { lower } from './bytes.ts'
 import { findOrigin } from './check.ts'
 import { spendingOf } from './funding.ts'
-import type { RunRecord } from './history.ts'
+import { type RunRecord, requireRun } from './history.ts'
 import { readLineIndex } from './line-index.ts'
-import { unreadList } from './list.ts'
+import { listFault, unreadList } from './list.ts'
 import { orderIdOf } from './order.ts'
 import { type EarlierLine, readLedger } from './owed.ts'
+import { isMarked, listDecisions } from './rule.ts'
 import { toOrder } from './run.ts'
 import { readStates } from './states.ts'
-import type { RunsView } from './view.ts'
+import { readVerdictList } from './step-lists.ts'
+import { type RunsView, viewOf } from './view.ts'
 
 const total = (lines: readonly EarlierLine[]) => lines.reduce((sum, { assets }) => sum + assets, 0n)
 
@@ -57,6 +59,40 @@ export async function listRepaid(
         repaid.push(line.number)
         excessAssets -= line.assets
       }
+    }
+  }
+  return repaid
+}
+
+/** The repaid lines that were funded returns until this replacement, and are not after it. */
+async function listDropped(view: RunsView, { runId, run }: RunRecord, aepId: Hex): Promise<number[]> {
+  const { events } = view
+  const start = events.findIndex(
+    event => event.eventName === 'RunAnswered' && event.args.runId === runId && event.args.aepId === aepId,
+  )
+  const end = events.findIndex(({ eventName }, place) => place > start && eventName === 'RunChanged')
+  const { isFunded: wasFunded } = await readStates(viewOf(view, events.slice(0, start)), runId)
+  if (![...Array(run.count).keys()].some(wasFunded)) return []
+  const after = viewOf(view, events.slice(0, end + 1))
+  return (await listRepaid(after, requireRun(after, runId), number => !wasFunded(number))).filter(wasFunded)
+}
+
+/**
+ * A lost list can turn up after its replacement was signed, and a run can repay its returns before that is applied. The next verdict
+ * must return those lines again, or both payments would count against her share. The members who checked that run have kept the list.
+ */
+export async function listRepaidMeanwhile(view: RunsView, record: RunRecord): Promise<Set<number>> {
+  const repaid = new Set<number>()
+  if (!isMarked(record.run)) return repaid
+  const { stateOf } = await readStates(view, record.runId)
+  for (const [place, step] of listDecisions(record).entries()) {
+    if (place === 0 || step.kind !== 'verdict') continue
+    try {
+      if (!(await readVerdictList(view, record, step.verdict, place)).isReplacement) continue
+      for (const number of await listDropped(view, record, step.aepId))
+        if (stateOf(number) !== 'returned') repaid.add(number)
+    } catch (error) {
+      listFault(error) // a line is returned only on proof
     }
   }
   return repaid

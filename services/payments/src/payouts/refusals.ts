@@ -57,6 +57,8 @@ export const findBlocking = (
 
 /** Says why a payment stops further ones. It has none of the provider's own words, which can name people. */
 export function describeBlocking(book: Store, past: PastOrder): string {
+  if (past.isCancelled)
+    return 'the last payment was abandoned before the provider took it. Ask it why, and whether its bridge needs an upgrade. Then retry'
   if (past.isAbandoned)
     return 'the last payment was abandoned without an answer. Ask the provider whether it was made, and retry only if not'
   const reason = findDefiniteReason(book, past) ?? ''

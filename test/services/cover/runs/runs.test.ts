@@ -31,6 +31,7 @@ import {
 } from '../../../../services/cover/src/runs/run.ts'
 import { readLines, readStates } from '../../../../services/cover/src/runs/states.ts'
 import { buildVerdict } from '../../../../services/cover/src/runs/verdict.ts'
+import { surveyRun } from '../../../../services/payments/src/bridge/runs/findings.ts'
 import { idOf, lineOf } from './lines.ts'
 import { type RunsWorld, startRunsWorld } from './world.ts'
 
@@ -335,6 +336,27 @@ describe('payout runs, computed beside the real contract', () => {
       hidden.clear()
       expect(await owed(north)).to.deep.equal([500n, 1000n, 2000n])
       expect(await check(again)).to.deep.equal({ kind: 'right' })
+    })
+
+    it('has a line returned again that was repaid while the replacement was pending', async () => {
+      const built = await payBoth()
+      hidden.add((await answer(built, 'returned', 'returned')).states)
+      const { verdict, list } = await buildVerdict(await look(), built.runId, () => 'paid')
+      await store.publish(list)
+      hidden.clear()
+      await payMarked(lineOf(north, ana, 500n))
+      await w.answer(built, verdict)
+      const observe = async () => () => ({ answer: 'paid' }) as const
+      async function survey() {
+        const view = await look()
+        const record = view.runs.get(built.runId) ?? expect.fail()
+        return surveyRun({ view, record, nowSeconds: 0, observe }, [], new Set())
+      }
+      expect([...(await survey()).findings]).to.deep.equal([[0, 'returned']])
+      await answer(built, 'returned')
+      expect(await survey()).to.include({ isDue: false })
+      await w.compensate(0, 2500n)
+      expect(await owed(north)).to.deep.equal([500n, 1000n, 2000n])
     })
   })
 

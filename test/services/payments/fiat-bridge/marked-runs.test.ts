@@ -27,7 +27,7 @@ import {
 } from '../../../../services/payments/src/bridge/runs/protocol.ts'
 import { planUnpaidLines } from '../../../../services/payments/src/bridge/runs/unpaid.ts'
 import { openBlobs } from '../../../../services/payments/src/payouts/list-store/blobs.ts'
-import { readCommittee } from '../../../../services/payments/src/store/onchain/read-committee.ts'
+import { readCommittee, readLatestSequence } from '../../../../services/payments/src/store/onchain/read-committee.ts'
 import { sendAndWait } from '../../../support/anvil.ts'
 import { eventually } from '../../../support/process.ts'
 import { seller } from '../premiums/seller.ts'
@@ -64,6 +64,8 @@ describe('a marked run, before a running committee (INV-RUN-11)', () => {
     const findingOf = (number: number) => findings[number] ?? 'open'
     const nowSeconds = Number((await w.network.client.getBlock()).timestamp)
     const pack = await draftVerdict(view, requireRun(view, runId), { findingOf, nowSeconds, lastSequence: 0 })
+    const anchored = await readLatestSequence(w.network.client, registry().address, pack.feedId)
+    pack.sequence = Math.max(pack.sequence, anchored + 1)
     return { pack, ...sealVerdict(pack), ...(await buildVerdict(view, runId, findingOf)) }
   }
   async function takeByHand(count: number) {
@@ -100,11 +102,17 @@ describe('a marked run, before a running committee (INV-RUN-11)', () => {
     await eventually('the second verdict', async () => (await readAnchors()).length > length || undefined)
     expect(await show(run.runId)).to.equal('open open open? open?')
 
-    const { pack, aepId } = await draft(run.runId, 'paid', 'paid')
-    const signature = await privateKeyToAccount(seller.privateKey).signTypedData(requestedMessage(aepId))
-    const request = { method: 'POST', headers: { 'content-type': 'application/json' } }
-    const reply = await fetch(`${w.urls[1]}/verdicts`, { ...request, body: JSON.stringify({ ...pack, signature }) })
-    expect(await reply.json()).to.deep.equal({
+    const { pack } = await draft(run.runId, 'paid', 'paid')
+    async function askAsProvider(asked: typeof pack) {
+      const message = requestedMessage(sealVerdict(asked).aepId)
+      const signature = await privateKeyToAccount(seller.privateKey).signTypedData(message)
+      const request = { method: 'POST', headers: { 'content-type': 'application/json' } }
+      return (
+        await fetch(`${w.urls[1]}/verdicts`, { ...request, body: JSON.stringify({ ...asked, signature }) })
+      ).json()
+    }
+    expect(JSON.stringify(await askAsProvider({ ...pack, sequence: pack.to }))).to.contain('reserved for a member')
+    expect(await askAsProvider(pack)).to.deep.equal({
       problem: 'the verdict does not repeat what a pending one says of line 2',
     })
     const early = planUnpaidLines(w.network, await w.reader.read(), { runId: run.runId, lines: [3] }, w.urls)
@@ -125,7 +133,7 @@ describe('a marked run, before a running committee (INV-RUN-11)', () => {
     const turnMs = 100
     before(async () => {
       await w.stopBridge()
-      await w.restartMember({ members: w.urls.slice(1), turnMs })
+      await w.restartMember({ members: w.urls.slice(1), turnMs, unpaidFile: w.world.file('own-unpaid.txt') })
     })
 
     it('is decided by the members, whatever the provider gives back, also after the bond has left', async () => {
@@ -152,15 +160,16 @@ describe('a marked run, before a running committee (INV-RUN-11)', () => {
       expect(await w.readDeposit()).to.equal(before - 1)
     })
 
-    it('gets a new verdict for one whose list no store has', async () => {
-      const run = await takeByHand(2)
+    it('gets a new verdict for one whose list no store has, without the finding that only its leader has', async () => {
+      const run = await takeByHand(3)
       const lost = await draft(run.runId, 'paid', 'returned')
       await anchorByHand(lost)
       expect(await alarm('evidence-not-checked')).to.contain(lost.aepId)
-      await wait(4)
+      writeFileSync(w.world.file('own-unpaid.txt'), run.runId)
+      await wait(21)
       await w.send({ ...answerCall(run.run, lost.pack), address: w.at.address })
       run.answer({ 0: 'Completed', 1: 'Reversed' })
-      await decided(run.runId, 'paid returned')
+      await decided(run.runId, 'paid returned open')
       expect((await readStates(await w.reader.read(), run.runId)).isFunded(1)).to.equal(true)
     })
 

@@ -3,6 +3,7 @@ import { readClaims } from '@nexus/cover/runs/claims'
 import type { LineState } from '@nexus/cover/runs/formats'
 import type { RunRecord } from '@nexus/cover/runs/history'
 import { readLineIndex } from '@nexus/cover/runs/line-index'
+import { listRepaidMeanwhile } from '@nexus/cover/runs/repaid'
 import { decidedAssets } from '@nexus/cover/runs/rule'
 import { readStates } from '@nexus/cover/runs/states'
 import { changesTotals, laterState, readNextStates } from '@nexus/cover/runs/verdict'
@@ -35,10 +36,12 @@ export async function readFindings(
 ): Promise<(number: number) => LineState> {
   const { stateOf } = await readStates(view, record.runId)
   const { isClaimed } = await readClaims(view, record.runId)
+  const repaid = await listRepaidMeanwhile(view, record)
   const observationOf = await observe(numbers)
   // Until `sendBy`, a bridge may still hand over a line that has waited.
   const isPastSendBy = nowSeconds >= record.run.sendBy
   return number => {
+    if (repaid.has(number)) return 'returned'
     const { answer, isFoundUnpaid = false } = observationOf(number)
     const state = stateOf(number)
     // A provider that gives a line back bears the risk that it is paid after all.
@@ -66,6 +69,8 @@ async function sumStates({ view, record }: Inquiry, stateOf: (number: number) =>
 export interface Survey {
   /** Whether the run needs a verdict that nobody has started. */
   isDue: boolean
+  /** Whether it would need one without any finding. */
+  needsRepair: boolean
   findings: Map<number, LineState>
   /** The lines that would still be open after it. */
   undecided: number[]
@@ -86,13 +91,15 @@ export async function surveyRun(
   const { view, record, nowSeconds } = inquiry
   const { stateOf, unread } = await readStates(view, record.runId)
   const { isClaimed } = await readClaims(view, record.runId)
+  const repaid = await listRepaidMeanwhile(view, record)
   const pendingOf = mergePending(pending)
   const expectedOf = (number: number) => laterState(stateOf(number), pendingOf(number))
   const looksAtOpen = unread.length > 0 || nowSeconds >= record.run.sendBy
   const all = [...Array(record.run.count).keys()]
   const numbers = all.filter(number => {
     const state = expectedOf(number)
-    return state !== 'returned' && (isClaimed(number) || refused.has(number) || (state === 'open' && looksAtOpen))
+    const isDoubted = isClaimed(number) || refused.has(number) || repaid.has(number)
+    return state !== 'returned' && (isDoubted || (state === 'open' && looksAtOpen))
   })
   const findingOf = await readFindings(inquiry, numbers)
   const findings = new Map<number, LineState>()
@@ -104,17 +111,25 @@ export async function surveyRun(
   const isChanging = all.some(number => expectedOf(number) !== stateOf(number))
   const survey = { findings, undecided, isChanging }
   // A replacement may leave findings for later, so nothing follows it until it is applied.
-  if (unread.length > 0) return { ...survey, isDue: pending.length === 0 }
+  if (unread.length > 0) return { ...survey, isDue: pending.length === 0, needsRepair: pending.length === 0 }
   const totals = await sumStates(inquiry, stateOf)
   const isOff = changesTotals(record, totals) || totals.returnedAssets !== decidedAssets(record)
   // A provider can keep a signed verdict back, anchor it after a fuller one, and apply it first. The contract then refuses the fuller one.
   const lastOf = mergePending(pending.slice(-1))
   const isOvertaken = all.some(number => laterState(stateOf(number), lastOf(number)) !== expectedOf(number))
-  return { ...survey, isDue: findings.size > 0 || isOvertaken || (isOff && pending.length === 0) }
+  const needsRepair = isOvertaken || (isOff && pending.length === 0)
+  return { ...survey, needsRepair, isDue: findings.size > 0 || needsRepair }
 }
 
-/** @returns why a verdict of others is false. What this member cannot see, or what has changed since, is no reason */
-export async function refuteVerdict(inquiry: Inquiry, one: PendingVerdict): Promise<string | undefined> {
+/**
+ * @param vouchedOf the states in the pending verdicts that this member trusts, which others must repeat
+ * @returns why a verdict of others is false. What this member cannot see is no reason
+ */
+export async function refuteVerdict(
+  inquiry: Inquiry,
+  one: Pick<PendingVerdict, 'codes' | 'pack'>,
+  vouchedOf: (number: number) => LineState,
+): Promise<string | undefined> {
   const { view, record, observe } = inquiry
   if (!one.codes) return 'its list is invalid'
   const statedOf = mergePending([one])
@@ -123,9 +138,15 @@ export async function refuteVerdict(inquiry: Inquiry, one: PendingVerdict): Prom
   const { stateOf } = await readStates(view, record.runId)
   // In place of a lost list, a verdict must return some lines whatever the provider says.
   const { nextOf } = await readNextStates(view, record, number => (statedOf(number) === 'paid' ? 'paid' : 'open'))
-  const numbers = [...one.codes.keys()].filter(
-    number => nextOf(number) !== 'returned' && laterState(stateOf(number), statedOf(number)) !== stateOf(number),
-  )
+  const repaid = await listRepaidMeanwhile(view, record)
+  const { isClaimed } = await readClaims(view, record.runId)
+  const numbers = [...one.codes.keys()].filter(number => {
+    const known = laterState(stateOf(number), vouchedOf(number))
+    if (nextOf(number) === 'returned' || laterState(known, statedOf(number)) === known) return false
+    // An open line that was given back may have been paid since the verdict, at the provider's own cost.
+    const mayReturn = repaid.has(number) || (stateOf(number) === 'open' && isClaimed(number))
+    return !(statedOf(number) === 'returned' && mayReturn)
+  })
   const observationOf = await observe(numbers)
   for (const number of numbers) {
     const { answer, wasPaid } = observationOf(number)

@@ -2,6 +2,7 @@
  * Verdicts that are anchored, and not applied yet. A pack's ID is a SHA-256 tree, and the stores address files by SHA-256. So members
  * store the nodes of each pack that they sign, and anybody finds the verdict from its anchor.
  */
+import { isFinal } from '@nexus/chain/states'
 import { Cursor, sha256Of } from '@nexus/cover/runs/bytes'
 import { type LineState, lineStates } from '@nexus/cover/runs/formats'
 import type { RunRecord } from '@nexus/cover/runs/history'
@@ -92,3 +93,7 @@ export const mergePending =
   (pending: readonly Pick<PendingVerdict, 'codes'>[]) =>
   (number: number): LineState =>
     lineStates[pending.reduce((max, { codes }) => Math.max(max, codes?.[number] ?? 0), 0)] ?? 'open'
+
+/** A pending verdict vouches for a line only if it is final or has this member's signature: it could be a false one. */
+export const mergeVouched = (pending: readonly PendingVerdict[], hasSigned: (aepId: Hex) => boolean) =>
+  mergePending(pending.filter(({ aepId, state }) => isFinal(state) || hasSigned(aepId)))

@@ -1,6 +1,5 @@
 /** A member's side of protocol.ts. It takes nothing on the bridge's word. */
 
-import { isFinal } from '@nexus/chain/states'
 import { checkRun, type RunCheck } from '@nexus/cover/runs/check'
 import type { LineState } from '@nexus/cover/runs/formats'
 import { isMarked } from '@nexus/cover/runs/rule'
@@ -15,7 +14,7 @@ import type { Sight } from '../confirm.ts'
 import type { FollowedRun, FollowedRuns } from './events.ts'
 import { readFindings } from './findings.ts'
 import { type ObserveDeps, observeLines } from './observe.ts'
-import { mergePending, readPending } from './pending.ts'
+import { mergePending, mergeVouched, readPending } from './pending.ts'
 import { projectRun } from './project.ts'
 import {
   type CheckReply,
@@ -28,6 +27,7 @@ import {
   type VerdictRequest,
   verdictIn,
 } from './protocol.ts'
+import { mayUseSequence } from './sequences.ts'
 
 export interface ReviewDeps extends ObserveDeps {
   runs: FollowedRuns
@@ -44,11 +44,19 @@ const MAX_AHEAD_SECONDS = 600
 const NOT_SEEN = 'this member does not see the run in a final block yet'
 const OTHER_PROVIDER = 'this member does not check that provider'
 
-/** @param accounts in lower case */
-async function isRequestedBy(request: VerdictRequest, accounts: readonly string[]): Promise<boolean> {
+/** @returns the account that signed a request, in lower case; empty if none did */
+async function findRequester(request: VerdictRequest): Promise<string> {
   const { signature = '0x' } = request
   const message = requestedMessage(sealVerdict(request).aepId)
-  return accounts.includes((await recoverTypedDataAddress({ ...message, signature }).catch(() => '')).toLowerCase())
+  return (await recoverTypedDataAddress({ ...message, signature }).catch(() => '')).toLowerCase()
+}
+
+interface Subject {
+  view: RunsView
+  record: FollowedRun
+  sight: Sight
+  requester: string
+  isMember: boolean
 }
 
 export type Review = ReturnType<typeof createReview>
@@ -94,23 +102,23 @@ export function createReview(deps: ReviewDeps) {
    * @param news what the request finds beyond the earlier verdicts
    */
   async function checkRequest(
-    { view, record, sight }: { view: RunsView; record: FollowedRun; sight: Sight },
+    { view, record, sight, requester, isMember }: Subject,
     request: VerdictRequest,
     news: ReadonlySet<LineState>,
   ): Promise<string | null> {
     const isOfMarked = isMarked(record.run)
-    if (isOfMarked && (await isRequestedBy(request, registry.configuration()?.operators ?? []))) return null
+    if (isOfMarked && isMember) return null
     if (findUnreadVerdict(record.steps, (await readStates(view, record.runId)).unread))
       return 'this member cannot read the list of an earlier verdict'
-    if ((isOfMarked || news.has('paid')) && (await isRequestedBy(request, [sight.address.toLowerCase()]))) return null
+    if ((isOfMarked || news.has('paid')) && requester === sight.address.toLowerCase()) return null
     if (news.has('paid'))
       return `only the run's provider${isOfMarked ? ' or a member' : ''} may ask to confirm a payment`
     return news.has('returned') || changesTotals(record, verdictIn(request)) ? null : 'the verdict says nothing new'
   }
 
-  /** INV-FIAT-7. A pending verdict vouches for a line only if it is final or has this member's signature: it could be a false one. */
+  /** INV-FIAT-7 */
   async function checkFindings(
-    subject: { view: RunsView; record: FollowedRun; sight: Sight },
+    subject: Subject,
     pack: VerdictRequest,
     nowSeconds: number,
   ): Promise<VerdictReply | undefined> {
@@ -119,7 +127,7 @@ export function createReview(deps: ReviewDeps) {
     const { pending } = await readPending(view, record, registry)
     const askedOf = (number: number) => findingAt(pack.findings, number)
     const pendingOf = mergePending(pending)
-    const vouchedOf = mergePending(pending.filter(({ aepId, state }) => isFinal(state) || deps.hasSigned(aepId)))
+    const vouchedOf = mergeVouched(pending, deps.hasSigned)
     const adds = (number: number, found: LineState, known: LineState) => {
       const before = laterState(stateOf(number), known)
       return laterState(before, found) !== before
@@ -174,13 +182,20 @@ export function createReview(deps: ReviewDeps) {
       if (!sight || pack.feedId !== feedOf(view.chainId, view.payoutRuns, provider)) return { problem: OTHER_PROVIDER }
       if (findings.length !== count) return { problem: `the run has ${count} lines, not ${findings.length}` }
       if (pack.to > nowSeconds + MAX_AHEAD_SECONDS) return { problem: "the pack's window ends in the future" }
-      const refusal = await checkFindings({ view, record, sight }, pack, nowSeconds)
+      const requester = await findRequester(pack)
+      const operators: readonly string[] = registry.configuration()?.operators ?? []
+      // A number above the time is refused at the signing, whoever asks.
+      if (pack.sequence <= nowSeconds && !mayUseSequence(pack.sequence, { operators, account: requester, nowSeconds }))
+        return { problem: 'a pack with that number is reserved for a member: ask again in ten minutes' }
+      const isMember = operators.includes(requester)
+      const refusal = await checkFindings({ view, record, sight, requester, isMember }, pack, nowSeconds)
       if (refusal) return refusal
       const { verdict, list } = await buildVerdict(view, runId, number => findingAt(findings, number))
       if (verdictLeaf(runId, verdict) !== verdictLeaf(runId, verdictIn(pack)))
         return { problem: 'the verdict does not follow from its findings and the lists that this member has' }
-      await lists.publish(list)
-      lists.keepOwn(sealVerdict(pack).listNodes())
+      // Nobody's requests use up the quota of a member's.
+      const files = [...list.chunks, list.head, ...sealVerdict(pack).listNodes()]
+      lists.keepOwn(files, `verdicts for ${isMember ? requester : sight.address}`)
       return undefined
     },
   }

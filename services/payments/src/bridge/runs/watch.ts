@@ -1,5 +1,4 @@
 /** A member's own work on marked runs. It needs no bridge: it starts verdicts, applies them, and finds the false ones. */
-import { randomInt } from 'node:crypto'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { isFinal } from '@nexus/chain/states'
 import { abandonableAt } from '@nexus/cover/runs/late'
@@ -15,12 +14,13 @@ import type { Transport } from '@nexus/runtime/transport'
 import { encodeFunctionData, type Hex, type LocalAccount } from 'viem'
 import type { MemberConfig } from '../../formats/config/bridge.ts'
 import { feedOf, linePaymentId } from '../../formats/orders/order.ts'
-import { encodeAnchor, postToMembers } from '../committee.ts'
+import { listUpgraded } from '../../payouts/runs/mark.ts'
+import { encodeAnchor, findDenied, postToMembers } from '../committee.ts'
 import type { Sight } from '../confirm.ts'
 import type { FollowedRun } from './events.ts'
 import { type Inquiry, refuteVerdict, type Survey, surveyRun } from './findings.ts'
 import { observeLines } from './observe.ts'
-import { listUnapplied, mergePending, type PendingVerdict, readPending } from './pending.ts'
+import { listUnapplied, mergePending, mergeVouched, type PendingVerdict, readPending } from './pending.ts'
 import {
   answerCall,
   compareWithApplied,
@@ -34,6 +34,7 @@ import {
   verdictReplySchema,
 } from './protocol.ts'
 import type { Review, ReviewDeps } from './review.ts'
+import { chooseSequence } from './sequences.ts'
 import { listRefused } from './settle.ts'
 
 export interface WatchDeps extends ReviewDeps {
@@ -68,7 +69,7 @@ interface Case extends Survey, Inquiry {
 /** Ten minutes with the default `pollMs`: a sixth of the shortest challenge window. */
 export const turnMsOf = ({ turnMs, chain }: MemberConfig): number => turnMs ?? 300 * chain.pollMs
 
-const RETRY_SEQUENCES = 600
+const MAX_ROUNDS = 3
 const MAX_NAMED = 5
 
 export function createWatch(deps: WatchDeps) {
@@ -79,13 +80,33 @@ export function createWatch(deps: WatchDeps) {
   /** For each run with work, how many looks have found it undone. */
   const looks = new Map<Hex, number>()
   const failures = new Map<Hex, string>()
+  /** Runs that still need the verdict for which this member has asked. */
+  const tried = new Set<Hex>()
+  /** For each feed, the last number under which this member has asked. */
+  const sequences = new Map<Hex, number>()
+  const members = config.members ?? config.lists?.stores ?? []
+  const self = account.address.toLowerCase()
+  let hasCheckedMembers = false
+
+  /** Tells of a missing setting before a verdict depends on it. Not at the start, when the others may be starting too. */
+  async function checkMembers(): Promise<void> {
+    const committee = registry.configuration()
+    if (hasCheckedMembers || config.members || !committee) return
+    hasCheckedMembers = true
+    const reached = (await listUpgraded(transport, config.chain, members)).add(self)
+    if (committee.operators.filter(operator => reached.has(operator)).length < committee.quorum)
+      log.warn(
+        {},
+        'this member reaches no quorum, so it cannot start verdicts: list the URLs of the others as "members"',
+      )
+  }
 
   /** The bridge has the first turn. The members follow one look apart, in an order that differs from run to run. */
   function takeTurn(runId: Hex, { operators }: Configuration): boolean {
     const count = looks.get(runId) ?? 0
     looks.set(runId, count + 1)
     const leader = operators[Number((BigInt(runId) + BigInt(count)) % BigInt(operators.length))]
-    return count > 0 && leader === account.address.toLowerCase()
+    return count > 0 && leader === self
   }
 
   async function examine(
@@ -98,9 +119,10 @@ export function createWatch(deps: WatchDeps) {
     const inquiry: Inquiry = { ...subject, observe: numbers => observeLines(deps, { view, record, sight }, numbers) }
     const { pending, unread } = await readPending(view, record, registry)
     for (const aepId of unread) suspects.unread.add(aepId)
+    const vouchedOf = mergeVouched(pending, deps.hasSigned)
     for (const one of pending.filter(({ aepId }) => !deps.hasSigned(aepId))) {
       const isWrong = objection?.kind === 'wrong' && one.pack.verdict.paidAssets !== '0'
-      const reason = isWrong ? objection.reason : await refuteVerdict(inquiry, one)
+      const reason = isWrong ? objection.reason : await refuteVerdict(inquiry, one, vouchedOf)
       if (reason) suspects.refuted.set(one.aepId, `it is a verdict on the run ${record.runId}, and ${reason}`)
     }
     const survey = await surveyRun(inquiry, pending, new Set(refused))
@@ -112,32 +134,47 @@ export function createWatch(deps: WatchDeps) {
     return { ...inquiry, ...survey, record, pending, applicable: pending.filter(({ state }) => isFinal(state)) }
   }
 
-  async function start({ view, record, nowSeconds, findings, pending }: Case, committee: Configuration): Promise<void> {
-    const { runId, run } = record
-    const anchored = await registry.latestSequence(feedOf(view.chainId, view.payoutRuns, run.provider))
-    // A provider can use up the numbers that it foresees.
-    const lastSequence = Math.max(anchored, failures.has(runId) ? nowSeconds - 1 - randomInt(RETRY_SEQUENCES) : 0)
+  async function ask({ view, record, findings, pending }: Case, committee: Configuration) {
+    const feedId = feedOf(view.chainId, view.payoutRuns, record.run.provider)
+    const nowSeconds = await enqueue(deps.readChain)
+    const lastSequence = Math.max(await registry.latestSequence(feedId), sequences.get(feedId) ?? 0)
     const pendingOf = mergePending(pending)
     const findingOf = (number: number) => findings.get(number) ?? pendingOf(number)
     const pack = await draftVerdict(view, record, { findingOf, nowSeconds, lastSequence })
+    const requester = { operators: committee.operators, account: self, nowSeconds }
+    pack.sequence = chooseSequence(pack.sequence, requester, tried.has(record.runId))
+    sequences.set(feedId, Math.min(pack.sequence, nowSeconds))
     const { aepId, reportOf } = sealVerdict(pack)
     const request = { ...pack, signature: await account.signTypedData(requestedMessage(aepId)) }
-    const members = config.members ?? config.lists?.stores ?? []
     const [own, others] = await Promise.all([
       deps.signVerdict(request),
       postToMembers({ transport, members, timeoutMs: reviewMs(pack) }, 'verdicts', request, verdictReplySchema),
     ])
     const replies = [own, ...others]
-    const { data, signatures } = await encodeAnchor(config.chain, committee, reportOf(committee.version), replies)
-    if (data) {
-      failures.delete(runId)
-      log.info({ run: runId, aepId, findings: findings.size }, 'verdict started')
-      submit({ key: `anchor:${aepId}`, to: config.chain.registry, data })
-    } else
-      failures.set(
-        runId,
-        `${signatures} of ${committee.quorum} needed members sign its verdict${describeProblems(replies)}`,
-      )
+    return { aepId, replies, ...(await encodeAnchor(config.chain, committee, reportOf(committee.version), replies)) }
+  }
+
+  /** A finding that no quorum shares is left for a later turn, and holds up no other. */
+  async function start(one: Case, committee: Configuration): Promise<void> {
+    const { record, findings, needsRepair } = one
+    const { runId } = record
+    const { quorum } = committee
+    for (let round = 0; round < MAX_ROUNDS; round++) {
+      const { aepId, replies, data, signatures } = await ask(one, committee)
+      if (data) {
+        failures.delete(runId)
+        log.info({ run: runId, aepId, findings: findings.size }, 'verdict started')
+        submit({ key: `anchor:${aepId}`, to: config.chain.registry, data })
+        break
+      }
+      failures.set(runId, `${signatures} of ${quorum} needed members sign its verdict${describeProblems(replies)}`)
+      // Each round heeds one more member, in case one denies another line each time.
+      const denials = replies.filter(reply => 'unconfirmed' in reply)
+      const denied = findDenied([...findings.keys()], denials, quorum - signatures + round)
+      for (const number of denied ?? []) findings.delete(number)
+      if (!denied || (findings.size === 0 && !needsRepair)) break
+    }
+    tried.add(runId)
   }
 
   /** @returns what somebody must do now, if anything */
@@ -176,7 +213,7 @@ export function createWatch(deps: WatchDeps) {
     const work = committee && (await findWork(one, committee))
     if (!work) looks.delete(runId)
     else if (takeTurn(runId, committee)) await work()
-    if (!one.isDue) failures.delete(runId)
+    if (!one.isDue) for (const notes of [failures, tried]) notes.delete(runId)
     if (!one.isDue && one.pending.length + one.undecided.length === 0) settled.add(one.record)
     else settled.delete(one.record)
     return failures.get(runId) ?? describeUndecided(one)
@@ -194,6 +231,7 @@ export function createWatch(deps: WatchDeps) {
       const nowSeconds = await enqueue(deps.readChain)
       for (const [provider, sight] of sights) {
         if (listWatched(provider).length === 0) continue
+        await checkMembers()
         const { view, records, refused } = await enqueue(async () => {
           await sight.fetch([]) // a bank reports a reversal unasked
           sight.answers.refresh()

@@ -1,7 +1,7 @@
 /** The approver signs changed numbers, heirs and undone deaths. */
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { checkChanges, keepChanges, type PayeeChange } from '../../people/payees/changes.ts'
+import { checkChanges, keepChanges, type PayeeChange, TEXT_FAILED } from '../../people/payees/changes.ts'
 import { CHANGE_WORDS, changesTypedData, digestChanges, hashChange } from '../../people/payees/message.ts'
 import { declineChange, listWaitingChanges } from '../../people/payees/waiting.ts'
 import { insuredName } from '../../people/register/identity.ts'
@@ -40,9 +40,10 @@ export function changesTable(visit: Visit, changes: readonly PayeeChange[], ...m
       },
       {
         title: 'Change',
-        cell: ({ kind, earlierNumber }) => [
+        cell: ({ kind, earlierNumber, hasTextFailed }) => [
           CHANGE_WORDS[kind],
           earlierNumber ? html`, was ${number(earlierNumber)}` : '',
+          hasTextFailed ? html`. <strong>${TEXT_FAILED}.</strong>` : '',
         ],
       },
       {

@@ -17,8 +17,8 @@ import { openRateFiles } from './rate-files.ts'
 import { addListRoutes } from './routes.ts'
 
 export interface MemberLists extends ListStore {
-  /** Stores files of this operator's own, each under its SHA-256. */
-  keepOwn(files: readonly Uint8Array[]): void
+  /** Stores files of this operator's own, each under its SHA-256. @param quota the name of the daily quota that they count against */
+  keepOwn(files: readonly Uint8Array[], quota?: string): void
   /** Takes lists in, serves them, and copies them to the public store. Call it before the server listens. */
   serve(server: FastifyInstance, frame: Pick<Frame, 'keep' | 'repeat'>): void
 }
@@ -59,8 +59,8 @@ export function openMemberLists(
   )
   const rates = openRateFiles(store, clock, rate => fetchRates([...own, ...others], rate, download))
 
-  function keepOwn(files: readonly Uint8Array[]): void {
-    for (const bytes of files) blobs.keep(bytes, account.address.toLowerCase())
+  function keepOwn(files: readonly Uint8Array[], quota = account.address.toLowerCase()): void {
+    for (const bytes of files) blobs.keep(bytes, quota)
     onStored()
   }
 

@@ -2,9 +2,10 @@
 
 import { readClaims } from '@nexus/cover/runs/claims'
 import { isSameOfficers, type Officers } from '@nexus/cover/runs/groups'
+import { requireRun } from '@nexus/cover/runs/history'
 import { listFault } from '@nexus/cover/runs/list'
 import { orderIdOf, recipientIdOf } from '@nexus/cover/runs/order'
-import { type Run, toOrder } from '@nexus/cover/runs/run'
+import { toOrder } from '@nexus/cover/runs/run'
 import { isReturnedWhole, type LineStates, readLines, readStates, type StatedLine } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Hex } from 'viem'
@@ -14,13 +15,15 @@ import type { Network } from '../../store/onchain/known-orders.ts'
 import type { OtherPayments } from '../price.ts'
 
 /** @param states of its run */
-export function toPastOrder(view: RunsView, run: Run, line: StatedLine, states: LineStates): PastOrder {
+export function toPastOrder(view: RunsView, runId: Hex, line: StatedLine, states: LineStates): PastOrder {
+  const { run, state } = requireRun(view, runId)
   const order = toOrder(run, line)
   return {
     order,
     state: line.state,
     orderId: orderIdOf(view.chainId, view.payoutRuns, order),
     isAbandoned: states.stepOf(line.number)?.kind === 'abandon',
+    isCancelled: state === 'cancelled',
   }
 }
 
@@ -40,7 +43,7 @@ export function openOtherPayments(network: Network, view: RunsView, officers: Of
 
   async function readRefused(): Promise<Map<Hex, PastOrder>> {
     const refused = new Map<Hex, PastOrder>()
-    for (const { runId, run, returnedAssets } of runs) {
+    for (const { runId, returnedAssets } of runs) {
       if (returnedAssets === 0n && refused.size === 0) continue
       try {
         const states = await readStates(view, runId)
@@ -48,7 +51,7 @@ export function openOtherPayments(network: Network, view: RunsView, officers: Of
         for await (const lines of readLines(view, runId))
           for (const line of lines)
             if (line.state === 'returned' || (line.state === 'open' && isClaimed(line.number)))
-              refused.set(line.member, toPastOrder(view, run, line, states))
+              refused.set(line.member, toPastOrder(view, runId, line, states))
             else refused.delete(line.member)
       } catch (error) {
         listFault(error) // at worst, a number is tried once more

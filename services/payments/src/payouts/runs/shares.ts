@@ -151,7 +151,7 @@ export async function readShares(deps: PayoutDeps, view: RunsView, payer: Payer,
         replaces !== zeroHash && requireRun(view, runId).opened.blockNumber > returnedAt
       // Earlier releases named a returned line only if it was her last, so their runs do not show what was taken up.
       const isOutstanding = isMarked(line.run) && !lines.some(takesUp)
-      returned.set(line, { ...toPastOrder(view, line.run, line, states), isOutstanding })
+      returned.set(line, { ...toPastOrder(view, line.runId, line, states), isOutstanding })
     }
   function fundsOf(id: Hex): Funds {
     const owed = members.get(id)

@@ -17,7 +17,15 @@ export interface PayeeChange extends SignableChange {
   entry: KeptEntry
   /** The number that is approved now, if any. */
   earlierNumber: string | undefined
+  /** The gateway refused the text to that number, or gave no answer. */
+  hasTextFailed?: boolean
 }
+
+export const TEXT_FAILED = 'The text to the old number may not have arrived: call it before you sign'
+
+/** The ID of the text that tells her old number of this version. */
+export const changeTextId = (recipientId: Hex, sequence: number, payee: Hex): string =>
+  `${recipientId.slice(0, 34)}:number:${sequence}:${payee.slice(2, 10)}`
 
 /** An entry whose name and number are those of its hash. */
 export function readPayee(store: Store, payee: Hex): KeptEntry | undefined {
@@ -48,7 +56,12 @@ export function findChange(store: Store, recipient: Recipient, entry: KeptEntry)
   const kind = neededChange(store, current, entry)
   if (kind === null) return undefined
   const earlierNumber = current && readPayee(store, current.payee)?.to
-  return { recipient, recipientId, sequence: (current?.sequence ?? 0) + 1, kind, entry, earlierNumber }
+  const sequence = (current?.sequence ?? 0) + 1
+  const failed = store.get(
+    "SELECT id FROM farmer_texts WHERE id = ? AND state IN ('refused', 'unknown')",
+    changeTextId(recipientId, sequence, entry.payee),
+  )
+  return { recipient, recipientId, sequence, kind, entry, earlierNumber, ...(failed && { hasTextFailed: true }) }
 }
 
 /** The changes without which the bridge would not pay these orders. */

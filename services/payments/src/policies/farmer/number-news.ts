@@ -6,7 +6,7 @@ import type { Hex } from 'viem'
 import { targetKey } from '../../formats/same-person.ts'
 import { createVoice } from '../../formats/sms/phrases.ts'
 import { splitMessage } from '../../formats/sms/split.ts'
-import { readPayee } from '../../people/payees/changes.ts'
+import { changeTextId, readPayee } from '../../people/payees/changes.ts'
 import type { PayeeVersion } from '../../people/payees/log.ts'
 import type { KeptEntry } from '../../people/vault/types.ts'
 import type { Writer } from './letters.ts'
@@ -39,7 +39,7 @@ function queueChanges(writer: Writer, recipientId: Hex, versions: readonly Versi
     const entry = readPayee(store, payee)
     if (!entry || entry.isHeir) continue
     if (old && targetKey(old.to, old.bank) !== targetKey(entry.to, entry.bank)) {
-      const id = `${recipientId.slice(0, 34)}:number:${sequence}:${payee.slice(2, 10)}`
+      const id = changeTextId(recipientId, sequence, payee)
       queueLetter(store, id, changeLetter(writer, old, entry), nowMs)
       ids.push(id)
     }

@@ -17,6 +17,8 @@ export interface PastOrder extends Pick<ChainOrder, 'order' | 'state'> {
   orderId?: Hex
   /** A deadline returned it, so it may have been paid. */
   isAbandoned?: boolean
+  /** Its run was abandoned before the provider took it. */
+  isCancelled?: boolean
   /** It came back, and no later line has taken up its money. Lines of later phases may have been ordered while it was open. */
   isOutstanding?: boolean
 }
