@@ -38,7 +38,7 @@ describe('the runner of all checks', () => {
   it('says which steps there are when --only names none', () => {
     const list = (word: string) =>
       spawnSync(process.execPath, ['scripts/check.ts', '--list', '--only', word], { encoding: 'utf8' })
-    expect(list('payments')).to.include({ status: 0, stdout: 'quick test: payments\n' })
+    expect(list('funding')).to.include({ status: 0, stdout: 'quick test: funding\n' })
     const { status, stderr } = list('paymnts')
     expect(status).to.equal(2)
     expect(stderr).to.include('no step has "paymnts"').and.include('  test: payments\n')

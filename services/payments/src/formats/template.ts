@@ -125,7 +125,7 @@ export function readTemplate(
   if (!isFile && !known.includes(provider))
     throw inputError(
       'unknown-provider',
-      `unknown provider "${provider}": use one of ${known.join(', ')}, or a file of your own (.json): a template, or the settings of a bank account. A country follows the name, as in pawapay:SN`,
+      `unknown provider "${provider}": use one of ${known.join(', ')}, or a file of your own (.json): a template, or the settings of a bank account. A country follows the name, as in NAME:SN`,
       { provider, known },
     )
   const inFolder = path.join(FOLDER, provider, 'template.json')
