@@ -42,6 +42,7 @@ const safeSchema = z
     ({ owners, address }) => new Set([...owners, address]).size > owners.length,
     'different owners, without the Safe itself',
   )
+  .refine(({ owners }) => !owners.some(one => /^0x0+1$/.test(one)), 'owners other than 0x…01, which a Safe reserves')
 
 export const operatorUrl = publicUrlSchema.refine(
   text => /^https:\/\/[^/]+$/.test(text),

@@ -58,6 +58,8 @@ export interface DutyContext {
   now: number
   /** Reads one item. If that fails, the list names the item as unread, and goes on. */
   readItem: ReadItem
+  /** The ID of a duty that the account asks for. It can name a contract that the manifest lacks. */
+  wantedId?: string | undefined
 }
 
 /** The duties and the actions of one area. */

@@ -3,12 +3,12 @@ export type SmsLanguage = 'en' | 'fr' | 'es' | 'sw' | 'ar' | 'am'
 
 /** As spreadsheets name them, in small letters. */
 const names: Readonly<Record<SmsLanguage, readonly string[]>> = {
-  en: ['en', 'eng', 'english'],
-  fr: ['fr', 'fra', 'french', 'français', 'francais'],
-  es: ['es', 'spa', 'spanish', 'español', 'espanol'],
+  en: ['en', 'eng', 'english', 'anglais', 'inglés', 'ingles', 'kiingereza', 'الإنجليزية', 'እንግሊዝኛ'],
+  fr: ['fr', 'fra', 'french', 'français', 'francais', 'francés', 'frances', 'kifaransa', 'الفرنسية'],
+  es: ['es', 'spa', 'spanish', 'español', 'espanol', 'espagnol'],
   sw: ['sw', 'swa', 'swahili', 'kiswahili'],
-  ar: ['ar', 'ara', 'arabic', 'العربية'],
-  am: ['am', 'amh', 'amharic', 'አማርኛ'],
+  ar: ['ar', 'ara', 'arabic', 'arabe', 'árabe', 'kiarabu', 'العربية'],
+  am: ['am', 'amh', 'amharic', 'amharique', 'አማርኛ'],
 }
 
 export const smsLanguages = Object.keys(names) as SmsLanguage[] // the keys of a constant

@@ -34,6 +34,7 @@ import {
   ensureTimelock,
   findUnusedTimelock,
 } from '../../../deploy/apply/safes/timelock.ts'
+import { networkSchema } from '../../../deploy/apply/schema.ts'
 import { toCall } from '../../../deploy/apply/step.ts'
 import { listOfficerWaits } from '../../../deploy/apply/steps/officers.ts'
 import type { World } from '../../../deploy/apply/world.ts'
@@ -90,6 +91,12 @@ describe("an officer's recoverable Safe, with only an AccessManager beside it", 
   })
   after(() => node?.stop())
 
+  it("takes no successor that is the head of the Safe's own list", () => {
+    const takes = (owner: Address) =>
+      networkSchema.shape.safes.safeParse({ officer: { ...entry, owners: [owner] } }).success
+    expect([HEIR, HEAD].map(takes)).to.deep.equal([true, false])
+  })
+
   it('takes a timelock that anybody has deployed, but none that an owner has prepared', async () => {
     const { address } = await findUnusedTimelock(world(), safe)
     expect(await deployTimelock()).to.equal(address)
@@ -124,6 +131,9 @@ describe("an officer's recoverable Safe, with only an AccessManager beside it", 
       officerArea.findDuties({ chain: world(manifest), account: safe, readItem } as never) // it reads no more
     const duties = await find({ accessManager: HEIR })
     expect([duties.length, unread]).to.deep.equal([2, []])
+    const findAs = (account: Address) =>
+      officerArea.findDuties({ chain: world(), account, readItem, wantedId: duties[0]?.id } as never)
+    expect([await findAs(OFFICER), await findAs(HEIR)]).to.deep.equal([duties, []])
     expect(await find({ deployedAtBlock })).to.have.length(1)
     expect(unread.join()).to.include(`lack the creation of the timelock ${timelock}`)
     const context = { chain: world({ deployedAtBlock }), account: safe }

@@ -24,7 +24,7 @@ const duty = transaction({
   async plan({ id, set }, { network, account: sender }) {
     const account = sender.address
     const signer = sender.type === 'local' ? sender : undefined
-    const { duties, unread } = await listDuties(network, account)
+    const { duties, unread } = await listDuties(network, account, id)
     const found = duties.find(one => one.id === id)
     if (!found && unread.length > 0)
       throw tryAgainError('read-failed', `the duties of ${account} cannot all be read: try again`)

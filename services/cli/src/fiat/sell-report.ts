@@ -49,7 +49,8 @@ export function reportSale(
       counts['top-up'] > 0 && `${count(counts['top-up'], 'sum')} topped up`,
       counts.corrected > 0 && `${count(counts.corrected, 'sale')} corrected`,
       result.creditAmount > 0n && `${moneyText(result.creditAmount, currency)} of earlier prices are no longer due`,
-      corrected > 0 && `${count(corrected, 'number')} corrected, once the approver signs: nexus fiat approve --payees`,
+      corrected > 0 &&
+        `${count(corrected, 'number')} corrected, once the approver signs: nexus fiat approve --payees --initiator ADDRESS`,
       sales[0]?.row === null && `Policy ${sales[0].policy}`,
       missing.length > 0 &&
         `${people(missing.length)} missing from this list, and still insured: ${missing.slice(0, MAX_SHOWN).join(', ')}`,

@@ -5,7 +5,7 @@ import { addressField, hashField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
 import { unlessUnknown } from '@nexus/actions/unless-unknown'
-import { type Address, concat, encodeFunctionData, getAddress, type Hex, zeroAddress } from 'viem'
+import { type Address, concat, encodeFunctionData, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { approvalOf, approvalsAbi, safeAbi } from '../safe-abi.ts'
 import { say } from './messages.ts'
 import {
@@ -102,10 +102,12 @@ async function findOfSafe({ chain, account, readItem }: DutyContext, safe: Addre
   })
 }
 
-/** The admin writes the manifest. So a Safe has this duty whether or not the manifest names it. */
+/** The admin writes the manifest. So a Safe has this duty whether or not the manifest names it, and so has an owner with its ID. */
 async function findDuties(context: DutyContext): Promise<Duty[]> {
   const { initiator = [], approver = [] } = context.chain.manifest.officers ?? {}
-  const safes = new Set([context.account, initiator, approver].flat().map(one => getAddress(one)))
+  const [kind, safeOfId = ''] = context.wantedId?.split(':') ?? []
+  const wanted = kind === cancel.name && isAddress(safeOfId) ? safeOfId : []
+  const safes = new Set([context.account, initiator, approver, wanted].flat().map(one => getAddress(one)))
   const found = await Promise.all(
     [...safes].map(safe => context.readItem(`the recovery of ${safe}`, () => findOfSafe(context, safe))),
   )

@@ -16,6 +16,7 @@ export interface ListWarning {
     | 'hidden-rows'
     | 'unread-column'
     | 'unknown-status'
+    | 'unknown-language'
     | 'similar-rows'
   message: string
 }

@@ -28,11 +28,11 @@ export interface DutyList {
 const byDeadline = (a: Duty, b: Duty) =>
   (a.deadline ?? Number.MAX_SAFE_INTEGER) - (b.deadline ?? Number.MAX_SAFE_INTEGER) || a.id.localeCompare(b.id)
 
-export const listDuties = async (chain: ChainReader, account: Address): Promise<DutyList> =>
-  listDutiesIn(await takeSnapshot(chain), account)
+export const listDuties = async (chain: ChainReader, account: Address, wantedId?: string): Promise<DutyList> =>
+  listDutiesIn(await takeSnapshot(chain), account, wantedId)
 
 /** Lists that are read from one snapshot at the same time share their requests. */
-export async function listDutiesIn({ now, ...chain }: Snapshot, holder: Address): Promise<DutyList> {
+export async function listDutiesIn({ now, ...chain }: Snapshot, holder: Address, wantedId?: string): Promise<DutyList> {
   const account = getAddress(holder)
   const unread: UnreadItem[] = []
   async function readArea(area: DutyArea): Promise<Duty[]> {
@@ -46,7 +46,11 @@ export async function listDutiesIn({ now, ...chain }: Snapshot, holder: Address)
         return undefined
       }
     }
-    return (await readItem(messageText(title), () => findInGenerations(area, { chain, account, now, readItem }))) ?? []
+    return (
+      (await readItem(messageText(title), () =>
+        findInGenerations(area, { chain, account, now, readItem, wantedId }),
+      )) ?? []
+    )
   }
   const found = await Promise.all(areas.map(readArea))
   return { duties: found.flat().sort(byDeadline), unread, now }

@@ -1,5 +1,6 @@
 /** Two officers decide a payout of the book's bridge: one proposes, both sign, and the bridge checks the signatures. */
 import { inputError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
 import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Hex, hashTypedData } from 'viem'
@@ -13,6 +14,7 @@ import {
   signedDecisionSchema,
   toAnswer,
 } from '../people/payees/decision-message.ts'
+import { bookNowMs } from '../store/calendar.ts'
 import { personal } from '../store/encryption/personal.ts'
 import { hear, heardOf } from '../store/heard.ts'
 import { DENIED_MS } from '../store/holds.ts'
@@ -42,14 +44,17 @@ const findDecisions = (store: Store, where: string, ...values: string[]): Payout
 export const lastDecision = (store: Store, orderId: Hex): PayoutDecision | undefined =>
   findDecisions(store, 'orderId = ?', orderId).at(-1)
 
-/** Payouts whose answers contradict each other or the committee's, and those with an open proposal. */
+/** Payouts whose answers contradict each other or the committee's, those that are unknown after a day, and those with an open proposal. */
 export const listUndecided = (store: Store, nowMs: number): KnownOrder[] =>
   findOrders(
     store,
     `order_id IN (SELECT order_id FROM held_orders WHERE reason = 'contradictory'
        UNION SELECT order_id FROM held_orders JOIN fiat_orders USING (order_id) WHERE reason = 'denied' AND state = 'sent' AND since_ms <= ?
+       UNION SELECT order_id FROM payments CROSS JOIN fiat_orders
+         WHERE payments.state = 'unknown' AND payment_id = payments.id AND fiat_orders.state = 'sent' AND since <= ?
        UNION SELECT orderId FROM payout_decisions WHERE state IN ('initiator', 'approver'))`,
     nowMs - DENIED_MS,
+    Math.floor(bookNowMs(store, nowMs) / 1_000) - DAY,
   )
 
 /** A provider that repeats itself, or still does not know, says nothing new. */

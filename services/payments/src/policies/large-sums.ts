@@ -1,7 +1,7 @@
 /** A bought sum cannot be lowered, so one with a digit too many must be found before the sale. */
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
-import { moneyText } from '../formats/currency.ts'
+import { currencyDecimals, moneyText, readUnits } from '../formats/currency.ts'
 import { findUsualAmount, isFarAbove } from '../formats/usual-amount.ts'
 import type { Offer } from './premiums/offer.ts'
 
@@ -26,7 +26,12 @@ export const findUsualSum = (store: Store, cover: Hex): bigint | undefined =>
 export function findStatedLimit({ untrustedDocument: document }: Offer, currency: string): bigint | undefined {
   if (!document?.limit) return undefined
   const limit = BigInt(document.limit)
-  return document.wording.some(paragraph => paragraph.includes(` ${moneyText(limit, currency)}`)) ? limit : undefined
+  const wording = document.wording.join('\n')
+  if (wording.includes(` ${moneyText(limit, currency)}`)) return limit
+  // A term sheet that writes a sign for its currency, such as FCFA or KSh, counts in hundredths.
+  const amount = (limit * 10n ** BigInt(currencyDecimals(currency))) / 100n
+  const stated: string[] = wording.match(/(?<= )\d[\d,.]* [\p{L}\p{Sc}]+/gu) ?? []
+  return stated.some(text => !text.endsWith(currency) && readUnits(text, currency, '.') === amount) ? amount : undefined
 }
 
 export function whyTooLarge(

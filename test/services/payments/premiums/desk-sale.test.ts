@@ -121,15 +121,22 @@ describe('selling on the desk', () => {
       expect(office.pools.covers()).to.deep.equal([25_000, 40_000, 200_000, 300_000])
     })
 
+    it('warns of a language that has no texts', async () => {
+      const rows = ['1,Binta,776000041,East,2000,anglais', '2,Lamine,776000042,East,2000,wolof']
+      expect((await upload(['id,name,phone,place,amount,Langue', ...rows])).body).to.include('language of row 3, so')
+    })
+
     it("holds a single sum by the term sheet's limit, if that is in francs", async () => {
       const offer = await office.deps.offers.read(EAST)
-      for (const [stated, held] of [
-        ['200 USD', 0],
-        ['20,000 XOF', 1],
+      for (const [stated, limit, held] of [
+        ['200 USD', '20000', 0],
+        ['20,000 XOF', '20000', 1],
+        ['20,000 FCFA', '2000000', 1],
+        ['20,001 FCFA', '2000100', 0],
       ] as const) {
         const untrustedDocument = {
           ...offer.untrustedDocument,
-          limit: '20000',
+          limit,
           wording: [`It pays at most ${stated}.`],
         }
         Object.assign(office.deps.offers, { recent: async () => ({ ...offer, untrustedDocument }) })

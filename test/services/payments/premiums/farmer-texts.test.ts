@@ -201,6 +201,32 @@ describe('what a farmer is told', () => {
       expect(await world.dial(1, '2')).to.include('Paid so far: 2,000 KES')
     })
 
+    it('counts a failed payment into what stays owed, and asks for no number once hers has changed', async () => {
+      const farmer = await afterDrought()
+      farmer.pay(500, { failure: 'RECIPIENT_NOT_FOUND' })
+      await world.texts()
+      world.enrol(1, 'Akinyi Otieno', { to: phoneOf(9) }).pay(1_300, { promised: 1_500 })
+      expect(await only()).to.match(/^1,300 KES was paid.* 700 KES more stays owed/)
+      expect(await world.dial(9, '2')).to.match(/^700 KES did not reach you.* We will send it again/)
+    })
+
+    it('texts no refusal to a number that is insured under another ID', async () => {
+      world.enrol(1, '', { person: 'hill::tel-1' }).buy(5_000)
+      await only()
+      world.refuse(1, 'Akinyi Otieno', 'shared-phone')
+      world.moveTo('2027-02-20')
+      expect(await world.texts()).to.deep.equal([])
+    })
+
+    it('lists a payout for the officers once it has been unknown for a day', async () => {
+      const orderId = (await afterDrought()).pay(2_000)
+      world.store.run("UPDATE payments SET state = 'unknown' WHERE id = ?", `N${Number(orderId)}`)
+      const clerk = await world.desk.logIn('Olive', 'officer')
+      expect((await clerk.get('/decisions')).body).to.include('Nothing waits')
+      world.moveTo('2027-04-21')
+      expect((await clerk.get('/decisions')).body).to.match(/2,000 KES.*(May 2027|2027-05)/s)
+    })
+
     it('says why a payout came back, and drops it from her screen once it is replaced', async () => {
       const farmer = await afterDrought()
       await only()

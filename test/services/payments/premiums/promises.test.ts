@@ -164,7 +164,7 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
 
   it("pays today's value now, and the rest once", async () => {
     await w.measure(w.maize, '10', 1)
-    expect(await prepare({ rate: '116.1', todaysValue: 'on' })).to.contain('100 KES of your promise stay owed')
+    expect(await prepare({ rate: '116,1', todaysValue: 'on' })).to.contain('100 KES of your promise stay owed')
     const number = Number(w.store.get<{ last: number }>('SELECT max(number) AS last FROM imports')?.last)
     const elsewhere = { ...w, terms: { ...w.terms, provider: w.terms.approver } }
     expect(await failure(signPayouts(elsewhere, { number, by: 'Olive', at: '' }, []))).to.equal('outdated')

@@ -6,6 +6,7 @@ import { smsLanguages } from '@nexus/kit/sms-languages'
 import { expect } from 'chai'
 import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
 import { describeResult, describeTriggers } from '../../../../services/payments/src/policies/sms/cover.ts'
+import { toStatedOffer } from '../../../../services/payments/src/policies/statement/phases.ts'
 import { choose, paginate } from '../../../../services/payments/src/policies/ussd/screens.ts'
 
 const read = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
@@ -25,6 +26,13 @@ describe('the screens of a basic phone', () => {
         expect(page.length).to.be.at.most(/ar|am/.test(language) ? 70 : 160)
       expect(pages.map(page => page.split('\n')[0]).join(' ')).to.equal(text)
     })
+
+  it('keep an amount and a phone number whole', () => {
+    for (let length = 125; length < 155; length++)
+      expect(paginate(`${'a'.repeat(length)} 1 555 XOF. 800 00 11 22 pour vos questions`, 'Suite').join())
+        .to.include('1 555')
+        .and.include('800 00 11 22')
+  })
 
   it('take no confirmation before the end of the terms', async () => {
     const dialogue = choose(createVoice('en'), 'terms '.repeat(40), [['Pay', 'paid']])
@@ -66,6 +74,21 @@ describe('the screens of a basic phone', () => {
         `pays below 200 mm, 100% at 100 mm. Measured: ${words}.`,
       )
     }
+  })
+
+  it("drop the steps of a final index, which the schedule's heading keeps", () => {
+    const params = { expression: 'sum(min(rain, 30 mm))', unit: 'mm' }
+    const part = {
+      formula: formula('up', 0, [{ x: 90n, below: 0n, at: WAD, above: WAD }]),
+      untrusted: { feed: { model: 'expression', modelVersion: '1.0.0', params, source: { options: {} } } },
+      fallbacks: [],
+      windowStartsAt: 0,
+      windowEndsAt: 86_400,
+    }
+    const cover = { parts: [part], partReadings: [{ value: 90n, isFinal: true, payoutWad: WAD }], pool: { asset: {} } }
+    const terms = toStatedOffer(cover as never, new Map(), () => 'mm').phases[0]?.terms // all that is read
+    expect(terms?.headings.en).to.include('30 mm')
+    expect(terms?.shortHeadings?.en).not.to.include('30 mm')
   })
 
   it("state a phase's payout as a share of the whole sum insured", () => {

@@ -70,6 +70,7 @@ describe('a text message about a payment', () => {
         expect(gsm.test(text), text).to.equal(!hasOtherLetters(language))
         expect(text.length).to.be.at.most(hasOtherLetters(language) ? 70 : 160)
       }
+    expect(['Anglais', 'arabe'].map(languageOf)).to.deep.equal(['en', 'ar'])
     expect(['Kiswahili', 'fr-SN', 'العربية', 'Dholuo'].map(languageOf)).to.deep.equal(['sw', 'fr', 'ar', undefined])
   })
 

@@ -36,6 +36,7 @@ import {
 import { connectPayouts } from '../payouts.ts'
 import type { Handler, Routes, Visit } from '../routes.ts'
 import type { TaskSource } from '../tasks.ts'
+import { date } from './farmer-parts.ts'
 import { readSignatures, signatureForm, typedDataRequests } from './signature.ts'
 
 const OFFICERS = ['officer', 'approver'] as const
@@ -66,11 +67,17 @@ function decisionsPage(visit: Visit): Page {
     [
       { title: 'Payment', kind: 'lead', cell: ({ paymentId }) => link(`/payments/${paymentId}`, paymentId) },
       { title: 'Amount', cell: ({ order }) => moneyText(order.amount, currencyCode(order.currency)) },
+      { title: 'Deadline', cell: ({ state, order }) => when(state === 'sent', () => date(order.answerBy * 1_000)) },
       { title: 'Waits for', kind: 'side', cell: known => `the ${waitsFor(visit, known)}` },
     ],
     orders.slice(offset, offset + PAGE_ROWS),
   )
-  return { title, about: "Look for each on the provider's statement, or ask the provider.", content: [rows, links] }
+  return {
+    title,
+    about:
+      "Look for each on the provider's statement, or ask the provider. A payout that is still unconfirmed after its deadline can cost you its bond.",
+    content: [rows, links],
+  }
 }
 
 /** On the payment's page. @param form proposes a result */
@@ -98,7 +105,9 @@ export function payoutDecisionCard(visit: Visit, known: KnownOrder, form: Conten
   const isUnclear = listUndecided(store, Date.parse(at)).some(({ orderId }) => orderId === known.orderId)
   return [
     decided,
-    when(isUnclear, () => note("The provider's answers contradict each other, or the committee cannot confirm them.")),
+    when(isUnclear, () =>
+      note("The provider's answers contradict each other or give no result, or the committee cannot confirm them."),
+    ),
     when(user.role === 'officer' && known.isHanded, () =>
       isUnclear
         ? card('Decide it with a second person', form, 'warm')

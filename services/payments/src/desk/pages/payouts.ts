@@ -167,7 +167,8 @@ export function addPayouts(routes: Routes): void {
       const deps = await connectPayouts(store, settings)
       await noteLimits(visit, deps.terms).catch(describeFailure)
       const number = await preparePayouts(deps, deps.terms, {
-        rate: sent.text('rate') || undefined,
+        // Before one or two digits, a comma cannot separate thousands.
+        rate: sent.text('rate').replace(/^(\d+),(\d{1,2})$/, '$1.$2') || undefined,
         todaysValue: sent.fields.has('todaysValue'),
         retry: sent.fields.has('retry'),
         by: user.name,

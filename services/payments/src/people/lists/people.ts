@@ -1,4 +1,5 @@
 import { type Destination, readAccount, readPhone } from '@nexus/kit/destination'
+import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
 import { printWarning } from '@nexus/kit/tables/list'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
@@ -147,9 +148,17 @@ export function readList(
     read,
     table,
     sheet: sheet.name,
-    warnings: [...sheet.warnings, ...(table.findWarnings?.() ?? [])],
+    warnings: [...sheet.warnings, ...(table.findWarnings?.() ?? []), ...warnOfLanguages(read.people)],
     otherPhones: findOtherPhones(sheet.text, table.header, template),
   }
+}
+
+function warnOfLanguages(people: readonly Person[]): ListWarning[] {
+  const [first, ...others] = people.filter(({ language }) => language && !languageOf(language))
+  if (!first) return []
+  const rows = `row ${first.row}${others.length > 0 ? ` and ${others.length} more` : ''}`
+  const message = `there are no texts in the language of ${rows}, so your default language is used. To choose another, write one of ${smsLanguages.join(', ')}`
+  return [{ code: 'unknown-language', message }]
 }
 
 /** Whom a row with a problem is about, as typed. */

@@ -173,14 +173,15 @@ export function orderLetter(
       const order = payouts.find(
         one => one.orderId === orderId && (state === 'unconfirmed' ? one.doubt?.isLasting : one.state === state),
       )
-      return order ? { policy, restAmount: statement?.restAmount ?? 0n, order } : []
+      return order ? { policy, statement, order } : []
     },
   )
   if (!known || !paid[0]) return undefined
-  const { policy, restAmount, order } = paid[0]
+  const { policy, statement, order } = paid[0]
   if (order.isReplaced && !isCorrection) return null
   const facts: Standing['facts'] = [payoutFact({ ...order, amount: known.order.amount })]
-  if (state === 'paid' && restAmount > 0n) facts.push({ kind: 'rest', amount: restAmount })
+  // She takes this figure for all that she is owed, so it includes earlier payments that have not arrived.
+  if (state === 'paid' && statement?.restAmount) facts.push({ kind: 'rest', amount: statement.owedAmount })
   const number = paid.map(one => one.policy.number).join(', ')
   const letter = write(writer, { ...policy, number }, (voice, from) =>
     withQuestions(voice, sms.ask, [

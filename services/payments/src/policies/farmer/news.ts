@@ -8,6 +8,7 @@ import { currencyCode } from '../../formats/orders/order.ts'
 import { createVoice } from '../../formats/sms/phrases.ts'
 import { localMoney, messageText } from '../../formats/sms/text.ts'
 import { findContact } from '../../people/payees/deaths.ts'
+import type { IndexedVault } from '../../people/vault/types.ts'
 import { bookNowMs } from '../../store/calendar.ts'
 import { findDoubt } from '../../store/holds.ts'
 import { orderOf } from '../../store/orders.ts'
@@ -37,6 +38,7 @@ import { isCurrent } from './standing.ts'
 import { isUntold, type Letter, queueLetter } from './text-queue.ts'
 
 export interface NewsDeps extends Writer {
+  vault: IndexedVault
   provider: Pick<Deposits, 'pinPrompt'>
   /** How long a refund or a correction may take before she hears that it is needed. */
   lateMs: number
@@ -130,9 +132,9 @@ const UNTOLD: readonly Reason[] = [
   'other-number',
 ]
 
-/** Rows that stay held or refused. Who is insured all the same must not read that she is not. */
+/** Rows that stay held or refused. The text names nobody, so it goes to no number at which somebody is insured. */
 export async function queueApplicationNews(deps: NewsDeps): Promise<void> {
-  const { store, nowMs, lateMs } = deps
+  const { store, vault, nowMs, lateMs } = deps
   const where = `atMs <= ? AND ${isUntold("applications.id || ':' || reason")}`
   await queueEach(deps, findApplications(store, where, bookNowMs(store, nowMs) - lateMs), application => {
     const { id, reason, person, phone } = application
@@ -140,7 +142,9 @@ export async function queueApplicationNews(deps: NewsDeps): Promise<void> {
       person !== '' &&
       /^\+\d{8,15}$/.test(phone) &&
       !UNTOLD.includes(reason) &&
-      !policiesOf(store, person).some(policy => isCurrent(store, policy))
+      ![person, ...vault.peopleAt(phone)]
+        .flatMap(one => policiesOf(store, one))
+        .some(policy => isCurrent(store, policy))
     queueLetter(store, `${id}:${reason}`, isTold ? applicationLetter(deps, application) : null, nowMs)
   })
 }

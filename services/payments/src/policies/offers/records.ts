@@ -58,6 +58,8 @@ export interface PayoutRule {
 export interface PhaseTerms {
   /** The phase's name, index and dates. */
   headings: Record<SmsLanguage, string>
+  /** Once the phase is final, a phone gets these, without the steps of the index. Her schedule keeps the steps. */
+  shortHeadings?: Record<SmsLanguage, string>
   rule: PayoutRule
 }
 

@@ -6,8 +6,9 @@ import { readPayeeStatus } from '../../people/payees/deaths.ts'
 import { isHeldByHit } from '../../people/register/checks.ts'
 import { hasCollision } from '../../people/register/identity.ts'
 import type { OpenVault } from '../../people/vault/types.ts'
+import { orderOf } from '../../store/orders.ts'
 import { describeFailure } from '../../transfers/connections/failure.ts'
-import { holdCauses, payoutCause } from '../farmer/causes.ts'
+import { type Cause, holdCauses, payoutCause, walletCauses } from '../farmer/causes.ts'
 import { type Payout, readPayout } from '../farmer/payouts.ts'
 import type { OfferRecord } from '../offers/records.ts'
 import type { Policy } from '../policies.ts'
@@ -33,6 +34,13 @@ function findHold({ store, vault }: Book, person: string): Obstacle | undefined 
   if (entries.at(-1)?.isExcluded) return other('held: an officer has left the payee out')
   if (hasCollision(entries) || isHeldByHit(store, entries)) return other("held: the payee's details are being checked")
   return undefined
+}
+
+/** She is not asked to mend a wallet that another has replaced. */
+function explainReturn({ store, vault }: Book, person: string, { orderId, failure }: Payout): Cause {
+  const payee = walletCauses[failure] && orderOf(store, orderId)?.order.payee
+  const tried = payee && vault.get(payee)?.to
+  return tried && tried !== vault.entries(person).at(-1)?.to ? ['whyFailed', 'doWait'] : payoutCause(failure)
 }
 
 /** Many providers pay only whole units, and by default a keeper leaves less than a tenth of a token in the pool. */
@@ -61,7 +69,7 @@ export function readStatement(book: Book, policy: Policy, machineMs = Date.now()
       state === 'returned' ? [] : { state: doubt?.isLasting ? 'unconfirmed' : state, amount, assets },
     ),
     failure: failed && {
-      cause: payoutCause(failed.failure),
+      cause: explainReturn(book, policy.person, failed),
       note: `not delivered: ${describeFailure(failed.reason || 'its order was returned')}`,
     },
     findHold: () => findHold(book, policy.person),

@@ -57,9 +57,9 @@ export function openPhase({ name, part, basket, reading }: Phase, workings: Work
   const title = ({ language }: Voice, isShort: boolean) =>
     [!isPeril && name, feed && nameIndex(feed, language, isShort)].filter(Boolean).join(' - ')
 
-  function heading(voice: Voice): string {
+  function heading(voice: Voice, isShort = isFinal): string {
     const period = voice.say('period', periodDates(voice.language, part.windowStartsAt, part.windowEndsAt))
-    return [title(voice, isFinal), period].filter(Boolean).join(', ')
+    return [title(voice, isShort), period].filter(Boolean).join(', ')
   }
 
   function valueText(voice: Voice): string {
@@ -103,7 +103,11 @@ function toOfferPhase(phase: Phase, workings: Workings, unitOf: UnitFinder): Off
             ...(lacksIndex && { lacksIndex }),
           }
         : null,
-    terms: { headings: inEachLanguage(heading), rule },
+    terms: {
+      headings: inEachLanguage(voice => heading(voice, false)),
+      ...(reading?.isFinal && { shortHeadings: inEachLanguage(voice => heading(voice)) }),
+      rule,
+    },
     words: inEachLanguage(words),
   }
 }

@@ -21,8 +21,9 @@ export function phaseSentences(voice: Voice, statement: Statement, isShown = (_:
     if (!phase || !isShown(phase)) return []
     const { trigger, measured } = phase.words[voice.language]
     const hasAmount = own && amount !== null && lines.length > 1
+    const terms = phase.terms && { ...phase.terms, headings: phase.terms.shortHeadings ?? phase.terms.headings }
     const sentences = [
-      phase.terms ? termsText(voice, phase.terms, own, MAX_PHONE_STEPS) : trigger,
+      terms ? termsText(voice, terms, own, MAX_PHONE_STEPS) : trigger,
       measured,
       hasAmount && voice.say('phaseAmount', { money: voice.money(amount, currency) }),
     ]

@@ -13,7 +13,7 @@ function fits(text: string): boolean {
   return length <= max
 }
 
-/** Breaks between lines, and within a line only if it fills a screen. */
+/** Breaks between lines, and within a line only if it fills a screen. A number with spaces stays whole. */
 export function paginate(whole: string, more: string): string[] {
   const footer = `\n${MORE} ${more}`
   const pages: string[] = []
@@ -21,7 +21,8 @@ export function paginate(whole: string, more: string): string[] {
   while (!fits(rest)) {
     let room = 1
     while (fits(rest.slice(0, room + 1) + footer)) room++
-    const end = [rest.lastIndexOf('\n', room), rest.lastIndexOf(' ', room)].find(at => at > 0) ?? room
+    const space = rest.replace(/(?<=\d) (?=\d)/g, '_').lastIndexOf(' ', room)
+    const end = [rest.lastIndexOf('\n', room), space].find(at => at > 0) ?? room
     pages.push(rest.slice(0, end) + footer)
     rest = rest.slice(end).trimStart()
   }
