@@ -173,6 +173,19 @@ describe('month-end', () => {
     expect(await documents('2027-04')).to.deep.equal(before)
   }
 
+  it('lists the debit of a payout that officers found unpaid, in the month that pays her again', async () => {
+    const payouts = [{ sale: book.sell(1, 2_000, '2027-02-01'), shillings: 800 }]
+    book.settle('2027-04-20', 40)
+    const [first = ''] = book.pay('2027-04-22', '125', payouts)
+    book.setTime('2027-05-02')
+    await close('2027-04')
+    hear(book.store, first, { said: 'found unpaid', source: 'officers 1', reason: '' })
+    book.pay('2027-05-10', '125', payouts)
+    book.setTime('2027-06-05')
+    const may = await preview('2027-05')
+    expect([named(may), may.business.owedAmount]).to.deep.equal([['unconfirmed-payout -800 unexplained'], 0n])
+  })
+
   it('books the rounding up of a last payout as a claim, so that nothing stays owed or due', async () => {
     const sale = book.sell(1, 200, '2027-02-01')
     book.settle('2027-04-20', 40)

@@ -24,7 +24,10 @@ function findDays({ store, nowMs }: AccountsDeps, id: string, state: PaymentStat
   if (state !== 'paid' && !isBack) return null
   const dayOf = (words: readonly Word[]) =>
     heard.flatMap(({ said, day }) => (words.includes(said) ? day.slice(0, 10) : [])).find(isDay)
-  return { paidDay: dayOf(PAID) ?? undatedDay, backDay: isBack ? (dayOf(BACK) ?? toDay(nowMs)) : null }
+  const paidDay = dayOf(PAID) ?? undatedDay
+  // What officers find unpaid was never paid. Today's date would put its reversal after the month that has its replacement.
+  const undatedBackDay = heard.some(({ said }) => said === 'found unpaid') ? paidDay : toDay(nowMs)
+  return { paidDay, backDay: isBack ? (dayOf(BACK) ?? undatedBackDay) : null }
 }
 
 function withReversal(postings: readonly Posting[], day: string | null): readonly Posting[] {

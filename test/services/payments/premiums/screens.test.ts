@@ -77,7 +77,7 @@ describe('the screens of a basic phone', () => {
   })
 
   it("drop the steps of a final index, which the schedule's heading keeps", () => {
-    const params = { expression: 'sum(min(rain, 30 mm))', unit: 'mm' }
+    const params = { expression: 'sum(min(rain, 30))', 'rain.quantity': 'rain', 'rain.unit': 'mm' }
     const part = {
       formula: formula('up', 0, [{ x: 90n, below: 0n, at: WAD, above: WAD }]),
       untrusted: { feed: { model: 'expression', modelVersion: '1.0.0', params, source: { options: {} } } },
