@@ -1,6 +1,8 @@
 import { skipTo } from '@nexus/lib/testing'
 import { expect } from 'chai'
+import type { Address } from 'viem'
 import { linesRootOf } from '../../../services/cover/src/runs/run.ts'
+import { listGroupOfficers } from '../../../services/governance/src/officers/duties.ts'
 import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
 import { planRecovery } from '../../../services/payments/src/payouts/late-orders.ts'
 import { listOrders, listPending } from '../../../services/payments/src/store/batches.ts'
@@ -75,5 +77,14 @@ describe('a line that is still open when the next phase is paid (long)', () => {
     await w.send(w.runs, 'giveBack', [run, linesRootOf(run), run.assets, 0n], w.terms.provider)
     await w.measure(w.maize, '0', 2)
     expect(await leftOut()).to.equal('')
+  })
+
+  it('keeps its officers in view for a recovery, after the manifest has named others', async () => {
+    const { initiator, approver, provider: other } = w.terms
+    const officers = { initiator: other, approver: other, provider: other }
+    const list = (formerProviders: Address[]) =>
+      listGroupOfficers({ ...w.network, manifest: { ...w.manifest, officers, formerProviders } })
+    expect(await list([w.client.account.address])).to.deep.equal([initiator, approver])
+    expect(await list([]), "another seller's groups").to.deep.equal([])
   })
 })

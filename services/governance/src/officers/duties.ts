@@ -5,6 +5,8 @@ import { addressField, hashField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
 import { unlessUnknown } from '@nexus/actions/unless-unknown'
+import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, concat, encodeFunctionData, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { approvalOf, approvalsAbi, safeAbi } from '../safe-abi.ts'
 import { say } from './messages.ts'
@@ -102,12 +104,29 @@ async function findOfSafe({ chain, account, readItem }: DutyContext, safe: Addre
   })
 }
 
+/** Lists the officers of each group that the network's bridge has sold. A sold cover keeps them when the manifest names others. */
+export async function listGroupOfficers({ client, manifest }: Readable): Promise<Address[]> {
+  const { payoutRuns: address, officers, formerProviders = [], deployedAtBlock } = manifest
+  if (!address || !officers) return []
+  const sellers = [officers.provider, ...formerProviders].map(one => getAddress(one))
+  const events = await readEvents(client, {
+    address,
+    abi: payoutRunsAbi,
+    fromBlock: BigInt(deployedAtBlock),
+    strict: true,
+  })
+  return events.flatMap(({ eventName, args }) =>
+    eventName === 'Enrolled' && sellers.includes(args.seller) ? [args.initiator, args.approver] : [],
+  )
+}
+
 /** The admin writes the manifest. So a Safe has this duty whether or not the manifest names it, and so has an owner with its ID. */
 async function findDuties(context: DutyContext): Promise<Duty[]> {
   const { initiator = [], approver = [] } = context.chain.manifest.officers ?? {}
   const [kind, safeOfId = ''] = context.wantedId?.split(':') ?? []
   const wanted = kind === cancel.name && isAddress(safeOfId) ? safeOfId : []
-  const safes = new Set([context.account, initiator, approver, wanted].flat().map(one => getAddress(one)))
+  const ofGroups = (await context.readItem('the officers of sold covers', () => listGroupOfficers(context.chain))) ?? []
+  const safes = new Set([context.account, initiator, approver, ofGroups, wanted].flat().map(one => getAddress(one)))
   const found = await Promise.all(
     [...safes].map(safe => context.readItem(`the recovery of ${safe}`, () => findOfSafe(context, safe))),
   )
