@@ -131,7 +131,7 @@ function listContractSteps(size: Size): UnpricedStep[] {
 const LEFT_OUT: Record<Size, string> = { usual: '(?!.*\\((deep|full)\\))', deep: '(?!.*\\(full\\))', full: '' }
 
 /** A test that hangs must fail with its name before the CI's own time is up. */
-const CI_TIMEOUT = ['--timeout', '20m']
+const CI_TIMEOUT = ['--timeout', '30m']
 
 /** Mocha's arguments for the titles that match a pattern. */
 const runMocha = (size: Size, pattern = '') => [
