@@ -105,9 +105,9 @@ describe('nexus with a named source', () => {
 
   it('calls the offer for one place after that place', async () => {
     const cover = ['--place', 'Niamey 13.5, 2.1', ...MARCH, '--pays', '992 mm: 0 %, 0 mm: 100 %']
-    await run('cover', 'new', 'one.json', '--template', 'rain-sum', ...from('nasa-power'), ...cover)
-    await sell('one.json')
-    expect(JSON.parse(readFileSync(join(cwd, 'pool-one.json'), 'utf8')).offers[0].document.place.name).to.equal(
+    await run('cover', 'new', 'niamey.json', '--template', 'rain-sum', ...from('nasa-power'), ...cover)
+    await sell('niamey.json')
+    expect(JSON.parse(readFileSync(join(cwd, 'pool-niamey.json'), 'utf8')).offers[0].document.place.name).to.equal(
       'Niamey',
     )
   })
