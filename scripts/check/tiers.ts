@@ -22,13 +22,7 @@ const QUICK_SECONDS = 6
 export const journeys = findTests('{deep,e2e,more,package,proofs}/**/*')
 
 /** The CI runs these whatever they cost. */
-const longInCi = findTests(
-  'e2e/{main-job,subgraph-directory,tour}',
-  'dapp/passkeys',
-  'more/lies/lies',
-  'package/install',
-  'services/cover/sale/sale',
-)
+const longInCi = findTests('e2e/{main-job,tour}', 'dapp/passkeys', 'package/install')
 
 /** `npm test` runs these whatever they cost. */
 const longInQuick = findTests(
