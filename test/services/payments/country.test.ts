@@ -23,7 +23,7 @@ describe('a country', () => {
     expect(readTemplate('pawapay:ZM')).to.include({ country: 'ZM', currency: 'ZMW' })
     expect(readTemplate('pawapay:CD:USD')).to.include({ country: 'CD', currency: 'USD' })
     expect(readTemplate('stellar:SN')).to.include({ country: 'SN', currency: 'USD' })
-    expect(() => readTemplate('pawapay:Senegal')).to.throw('as in pawapay:SN')
+    expect(() => readTemplate('pawapay:Senegal')).to.throw('as in NAME:SN')
   })
 })
 
