@@ -12,7 +12,7 @@ describe('packages as the npm package has them', () => {
     const { resolve } = createRequire(path.resolve('dist/package.json'))
     const files = globSync('{deploy,services}/**/*.ts', { exclude: ['**/node_modules', 'services/lib/src/browser'] })
     const imported = files.flatMap(file =>
-      [...readFileSync(file, 'utf8').matchAll(/^(?:import|export) (?!type\b)[^;'"]*'([@a-z][^:']*)'/gm)].map(
+      [...readFileSync(file, 'utf8').matchAll(/^(?:import|export) (?!type\b)(?:[^;'"]* from )?'([@a-z][^:']*)'/gm)].map(
         ([, specifier = '']) => specifier,
       ),
     )
