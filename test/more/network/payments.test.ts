@@ -400,15 +400,16 @@ describe('payments in the network file', () => {
     await run(`node restore trustee.json --trustee --dir ${kept('network')}`)
     root = kept('network')
     expect(listFolder(root).files.filter(name => !name.startsWith('site/stores/'))).to.have.members([
-      ...[
-        '.gitignore',
-        'network.json',
-        'network.lock.json',
-        'manifest.json',
-        'operators.json',
-        'partner/relayer/card.json',
-      ],
-      ...['node/node.json', 'home/payees.key', 'home/payees/book.json', 'home/payments/payments.db'],
+      '.gitignore',
+      'network.json',
+      'network.lock.json',
+      'manifest.json',
+      'operators.json',
+      'partner/relayer/card.json',
+      'node/node.json',
+      'home/payees.key',
+      'home/payees/book.json',
+      'home/payments/payments.db',
     ])
     // The successors bring their own access to the provider and the gateway.
     for (const name of ['pawapay.json', 'pawapay.token', 'gateway.json']) renameSync(path.join(insurer, name), at(name))
