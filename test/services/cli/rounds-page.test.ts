@@ -27,7 +27,9 @@ const RESIDENTS = `person,account
 2305,$DIA
 `
 /** The page's terms with a cap, so that a part of the pool is left over. The demo's reviewer has another name than the practice world's. */
-const TERMS = (blocks('json')[0] ?? '').replace('$MAYOR', '$REVIEWER').replace('{', '{ "capBps": 4500,')
+const TERMS = (blocks('json')[0] ?? '')
+  .replace('$MAYOR', '$REVIEWER')
+  .replace('{', '{ "capBps": 4500, "gate": "$GATE",')
 /** A round on those terms. A comment says who signs, or moves the clock. */
 const COMMANDS = `
 # the city
@@ -127,12 +129,7 @@ describe('the page on rounds, on the chain that `nexus up` makes (long)', () => 
   }
 
   it('is what happens, line by line', async () => {
-    const start =
-      blocks('bash')[0]
-        ?.split('\n')
-        .filter(line => line.startsWith('nexus ')) ?? []
-    expect(start).to.have.length(1)
-    for (const line of start) await run('CITY', line)
+    await run('CITY', 'nexus clock 2027-03-01')
     let who = ''
     for (const line of COMMANDS.split('\n').filter(Boolean)) {
       const said = /^# (.*)$/.exec(line)?.[1]

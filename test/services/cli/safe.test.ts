@@ -266,9 +266,9 @@ describe('rounds and rails without seats, by their pages (long)', () => {
     folder.write('terms.json', { ...folder.read('terms.json'), ...dates, capBps: 4_500 })
     await paste(openingAsSafe.replaceAll('5000', '1000'), ...readBlocks('rounds', 'Accept projects'))
     await folder.run('clock 2027-04-10')
-    await send('round give $ROUND 0="40 nxUSD" --attestation $ANA_ID', 1)
+    await send('round give $ROUND 0="40 nxUSD"', 1)
     // A single donor draws no match, so a second one gives too: the Safe, which can sign no permit.
-    const attestation = lastHex(await send('round attest $GATE $SAFE --person 1045', 4))
+    const attestation = lastHex(await send('round attest terms.json $SAFE --person 1045', 4))
     await send(`round give $ROUND 0="10 nxUSD" --attestation ${attestation} --safe $SAFE --unsigned gift.json`, 8)
     await sendBatch('gift.json')
     await folder.run('clock 2027-04-30')

@@ -2,20 +2,19 @@ import { amountText } from '@nexus/actions/asset'
 import { refundGift } from '@nexus/funding/actions/gifts'
 import type { Change } from '@nexus/funding/chain/changes'
 import type { GiftWish } from '@nexus/funding/chain/gift'
-import { personAt } from '@nexus/funding/chain/person'
 import { planRelay, type SignedBallot, signBallot, signNextBallot } from '@nexus/funding/chain/signed-ballot'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { prepareContribute } from '@nexus/lib/actions/contribute'
 import { getDonor } from '@nexus/lib/actions/get-donor'
-import { type Account, type Address, type Hex, zeroHash } from 'viem'
+import { type Account, type Hex, zeroHash } from 'viem'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { type Input, jsonOption, optional, optionalList, required, requiredList } from '../shared/fields.ts'
 import { requireAbsent, writeJson } from '../shared/files.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { manifestOf, type Network, openNetwork, reading } from '../shared/network.ts'
+import { manifestOf, openNetwork } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
@@ -36,7 +35,7 @@ import {
   tokensAt,
   toNamedCall,
 } from './chain.ts'
-import { EXAMPLE_ACCOUNT, EXAMPLE_HASH, EXAMPLE_ROUND, projectArgument, roundArgument, tokenField } from './fields.ts'
+import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument, tokenField } from './fields.ts'
 import { giftText, parseGifts } from './gifts.ts'
 
 const giftArguments = {
@@ -48,7 +47,11 @@ const giftArguments = {
 }
 const giftOptions = {
   token: optional('token', 'Token of amounts without a symbol, by symbol or number (default: the main token)'),
-  attestation: optional('uid', 'ID of the attestation that you are one person; needed once per round', parseHash),
+  attestation: optional(
+    'uid',
+    'ID of the attestation that you are one person (default: the one that is found for your account; offline, none)',
+    parseHash,
+  ),
 }
 
 const donationRows = (round: RoundTokens, gifts: readonly GiftWish[], changes: readonly Change[]): Row[] => [
@@ -59,25 +62,11 @@ const donationRows = (round: RoundTokens, gifts: readonly GiftWish[], changes: r
   ]),
 ]
 
-/** The SDK would look the attestation up. A command registers an account only when its user names one. */
-async function requireAttestationFlag(
-  network: Network,
-  round: RoundTokens,
-  account: Address,
-  attestation?: Hex,
-): Promise<void> {
-  if (attestation || (await reading(() => personAt(network, round, account))).isRegistered) return
-  throw inputError('no-attestation', `${account} is not registered in this round yet: add --attestation UID`, {
-    account,
-  })
-}
-
 async function planDonations(
   { network, account }: Deps,
   round: RoundTokens,
   { title, gifts, attestation }: { title: string; gifts: readonly GiftWish[]; attestation?: Hex | undefined },
 ): Promise<NamedPlan> {
-  await requireAttestationFlag(network, round, account.address, attestation)
   const { calls, changes, permitCount } = await prepareContribute(network.client, {
     manifest: network.manifest,
     account: isKeyless(account) ? account.address : account, // without a key there is no permit
@@ -96,8 +85,8 @@ async function planDonations(
 
 export const give = transaction({
   description:
-    'Donate to one or more projects, or change what you donate. You pay the difference, or get it back. Your first donation in a round needs --attestation.',
-  example: `${EXAMPLE_ROUND} 0="40 nxUSD" 1="10 nxUSD" --attestation ${EXAMPLE_HASH}`,
+    'Donate to one or more projects, or change what you donate. You pay the difference, or get it back. Before your first donation in a round, its attester must have confirmed that you are one person.',
+  example: `${EXAMPLE_ROUND} 0="40 nxUSD" 1="10 nxUSD"`,
   args: giftArguments,
   options: giftOptions,
   async plan({ round, gifts, token, attestation }, deps) {
@@ -173,7 +162,6 @@ async function signOnline(input: BallotInput, account: Account): Promise<SignedB
   const network = await openNetwork(input)
   const round = await tokensAt(network, input.round)
   const gifts = parseGifts(round, input.gifts, input.token)
-  await requireAttestationFlag(network, round, account.address, input.attestation)
   return signNextBallot(network, round, account, {
     gifts,
     payer: input.payer ?? account.address,

@@ -11,15 +11,16 @@ import { type ColumnNames, plainPerson, type Resident, readResidents } from '@ne
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
 import { deployContract } from '../shared/deploy.ts'
-import { flag, optional, required } from '../shared/fields.ts'
+import { type Field, flag, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { lastRun } from '../shared/last-run.ts'
+import { openNetwork } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { send } from '../shared/write.ts'
-import { contextOf, namedCalls, onRound, planStep } from './chain.ts'
+import { contextOf, namedCalls, onRound, planStep, tokensAt } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_HASH, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 
 const parseScore = (code: string) => (text: string, name: string) => {
@@ -27,7 +28,17 @@ const parseScore = (code: string) => (text: string, name: string) => {
   throw inputError(code, `invalid ${name} "${text}": expected a whole number`, { text })
 }
 
-const gateArgument = required('gate', 'Address of the identity check, from `nexus round gate`', parseAddress)
+const gateArgument = {
+  ...required('gate', 'Address of the identity check, or the name of a round that uses it', parseAddress),
+  naming: {
+    kinds: ['round'],
+    async follow(round, options) {
+      const { gate } = (await tokensAt(await openNetwork(options), round)).terms
+      process.stderr.write(`its identity check is ${gate}\n`)
+      return gate
+    },
+  },
+} satisfies Field
 
 export const gate = transaction({
   description:
@@ -104,7 +115,7 @@ async function parseResidents(
 
 export const attest = transaction({
   description:
-    'Attest that residents are persons: one by account and number in your register, or a table of them. Prints the attestation that each needs for donating. Only the attester of the identity check can. Running it again skips those who are attested.',
+    'Attest that residents are persons: one by account and number in your register, or a table of them. Prints the ID of each attestation. Only the attester of the identity check can. Running it again skips those who are attested.',
   example: `${EXAMPLE_ROUND} --list residents.csv`,
   args: { gate: gateArgument, account: optional('account', 'Address of the resident') },
   options: {
