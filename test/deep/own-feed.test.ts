@@ -1,5 +1,5 @@
 /** A developer follows docs/how-to/oracle.md with the installed package. The practice world's publisher plays her API. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { DAY } from '@nexus/kit/time'
 import { expect } from 'chai'
@@ -34,7 +34,6 @@ describe("a developer's own API", () => {
   function publish(): void {
     const days = Array.from({ length: 31 }, (_, n) => n + 1).filter(day => day !== MISSING_DAY)
     const data = days.map(day => ({ day: `2027-01-${`${day}`.padStart(2, '0')}`, parcels: parcelsOn(day) }))
-    mkdirSync(at('world/tables'), { recursive: true })
     writeFileSync(at('world/tables/parcels.json'), JSON.stringify({ data }))
   }
   async function expectValueOf(day: number): Promise<void> {
@@ -49,8 +48,7 @@ describe("a developer's own API", () => {
     expect(readSteps(PAGE).filter(({ kind }) => kind === 'type')).to.have.length(6)
     await reader().follow(`${PAGE}#Start a network`)
     publish()
-    const url = type('echo $TABLES/parcels.json')
-    await reader().follow(`${PAGE}#Add the feed`, text => text.replace('https://depot.example/parcels', url))
+    await reader().follow(`${PAGE}#Add the feed`)
     feed = getAddress(JSON.parse(reader().read('network.lock.json')).feeds.parcels.contract)
     const { bytecode } = JSON.parse(readFileSync('test/generated/artifacts/FeedConsumers.json', 'utf8'))
     const wallet = openWallet()
@@ -81,7 +79,7 @@ describe("a developer's own API", () => {
   })
 
   it('was measured by two observatories that never raced', () => {
-    expect(reader().read('node.log')).to.include('pack sealed').and.not.include('pack refused')
+    expect(reader().read('.node.log')).to.include('pack sealed').and.not.include('pack refused')
   })
 
   it('refuses an edited feed and a wrong feed file, and ends a feed that she removes', () => {
@@ -96,7 +94,7 @@ describe("a developer's own API", () => {
     writeFileSync(at('network.json'), JSON.stringify({ ...file, settings }))
     expect(reader().type('nexus deploy plan').stdout).to.match(/cannot use .*once\.json: .*model/)
     write({})
-    expect(type('nexus deploy apply --yes --key-env ADMIN_KEY')).to.include('stop measuring the feed parcels')
+    expect(type('nexus deploy apply --yes')).to.include('stop measuring the feed parcels')
     expect(reader().read(`node/${file.operators[0].name}/relayer.json`)).to.not.include('parcels')
   })
 })

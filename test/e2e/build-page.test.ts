@@ -87,10 +87,8 @@ describe('the walkthrough of docs/how-to/cover.md', () => {
       if (line.startsWith('. ')) Object.assign(env, accountsIn(path.join(folder, line.slice(2))))
       else if (who) env['NEXUS_KEY_ENV'] = `${who}_KEY`
       else if (added) appendFileSync(path.join(folder, to), `${added}\n`)
-      else if (line.startsWith('nexus pool audit')) {
-        const audit = await paid(1000, 1000)
-        env['TRANSACTION'] = /paid in (0x[0-9a-f]{64})/.exec(audit)?.[1]
-      } else answers.push(await type(line))
+      else if (line.startsWith('nexus pool audit')) expect(await paid(1000, 1000)).to.match(/paid in 0x[0-9a-f]{64}/)
+      else answers.push(await type(line))
       if (line.startsWith('nexus pool create')) env['POOL'] = poolIn(answers.at(-1))
       if (line.startsWith('nexus clock 2027-03-03')) await anchored('2027-03-02')
     }

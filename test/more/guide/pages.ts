@@ -26,7 +26,7 @@ export type Step =
   | { kind: 'type'; text: string; expected: string[] }
   /** "Press Ctrl-C in the station's terminal" */
   | { kind: 'stop'; text: string; program: string }
-  /** A block such as `json network.json payments.premiums`. */
+  /** A block such as `json network.json payments.premiums`. If the file does not exist, the block is all of it. */
   | { kind: 'edit'; text: string; file: string; place: string[] }
 
 const ACTION = new RegExp(

@@ -1,7 +1,7 @@
 /** A reader with bash and browsers. Her shell and her place in the guide are kept in the folder, so that a later run can go on. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readPath } from '@nexus/deploy/apply/overlay'
@@ -84,6 +84,9 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
   async function take(step: Step): Promise<void> {
     if (step.kind === 'browse') {
       await browsers.take(step)
+    } else if (step.kind === 'edit' && !existsSync(at(step.file))) {
+      mkdirSync(path.dirname(at(step.file)), { recursive: true })
+      writeFileSync(at(step.file), step.text)
     } else if (step.kind === 'edit') {
       const document = JSON.parse(read(step.file))
       const fields = JSON.parse(withPorts(`{${step.text.replace(/,$/, '')}}`))

@@ -53,6 +53,7 @@ export async function seatsOf(network: Network) {
       arbiters: arbiters.map(toAccreditedJson),
     },
     text: [
+      ...(safe ? [`The seats' Safe is ${safe}`] : []),
       ...seats.map(seatText),
       ...(arbiters.length > 0 ? [rows('Arbiters', arbiterRows), `${HOW_TO_REVOKE}.`] : []),
       ...(arbiters.some(({ issuer }) => issuer !== safe) ? [`${HOW_TO_CONFIRM}.`] : []),

@@ -14,10 +14,10 @@ const quote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`
 
 /** Replaces each "$NAME" in the files by that variable, if it is set. */
 const FILL = String.raw`fill() (
-  for file; do for name in $(grep -o '"[$][A-Z][A-Z0-9_]*"' "$file" | tr -d '"$' | sort -u); do
+  for file; do for name in $(grep -o '"[$][A-Z][A-Z0-9_]*["/]' "$file" | tr -d '"$/' | sort -u); do
     value=$(eval "printf %s \"\$$name\"" | sed 's/[&|\\]/\\&/g')
     if [ -z "$value" ]; then echo "$file: $name is not set" >&2
-    else text=$(sed "s|\"[$]$name\"|\"$value\"|g" "$file") && printf '%s\n' "$text" > "$file"; fi
+    else text=$(sed "s|\"[$]$name\([\"/]\)|\"$value\1|g" "$file") && printf '%s\n' "$text" > "$file"; fi
   done; done
 )`
 

@@ -139,10 +139,10 @@ describe('the practice world (long)', () => {
 
   it("fills an example's file from the shell, and names what is not set", async () => {
     const file = path.join(root, 'example.json')
-    writeFileSync(file, JSON.stringify({ $schema: 'x', all: ['$RIVER', '$RIVER_SITE', '$ODD', '$ODD'] }))
+    writeFileSync(file, JSON.stringify({ $schema: 'x', all: ['$RIVER', '$RIVER_SITE', '$ODD', '$ODD', '$ODD/x'] }))
     const { stderr } = await shell("ODD='a&b|c'; fill example.json")
     expect(stderr).to.equal('example.json: RIVER_SITE is not set\n')
-    const all = [`${world.urls.weather}/river`, '$RIVER_SITE', 'a&b|c', 'a&b|c']
+    const all = [`${world.urls.weather}/river`, '$RIVER_SITE', 'a&b|c', 'a&b|c', 'a&b|c/x']
     expect(JSON.parse(readFileSync(file, 'utf8'))).to.deep.equal({ $schema: 'x', all })
   })
 

@@ -142,7 +142,7 @@ describe('a lost server', () => {
       payments: { connection: 'pawapay.json' },
     }
     put(at('pawapay.json'), { tokenFile: 'pawapay.token' })
-    const needed = ['hook', 'people.csv', 'pawapay.token', 'node/secrets.env']
+    const needed = ['hook', 'people.csv', 'pawapay.token', 'node/secrets.env', 'names.jsonl']
     put(at('network.json'), named)
     for (const name of [...needed, 'admin']) put(at(name), name)
     const config = readNodeConfig(at('node')).backup ?? expect.fail()

@@ -1,0 +1,37 @@
+/**
+ * Types two of the manual's starts, with the installed package. The starts of rails and rounds are in services/cli/safe.test.ts,
+ * that of payouts in e2e/build-page.test.ts, and deep/own-feed.test.ts goes on from that of the oracle.
+ */
+import { expect } from 'chai'
+import { useReader } from '../more/guide/suite.ts'
+import { GIFT_ASSETS, readBalance } from '../more/guide/world.ts'
+
+const USD = 10n ** 6n
+
+describe('the page "Pass a decision"', () => {
+  const reader = useReader()
+  const PAGE = 'docs/how-to/decision.md'
+
+  it('pays its grant', async () => {
+    // The reader copies the Safe's address from the list of seats.
+    const copying = 'faucet $(nexus nvm seats | grep -m1 -Eo "0x\\w{40}")'
+    await reader().follow(PAGE, text => text.replace('faucet SAFE', copying))
+    expect((await readBalance(reader(), '$WELLS')) - GIFT_ASSETS).to.equal(250n * USD)
+  })
+})
+
+describe('the page "Stake, dispute and slash"', () => {
+  const reader = useReader()
+
+  it("rewards the disputer and the accuser, and starts a new committee, on the oracle's network", async () => {
+    await reader().follow('docs/how-to/oracle.md')
+    const { contract } = JSON.parse(reader().read('network.lock.json')).feeds.parcels
+    const { waiting } = JSON.parse(reader().type(`nexus feed show --address ${contract} --json`).stdout)
+    await reader().follow('docs/how-to/staking.md', text => text.replace('PACK=…', `PACK=${waiting.aepId}`))
+    expect((await readBalance(reader(), '$BEN')) - GIFT_ASSETS).to.equal(3n * 50n * USD)
+    const { status, stdout } = reader().type('nexus clock +3d --wait')
+    expect(status, stdout).to.equal(0)
+    expect(stdout).to.match(/recorded for 2027-01-11: 160/)
+    expect((await readBalance(reader(), '$ANA')) - GIFT_ASSETS).to.equal(150n * USD)
+  })
+})
