@@ -202,6 +202,7 @@ describe('the studio, on a network of nexus deploy', function () {
   it("an insurer drags the trigger over a rain file, and sees the command's figures", async () => {
     insurer = await visit('insurer', '#/')
     const { page, press, write, replace, reads, chooseFile, priced } = insurer
+    await press('#/offers')
     await press('#/studio')
     await press('task.cover')
     await reads('data.fetch')
