@@ -119,7 +119,7 @@ const oneCopyOfCoders = {
   resolveId: {
     filter: { id: /^ox\/(AbiParameters|Address|TypedData)$/ },
     handler: (_: string, importer: string | undefined) =>
-      importer?.endsWith('/cover/src/terms/terms.ts') ? here('src/coders.ts') : null,
+      /\/cover\/src\/terms\/(covers\/)?terms\.ts$/.test(importer ?? '') ? here('src/coders.ts') : null,
   },
 }
 

@@ -48,13 +48,13 @@ describe('the pages on a slow network, or without any', () => {
     expect(await loadedBytes(page)).to.be.at.most(270_000)
   })
 
-  it('load about 150 kB to show a payout from the chain, and about 270 kB with its picture and checks', async () => {
+  it('load about 150 kB to show a payout from the chain, and about 260 kB with its picture and checks', async () => {
     await newPage()
     await page.goto(`${site.url}/#/payout/${rain}`)
     await isChecked()
     await page.locator('.chart').waitFor()
     expect(await loadedBytes(page, PAYOUT)).to.be.within(50_000, 158_000)
-    expect(await loadedBytes(page)).to.be.at.most(270_000)
+    expect(await loadedBytes(page)).to.be.at.most(264_000)
     expect(await page.locator('.summary, [role=alert]').count(), 'the summary was right, and is gone').to.equal(0)
   })
 
