@@ -124,10 +124,18 @@ describe('the duties of holders, officers and providers (long)', () => {
       deadline: null,
       page: `#/cover/${coverId}`,
     })
+    expect((await dutiesOf(farmer))[0]?.row[0]).to.equal(
+      'Collect 100 nxUSD from the cover “Rain in the driest 10 days”',
+    )
     const before = await balance(farmer.address)
     await act(farmer, 'holder.collect')
     expect((await balance(farmer.address)) - before).to.equal(100n * USD)
     expect(await tasksOf(farmer)).to.deep.equal([])
+  })
+
+  it('name the pool whose capital a depositor can collect', async () => {
+    const [duty] = await dutiesOf(investor)
+    expect(duty?.row[0]).to.match(/^Collect [\d,.]+ nxUSD from the pool “Rain in the driest 10 days”$/)
   })
 
   it('tell the buyer of a list when the claims of its households end', async () => {

@@ -3,6 +3,7 @@
 import { assetAt, isListedAsset } from '@nexus/actions/asset'
 import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { amountValue } from '@nexus/actions/message'
+import { nameValue } from '@nexus/actions/names'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { readEvents } from '@nexus/runtime/events'
@@ -12,7 +13,7 @@ import { moneyOf } from '../distribution/read.ts'
 import { countWaiting } from '../facilities/invest.ts'
 import { describeFacility, facilitiesContract, hasFacilities, readHolding } from '../facilities/read.ts'
 import { readReceivedTokens } from '../pools/holdings.ts'
-import { coverPoolsOf, isCoverId, poolIdOf } from '../pools/read.ts'
+import { coverIdOf, coverPoolsOf, isCoverId, poolIdOf } from '../pools/read.ts'
 import { collectFromFacility, collectFromPool, payHouseholds, stopStandingOrder } from './declared.ts'
 import { say } from './messages.ts'
 
@@ -24,7 +25,11 @@ const pay: DutyKind = { name: 'holder.payHouseholds', role: 'holder', action: pa
 const sum = (amounts: readonly bigint[]) => amounts.reduce((total, assets) => total + assets, 0n)
 
 /** Anyone can give an account a cover in a false token, so only the manifest's tokens count. */
-async function findInPool({ chain, account }: DutyContext, poolId: Hex, ids: readonly Hex[]): Promise<Duty[]> {
+async function findInPool(
+  { chain, account, readItem }: DutyContext,
+  poolId: Hex,
+  ids: readonly Hex[],
+): Promise<Duty[]> {
   const pools = coverPoolsOf(chain.manifest)
   const amounts = await Promise.all(
     ids.map(id => chain.client.readContract({ ...pools, functionName: 'collectable', args: [BigInt(id), account] })),
@@ -33,12 +38,21 @@ async function findInPool({ chain, account }: DutyContext, poolId: Hex, ids: rea
   if (!only) return []
   const { asset } = await chain.client.readContract({ ...pools, functionName: 'poolOf', args: [BigInt(poolId)] })
   if (!isListedAsset(chain.manifest, asset)) return []
+  const amount = amountValue(sum(amounts), await assetAt(chain, asset))
+  const isOneCover = !another && isCoverId(BigInt(only))
+  // A pool goes by its first offer. Few accounts have this duty, so pages load the names only for them.
+  const name = await readItem(`the name of pool ${poolId}`, async () =>
+    (await import('./cover-name.ts')).readCoverName(chain, isOneCover ? only : coverIdOf(poolId, 0)),
+  )
   return [
     toDuty(collect, poolId, {
-      task: say('collectTask', { amount: amountValue(sum(amounts), await assetAt(chain, asset)) }),
+      task: say('collectTask', { amount }),
+      headline: isOneCover
+        ? say('collectOnCover', { amount, cover: nameValue(name, only) })
+        : say('collectOnPool', { amount, pool: nameValue(name, poolId) }),
       ifSilent: say('collectSilent'),
       deadline: null,
-      page: !another && isCoverId(BigInt(only)) ? `#/cover/${only}` : `#/pool/${poolId}`,
+      page: isOneCover ? `#/cover/${only}` : `#/pool/${poolId}`,
       input: { pool: poolId, owner: account },
     }),
   ]

@@ -16,6 +16,8 @@ export const say = defineMessages('holder', {
   collectPart: 'Pay {owner} a part of the {amount} that is due.',
   collected: 'The money is in the account.',
   collectTask: 'Collect {amount}',
+  collectOnCover: 'Collect {amount} from the cover {cover}',
+  collectOnPool: 'Collect {amount} from the pool {pool}',
   collectSilent: 'The money waits for you. Nobody else can take it.',
   notRolled: 'Your standing order would roll some of this into the next season. What you collect does not roll.',
   stopOrder: 'Withdraw the standing order',
