@@ -148,6 +148,10 @@ describe('the seats of the NVM', function () {
     for (const who of [seat(0), safe]) expect(await deadlines(who)).to.deep.equal([['vote', expiresAt]])
     expect(await deadlines(keeper)).to.deep.equal([])
 
+    await toGovernance()
+    const row = view.locator(`.row:has(a[href="#/decision/${grantId}"]):has(.vote-tally)`)
+    expect(await row.textContent(), 'the list says who is paid').to.include(north.address)
+    await row.getByRole('link').first().click()
     await press('Yes')
     await says('This text becomes public for ever.')
     await write('Your reason', 'Water comes first')
