@@ -11,12 +11,12 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { encodeFunctionData, type Hex, parseAbi } from 'viem'
-import { barriers, isTooWide } from './support/barriers.ts'
 import { market } from './support/market.ts'
 import { type CoverPools, deployCoverPools } from './support/pools.ts'
 import { type RecordedRun, startRecordedRun } from './support/recorded-run.ts'
 import { phone } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
+import { fitsPhone } from './support/slow-phone.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 const USD = 10n ** 6n
@@ -95,14 +95,16 @@ describe('the page on which people answer an AI agent', () => {
   it('says what a purchase does, and lets only the owner say yes, once', async () => {
     const link = linkTo(`0x${'a1'.repeat(32)}`, 400n * USD)
     await open(link, stranger.privateKey)
-    await says(`Insure 400 nxUSD for ${village.address}`)
+    await page.getByRole('heading', { name: 'Insure 400 nxUSD', exact: true }).waitFor()
+    const rows = (await page.locator('.rows > li').allInnerTexts()).map(text => text.replace(/\s+/g, ' ').trim())
+    expect(rows[0]).to.match(/^Your agent’s purse pays .* −20 nxUSD$/)
+    expect(rows[1]).to.equal(`${village.address} This account gets the payouts. up to 400 nxUSD`)
     await says('It costs 20 nxUSD. Your agent’s purse has 60 nxUSD.')
     await says(/^The seller is 0x/)
     await says('≤ magnitude 5.99: 0%')
     await says('≥ magnitude 6: 100%')
     expect(await page.getByText('your agent gains').count()).to.equal(0)
-    expect(await isTooWide(page)).to.equal(false)
-    expect(await barriers(page)).to.deep.equal([])
+    await fitsPhone(page, 'Answer')
     await press('Yes, buy it')
     await confirm()
     await says(`Only ${owner.address} can answer.`)
@@ -144,6 +146,7 @@ describe('the page on which people answer an AI agent', () => {
     await pools.rpc.client.waitForTransactionReceipt({ hash: await pools.rpc.walletOf(sponsor).sendTransaction(gas) })
     await open(`/propose/${Buffer.from(calls).toString('base64url')}`, seat.privateKey)
     await says('An AI agent prepared this decision.')
+    await fitsPhone(page, 'Propose it')
     await page.getByLabel('Why do you propose it?').fill('A feed is wrong')
     await press('Continue with Test Wallet')
     await says('You proposed it, and voted yes.')

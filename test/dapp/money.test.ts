@@ -9,6 +9,7 @@ import { market, PREMIUM } from './support/market.ts'
 import { confirmReview } from './support/review.ts'
 import { desktop, phone } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
+import { fitsPhone } from './support/slow-phone.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 describe('the pages about money', () => {
@@ -175,6 +176,7 @@ describe('the pages about money', () => {
     it('take money in, and give it back', async () => {
       await place.mint(depositor.address, 5_000_000_000n)
       await open(`/pool/${session.run.manifest.pools['season']}`, phone, depositor.privateKey)
+      await fitsPhone(page, 'Put money in')
       await page.getByRole('radio', { name: /Junior/ }).check()
       await page.getByRole('textbox').fill('5000')
       await says('You will put in 5,000 nxUSD')

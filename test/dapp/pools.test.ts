@@ -27,6 +27,7 @@ import { confirmReview, reviewOf } from './support/review.ts'
 import { phone } from './support/screens.ts'
 import { lookUp } from './support/search.ts'
 import { type Session, startSession } from './support/session.ts'
+import { fitsPhone } from './support/slow-phone.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 const USD = 10n ** 6n
@@ -355,6 +356,7 @@ describe('the pages of pools and their covers', () => {
     await page.getByRole('link', { name: 'Facility of 1 pool' }).click()
     // 100 junior and 25 senior earn 37.5, and lose 125 in one year of five. Senior gets 26.
     await says(/Expected return\s*11.5%.*Worst past year\s*.88.5%\s*2003/s)
+    await fitsPhone(page, 'Invest')
     await page.getByLabel('Amount').fill('1,000')
     await press('Continue with Test Wallet')
     await says('This layer takes only 900 nxUSD more.')
@@ -383,6 +385,7 @@ describe('the pages of pools and their covers', () => {
     await visit(facilityPage, depositor.privateKey)
     await press('Show it with Test Wallet')
     await says('100 nxUSD is ready.')
+    await fitsPhone(page, 'See my money')
     await press('Continue with Test Wallet')
     await says('100 nxUSD arrived in your account.')
   })

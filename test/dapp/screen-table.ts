@@ -1,6 +1,6 @@
 import type { RecordedRun } from './support/recorded-run.ts'
 
-/** These need a link or a chain that the demo does not make. Their own tests open them. */
+/** These need a link or a chain that the demo does not make. Their own tests open them, and call `fitsPhone`. */
 export const ELSEWHERE = ['agent', 'propose', 'cover', 'pool', 'facility', 'resident']
 
 export const SCREENS: Record<string, [address: (run: RecordedRun) => string, shows: string]> = {

@@ -17,6 +17,7 @@ import { encodeFunctionData, erc20Abi } from 'viem'
 import { market, PREMIUM } from './support/market.ts'
 import type { RecordedRun } from './support/recorded-run.ts'
 import { startLaterRun, startSession } from './support/session.ts'
+import { fitsPhone } from './support/slow-phone.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 const DAY = 86_400
@@ -91,6 +92,7 @@ describe('the page of a cover that has not begun', () => {
   const says = (text: string) => page.getByText(text).first().waitFor()
 
   it('lets its holder cancel it, and nobody else', async () => {
+    await fitsPhone(page, 'Cancel this cover')
     await page.getByRole('button', { name: 'Cancel this cover' }).click()
     await says('You get 9,600 nxUSD back, and the cover ends.')
     const cancel = page.getByRole('dialog').getByRole('button', { name: 'Continue with Test Wallet' })
@@ -101,6 +103,11 @@ describe('the page of a cover that has not begun', () => {
     await cancel.click()
     await says('The cover is cancelled. 9,600 nxUSD arrived in your account.')
     expect((await place.balanceOf(holder.address)) - before).to.equal((PREMIUM * 8n) / 10n)
+  })
+  it('leads to the payout of a cover that has paid', async () => {
+    await page.goto(`${run.url}/#/cover/${run.outcome.policies[0]?.policyId}`)
+    await says('was sent. This cover is closed.')
+    await fitsPhone(page, 'See how the payout came about')
   })
   it('leaves a pool whose season anybody can end once it is over', async () => {
     const pool = run.manifest.pools[SEASON_POOL] ?? '0x'

@@ -2,6 +2,7 @@ import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { parseLink } from '@nexus/governance/agents/link'
 import { Buffer } from '@nexus/lib/browser/buffer'
 import { bytesToHex } from 'viem'
+import { Page } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Purchase } from './purchase.tsx'
 import { readAgent } from './read.ts'
@@ -21,14 +22,16 @@ export function AgentPage({ code }: { code: string }) {
   })
   if (!data) return pending
   const { link, state } = data
+  const stop = { link, isStopped: state.isStopped, changed }
+  if (!link.asked || !state.asked)
+    return (
+      <Page title={say('agent.title')}>
+        <Stop {...stop} />
+      </Page>
+    )
   return (
-    <article>
-      {link.asked && state.asked ? (
-        <Purchase link={link} wanted={link.asked} state={state} asked={state.asked} changed={changed} />
-      ) : (
-        <h1>{say('agent.title')}</h1>
-      )}
-      <Stop link={link} isStopped={state.isStopped} changed={changed} />
-    </article>
+    <Purchase link={link} wanted={link.asked} state={state} asked={state.asked} changed={changed}>
+      <Stop {...stop} isMinor />
+    </Purchase>
   )
 }

@@ -1,6 +1,7 @@
 import { parseCalls } from '@nexus/governance/calls-file'
 import { needsCaution } from '@nexus/governance/effects/caution'
 import { readDraft } from '@nexus/governance/nvm/effects'
+import { useState } from 'react'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -11,8 +12,10 @@ import { proposeCalls } from '../decision/propose.ts'
 import { simulating } from '../decision/simulating.ts'
 import { titleOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
+import { Dock } from '../ui/dock.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
+import { Card, Page, Split } from '../ui/layout.tsx'
 import { fromLink } from '../ui/link.ts'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
@@ -33,6 +36,7 @@ export function ProposePage({ code }: { code: string }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`prepared ${code}`, () => readPrepared(suite, code))
   const named = useNamedCalls(data?.decoded ?? [])
+  const [isProposed, setProposed] = useState(false)
   if (!data) return <Pending error={error} retry={again} />
   const { calls, decoded, money, effects } = data
   async function plan(account: Address, typed: Typed) {
@@ -40,12 +44,9 @@ export function ProposePage({ code }: { code: string }) {
     if (!proposing) throw new Impossible(say('agent.no-seat'))
     return proposing
   }
-  return (
-    <article className={needsCaution({ calls: decoded, effects }) ? 'decision cautious' : 'decision'}>
-      <h1>{titleOf(railWords, named)}</h1>
-      <Changes calls={decoded} money={money} effects={effects} />
-      <p>{say('agent.decision')}</p>
-      <Exact calls={decoded} cited={[]} effects={effects} />
+  const form = (
+    <Card id="propose" title={say('agent.propose')}>
+      <p>{say('agent.votes-yes')}</p>
       <Sending
         name={`propose.${code.slice(0, 40)}`}
         plan={plan}
@@ -54,9 +55,26 @@ export function ProposePage({ code }: { code: string }) {
             {say('agent.proposed')} <a href={`#/decision/${decisionIn(logs)}`}>{say('agent.see-decision')}</a>
           </p>
         )}
+        done={() => setProposed(true)}
       >
         <Field label={say('agent.reason')} name="reason" required rows={3} />
       </Sending>
-    </article>
+    </Card>
+  )
+  return (
+    <Page
+      className={needsCaution({ calls: decoded, effects }) ? 'decision cautious' : 'decision'}
+      eyebrow={<a href="#/decisions">{railWords.say('board.title')}</a>}
+      title={titleOf(railWords, named)}
+      lead={!isProposed && say('agent.decision')}
+    >
+      <Split aside={form}>
+        <Card title={railWords.say('decision.if-passes')}>
+          <Changes calls={decoded} money={money} effects={effects} />
+          <Exact calls={decoded} cited={[]} effects={effects} />
+        </Card>
+      </Split>
+      {!isProposed && <Dock title={say('agent.draft')} action={say('agent.propose')} target="propose" />}
+    </Page>
   )
 }

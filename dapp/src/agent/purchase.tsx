@@ -1,16 +1,24 @@
 import { amountValue } from '@nexus/actions/message'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import { delegationTypedData, managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
 import type { AgentLink } from '@nexus/governance/agents/link'
 import { answerRight, yesCalls } from '@nexus/governance/agents/rights'
+import { Wallet as Purse } from 'lucide'
+import type { ReactNode } from 'react'
 import { type Address, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Findings, useFindings } from '../pools/findings.tsx'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { usePoolsWords } from '../pools/words.ts'
+import { Dock } from '../ui/dock.tsx'
 import type { Typed } from '../ui/form.tsx'
+import { Card, Page, Split } from '../ui/layout.tsx'
 import { Pending } from '../ui/pending.tsx'
+import { Change, Row, Rows } from '../ui/row.tsx'
+import { TimeLeft } from '../ui/time-left.tsx'
+import { Who } from '../ui/who.tsx'
 import { Action } from '../wallet/action.tsx'
 import { sentenceOf } from '../wallet/messages.ts'
 import { type Call, signTyped } from '../wallet/send.ts'
@@ -20,6 +28,7 @@ import * as formats from '../words/formats.ts'
 import type { AgentState, Asked } from './read.ts'
 import { Trigger } from './trigger.tsx'
 import { useAgentWords } from './words.ts'
+import '../decision/decision.css'
 
 interface PurchaseProps {
   link: AgentLink
@@ -27,10 +36,12 @@ interface PurchaseProps {
   state: AgentState
   asked: Asked
   changed: () => void
+  /** Stands below the answer. */
+  children: ReactNode
 }
 
 /** A purchase that the agent may not make: its owner says yes or no, once. */
-export function Purchase({ link: { mandate }, wanted, state, asked, changed }: PurchaseProps) {
+export function Purchase({ link: { mandate }, wanted, state, asked, changed, children }: PurchaseProps) {
   const { say, locale } = useAgentWords()
   const pools = usePoolsWords()
   const suite = useSuite()
@@ -60,7 +71,7 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
   const form = (answer: boolean) => (
     <Action
       button={say(answer ? 'agent.yes' : 'agent.no')}
-      isMain={answer}
+      isMain={answer && !doesAgentGain}
       text={say('agent.twice')}
       name={`agent.${answer}.${draft}`}
       preview={
@@ -74,32 +85,78 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
       result={say(answer ? 'agent.was-yes' : 'agent.was-no')}
     />
   )
+  const isOpen = isYes === null && !isStopped
+  const hasTime = pool.readAt < cover.saleEndsAt
+  const most = say('home.up-to', { amount: amount(payoutOf(coverAssets, cover.maxPayoutWad)) })
+  const answer = isOpen && (
+    <Card
+      id="answer"
+      title={say('agent.your-answer')}
+      side={hasTime && <TimeLeft until={cover.saleEndsAt} now={pool.readAt} />}
+    >
+      {findings ? <Findings findings={findings} /> : <Pending error={error} retry={again} />}
+      <p>{say('agent.silent', { time: formats.moment(locale, cover.saleEndsAt) })}</p>
+      <div className="actions">
+        {findings && form(true)}
+        {form(false)}
+      </div>
+    </Card>
+  )
   return (
-    <>
-      <h1>{say('agent.insure', { amount: amount(coverAssets), holder })}</h1>
+    <Page
+      eyebrow={say('agent.title')}
+      title={say('agent.insure-sum', { amount: amount(coverAssets) })}
+      lead={isOpen && say('agent.asks')}
+    >
+      {isYes !== null && (
+        <p role="status" className={`notice tone-${isYes ? 'good' : 'neutral'}`}>
+          {say(isYes ? 'agent.was-yes' : 'agent.was-no')}
+        </p>
+      )}
       {doesAgentGain && (
-        <p className="next">
+        <p role="note">
           <strong>{say('agent.gains')}</strong>
         </p>
       )}
-      <Trigger cover={cover} />
-      <p>{pool.seller ? say('agent.seller', { seller: pool.seller }) : pools.say('pool.no-seller')}</p>
-      <p>
-        <a href={`#/cover/${wanted.cover}`}>{say('agent.cover')}</a>
-      </p>
-      <p className="next">{say('agent.price', { price: amount(premium), balance: amount(balance) })}</p>
       <UnknownToken pool={pool} />
-      {isYes !== null && <p role="status">{say(isYes ? 'agent.was-yes' : 'agent.was-no')}</p>}
-      {isYes === null && !isStopped && (
-        <>
-          {findings ? <Findings findings={findings} /> : <Pending error={error} retry={again} />}
-          <p>{say('agent.asks')}</p>
-          <div className="actions">
-            {findings && form(true)}
-            {form(false)}
-          </div>
-        </>
+      <Split
+        aside={
+          <>
+            {answer}
+            {children}
+          </>
+        }
+      >
+        <Card title={say('agent.if-yes')} className="effects">
+          <Rows>
+            <Row
+              icon={Purse}
+              tone="bad"
+              title={say('agent.purse')}
+              detail={say('agent.price', { price: amount(premium), balance: amount(balance) })}
+            >
+              <Change isGain={false}>{amount(premium)}</Change>
+            </Row>
+            <Row title={<Who isFull address={holder} />} detail={say('agent.holder')}>
+              <span className="change tone-good">{most}</span>
+            </Row>
+          </Rows>
+        </Card>
+        <Card title={say('agent.when')} side={<a href={`#/cover/${wanted.cover}`}>{say('agent.cover')}</a>}>
+          <Trigger cover={cover} />
+          <p className="source">
+            {pool.seller ? say('agent.seller', { seller: pool.seller }) : pools.say('pool.no-seller')}
+          </p>
+        </Card>
+      </Split>
+      {isOpen && (
+        <Dock
+          title={amount(premium)}
+          detail={hasTime && say('time.left', { time: formats.duration(locale, cover.saleEndsAt - pool.readAt) })}
+          action={say('agent.answer')}
+          target="answer"
+        />
       )}
-    </>
+    </Page>
   )
 }

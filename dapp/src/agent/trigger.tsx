@@ -55,8 +55,9 @@ function Payouts({ part }: { part: PartDescription }) {
       <ul>
         {partsOf(formula).map(range => (
           <li key={`${range.from} ${range.to}`}>
-            <bdi dir="ltr">
-              {rangeText(range)}: {share(range.first)}
+            <bdi>{rangeText(range)}</bdi>:{' '}
+            <bdi dir="ltr" className="next">
+              {share(range.first)}
               {range.first !== range.last && ` → ${share(range.last)}`}
             </bdi>
           </li>

@@ -34,14 +34,22 @@ export const progressText = (
     end: formats.utcDay(locale, to - 1),
   })
 
+export const PartPicture = ({ part: { terms, formula, feed, reading } }: { part: Part }) => (
+  <Picture feed={feed} season={terms} formula={formula} aepId={reading?.aepId} />
+)
+
 /** The index, its value so far, and what that pays. */
 export function PartView({
-  part: { terms, formula, feed, reading },
+  part,
   shareWad,
+  hasPicture = true,
 }: {
   part: Part
   shareWad?: bigint | undefined
+  /** False where the page shows `PartPicture` in a place of its own. */
+  hasPicture?: boolean
 }) {
+  const { terms, formula, feed, reading } = part
   const words = useWords()
   const { say, locale } = words
   const value = useMeasured(reading?.isWhole ? reading.aepId : undefined, feed, reading?.value ?? 0n)
@@ -58,7 +66,7 @@ export function PartView({
       </h2>
       {reading && !reading.isWhole && <p>{progressText(words, terms, reading)}</p>}
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
-      <Picture feed={feed} season={terms} formula={formula} aepId={reading?.aepId} />
+      {hasPicture && <PartPicture part={part} />}
       <Scale
         feed={feed}
         formula={formula}

@@ -34,7 +34,7 @@ export function Deposit({ facility: { facility, asset, maxSeniorPercent }, chang
     })
   }
   return (
-    <Card title={money.say('pool.give')}>
+    <Card id="deposit" title={money.say('pool.give')}>
       <p>{money.say('pool.risk')}</p>
       <p>{say('dilution')}</p>
       <DepositForm

@@ -1,5 +1,6 @@
 import { type FacilityOutlook, type LayerOutlook, readOutlook } from '@nexus/cover/onchain/facilities/outlook'
 import { describeFacility } from '@nexus/cover/onchain/facilities/read'
+import { Umbrella } from 'lucide'
 import type { Address } from 'viem'
 import { BrakeNote } from '../pools/brake.tsx'
 import { ppmToWad, roundPercent } from '../pools/percent.ts'
@@ -7,9 +8,12 @@ import { PriceTest } from '../pools/price-test.tsx'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { usePoolsWords } from '../pools/words.ts'
 import { YearBars } from '../pools/year-bars.tsx'
+import { PoolName } from '../rail/names.tsx'
+import { Dock } from '../ui/dock.tsx'
 import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
+import { Row, Rows } from '../ui/row.tsx'
 import { Stats } from '../ui/stats.tsx'
 import { Who } from '../ui/who.tsx'
 import { Own } from '../wallet/choose-account.tsx'
@@ -23,14 +27,17 @@ import '../pools/pools.css'
 export function FacilityPage({ address }: { address: Address }) {
   const { say, locale } = useFacilityWords()
   const pools = usePoolsWords()
+  const money = useMoneyWords()
   const { data: facility, pending, again } = useLive(`facility ${address}`, suite => describeFacility(suite, address))
   const outlook = useLive(`outlook ${address}`, async suite =>
     readOutlook(suite, await describeFacility(suite, address)),
   )
   if (!facility) return pending
+  if (!outlook.data && !outlook.error) return outlook.pending // its figures stand at the top
   const { next, curator, brake } = facility
   const maturity = outlook.data?.maturity
   const isFunding = facility.state === 'funding'
+  const takesDeposits = isFunding && !brake && outlook.data !== undefined
   const hasSenior = facility.maxSeniorPercent > 0
   const amount = (assets: bigint) => formats.about(locale, assets, facility.asset)
   return (
@@ -54,13 +61,13 @@ export function FacilityPage({ address }: { address: Address }) {
           maturity && { label: pools.say('stat.back'), value: formats.day(locale, maturity.earliestAt) },
         ]}
       />
-      {maturity?.latestAt && (
-        <p className="source">{pools.say('dates.latest', { day: formats.day(locale, maturity.latestAt) })}</p>
+      {(maturity?.latestAt || hasSenior) && (
+        <p className="source">
+          {maturity?.latestAt && pools.say('dates.latest', { day: formats.day(locale, maturity.latestAt) })}{' '}
+          {hasSenior && say(facility.earnedCouponAssets === null ? 'coupon.whole' : 'coupon.earned')}
+        </p>
       )}
       <UnknownToken pool={facility} />
-      {hasSenior && (
-        <p className="source">{say(facility.earnedCouponAssets === null ? 'coupon.whole' : 'coupon.earned')}</p>
-      )}
       {next && brake?.until !== null && (
         <p role="note">
           {say('notice', {
@@ -73,8 +80,8 @@ export function FacilityPage({ address }: { address: Address }) {
       <Split
         aside={
           <>
-            {isFunding && !brake && outlook.data && <Deposit facility={facility} changed={again} />}
-            <Card title={say('mine')}>
+            {takesDeposits && <Deposit facility={facility} changed={again} />}
+            <Card id="mine" title={say('mine')}>
               <Own>{account => <Holding facility={facility} account={account} changed={again} />}</Own>
             </Card>
             <Card title={pools.say('stat.capital')}>
@@ -92,6 +99,21 @@ export function FacilityPage({ address }: { address: Address }) {
       >
         {outlook.data ? <Outlook outlook={outlook.data} isFunding={isFunding} /> : outlook.pending}
       </Split>
+      {takesDeposits ? (
+        <Dock
+          title={pools.say('stat.deposits')}
+          detail={formats.moment(locale, facility.closesAt)}
+          action={pools.say('pool.to-deposit')}
+          target="deposit"
+        />
+      ) : (
+        <Dock
+          title={say('returned')}
+          detail={amount(facility.returnedAssets)}
+          action={money.say('pool.to-mine')}
+          target="mine"
+        />
+      )}
     </Page>
   )
 }
@@ -113,19 +135,29 @@ function Outlook({ outlook, isFunding }: { outlook: FacilityOutlook; isFunding: 
           <LayerReturns key={`${layer.layer} ${layer.expectedReturnWad}`} layer={layer} />
         ))}
       </Card>
-      {outlook.pools.map(({ poolId, weightBps, seller, isUnderpriced, replay, paysDuringDispute }, n) => (
-        <Card key={poolId}>
-          <h2>
-            <a href={`#/pool/${poolId}`}>
-              {say('pool', { number: n + 1, part: formats.percent(locale, ppmToWad(weightBps * 100)) })}
-            </a>
-          </h2>
-          <Facts rows={[seller && [pools.say('document.seller'), <Who isFull key="seller" address={seller} />]]} />
-          {isUnderpriced && <p role="alert">{say('underpriced')}</p>}
-          <PriceTest replay={replay} />
-          {paysDuringDispute && <p role="note">{pools.say('pool.disputes')}</p>}
-        </Card>
-      ))}
+      <Card title={pools.say('nav.pools')}>
+        <Rows>
+          {outlook.pools.map(({ poolId, weightBps, seller, isUnderpriced, replay, paysDuringDispute }, n) => (
+            <Row
+              key={poolId}
+              icon={Umbrella}
+              href={`#/pool/${poolId}`}
+              title={say('pool', { number: n + 1, part: formats.percent(locale, ppmToWad(weightBps * 100)) })}
+              detail={
+                <div className="stack facility-pool">
+                  <p>
+                    <PoolName id={poolId} />
+                  </p>
+                  {seller && <Who isFull address={seller} detail={pools.say('document.seller')} />}
+                  {isUnderpriced && <p role="alert">{say('underpriced')}</p>}
+                  <PriceTest replay={replay} />
+                  {paysDuringDispute && <p role="note">{pools.say('pool.disputes')}</p>}
+                </div>
+              }
+            />
+          ))}
+        </Rows>
+      </Card>
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import type { Wallet } from '../wallet/send.ts'
 import { type Kept, useKept } from './kept.ts'
@@ -11,12 +11,15 @@ export interface PasskeyButtonProps {
   purpose: 'send' | 'own' | 'show'
   label?: string | undefined
   isMain?: boolean
+  isPinned?: boolean | undefined
+  beside?: ReactNode
   disabled?: boolean
   chosen(wallet: Wallet): void
 }
 
 /** Chooses the reader's passkey account. Who has none makes one here, and goes on. */
-export function PasskeyButton({ purpose, label, isMain = false, disabled = false, chosen }: PasskeyButtonProps) {
+export function PasskeyButton(props: PasskeyButtonProps) {
+  const { purpose, label, isMain = false, isPinned, beside, disabled = false, chosen } = props
   const { say } = usePasskeyWords()
   const suite = useSuite()
   const kept = useKept(suite)
@@ -25,7 +28,8 @@ export function PasskeyButton({ purpose, label, isMain = false, disabled = false
   if (!kept && isStarting) return <Start started={choose} />
   return (
     <>
-      <div className="actions">
+      <div className={isPinned ? 'actions pinned' : 'actions'}>
+        {beside}
         <button
           type="button"
           className={isMain ? 'main' : ''}

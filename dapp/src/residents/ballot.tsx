@@ -15,6 +15,7 @@ import { Impossible, Sending } from '../wallet/sending.tsx'
 import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { useResidentWords } from './words.ts'
+import '../ui/pinned.css'
 import './residents.css'
 
 interface Props {
@@ -31,7 +32,7 @@ export function RoundBallot({ credits, id }: Props) {
     return isFunded ? <Ballot credits={credits} id={id} /> : <p role="alert">{say('not-funded')}</p>
   }
   return (
-    <section>
+    <section className="resident-ballot">
       <h2>
         <bdi>{dataText(terms.metadataURI) || say('round')}</bdi>
       </h2>
@@ -78,6 +79,12 @@ function Ballot({ credits, id }: Props) {
         only="passkey"
         name={`ballot.${round}.${id}`}
         label={say('send')}
+        isPinned
+        beside={
+          <strong role="status">
+            <span key={left}>{say('left', { count: left })}</span>
+          </strong>
+        }
         plan={plan}
         isSameRequest={() => false}
         changed={again}
@@ -115,11 +122,8 @@ function Ballot({ credits, id }: Props) {
             })}
           </Rows>
         )}
-        <p className="credits-left" role="status">
-          <span key={left}>{say('left', { count: left })}</span>
-        </p>
       </Sending>
-      <p>{say('privacy')}</p>
+      <p className="source">{say('privacy')}</p>
     </>
   )
 }

@@ -18,7 +18,9 @@ export function Dock({ title, detail, action, target }: DockProps) {
     const next = card?.querySelector('input:checked') && card.querySelector<HTMLElement>('.main:enabled:not(dialog *)')
     if (next) return next.focus()
     card?.scrollIntoView()
-    card?.querySelector<HTMLElement>('input:enabled, button:enabled, a')?.focus({ preventScroll: true })
+    card
+      ?.querySelector<HTMLElement>('input:enabled, textarea:enabled, button:enabled, a')
+      ?.focus({ preventScroll: true })
   }
   return (
     <div className="dock">

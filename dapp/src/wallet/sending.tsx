@@ -36,8 +36,12 @@ export interface SendingProps extends SendingOptions, ReviewTexts {
   idle?: ReactNode
   /** Keeps the fields across a reload. A form with a longer text always does. */
   hasDraft?: boolean
-  /** Keeps the wallet's button in view on a phone. The page imports `pinned.css`. */
+  /** Keeps the main button in view on a phone. The page imports `pinned.css`. */
   isPinned?: boolean
+  /** Stands beside the passkey's button, and is pinned with it. */
+  beside?: ReactNode
+  /** The page has a main action already, so no button here looks like one. */
+  isMinor?: boolean
   /** The fields. No wallet is asked before they are right. */
   children?: ReactNode
 }
@@ -129,12 +133,12 @@ export function Sending(props: SendingProps) {
         )}
       </Suspense>
       {isChoosing && wallets.length > 0 && (
-        <div className={props.isPinned ? 'actions pinned' : 'actions'}>
+        <div className={props.isPinned && !isPasskeyFirst ? 'actions pinned' : 'actions'}>
           <WalletButtons
             wallets={wallets}
             label={wallet => (wallets.length === 1 && props.walletLabel) || say('send.with', { wallet })}
             chosen={chosen}
-            isMain={!isPasskeyFirst}
+            isMain={!isPasskeyFirst && !props.isMinor}
             disabled={stage.kind === 'asking'}
           />
           <small>{say('send.fee')}</small>
@@ -144,7 +148,9 @@ export function Sending(props: SendingProps) {
         <PasskeyChoice
           purpose={only === 'passkey' ? 'own' : 'send'}
           label={label}
-          isMain={isPasskeyFirst}
+          isMain={isPasskeyFirst && !props.isMinor}
+          isPinned={isPasskeyFirst && props.isPinned}
+          beside={props.beside}
           disabled={stage.kind === 'asking'}
           chosen={chosen}
         />

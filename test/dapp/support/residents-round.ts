@@ -17,6 +17,7 @@ import { eventually } from '../../support/process.ts'
 import { serveResidents } from './residents-city.ts'
 import { confirmReview } from './review.ts'
 import { sharedBrowser } from './session.ts'
+import { fitsPhone } from './slow-phone.ts'
 
 const DAY = 86_400
 const POOL = 100_000n * UNIT
@@ -193,9 +194,11 @@ export function describeResidentsRound(size: { residents: number; projects: numb
 
     it('vote on a phone with only the letter, and name somebody other than the clerk for recovery', async () => {
       ana = await town.newPhone(letterOf(0).link)
+      await fitsPhone(ana.page, CONTINUE)
       await ana.press(CONTINUE)
       await ana.press('Make my account')
       await ana.says('It protects ward 1.')
+      await fitsPhone(ana.page, VOTE)
       for (const project of [0, 0, 1]) await ana.press(`One credit more for Dyke ${project}`)
       await ana.says('Credits left: 7')
       await ana.isUsable('ballot')

@@ -15,7 +15,7 @@ import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, SEAT_NAMES, startGovernedSite } from '../../dapp/support/governed-site.ts'
 import { confirmReview, readReviews, reviewOf } from '../../dapp/support/review.ts'
 import { answerAsSafe, openSafe, serveFrame, type TestSafe } from '../../dapp/support/safe.ts'
-import { staysStill } from '../../dapp/support/stillness.ts'
+import { fitsPhone } from '../../dapp/support/slow-phone.ts'
 import { anchorCall } from '../../services/cli/anchor-report.ts'
 import { offerOperator } from '../../support/operator-cards.ts'
 
@@ -248,7 +248,7 @@ describe('a lie in the browser', function () {
     ])
     await shows(main().getByRole('button', { name: 'Uphold' }))
     await inspectPage(page, 'dispute')
-    await staysStill(page, 'To the ruling')
+    await fitsPhone(page, 'To the ruling')
     // The dispute began on 2 June and lasts four days. A slashing waits two, and somebody needs an hour to carry it out.
     const [left, lastVote] = await countdownOf('#ruling')
     expect(left).to.match(/^4[67] hours left$/)
@@ -309,7 +309,7 @@ describe('a lie in the browser', function () {
     )
     expect(await main().locator('.effects .change').allInnerTexts()).to.deep.equal(CHANGES)
     await inspectPage(page, 'ruling')
-    await staysStill(page, 'Vote')
+    await fitsPhone(page, 'Vote')
     await voteYes('Checked')
     for (const who of [seat(2), 'safe'] as const) {
       await arrive(who)

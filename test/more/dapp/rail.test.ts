@@ -11,7 +11,7 @@ import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/su
 import { reviewOf } from '../../dapp/support/review.ts'
 import { phone } from '../../dapp/support/screens.ts'
 import { lookUp } from '../../dapp/support/search.ts'
-import { staysStill } from '../../dapp/support/stillness.ts'
+import { fitsPhone } from '../../dapp/support/slow-phone.ts'
 import { eventually } from '../../support/process.ts'
 
 const HOUR = 3_600
@@ -312,7 +312,7 @@ describe('a rail in the browser', function () {
     await follow(/^Vote in rail .“River Town”.: .*250\.50/)
     await says('2 of 5 (40%)')
     await inspect('proposal')
-    await staysStill(page, 'Vote')
+    await fitsPhone(page, 'Vote')
     await carryOut()
     expect([await site.balance(supplier.address), await site.balance(rail.treasury)]).to.deep.equal([
       250_500_000n,
@@ -331,7 +331,7 @@ describe('a rail in the browser', function () {
       `✎ Amina, of the "market" ${newcomer.address} Members who delegate to it: 1. Their votes: 1 Rename`,
     ])
     await inspect('rail')
-    await staysStill(page, 'Make a proposal')
+    await fitsPhone(page, 'Make a proposal')
 
     await follow('Remove members')
     await (await shown(page.getByRole('checkbox', { name: /Lake Mutual/ }))).check()

@@ -3,9 +3,10 @@ import { NexusError } from '@nexus/kit/errors'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
 import { nextOf } from '../../cover/next.ts'
-import { PartView, progressText } from '../../cover/part.tsx'
+import { PartPicture, PartView, progressText } from '../../cover/part.tsx'
 import { indexValue } from '../../index/phrases.ts'
-import { Headline } from '../../ui/headline.tsx'
+import { Answer } from '../../ui/headline.tsx'
+import { Card, Grid } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { Loading } from '../../ui/loading.tsx'
 import { Share } from '../../ui/share.tsx'
@@ -58,34 +59,40 @@ function CoverView({ cover, changed }: { cover: Cover; changed: () => void }) {
   const { parts, now, payouts } = cover
   const [title, lead] = headline(words, cover)
   const next = nextOf(cover)
+  const actions = (
+    <>
+      {payouts.map((tx, n) => (
+        <a key={tx} className={n === payouts.length - 1 ? 'button main' : 'button'} href={`#/payout/${tx}`}>
+          {say('cover.see-payout')}
+        </a>
+      ))}
+      <Cancel cover={cover} changed={changed} />
+      <a className="button" href={`#/complaint/new?cover=${cover.policyId}`}>
+        {say('complaint.wrong')}
+      </a>
+      <Share title={`${title} ${lead}`} />
+    </>
+  )
   return (
-    <article className="payout">
-      <Headline title={title} lead={lead} />
+    <article className="page payout">
+      <Answer title={title} lead={lead} actions={actions} />
       {next && (
-        <p className="next">
+        <p className="notice tone-accent">
           {say(`next.${next.kind}`, { day: next.at === null ? '' : formats.day(locale, next.at) })}{' '}
           {next.kind === 'ends' && say('cover.days-left', { days: Math.ceil((next.at - now) / DAY_SECONDS) })}
         </p>
       )}
       {parts.map(part => (
-        <PartView key={`${part.terms.feedId}${part.terms.from}`} part={part} />
+        <Grid key={`${part.terms.feedId}${part.terms.from}`} columns={2}>
+          <Card>
+            <PartView part={part} hasPicture={false} />
+          </Card>
+          {/* It arrives late, so it comes last. */}
+          <Card>
+            <PartPicture part={part} />
+          </Card>
+        </Grid>
       ))}
-      {payouts.length > 0 && (
-        <nav className="links">
-          {payouts.map(tx => (
-            <a key={tx} href={`#/payout/${tx}`}>
-              {say('cover.see-payout')}
-            </a>
-          ))}
-        </nav>
-      )}
-      <div className="actions">
-        <a className="button" href={`#/complaint/new?cover=${cover.policyId}`}>
-          {say('complaint.wrong')}
-        </a>
-        <Share title={`${title} ${lead}`} />
-        <Cancel cover={cover} changed={changed} />
-      </div>
     </article>
   )
 }

@@ -1,6 +1,7 @@
 import { payOutCall } from '@nexus/cover/legacy/pool/calls'
 import type { PoolView } from '@nexus/cover/legacy/pool/read'
 import { useSuite } from '../../chain/suite.tsx'
+import { Card } from '../../ui/layout.tsx'
 import { sentenceOf } from '../../wallet/messages.ts'
 import { Sending } from '../../wallet/sending.tsx'
 import { sentBefore } from '../../wallet/sent.ts'
@@ -14,8 +15,7 @@ export function EndSeason({ pool, changed }: { pool: PoolView; changed: () => vo
   const isOver = pool.kind === 'seasons' && pool.phase !== 'open' && pool.now >= pool.paysOutAt
   if (!isOver && !sentBefore(suite, name)) return null // what was just sent stays, with its result
   return (
-    <section>
-      <h2>{say('pool.end')}</h2>
+    <Card title={say('pool.end')}>
       {isOver && <p>{say('pool.end-text')}</p>}
       <Sending
         name={name}
@@ -23,6 +23,6 @@ export function EndSeason({ pool, changed }: { pool: PoolView; changed: () => vo
         result={say('pool.ended')}
         changed={changed}
       />
-    </section>
+    </Card>
   )
 }

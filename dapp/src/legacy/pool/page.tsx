@@ -1,9 +1,11 @@
 import { viewPool } from '@nexus/cover/legacy/pool/read'
 import type { Address } from 'viem'
-import { Headline } from '../../ui/headline.tsx'
-import { Facts } from '../../ui/lists.tsx'
+import { Dock } from '../../ui/dock.tsx'
+import { Answer } from '../../ui/headline.tsx'
+import { Card, Split } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { Share } from '../../ui/share.tsx'
+import { Stats } from '../../ui/stats.tsx'
 import * as formats from '../../words/formats.ts'
 import { useMoneyWords } from '../../words/money/texts.ts'
 import { Deposit } from './deposit.tsx'
@@ -14,13 +16,23 @@ export function PoolPage({ address }: { address: Address }) {
   const { say, locale } = useMoneyWords()
   const { data: pool, again: changed, pending } = useLive(`pool ${address}`, suite => viewPool(suite, address))
   if (!pool) return pending
-  const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
+  const amount = (assets: bigint) => formats.about(locale, assets, pool.asset)
   const capital = pool.kind === 'queue' ? pool.totalAssets : pool.layers.senior.assets + pool.layers.junior.assets
+  const isOpen = pool.kind === 'queue' || pool.phase === 'open'
+  const mine = (
+    <Card id="mine" title={say('pool.mine')}>
+      <Mine pool={pool} changed={changed} />
+    </Card>
+  )
   return (
-    <article className="payout">
-      <Headline title={amount(capital)} lead={say('pool.capital', { pool: pool.name })} />
+    <article className="page payout">
+      <Answer
+        title={formats.amount(locale, capital, pool.asset)}
+        lead={say('pool.capital', { pool: pool.name })}
+        actions={<Share />}
+      />
       {pool.kind === 'seasons' && (
-        <p className="next">
+        <p className="notice tone-accent">
           {say(`pool.${pool.phase}`, {
             season: pool.season,
             day: formats.day(locale, { open: pool.startsAt, running: pool.endsAt, waiting: pool.endsAt }[pool.phase]),
@@ -28,23 +40,25 @@ export function PoolPage({ address }: { address: Address }) {
         </p>
       )}
       <EndSeason pool={pool} changed={changed} />
-      <Facts
-        isAmounts
-        rows={[
-          pool.kind === 'seasons' && [say('pool.senior'), amount(pool.layers.senior.assets)],
-          pool.kind === 'seasons' && [say('pool.junior'), amount(pool.layers.junior.assets)],
-          [say('pool.locked'), amount(pool.lockedAssets)],
-          [say('pool.free'), amount(pool.capacityAssets)],
-          [say('pool.leaving'), amount(pool.leavingAssets)],
+      <Stats
+        items={[
+          pool.kind === 'seasons' && { label: say('pool.senior'), value: amount(pool.layers.senior.assets) },
+          pool.kind === 'seasons' && { label: say('pool.junior'), value: amount(pool.layers.junior.assets) },
+          { label: say('pool.locked'), value: amount(pool.lockedAssets) },
+          { label: say('pool.free'), value: amount(pool.capacityAssets) },
+          { label: say('pool.leaving'), value: amount(pool.leavingAssets) },
         ]}
       />
-      <h2>{say('pool.give')}</h2>
-      <Deposit pool={pool} changed={changed} />
-      <h2>{say('pool.mine')}</h2>
-      <Mine pool={pool} changed={changed} />
-      <p className="actions">
-        <Share />
-      </p>
+      <Split aside={mine}>
+        <Card id="deposit" title={say('pool.give')}>
+          <Deposit pool={pool} changed={changed} />
+        </Card>
+      </Split>
+      <Dock
+        title={<bdi>{say('pool.link', { pool: pool.name })}</bdi>}
+        action={say(isOpen ? 'pool.give' : 'pool.to-mine')}
+        target={isOpen ? 'deposit' : 'mine'}
+      />
     </article>
   )
 }
