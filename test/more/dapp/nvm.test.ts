@@ -150,7 +150,7 @@ describe('the seats of the NVM', function () {
 
     await toGovernance()
     const row = view.locator(`.row:has(a[href="#/decision/${grantId}"]):has(.vote-tally)`)
-    expect(await row.textContent(), 'the list says who is paid').to.include(north.address)
+    await row.getByText(/Give North ward a grant of 2,500\snxUSD/).waitFor() // the list says who is paid
     await row.getByRole('link').first().click()
     await press('Yes')
     await says('This text becomes public for ever.')
