@@ -149,6 +149,22 @@ function findEdited({ file, hashes, fields, year }: Note, word: string, folder: 
   return Object.keys(hashes).find(name => existsSync(at(name)) && hashFile(at(name), fields) !== hashes[name])
 }
 
+/** @returns the newest thing of this kind that was made from the file, and whether the file is still the same */
+export function findMadeFrom(
+  file: string,
+  kind: NameKind,
+  manifest: Deployment,
+  folder = '.',
+): { id: string; isUnchanged: boolean } | undefined {
+  const isOfFile = (note: Note) => path.resolve(folder, note.file) === path.resolve(folder, file)
+  const made = readNotes(folder).filter(
+    note => note.kind === kind && note.network === identifyNetwork(manifest) && isOfFile(note),
+  )
+  const same = made.findLast(note => !findEdited(note, file, folder))
+  const found = same ?? made.at(-1)
+  return found && { id: found.id, isUnchanged: found === same }
+}
+
 export interface NameQuery {
   kinds: readonly NameKind[]
   /** Left out, the notes of every network count. */

@@ -195,7 +195,7 @@ describe('rounds and rails without seats, by their pages (long)', () => {
     await send('round fund $ROUND "400 nxUSD" --safe $SAFE --unsigned fund.json', 8)
     await sendBatch('fund.json')
     await send('round open terms.json --fund "900 nxUSD" --safe $SAFE --unsigned open.json', 8)
-    const other = lastHex(await send('round open terms.json --fund "7 nxUSD"', 0))
+    const other = lastHex(await send('round open terms.json --fund "7 nxUSD" --again', 0))
     expect(await failure(sendBatch('open.json'))).to.match(/revert/i)
     expect([await balance('$ROUND'), await balance(other)]).to.deep.equal([6_000n, 7n])
     names['OTHER'] = other
@@ -233,10 +233,12 @@ describe('rounds and rails without seats, by their pages (long)', () => {
     const open = (file: string) => send(`round open ${file} --fund "5 nxUSD"`, 0)
     const words = ['round', 'open', 'own.json', '--fund', '5 nxUSD']
     folder.write('own.json', terms)
+    rmSync(folder.at('names.jsonl')) // terms that have opened a round would need --again
     await interrupt(words, 0)
     expect(await failure(open('terms.json'))).to.include('unfinished-run')
     expect(await balance(lastHex(await open('own.json')))).to.equal(5n)
 
+    rmSync(folder.at('names.jsonl'))
     await interrupt(words, 0, 1)
     folder.write('own.json', { ...terms, capBps: 5_000 })
     expect(await failure(open('own.json')))
@@ -248,6 +250,9 @@ describe('rounds and rails without seats, by their pages (long)', () => {
   it('pays out a round that the admin opens, with the numbers of the page', async () => {
     rmSync(folder.at('names.jsonl'), { force: true }) // the page's reader has opened no other round from her terms
     await paste(readBlocks('rounds', 'Open the round')[1])
+    const before = await balance('$ADMIN')
+    expect(await failure(paste(readBlocks('rounds', 'Open the round')[1]))).to.include('already-opened')
+    expect(await balance('$ADMIN')).to.equal(before)
     for (const heading of ['Accept projects', 'Take donations', 'Pay out']) await follow('rounds', heading)
     expect([await balance('$WELLS'), await balance('$STORE'), await balance('$ROUND')]).to.deep.equal([
       4_048n,

@@ -9,7 +9,7 @@ import type { Rationale } from '@nexus/governance/nvm/rationale'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { inputError } from '@nexus/kit/errors'
 import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
-import { draftNotes } from '@nexus/runtime/own-names'
+import { draftNotes, findMadeFrom } from '@nexus/runtime/own-names'
 import { flag, type Input, optional, optionalList, renamed, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readJson } from '../shared/files.ts'
 import { type Network, reading } from '../shared/network.ts'
@@ -62,6 +62,11 @@ export const open = seatTransaction({
     const calls = await planCalls(deps.network, input, rationale)
     const plan = await planDecision(input, deps, keys, { ...rationale, calls })
     if (input.calls === undefined) return plan
+    const earlier = findMadeFrom(input.calls, 'decision', deps.network.manifest)
+    if (earlier?.isUnchanged && earlier.id !== plan.effects['decisionId'])
+      process.stderr.write(
+        `warning: ${input.calls} has opened the decision ${earlier.id} already. If both pass, its calls are made twice.\n`,
+      )
     const decision = { id: `${plan.effects['decisionId']}`, owner: `opened by seat ${input.seat}`, file: input.calls }
     return { ...plan, notes: draftNotes(deps.network.manifest, [{ kind: 'decision', ...decision }]) }
   },

@@ -2,14 +2,15 @@ import { type ActionPlan, planApprovalOf } from '@nexus/actions/action'
 import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import { hashReason } from '@nexus/actions/reasons'
 import { sendPlan, simulateCall } from '@nexus/actions/send-calls'
+import type { Manifest } from '@nexus/chain/manifest'
 import { cancelRound, endHold as endHoldAction, holdPayouts, prepareOpening } from '@nexus/funding/actions/powers'
 import { createFundingCalls, createVacancyCheck } from '@nexus/funding/chain/first-funding'
 import { type RoundTerms, tokensOf } from '@nexus/funding/chain/terms'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import { draftNotes } from '@nexus/runtime/own-names'
+import { draftNotes, findMadeFrom } from '@nexus/runtime/own-names'
 import { type Address, getAddress } from 'viem'
-import { optional, required } from '../shared/fields.ts'
+import { flag, optional, required } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { sentText, type TransactOptions } from '../shared/transact.ts'
@@ -30,11 +31,15 @@ export const open = transaction({
       'Terms of the round (JSON), described in docs/how-to/rounds.md; they cannot be changed later',
     ),
   },
-  options: { fund: optional('amount', 'Also pay this into the matching pool, such as "5000 USDC"') },
+  options: {
+    fund: optional('amount', 'Also pay this into the matching pool, such as "5000 USDC"'),
+    again: flag('Open and fund another round, although this file or Safe has opened one on the same terms'),
+  },
   sender: 'role',
   async plan(input, deps) {
     const { network } = deps
     const terms = await readTermsFile(network, input.terms)
+    if (!input.again && !input.safe) checkRepetition(input, network.manifest)
     const tokens = await Promise.all(tokensOf(terms).map(token => assetAt(network, token)))
     const plan: NamedPlan = {
       title: 'Open a round',
@@ -51,6 +56,22 @@ export const open = transaction({
     return input.fund === undefined ? plan : addFunding(deps, plan, terms, { ...input, fund: input.fund })
   },
 })
+
+/** A repeated command must not pay twice. Without `--fund`, earlier releases opened a second round, so that only warns. */
+function checkRepetition({ terms: file, fund }: { terms: string; fund?: string }, manifest: Manifest): void {
+  const earlier = findMadeFrom(file, 'round', manifest)
+  if (!earlier) return
+  const fact = `${file} has opened the round ${earlier.id} already`
+  if (earlier.isUnchanged && fund !== undefined)
+    throw inputError(
+      'already-opened',
+      `${fact}. To add money to it, run \`nexus round fund\`. To open and fund a second round, add --again`,
+      { round: earlier.id },
+    )
+  process.stderr.write(
+    `warning: ${fact}, and this opens another. If that one was a mistake, \`nexus round cancel\` frees its money.\n`,
+  )
+}
 
 /** The simulation's address is wrong if another round was opened in between. */
 function findOpened(sent: readonly SentCall[]): Address {

@@ -31,11 +31,11 @@ const DECIDE = `decide() (
   nexus clock +3d && nexus nvm execute --decision "$id" --yes
 )`
 
-/** `vote [FILE [MEMBER…]]` passes a rail's proposal, by default apply's newest, with the seats' consent if apply has written one. */
+/** `vote [FILE|ID [MEMBER…]]` passes a rail's proposal, by default apply's newest, with the seats' consent if apply has written one. */
 const VOTE = `vote() (
   [ $# -gt 0 ] || set -- "proposals/$(ls proposals | sort -n | tail -1)"
   file=$1; shift; [ $# -gt 0 ] || set -- MAYOR DEPUTY
-  [ -f "$file" ] || { echo "$file is no proposal: give the file that apply has printed" >&2; exit 2; }
+  [ -f "$file" ] || [ -z "$(echo "$file" | tr -d 0-9)" ] || { echo "$file is no proposal: give its file or its ID" >&2; exit 2; }
   nexus clock +2h || exit
   for member; do as "$member"; nexus rail vote "$file" for --yes || exit; done
   nexus rail queue "$file" --yes && nexus clock +25h || exit

@@ -1,5 +1,5 @@
+import { offerName } from '@nexus/cover/wording/offer-name'
 import { expect } from 'chai'
-import { offerName } from '../../../services/cli/src/shared/offer-name.ts'
 
 describe('the name of an offer', () => {
   it('tells the stages of a plan apart, and the places of a design', () => {
