@@ -18,6 +18,16 @@ describe('the page "Pass a decision"', () => {
     await reader().follow(PAGE, text => text.replace('faucet SAFE', copying))
     expect((await readBalance(reader(), '$WELLS')) - GIFT_ASSETS).to.equal(250n * USD)
   })
+
+  it('warns that a corrected decision leaves the wrong one open', () => {
+    function openWith(amount: number): string {
+      reader().type(`sed -i -E 's/"[0-9]+"/"${amount}000000"/' grant.json`)
+      return reader().type('as SEAT0; nexus nvm open --seat 0 --calls grant.json --reason "A pump" --yes').stdout
+    }
+    const wrong = openWith(7_500)
+    expect(wrong).to.not.include('stays open')
+    expect(openWith(750)).to.include(`the decision ${/decision: (0x\w+)/.exec(wrong)?.[1]}, which stays open`)
+  })
 })
 
 describe('the page "Stake, dispute and slash"', () => {
@@ -31,7 +41,7 @@ describe('the page "Stake, dispute and slash"', () => {
     expect((await readBalance(reader(), '$BEN')) - GIFT_ASSETS).to.equal(3n * 50n * USD)
     const { status, stdout } = reader().type('nexus clock +3d --wait')
     expect(status, stdout).to.equal(0)
-    expect(stdout).to.match(/recorded for 2027-01-11: 160/)
+    expect(stdout).to.include('recorded for 2027-01-11: 160')
     expect((await readBalance(reader(), '$ANA')) - GIFT_ASSETS).to.equal(150n * USD)
   })
 })

@@ -86,14 +86,15 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Citation_Void: aepId => `Evidence pack ${aepId}, which the proposal cites, is void. The proposal cannot be executed.`,
   Effects_Differ: () =>
     'The calls would now change other things than the proposal committed to. Simulate them again with `nexus rail simulate` and make a new proposal.',
-  GovernorAlreadyCastVote: voter => `Account ${voter} has already voted on this proposal.`,
+  GovernorAlreadyCastVote: voter =>
+    `Account ${voter} has already voted on this proposal, or had no vote when its voting began.`,
   GovernorInsufficientProposerVotes: (proposer, votes, threshold) =>
     `Account ${proposer} has ${votes} votes and needs ${threshold} to propose.`,
   GovernorUnableToCancel: (_, account) =>
     `Account ${account} cannot cancel this proposal: only its proposer and the guardian can, or anyone if evidence that it cites is void.`,
   GovernorUnexpectedProposalState: (_, state, allowed) =>
     // Only a new proposal allows no state.
-    `${Number(allowed) === 0 ? 'This was already proposed, and' : 'This is not possible while'} the proposal is ${nameIn(proposalStates, state)}. \`nexus rail show\` lists what it is waiting for.`,
+    `${Number(allowed) === 0 ? 'This was already proposed, and' : 'This is not possible while'} the proposal is ${nameIn(proposalStates, state)}. \`nexus rail show\` lists what it is waiting for.${Number(allowed) === 0 ? ' To propose the same once more, give it another description.' : ''}`,
   Membership_LastMember: account =>
     `Account ${account} is the last member of the rail and cannot leave. Admit another member first.`,
   Rails_OwnReplacement: () =>

@@ -195,10 +195,14 @@ export function resolveName(word: string, { kinds, manifest, folder = '.' }: Nam
   const fitting = isOneName ? named.filter(note => !findEdited(note, word, folder)) : named
   const [only, second] = fitting
   if (second)
-    throw refuse('ambiguous-name', `"${word}" fits more than one ${what}. Give a whole name or an ID`, fitting)
+    throw refuse(
+      'ambiguous-name',
+      `"${word}" fits more than one ${what}. Give ${isOneName ? 'its' : 'a whole name or an'} ID`,
+      fitting,
+    )
   if (only) return only
   const [edited] = named.flatMap(note => findEdited(note, word, folder) ?? [])
-  const advice = 'Run the command that made it again, such as `nexus pool create` or `nexus rail apply`, or give the ID'
+  const advice = 'Undo the edit, or give the ID'
   throw refuse('outdated-name', `${edited} has changed since "${word}" was made from it. ${advice}`, named)
 }
 

@@ -310,4 +310,17 @@ describe('rounds and rails without seats, by their pages (long)', () => {
       .to.include('4000 nxUSD every 365 days')
       .and.include(': 1 vote, member since')
   })
+
+  it('warns that a corrected proposal leaves the wrong one open (deep)', async () => {
+    async function propose(amount: string): Promise<string> {
+      const words = ['rail', 'spend', '--to', fill('$PUMPS'), '--amount', amount, '--description', 'A new pump']
+      const env = { ...folder.env, KEY: keyAt(1) }
+      return (await nexus([...words, '--out', 'pump.json', '--yes'], { cwd: folder.at('.'), env })).stderr
+    }
+    const afterExecuted = await propose('1.500 nxUSD')
+    expect(afterExecuted).to.include('"1.500 nxUSD" is read as 1.5 nxUSD').and.not.include('stays open')
+    const { proposalId } = folder.read('pump.json')
+    expect(await propose('1500 nxUSD')).to.include(`nexus rail cancel ${proposalId}`)
+    await send(`rail cancel ${proposalId}`, 1)
+  })
 })

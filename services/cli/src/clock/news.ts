@@ -7,14 +7,13 @@ import { findLevelSide } from '@nexus/cover/sheet/feed-words'
 import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { offerName } from '@nexus/cover/wording/offer-name'
-import { unitOfFeed } from '@nexus/evidence/packs/units'
-import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unpackHeader } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { History, WorldEvent } from '@nexus/practice/world/time/history'
 import type { Hex } from 'viem'
 import type { Network } from '../shared/network.ts'
+import { valueText } from '../shared/value-text.ts'
 import { nameAccount } from './duties.ts'
 
 const BASIS_POINT_WAD = 10n ** 14n
@@ -23,8 +22,6 @@ const lastDay = (to: number) => formatUtcSeconds(to - 1).slice(0, 10)
 const short = (id: string) => `${id.slice(0, 10)}…`
 /** Rounded half up to a hundredth of a percent. */
 const percentText = (wad: bigint) => percentOf(((wad + BASIS_POINT_WAD / 2n) / BASIS_POINT_WAD) * BASIS_POINT_WAD)
-const valueText = (value: bigint, decimals: number, feed: FeedSpec | undefined) =>
-  [unscaleDecimal(value, decimals), feed && unitOfFeed(feed)].filter(Boolean).join(' ')
 
 /** A term sheet's reading stops where its payout is level, so 950 cases can be anchored as 800. */
 function readingText(value: bigint, formula: Formula, feed: FeedSpec | undefined): string {

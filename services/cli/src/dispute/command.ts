@@ -11,6 +11,7 @@ import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
+import { withMeasured } from '../shared/value-text.ts'
 import { hearingSteps } from './hearing.ts'
 import { planCommitteeHold, planHold, planOpen } from './open.ts'
 import { disputedPackArgument, EXAMPLE_PACK, packArgument } from './options.ts'
@@ -30,7 +31,7 @@ const show = query({
     const objection = dispute.wasDisputed ? await readObjection(network, aepId) : undefined
     const payout = dispute.state === 'disputed' ? await readSignedPayout(network, aepId) : undefined
     return {
-      ...dispute,
+      ...(await withMeasured(network, dispute)),
       ...(payout && { payout: messageText(payout) }),
       ...(objection && { untrustedObjection: objection }),
       ...(quote && { hearable: { until: quote.possibleUntil } }),

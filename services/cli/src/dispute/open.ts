@@ -4,16 +4,17 @@ import { prepareDispute, prepareHold } from '@nexus/governance/disputes/open'
 import type { Hex } from 'viem'
 import { reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
+import { withMeasured } from '../shared/value-text.ts'
 import type { Deps, Plan } from '../shared/write.ts'
-import { costText } from './words.ts'
+import { costText, valueRow } from './words.ts'
 
 /** @throws NexusError `no-such-evidence`, `not-disputable`, `not-held` */
 export async function planOpen(deps: Deps, aepId: Hex, reasonHash: Hex): Promise<Plan> {
   const { calls, dispute } = await prepareDispute(deps, aepId, reasonHash)
-  const { state, finalAt, value, from, to, cost } = dispute
+  const { state, finalAt, from, to, cost } = dispute
   const text = rows('Dispute evidence', [
     ['pack', aepId],
-    ['value', `${value}, scaled by the decimals of the feed`],
+    valueRow(await withMeasured(deps.network, dispute)),
     ['window', `${from} to ${to}`],
     ['bond', costText(dispute)],
     ['effect', 'payouts wait for a ruling, or until the time for one is over, unless their pool pays during a dispute'],

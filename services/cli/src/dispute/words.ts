@@ -25,11 +25,18 @@ export const costText = ({ cost }: DisputeView): string =>
     ? `${amountText(cost.bondAssets, cost.asset)}, returned if the evidence is ruled void or proved false`
     : 'nothing, but only holders of the role DISPUTER can dispute without a bond'
 
-export function disputeRows(found: DisputeView): Row[] {
-  const { feedId, value, from, to, state, finalAt, canBeDisputed, disputer, cost, holdAssets } = found
+type Measured = DisputeView & { measured?: string }
+
+export const valueRow = ({ value, measured }: Measured): Row => [
+  'value',
+  measured === undefined ? `${value}, scaled by the decimals of the feed` : printable(measured),
+]
+
+export function disputeRows(found: Measured): Row[] {
+  const { feedId, from, to, state, finalAt, canBeDisputed, disputer, cost, holdAssets } = found
   return [
     ['feed', feedId],
-    ['value', `${value}, scaled by the decimals of the feed`],
+    valueRow(found),
     ['window', `${from} to ${to}`],
     ['state', stateText(found)],
     ...(canBeDisputed ? ([['dispute by', finalAt] as const, ['costs', costText(found)] as const] satisfies Row[]) : []),

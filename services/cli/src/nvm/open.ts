@@ -3,6 +3,7 @@ import { requireFilledIn } from '@nexus/governance/assessment-form'
 import type { Call } from '@nexus/governance/call'
 import { parseCalls, unwrapExport } from '@nexus/governance/calls-file'
 import { contractsOf, governanceOf } from '@nexus/governance/contracts'
+import { readDecision } from '@nexus/governance/decisions'
 import { planDecisionAction } from '@nexus/governance/nvm/actions'
 import type { OpeningPlan } from '@nexus/governance/nvm/open'
 import type { Rationale } from '@nexus/governance/nvm/rationale'
@@ -14,6 +15,7 @@ import { flag, type Input, optional, optionalList, renamed, required, withDefaul
 import { readBytes, readJson } from '../shared/files.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
+import { parseHash } from '../shared/release.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { isExport } from '../shared/unsigned.ts'
 import type { Deps, Plan } from '../shared/write.ts'
@@ -62,15 +64,22 @@ export const open = seatTransaction({
     const calls = await planCalls(deps.network, input, rationale)
     const plan = await planDecision(input, deps, keys, { ...rationale, calls })
     if (input.calls === undefined) return plan
-    const earlier = findMadeFrom(input.calls, 'decision', deps.network.manifest)
-    if (earlier?.isUnchanged && earlier.id !== plan.effects['decisionId'])
-      process.stderr.write(
-        `warning: ${input.calls} has opened the decision ${earlier.id} already. If both pass, its calls are made twice.\n`,
-      )
+    await warnIfCorrected(deps.network, input.calls)
     const decision = { id: `${plan.effects['decisionId']}`, owner: `opened by seat ${input.seat}`, file: input.calls }
     return { ...plan, notes: draftNotes(deps.network.manifest, [{ kind: 'decision', ...decision }]) }
   },
 })
+
+/** A corrected decision does not withdraw the wrong one. The plan itself warns of one that does the same. */
+async function warnIfCorrected(network: Network, file: string): Promise<void> {
+  const earlier = findMadeFrom(file, 'decision', network.manifest)
+  if (!earlier || earlier.isUnchanged) return
+  const { id, state } = await reading(() => readDecision(network, parseHash(earlier.id, 'decision')))
+  if (['open', 'passed', 'ready'].includes(state))
+    process.stderr.write(
+      `warning: before it was edited, ${file} opened the decision ${id}, which stays open. If that was a mistake, ask the seats to veto it.\n`,
+    )
+}
 
 /** Plans the opening of a decision by a seat, whatever key it has. */
 export async function planDecision(

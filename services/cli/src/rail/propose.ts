@@ -27,19 +27,22 @@ import { exportOptions, isExport } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { byAnyone, byMember, CALLS, hinted, railIn, railOptions, textOf } from './options.ts'
 import { showProposing } from './plans.ts'
+import { warnIfReplacing } from './replaced.ts'
 import { rawCalls } from './text.ts'
 
 const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
 
 /** Saves the proposal before it is sent, so that the same one can be sent again if the transaction is lost. */
 export async function planAndSave(
-  { network: { client, manifest }, account }: Deps,
+  { network, account }: Deps,
   draft: Omit<ProposeToRailParameters, 'manifest'>,
   out: string | undefined,
 ): Promise<Plan> {
+  const { client, manifest } = network
   const prepared = await hinted(() => prepareProposeToRail(client, { ...draft, manifest, account }))
   const plan = showProposing(prepared, nameConsenter(manifest))
   const file = out ?? `proposal-${prepared.proposalId}.json`
+  await warnIfReplacing(network, file, prepared.proposalId)
   return {
     ...plan,
     effects: { ...plan.effects, file },

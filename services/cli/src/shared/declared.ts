@@ -19,7 +19,7 @@ const NAMED_FIELDS = ['rail', 'pool', 'facility', 'round', 'register', 'decision
 
 function toCommandField(name: string, field: ActionField): Field {
   const notes = [field.hint && messageText(field.hint), field.type === 'reason' && 'It becomes public for ever.']
-  const help = [messageText(field.label), notes.filter(Boolean).join(' ')].filter(Boolean).join('. ')
+  const help = [messageText(field.label), notes.filter(Boolean).join(' ')].filter(Boolean).join('. ').replace('?.', '?')
   if (field.type === 'flag') return flag(help)
   if (field.type === 'addresses') return (field.isOptional ? optionalList : requiredList)('address', help)
   const parse = field.type === 'choice' ? oneOf(Object.keys(field.choices)) : undefined

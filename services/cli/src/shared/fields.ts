@@ -106,7 +106,7 @@ export const renamed = <T>(usualKey: string, released: Field<T>): Field<T> => ({
 /** Lets a field also take a name from the user's folder. Its parser and its command get the ID. */
 export const orName = <T>(field: Field<T>, ...kinds: NameKind[]): Field<T> => ({
   ...field,
-  help: field.help && `${field.help}. A name from this folder works too`,
+  help: field.help && `${field.help.replace(/\.$/, '')}. A name from this folder works too`,
   naming: { kinds },
 })
 

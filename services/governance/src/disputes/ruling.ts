@@ -26,7 +26,11 @@ export async function prepareRuling(
   const dispute = await viewDispute(chain, aepId)
   const { state, decidedBy, hearing } = dispute
   if (state !== 'disputed')
-    throw inputError('not-disputed', `evidence pack ${aepId} is not in dispute: it is ${state}`, { aepId, state })
+    throw inputError(
+      'not-disputed',
+      `evidence pack ${aepId} is not in dispute: it is ${state}${state === 'void' ? ' already. You can still declare a fault of its signers, as a ruling of its own' : ''}`,
+      { aepId, state },
+    )
   if (dispute.isStillHeld)
     throw inputError('not-disputed', `evidence pack ${aepId} is upheld already, and held until ${dispute.finalAt}`, {
       aepId,
