@@ -120,6 +120,21 @@ describe('pricing with the SDK', () => {
     expect((await errorFrom(backtestCover(cover))).code).to.equal('missing-file')
   })
 
+  it('prices an offer without its fallback by the days that the station has', async () => {
+    // In 2002, 40 mm fell on one day, and the other is missing. A fallback is taken to bring the mean, 40 mm, and the terms the wettest day.
+    const fallback = { source: 'satellite', when: 'more than 1 days missing' }
+    const cover = { design: { ...design, fallback, pays: '120 mm: 0 %, 20 mm: 100 %' }, year: 2027 }
+    async function findPayout(withoutFallback: boolean) {
+      const { basis } = await createOffers({
+        ...cover,
+        history: history.replace('2002-03-02,0\n', ''),
+        withoutFallback,
+      })
+      return basis[0]?.years.find(({ year }) => year === 2002)?.payoutWad
+    }
+    expect([await findPayout(false), await findPayout(true)]).to.deep.equal([4n * 10n ** 17n, 0n])
+  })
+
   it('adds up a portfolio, in which one bad station stops no other', async () => {
     const { places, portfolio } = await backtestPortfolio({ design, history: stations, retain: '250 USD' })
     expect(places.map(one => [one.place, 'problem' in one ? null : one.expectedLoss.amount])).to.deep.equal([

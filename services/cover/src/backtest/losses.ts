@@ -21,7 +21,8 @@ export interface Losses {
 }
 
 /** A name alone or with something in brackets: a header is tried with each separator, and a tab counts as a blank in a name. */
-const YEAR_COLUMN = /^(?:bad )?(?:year|season|harvest)s?(?: ?\([^,;|]*\)| of [^,;|]*)?$/
+const YEAR_COLUMN =
+  /^(?:bad )?(?:year|season|harvest|ann[ée]e|saison|campagne|a[ñn]o|temporada|mwaka|msimu)s?(?: ?\([^,;|]*\)| of [^,;|]*)?$/
 const LOSS_COLUMN = /\b(?:loss|losses|lost|damages?|bad|drought|floods?)\b/
 const YEAR = /^(\d{4})(?:\.0+|(?: ?[-/–] ?\d{2,4})?)$/
 const YES = /^(?:x|✓|✔|y|yes|true|bad|loss|drought|flood|failed|poor)$/i

@@ -86,7 +86,11 @@ export function aggregatePortfolio(
 /** A sentence each. */
 export function portfolioText(portfolio: Portfolio): string[] {
   const { years, yearsLeftOut, places, placesLeftOut, limit, expectedLoss, above } = portfolio
-  if (years.length === 0) return ['No year has a result for most places, so nothing can be said of them together']
+  if (years.length === 0)
+    return [
+      'No year has a result for most places, so nothing can be said of them together',
+      'If the table is of one place, name its column of measurements with value=NAME',
+    ]
   const money = (assets: bigint) => moneyText(assets, limit)
   const worst = years.reduce((most, year) => (year.assets > most.assets ? year : most))
   const rare = tailAt(

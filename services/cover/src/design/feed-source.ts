@@ -56,6 +56,8 @@ export function feedSource(
     throw refuse('this works for tables of rain by day, and indexes of rain')
   const ofFallback = source.normaliseOptions(readSettings(fallback.settings, model, source).options)
   if (canonicalJson({ ...ofFallback, station: null }) !== canonicalJson({ ...options, station: null }))
-    throw refuse('operators read both tables with the same settings, so save them in the same form')
+    throw refuse(
+      'operators read both tables with the same settings, so save them in the same form. A table needs no settings if its columns are named date and rain (mm)',
+    )
   return { adapter: WITH_FALLBACK, options: { ...options, fallback: slug(fallback.source) } }
 }

@@ -87,7 +87,9 @@ export interface DesignOffers {
  */
 export async function offerDesign(study: Study, options: SaleOptions, onPlace?: OnPlace): Promise<DesignOffers> {
   const sale = checkSale(study.design, options)
-  const priced = withSalePrice(study, sale.year)
+  // A missing day counts otherwise without the fallback, so the price and the published years must lack it too.
+  const asSold = sale.withoutFallback ? { ...study, design: { ...study.design, fallback: null } } : study
+  const priced = withSalePrice(asSold, sale.year)
   // What is sold is priced with the operators' own reader, however many places there are.
   const places = await backtestEveryPlace({ ...priced, sealedReaderOnly: true, waitingDays: sale.waitingDays }, onPlace)
   const single = places.length === 1 ? places[0]?.report : null
@@ -139,7 +141,7 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       phases: parts.map(({ name, terms }) => ({ name, feedId: terms.feedId })),
       ...price,
       years: poolPayouts(report),
-      doubts: [...doubtsText(report), ...fallbackDoubts(sold), ...priceDoubts(price), ...priceWarnings(report)],
+      doubts: [...doubtsText(report), ...priceDoubts(price), ...priceWarnings(report)],
       ...(report.price && { technicalPrice: report.price }),
     })
   }
@@ -182,14 +184,6 @@ function poolPayouts({ design, years }: Report): OfferBasis['years'] {
       return { year, payoutWad: combineBasket(basket, payouts).payoutWad }
     })
 }
-
-/** @param sold its design lacks the fallback if that is not sold */
-const fallbackDoubts = ({ design, fallback }: Report): string[] =>
-  design.fallback === null && fallback !== null && fallback.used.length > 0
-    ? [
-        `The price counts ${fallback.source} in ${fallback.used.join(', ')}, but the offer has no fallback. Remove it from the design to price what is sold`,
-      ]
-    : []
 
 export const MAX_OFFERS = 100
 

@@ -248,6 +248,7 @@ describe('losses', () => {
     expect(read('loss,season\n"1,200 USD",1984/85\n0,1985/86\n')).to.deep.equal({ 1984: 120_000n, 1985: 0n })
     expect(read('year,bad year?,\n1984,x\n1985,\n1986,No\n')).to.deep.equal({ 1984: true, 1985: false, 1986: false })
     expect(read('year,drought\n1984,1\n1985,0\n')).to.deep.equal({ 1984: true, 1985: false })
+    expect(read('Année;Perte\n1984;90 000\n')).to.deep.equal({ 1984: 9_000_000n })
     expect(read('bad years\n1984\n2000\n')).to.deep.equal({ 1984: true, 2000: true })
     expect(read('year\tloss\n1984.0\t150\nTotal\t150\n')).to.deep.equal({ 1984: 15_000n })
   })
