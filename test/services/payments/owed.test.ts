@@ -140,6 +140,7 @@ describeLedgers('amounts owed', newLedger => {
       'owed.units': 30_000n,
       'unknown.units': 0n,
     })
+    expect(add([ANN])).to.deep.include({ people: 0, stillOwed: { refused: 0, inPart: 1 } })
     pay([ANN], { rests: true })
     answer(2, 'Failed,300,')
     pay([ANN], { rests: true })
@@ -148,6 +149,13 @@ describeLedgers('amounts owed', newLedger => {
     expect(owed()).to.equal('900 = 900 paid')
     expect(answer(1, 'Completed,900,')).to.contain('paid twice')
     expect(owed()).to.equal('900 = 900 paid; 300 paid twice')
+  })
+
+  it('says that a refused payment is still owed when its list comes again', () => {
+    pay([ANN])
+    expect(add([ANN])).to.not.have.property('stillOwed')
+    answer(1, 'Failed,900,')
+    expect(add([ANN])).to.deep.include({ people: 0, stillOwed: { refused: 1, inPart: 0 } })
   })
 
   it('sends no rest that has arrived since its approval', () => {

@@ -70,6 +70,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
         columnsLine(done.columns, done.sheet),
         problems.length > 0 && `${kindsOf(problems)}: ${problemsFile ? `see ${problemsFile}` : firstOf(problems)}`,
         done.known > 0 && `${people(done.known)} already in the ledger: not paid again`,
+        ...describeOwed(done.stillOwed),
         done.corrected > 0 && `${count(done.corrected, 'payment')} in place of a refused one`,
         done.missing > 0 && `${people(done.missing)} no longer in the file: their earlier payments stay`,
         ...done.waves.map(
@@ -86,8 +87,13 @@ export async function importFile(given: string, options: ImportOptions): Promise
   )
 }
 
+const describeOwed = ({ refused = 0, inPart = 0 } = {}): string[] => [
+  ...(refused > 0 ? [`Still owed after a refusal: ${people(refused)}. Correct the number, or add --retry`] : []),
+  ...(inPart > 0 ? [`Still owed a rest: ${people(inPart)}. To pay it, add --rests`] : []),
+]
+
 function nextStep(number: number | null, hasBreaches: boolean, needsLogin: boolean): string {
-  if (number === null) return 'Nobody is left to pay'
+  if (number === null) return 'This import has no new payment'
   if (hasBreaches) return `Next: put that right. Until then nobody can approve import ${number}`
   if (needsLogin) return 'Next, by a second person: approve it on the page of `nexus pay serve`'
   return `Next, by a second person: nexus pay approve ${number} --by NAME`

@@ -56,6 +56,8 @@ export interface Imported {
   total: bigint
   /** Rows that are in the ledger already, with the same amount and number. */
   known: number
+  /** Of the known rows, how many were refused, and how many arrived only in part. Absent if there are none. */
+  stillOwed?: { refused: number; inPart: number }
   /** Payments that replace a refused one. */
   corrected: number
   /** People in the ledger who are not in the file any more; their payments stay as they are. */
@@ -146,6 +148,7 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     missing: beside.length > 0 && plan.earlier.size === 0 ? 0 : missing,
     problems: [...request.problems, ...problems, ...held].sort((a, b) => a.row - b.row),
   }
+  if (plan.stillOwed.refused + plan.stillOwed.inPart > 0) result.stillOwed = plan.stillOwed
   if (beside.length > 0) result.beside = beside.map(({ number }) => number)
   if (differencesText(differences) !== null) result.differences = differences
   const waves = request.firstDay === undefined ? [] : planWaves(planned, request.firstDay, template)

@@ -22,6 +22,8 @@ export interface Plan {
   /** The refused payment that a row replaces. */
   replaced: Map<number, string>
   known: number
+  /** Those of the known rows that `retry` or `rests` would pay. */
+  stillOwed: { refused: number; inPart: number }
   missing: number
   problems: Problem[]
   /** The payment whose rest a row pays. */
@@ -43,6 +45,7 @@ export function planPayments(
     planned: [],
     replaced: new Map(),
     known: 0,
+    stillOwed: { refused: 0, inPart: 0 },
     missing: 0,
     problems: [],
     completed: new Map(),
@@ -127,8 +130,10 @@ export function planPayments(
     } else if (rest && request.rests && change === '' && !isWaiting(rest, imports)) {
       plan.planned.push({ ...person, amount: countRest(rest) })
       plan.completed.set(row, rest.id)
-    } else if (change === '') plan.known++
-    else if (change !== undefined) plan.problems.push({ row, kind: 'changed after approval', problem: change })
+    } else if (change === '') {
+      plan.known++
+      if (rest && !isWaiting(rest, imports)) plan.stillOwed.inPart++
+    } else if (change !== undefined) plan.problems.push({ row, kind: 'changed after approval', problem: change })
     else if (other) {
       const problem = `the number of ${other}, which has another ID: correct the ID or the number`
       plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
@@ -139,8 +144,10 @@ export function planPayments(
       const problem =
         'another spelling of an ID that has a payment and has left the list: correct the ID, or list both people'
       plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
-    } else if (refused?.isSameNumber && !retry) plan.known++
-    else {
+    } else if (refused?.isSameNumber && !retry) {
+      plan.known++
+      plan.stillOwed.refused++
+    } else {
       plan.planned.push(person)
       if (refused) plan.replaced.set(row, refused.id)
     }
