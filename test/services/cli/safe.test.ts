@@ -286,6 +286,17 @@ describe('rounds and rails without seats, by their pages (long)', () => {
     writeFileSync(folder.at('rail.json'), `${readBlocks('rails', 'Open a rail', 'json')[0]}`)
     const [voting, consenting, executing] = readBlocks('rails', 'Change the budget')
     await follow('rails', 'Open a rail')
+    const readGift = async (amount: string) =>
+      (
+        await nexus(['rail', 'fund', '--amount', amount, '--dry-run'], {
+          cwd: folder.at('.'),
+          env: { ...folder.env, KEY: keyAt(0) },
+        })
+      ).stderr
+    expect(await readGift('3000 nxUSD')).to.include('This gives it once more')
+    expect(await readGift('300 nxUSD'))
+      .to.include('Give 300 nxUSD')
+      .and.not.include('once more')
     await folder.passDays(1 / 1_440) // a founder's vote counts from the second after the opening
     expect(await paste(...readBlocks('rails', 'Pay from the treasury'))).to.match(
       /holds +2500 nxUSD\n.*1500 nxUSD left/,

@@ -2,6 +2,7 @@
 
 import { type Asset, assetAt } from '@nexus/actions/asset'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { DAY } from '@nexus/kit/time'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
@@ -19,6 +20,29 @@ export interface Movement {
   assets: bigint
   /** The proposal that made the payment. */
   proposalId: bigint | null
+}
+
+/** Endpoints give the logs of so many blocks in one request. */
+const RECENT_BLOCKS = 2_000n
+
+/** Whether the same transfer was made within a day, as far as the recent blocks tell. */
+export async function hasJustGiven(
+  { client }: Network,
+  { token, from, to, assets }: { token: Address; from: Address; to: Address; assets: bigint },
+): Promise<boolean> {
+  const head = await client.getBlock()
+  const transfers = await readEvents(client, {
+    address: token,
+    abi: erc20Abi,
+    eventName: 'Transfer',
+    args: { from, to },
+    fromBlock: head.number < RECENT_BLOCKS ? 0n : head.number - RECENT_BLOCKS + 1n,
+    toBlock: head.number,
+    strict: true,
+  })
+  const same = transfers.findLast(({ args }) => args.value === assets)
+  if (!same) return false
+  return head.timestamp - (await client.getBlock({ blockNumber: same.blockNumber })).timestamp < DAY
 }
 
 /** The newest transfers of some tokens, newest first. Those of nothing are left out: anybody can make one to plant an address. */

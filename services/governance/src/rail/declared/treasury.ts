@@ -10,6 +10,7 @@ import type { Network, Rail } from '../../contracts.ts'
 import { readLoggedProposals } from '../activity.ts'
 import { readBudget } from '../budget.ts'
 import { say } from '../messages.ts'
+import { hasJustGiven } from '../movements.ts'
 import { findDebtors, planFetching, planListedFetching } from '../owed.ts'
 import { resolveRail } from '../read.ts'
 import { checkCall, numberOf, railField, senderOf } from './common.ts'
@@ -40,7 +41,12 @@ export const fund = defineAction({
     const values = { ...numberOf(rail), amount: amountValue(assets, asset), treasury: { account: treasury } }
     const call = actionCall(say('fundCall', values), transferCall(asset.address, treasury, assets))
     const checked = await checkCall(senderOf(context), call, call.sentence)
-    return { calls: [checked], effects: { rail: rail.id, treasury, asset: asset.address, assets } }
+    const isRepeat = await hasJustGiven(chain, { token: asset.address, from: account, to: treasury, assets })
+    return {
+      calls: [checked],
+      warnings: isRepeat ? [say('fundedBefore', { amount: values.amount })] : [],
+      effects: { rail: rail.id, treasury, asset: asset.address, assets },
+    }
   },
 })
 
