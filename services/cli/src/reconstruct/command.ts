@@ -69,11 +69,14 @@ function readLineName(text: string): LineName | undefined {
   return code?.line === undefined ? undefined : code
 }
 
-/** A receipt code can look like a name, and wins over it as an ID does. */
+/** Many words are valid receipt codes, such as `drought-pool`. So a word is read as one only if it names no pool of this folder. */
 async function resolvePoolName(word: string, options: Options): Promise<string> {
-  if (/^0x/i.test(word) || readReceiptCode(word)) return word
+  if (/^0x/i.test(word)) return word
   const [{ toId }, { findNewestPayout }] = await Promise.all([import('../shared/names.ts'), import('./of-pool.ts')])
-  return toId(word, { kinds: ['pool'], follow: findNewestPayout }, options, true)
+  return toId(word, { kinds: ['pool'], follow: findNewestPayout }, options, true).catch(error => {
+    if (error instanceof NexusError && error.code === 'unknown-name' && readReceiptCode(word)) return word
+    throw error
+  })
 }
 
 async function run(wanted: string, options: Options, self: Command): Promise<void> {
