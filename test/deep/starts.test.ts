@@ -1,6 +1,6 @@
 /**
- * Types two of the manual's starts, with the installed package. The starts of rails and rounds are in services/cli/safe.test.ts,
- * that of payouts in e2e/build-page.test.ts, and deep/own-feed.test.ts goes on from that of the oracle.
+ * Types the manual's starts, with the installed package. Those of rails and rounds are in services/cli/safe.test.ts, and
+ * deep/own-feed.test.ts goes on from that of the oracle.
  */
 import { expect } from 'chai'
 import { useReader } from '../more/guide/suite.ts'
@@ -27,6 +27,22 @@ describe('the page "Pass a decision"', () => {
     const wrong = openWith(7_500)
     expect(wrong).to.not.include('stays open')
     expect(openWith(750)).to.include(`the decision ${/decision: (0x\w+)/.exec(wrong)?.[1]}, which stays open`)
+  })
+})
+
+describe('the page "Run a pool"', () => {
+  const reader = useReader()
+
+  it('pays its cover', async () => {
+    await reader().follow('docs/how-to/cover.md#Walkthrough')
+    expect((await readBalance(reader(), '$ANA')) - GIFT_ASSETS).to.equal(1_000n * USD - 440_260_000n)
+  })
+
+  it('reconstructs the payout by a name that could be a receipt code', () => {
+    const { stdout } = reader().type(
+      'cp pool.json drought-pool.json; nexus pool create drought-pool.json --yes; nexus reconstruct drought-pool',
+    )
+    expect(stdout).to.include('every step holds')
   })
 })
 

@@ -8,17 +8,17 @@ import { expect } from 'chai'
 import { startBuildersRun } from '../support/builders-run.ts'
 import { files } from '../support/insurers-page.ts'
 import { nexus } from '../support/nexus.ts'
-import { readSection } from '../support/page-section.ts'
 import { WITHIN_MS } from '../support/process.ts'
+import { readTranscript } from '../support/transcript.ts'
 
-const page = readSection('docs/how-to/cover.md', 'Walkthrough')
+const page = readTranscript('demo-cover')
 const blocks = (language: string) =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 /** These send transactions, and ask first. */
 const SENDS = /^nexus pool (create|deposit|buy)/
 
-describe('the walkthrough of docs/how-to/cover.md', () => {
+describe("a builder's own cover on the demo's network", () => {
   let folder: string
   let run: Awaited<ReturnType<typeof startBuildersRun>>
 

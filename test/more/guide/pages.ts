@@ -77,7 +77,8 @@ export function readSteps(page: string, rewrite = (text: string) => text): Step[
     if (picture && last?.kind === 'browse') last.picture = picture
     if (language === 'sh') steps.push(...lines.map((line): Step => ({ kind: 'type', text: line, expected: [] })))
     if (language === 'text' && last && 'expected' in last) last.expected.push(...lines)
-    if (language === 'json' && file) steps.push({ kind: 'edit', text, file, place: place?.split('.') ?? [] })
+    if (/^(json|csv)$/.test(`${language}`) && file)
+      steps.push({ kind: 'edit', text: `${lines.join('\n')}\n`, file, place: place?.split('.') ?? [] })
   }
   return steps
 }

@@ -89,7 +89,7 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
       writeFileSync(at(step.file), step.text)
     } else if (step.kind === 'edit') {
       const document = JSON.parse(read(step.file))
-      const fields = JSON.parse(withPorts(`{${step.text.replace(/,$/, '')}}`))
+      const fields = JSON.parse(withPorts(`{${step.text.replace(/,\n$/, '')}}`))
       Object.assign(readPath(document, step.place) ?? expect.fail(`${step.file} lacks ${step.place}`), fields)
       writeFileSync(at(step.file), JSON.stringify(document, null, 2))
     } else if (step.kind === 'stop') {

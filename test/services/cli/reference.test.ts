@@ -55,7 +55,7 @@ describe('the help of each command', () => {
   it('agrees with the commands of the pages on selling covers', async () => {
     const pages = ['docs/how-to/cover.md', 'docs/released/season-pools.md']
       .map(page => readFileSync(page, 'utf8'))
-      .concat(readTranscript('season-pool'))
+      .concat(readTranscript('season-pool'), readTranscript('demo-cover'))
       .join('')
     const blocks = [...pages.matchAll(/```sh\n([\s\S]*?)```/g)].map(([, text = '']) => text)
     const lines = blocks.flatMap(text => text.split('\n')).filter(line => line.startsWith('nexus '))

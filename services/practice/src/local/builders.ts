@@ -12,7 +12,7 @@ import { ASSET, suite } from './suite.ts'
 const CAPITAL = 200_000n * USD
 const PURSE = 20_000n * USD
 
-/** Prepares the chain for docs/how-to/cover.md: a holder, an investor and an underwriter with money, and seats that can pay gas. */
+/** Prepares the chain for a builder's own covers: a holder, an investor and an underwriter with money, and seats that can pay gas. */
 export async function fundBuilders(rpc: LocalRpc, manifest: Manifest): Promise<void> {
   const { [ASSET]: asset } = manifest.assets
   if (!asset) throw new Error('the manifest has no stablecoin')

@@ -136,7 +136,9 @@ export async function runMainJob({
     const payments = await payPeople(paymentDeps, prepared)
     unexpected.push(...paymentSurprises(payments))
     progress.chapter('Your turn')
-    await progress.step('fund the accounts of docs/how-to/cover.md', () => fundBuilders(rpc, manifest))
+    await progress.step('fund a holder, an investor and an underwriter for your own covers', () =>
+      fundBuilders(rpc, manifest),
+    )
     if (playable)
       await progress.step('price two drought covers on forty invented years; open a vote and a round', () =>
         openSeason(playDeps(layout, rpcUrl)),
