@@ -10,6 +10,8 @@ import { REVIEW, REVIEW_BUTTON } from './review.ts'
 const MAX_TABS = 100
 const TO_PRESS = 'a[href], button:enabled, summary'
 const TO_WRITE = 'input:not([type=radio]), textarea'
+/** Runs in the page. What stands below a part that still loads is hidden, so that it does not move, and Tab passes it. */
+const IS_SHOWN = `one => one.getClientRects().length > 0 && getComputedStyle(one).visibility === 'visible'`
 
 /** Somebody who reads a page in one language, and has only a keyboard. Before each key that does something, axe looks at the page. */
 export async function readerOf(page: Page, language: string) {
@@ -48,8 +50,8 @@ export async function readerOf(page: Page, language: string) {
     })
 
   async function reach(key: string, controls: string): Promise<void> {
-    await until(`[...document.querySelectorAll('${controls}')].some(${isNamed(key)})`, key)
     for (let tabs = 0; tabs < MAX_TABS; tabs++) {
+      await until(`[...document.querySelectorAll('${controls}')].filter(${isNamed(key)}).some(${IS_SHOWN})`, key)
       if (
         await page.evaluate(`document.activeElement.matches('${controls}') && ${isNamed(key)}(document.activeElement)`)
       )
