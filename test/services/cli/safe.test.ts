@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { writeManifest } from '@nexus/chain/manifest'
 import { approveCall } from '@nexus/chain/token'
@@ -232,13 +232,16 @@ describe('rounds and rails without seats, by their pages (long)', () => {
     const [terms, before] = [folder.read('terms.json'), await balance('$ADMIN')]
     const open = (file: string) => send(`round open ${file} --fund "5 nxUSD"`, 0)
     const words = ['round', 'open', 'own.json', '--fund', '5 nxUSD']
-    folder.write('own.json', terms)
-    rmSync(folder.at('names.jsonl')) // terms that have opened a round would need --again
+    for (const file of ['own.json', 'copy.json']) folder.write(file, { ...terms, capBps: 7_000 })
     await interrupt(words, 0)
-    expect(await failure(open('terms.json'))).to.include('unfinished-run')
-    expect(await balance(lastHex(await open('own.json')))).to.equal(5n)
+    expect(await failure(open('copy.json --again'))).to.include('unfinished-run')
+    const round = lastHex(await open('own.json'))
+    expect(await balance(round)).to.equal(5n)
+    expect(await failure(open('copy.json')))
+      .to.include('already-opened')
+      .and.include(round)
 
-    rmSync(folder.at('names.jsonl'))
+    folder.write('own.json', { ...terms, capBps: 6_000 })
     await interrupt(words, 0, 1)
     folder.write('own.json', { ...terms, capBps: 5_000 })
     expect(await failure(open('own.json')))
@@ -248,7 +251,7 @@ describe('rounds and rails without seats, by their pages (long)', () => {
   })
 
   it('pays out a round that the admin opens, with the numbers of the page', async () => {
-    rmSync(folder.at('names.jsonl'), { force: true }) // the page's reader has opened no other round from her terms
+    folder.write('terms.json', { ...folder.read('terms.json'), metadataURI: 'data:,Second%20round' }) // a Safe has used the others
     await paste(readBlocks('rounds', 'Open the round')[1])
     const before = await balance('$ADMIN')
     expect(await failure(paste(readBlocks('rounds', 'Open the round')[1]))).to.include('already-opened')

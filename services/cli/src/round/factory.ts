@@ -2,9 +2,9 @@ import { type ActionPlan, planApprovalOf } from '@nexus/actions/action'
 import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import { hashReason } from '@nexus/actions/reasons'
 import { sendPlan, simulateCall } from '@nexus/actions/send-calls'
-import type { Manifest } from '@nexus/chain/manifest'
 import { cancelRound, endHold as endHoldAction, holdPayouts, prepareOpening } from '@nexus/funding/actions/powers'
 import { createFundingCalls, createVacancyCheck } from '@nexus/funding/chain/first-funding'
+import { findRoundWithTerms } from '@nexus/funding/chain/same-terms'
 import { type RoundTerms, tokensOf } from '@nexus/funding/chain/terms'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -33,13 +33,13 @@ export const open = transaction({
   },
   options: {
     fund: optional('amount', 'Also pay this into the matching pool, such as "5000 USDC"'),
-    again: flag('Open and fund another round, although this file or Safe has opened one on the same terms'),
+    again: flag('Open and fund another round, although one was opened on the same terms'),
   },
   sender: 'role',
   async plan(input, deps) {
     const { network } = deps
     const terms = await readTermsFile(network, input.terms)
-    if (!input.again && !input.safe) checkRepetition(input, network.manifest)
+    if (!input.again && !input.safe) await checkRepetition(deps, terms, input)
     const tokens = await Promise.all(tokensOf(terms).map(token => assetAt(network, token)))
     const plan: NamedPlan = {
       title: 'Open a round',
@@ -58,19 +58,24 @@ export const open = transaction({
 })
 
 /** A repeated command must not pay twice. Without `--fund`, earlier releases opened a second round, so that only warns. */
-function checkRepetition({ terms: file, fund }: { terms: string; fund?: string }, manifest: Manifest): void {
-  const earlier = findMadeFrom(file, 'round', manifest)
-  if (!earlier) return
-  const fact = `${file} has opened the round ${earlier.id} already`
-  if (earlier.isUnchanged && fund !== undefined)
+async function checkRepetition(
+  { network, sending }: Deps,
+  terms: RoundTerms,
+  { terms: file, fund }: { terms: string; fund?: string },
+): Promise<void> {
+  if (sending?.done.length) return // a resumed run would find its own round
+  const round = fund === undefined ? undefined : await findRoundWithTerms(network, terms)
+  if (round)
     throw inputError(
       'already-opened',
-      `${fact}. To add money to it, run \`nexus round fund\`. To open and fund a second round, add --again`,
-      { round: earlier.id },
+      `the round ${round} has the terms of ${file} already. If a command was interrupted, repeat it as it was. To add money to the round, run \`nexus round fund\`. To open and fund a second round, add --again`,
+      { round },
     )
-  process.stderr.write(
-    `warning: ${fact}, and this opens another. If that one was a mistake, \`nexus round cancel\` frees its money.\n`,
-  )
+  const earlier = findMadeFrom(file, 'round', network.manifest)
+  if (earlier)
+    process.stderr.write(
+      `warning: ${file} has opened the round ${earlier.id} already, and this opens another. If that one was a mistake, \`nexus round cancel\` frees its money.\n`,
+    )
 }
 
 /** The simulation's address is wrong if another round was opened in between. */
