@@ -444,5 +444,10 @@ describe('pools with fixed offers', () => {
     for (const name of ['village', 'village/facility'])
       expect(await refusal(`pool collect ${name} --yes`), name).to.equal('outdated-name')
     expect((await type(`pool show ${poolId}`)).stderr, 'an ID needs no file').not.to.include('village')
+
+    const asCode = await refusal('reconstruct 1ABCDEFU0')
+    writeFileSync(path.join(own, 'names.jsonl'), '{"kind":')
+    expect(await refusal('pool show village')).to.equal('bad-names')
+    expect(await refusal('reconstruct 1ABCDEFU0'), 'a receipt code needs no notes').to.equal(asCode)
   })
 })

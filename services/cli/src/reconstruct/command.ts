@@ -69,14 +69,13 @@ function readLineName(text: string): LineName | undefined {
   return code?.line === undefined ? undefined : code
 }
 
-/** Many words are valid receipt codes, such as `drought-pool`. So a word is read as one only if it names no pool of this folder. */
+/** Many words are valid receipt codes, such as `maize-pool`. So a word is read as one only if it names no pool of this folder. */
 async function resolvePoolName(word: string, options: Options): Promise<string> {
   if (/^0x/i.test(word)) return word
-  const [{ toId }, { findNewestPayout }] = await Promise.all([import('../shared/names.ts'), import('./of-pool.ts')])
-  return toId(word, { kinds: ['pool'], follow: findNewestPayout }, options, true).catch(error => {
-    if (error instanceof NexusError && error.code === 'unknown-name' && readReceiptCode(word)) return word
-    throw error
-  })
+  const { isOwnName, toId } = await import('../shared/names.ts')
+  if (readReceiptCode(word) && !isOwnName(word, 'pool')) return word
+  const { findNewestPayout } = await import('./of-pool.ts')
+  return toId(word, { kinds: ['pool'], follow: findNewestPayout }, options, true)
 }
 
 async function run(wanted: string, options: Options, self: Command): Promise<void> {

@@ -1,7 +1,8 @@
 /** Puts IDs in place of the names that a command was given. */
 import { existsSync } from 'node:fs'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
-import { describeName, readNotes, resolveName } from '@nexus/runtime/own-names'
+import { NexusError } from '@nexus/kit/errors'
+import { describeName, type NameKind, readNotes, resolveName } from '@nexus/runtime/own-names'
 import type { Naming } from './fields.ts'
 import type { NetworkOptions } from './network-options.ts'
 
@@ -12,6 +13,18 @@ async function findManifest(options: NetworkOptions, asksChain: boolean): Promis
   if (options.manifest) return readManifest(options.manifest)
   if (asksChain) return (await import('./last-run.ts')).lastManifest()
   return existsSync('network.lock.json') && existsSync('manifest.json') ? readManifest('manifest.json') : undefined
+}
+
+/** Asks no chain. Notes that cannot be read name nothing, and cause a warning. */
+export function isOwnName(word: string, kind: NameKind): boolean {
+  try {
+    resolveName(word, { kinds: [kind] })
+    return true
+  } catch (error) {
+    if (!(error instanceof NexusError)) throw error
+    if (error.code === 'bad-names') say(`warning: ${error.message}`)
+    return !['unknown-name', 'bad-names'].includes(error.code)
+  }
 }
 
 /**
