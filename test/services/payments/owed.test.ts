@@ -301,6 +301,19 @@ describeLedgers('amounts owed', newLedger => {
       expect((await officer.get('/lists/2')).body).to.contain('Submit 1 person')
     })
 
+    it('says that a refused payment and a rest are still owed when their list comes again', async () => {
+      const { officer, approver, upload } = await open('mobile-money')
+      await upload(ANN, BEN)
+      await officer.post('/lists/1/submit')
+      await approver.post(`/approve/${number()}`)
+      send(store, number(), at)
+      const [ann, ben] = paymentsOf(store, number())
+      read(number(), ['Reference,Status,Amount,Reason', `${ann?.id},Failed,900,`, `${ben?.id},Completed,600,`])
+      expect((await upload(BEN, ANN)).body)
+        .to.contain('Still owed after a refusal: 1 person')
+        .and.contain('Still owed a rest: 1 person')
+    })
+
     it('pays cash, which two people release', async () => {
       const { officer, approver, upload } = await open('cash')
       const phone = structuredClone(phones.North)

@@ -133,6 +133,15 @@ function unsubmittedNote({ store }: Visit, { import: number }: List): Content {
   )
 }
 
+const owedNotes = ({ refused = 0, inPart = 0 } = {}): Content => [
+  when(refused, () =>
+    note(
+      `Still owed after a refusal: ${people(refused)}. Correct the number, or try it again from the earlier import.`,
+    ),
+  ),
+  when(inPart, () => note(`Still owed a rest: ${people(inPart)}. Upload the list again, and tick "Pay the rests".`)),
+]
+
 function summary(visit: Visit, list: List, outcome: ListImported, repeats: readonly Repeat[]): Content {
   const { known, corrected, missing, replaced, waves, problems } = outcome
   const { template } = requireProvider(visit.settings, list.provider)
@@ -149,6 +158,7 @@ function summary(visit: Visit, list: List, outcome: ListImported, repeats: reado
       ],
     ),
     outcome.warnings.map(({ message }) => note(`${capital(message)}.`)),
+    owedNotes(outcome.stillOwed),
     repeatNotice(repeats, outcome.people),
     unsubmittedNote(visit, list),
     outcome.differences ? note(`${differencesText(outcome.differences)}.`) : '',
