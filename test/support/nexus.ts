@@ -95,6 +95,9 @@ const shared = openCommandProcess(new URL('../../services/cli/src/run.ts', impor
 // Waited for, so that its processor time counts as this process's. Benchmarks use this file without mocha.
 globalThis.after?.(shared.close)
 
+/** Call this before replacing a database that a command has just used: its connection outlives the command by a moment. */
+export const endCommandProcess = shared.close
+
 /**
  * Runs `nexus` with these arguments: not in a process of its own, most of whose time would go into loading the same modules again, but
  * in one beside the tests that all of them share. What depends on the process itself (its end, its signals, what it loads) is tested with

@@ -10,6 +10,7 @@ import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, keccak256, parseEther, parseTransaction } from 'viem'
+import { endCommandProcess } from '../../../support/nexus.ts'
 import { startPostgres, type TestDatabase } from '../../../support/postgres.ts'
 import { eventually, getJson, WITHIN_MS } from '../../../support/process.ts'
 import { type RecordsWorld, startRecords } from '../../cli/records.ts'
@@ -571,7 +572,7 @@ describe('premiums by mobile money (long)', () => {
       expect((await run(`approve --payees --initiator ${officer.address} ${approver}`)).effects.changes).to.equal(1)
       await run(`import numbers.csv ${about}`)
       await replicated()
-      await shop.kill9()
+      await Promise.all([shop.kill9(), endCommandProcess()])
       copyDatabase('first-book.db', BOOK)
       await shop.start()
       await run(
