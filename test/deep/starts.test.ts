@@ -30,19 +30,33 @@ describe('the page "Pass a decision"', () => {
   })
 })
 
+describe('the page "Change a rail’s members"', () => {
+  const reader = useReader()
+
+  it('admits a member and removes her, after the page on rails', async () => {
+    await reader().follow('docs/how-to/rails.md', text => text.replace('```json', '```json rail.json'))
+    await reader().follow('docs/how-to/members.md#Admit a member')
+    const clerk = reader().type('echo $CLERK').stdout.trim()
+    const isMember = () => new RegExp(`${clerk}.*member since`, 'i').test(reader().type('nexus rail show').stdout)
+    expect(isMember()).to.equal(true)
+    // The reader copies the proposal's number.
+    await reader().follow('docs/how-to/members.md#Remove a member', text =>
+      text
+        .replace('away" --yes', 'away" --yes &> removal.txt')
+        .replace('vote ID', () => 'vote $(grep -Po "^proposal: \\K\\d+" removal.txt)'),
+    )
+    expect(reader().read('removal.txt')).to.include(clerk)
+    expect(isMember()).to.equal(false)
+    await reader().follow('docs/how-to/members.md#Lend your vote')
+  })
+})
+
 describe('the page "Run a pool"', () => {
   const reader = useReader()
 
   it('pays its cover', async () => {
     await reader().follow('docs/how-to/cover.md#Walkthrough')
     expect((await readBalance(reader(), '$ANA')) - GIFT_ASSETS).to.equal(1_000n * USD - 440_260_000n)
-  })
-
-  it('reconstructs the payout by a name that could be a receipt code', () => {
-    const { stdout } = reader().type(
-      'cp pool.json drought-pool.json; nexus pool create drought-pool.json --yes; nexus reconstruct drought-pool',
-    )
-    expect(stdout).to.include('every step holds')
   })
 })
 

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
@@ -423,7 +423,10 @@ describe('pools with fixed offers', () => {
     await world.clock.moveTo(seconds('2022-01-20') + 60)
     await type('pool buy village.json --offer 0 --amount 50000000 --yes')
     expect(await refusal('dispute show village')).to.equal('not-disputed')
-    expect(await refusal('reconstruct village')).to.equal('no-payout')
+    copyFileSync(path.join(own, 'village.json'), path.join(own, 'maize-pool.json'))
+    await type('pool offer maize-pool.json --yes')
+    for (const name of ['village', 'maize-pool'])
+      expect(await refusal(`reconstruct ${name}`), 'also if it could be a receipt code').to.equal('no-payout')
     const { client } = world.rpc
     const pools = { address: world.manifest.contracts?.['CoverPools'] ?? '0x', abi: coverPoolsAbi } as const
     const { offer } = await client.readContract({ ...pools, functionName: 'coverOf', args: [BigInt(poolId) + 2n] })

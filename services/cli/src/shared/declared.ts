@@ -4,7 +4,7 @@ import type { ActionField, ActionFields } from '@nexus/actions/fields'
 import { type Message, messageText } from '@nexus/actions/message'
 import type { Definition } from './define.ts'
 import { type Field, flag, oneOf, optional, optionalList, orName, required, requiredList } from './fields.ts'
-import { type Row, rows } from './output.ts'
+import { listed, type Row, rows } from './output.ts'
 import type { TransactSettings } from './transact.ts'
 import { transaction } from './transaction.ts'
 import type { Plan } from './write.ts'
@@ -29,8 +29,13 @@ function toCommandField(name: string, field: ActionField): Field {
 }
 
 /** What a command shows and sends. Released commands with options of their own plan their action, and call this. */
-export function toCommandPlan(title: Message, { calls, warnings = [], effects = {} }: ActionPlan): Plan {
+export function toCommandPlan(
+  title: Message,
+  { calls, warnings = [], effects = {} }: ActionPlan,
+  subjects: readonly Row[] = [],
+): Plan {
   const lines = [
+    ...subjects,
     ...calls.map(({ sentence }, n): Row => [`call ${n + 1}`, messageText(sentence)]),
     ...warnings.map((warning): Row => ['warning', messageText(warning)]),
   ]
@@ -55,7 +60,11 @@ export function declaredCommand<Fields extends ActionFields>(
       const given: Record<string, unknown> = input
       const texts = Object.fromEntries(fields.map(([name]) => [name, `${given[name] ?? ''}`]))
       const plan = await planDeclared({ chain: deps.network, account: deps.account.address }, action, texts)
-      return { ...toCommandPlan(action.title, plan), after: async () => messageText(action.done) }
+      // A call's sentence has no room for a list.
+      const subjects = Object.entries(action.fields).flatMap(([name, { type }]) =>
+        type === 'addresses' && texts[name] ? listed(name, texts[name].split(',')) : [],
+      )
+      return { ...toCommandPlan(action.title, plan, subjects), after: async () => messageText(action.done) }
     },
   })
 }
