@@ -24,6 +24,16 @@ const { time } = networkHelpers
 const PENALTY = 100n * UNIT
 const CASES = 62
 
+/** Moves the contract's code aside, and leaves a proxy that reverts for this selector and delegates every other call. */
+async function removeFunction(address: string, selector: string) {
+  const aside = `0x${'ab'.repeat(20)}`
+  await networkHelpers.setCode(aside, await ethers.provider.getCode(address))
+  const jumpIfRemoved = `5f3560e01c63${selector.slice(2)}14603857`
+  const delegate = `365f5f375f5f365f73${aside.slice(2)}5af43d5f5f3e156038573d5ff3`
+  const revert = '5b3d5ffd' // at 0x38
+  await networkHelpers.setCode(address, `0x${jumpIfRemoved}${delegate}${revert}`)
+}
+
 describe('An absent arbiter', () => {
   let w: Awaited<ReturnType<typeof finalInOutage>>
   let her: Wallet
@@ -124,6 +134,15 @@ describe('An absent arbiter', () => {
           await snapshot.restore()
         }
     })
+  })
+
+  it('pays for each seat if the register counts no absences, as that of an earlier release', async () => {
+    const five = await keepFive()
+    const heard = [await openHearing(), await openHearing()]
+    await removeFunction(await w.register.getAddress(), w.register.interface.getFunction('absenceSeconds').selector)
+    await time.increase(4 * DAY)
+    for (const aepId of heard) await w.hearings.advance(aepId)
+    expect(await lossesOf(five)).to.deep.equal(Array(5).fill(2n * PENALTY))
   })
 
   it('pays again for a sealed vote that she leaves unopened 30 days later', async () => {
