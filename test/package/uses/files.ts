@@ -1,4 +1,6 @@
-import { appendFileSync, copyFileSync, readFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { appendFileSync, copyFileSync, mkdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
@@ -9,6 +11,8 @@ import { WITHIN_MS } from '../../support/process.ts'
 import { rainHistory } from '../../support/rain-history.ts'
 import { openWorkbook } from '../../support/spreadsheet.ts'
 import type { Use } from './use.ts'
+
+const LIE = 'services/practice/src/world/run-lie.js'
 
 /** Tasks that need no chain and no server. */
 export const withFiles: readonly Use[] = [
@@ -83,6 +87,19 @@ export const withFiles: readonly Use[] = [
       write('towns.csv', `station,lat,lon,date,rain (mm)\n${rows.join('')}`)
       await nexus('cover backtest towns.csv --season 01-01..01-31 --pays "under 60 mm: 100 %" --limit "200 USD"')
       expect(read('towns.html')).to.match(/<path class="border" d="M/)
+    },
+  },
+  {
+    title: 'makes an operator of the practice world lie',
+    loads: [LIE],
+    async run({ at, command, env, read, write }) {
+      const weather = 'http://weather.example'
+      mkdirSync(at('node'))
+      write('node/node.json', { roles: { one: ['relayer', '--config', 'one.json'] } })
+      write('node/one.json', { sources: { rain: { baseUrl: weather } } })
+      const program = path.resolve(command, '../../nexus/dist', LIE)
+      execFileSync(process.execPath, [program, weather, 'one'], { cwd: at(), env })
+      expect(read('node/one.json')).to.contain(`${weather}/forged`)
     },
   },
   {
