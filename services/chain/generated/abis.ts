@@ -27,6 +27,7 @@ import { evidenceGuardAbi } from './abi/EvidenceGuard.ts'
 import { evidenceHearingsAbi } from './abi/EvidenceHearings.ts'
 import { evidenceRegistryAbi } from './abi/EvidenceRegistry.ts'
 import { facilitiesAbi } from './abi/Facilities.ts'
+import { feedAggregatorAbi } from './abi/FeedAggregator.ts'
 import { feedFeesAbi } from './abi/FeedFees.ts'
 import { fiatOrdersAbi } from './abi/FiatOrders.ts'
 import { grievanceDeskAbi } from './abi/GrievanceDesk.ts'
@@ -102,6 +103,7 @@ export const abis = {
   EvidenceHearings: evidenceHearingsAbi,
   EvidenceRegistry: evidenceRegistryAbi,
   Facilities: facilitiesAbi,
+  FeedAggregator: feedAggregatorAbi,
   FeedFees: feedFeesAbi,
   FiatOrders: fiatOrdersAbi,
   GrievanceDesk: grievanceDeskAbi,

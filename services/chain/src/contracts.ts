@@ -61,6 +61,7 @@ export const contracts = {
   PasskeyAccounts: { folder: 'contracts/passkeys' },
   IndexFeed: { folder: 'contracts/evidence' },
   IndexRounds: { folder: 'contracts/evidence' },
+  FeedAggregator: { folder: 'contracts/evidence' },
   EvidenceGateway: { folder: 'contracts/evidence' },
   RailGovernor: { folder: 'contracts/governance/rail' },
   RailMembership: { folder: 'contracts/governance/rail' },

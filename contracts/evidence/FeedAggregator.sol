@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.35;
+
+import {AggregatorInterface} from "@chainlink/contracts/src/v0.8/shared/interfaces/AggregatorInterface.sol";
+import {AggregatorV3Interface} from "@chainlink/contracts/src/v0.8/shared/interfaces/AggregatorV3Interface.sol";
+import {ShortString, ShortStrings} from "@openzeppelin/contracts/utils/ShortStrings.sol";
+
+import {AepId, Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "./IEvidenceRegistry.sol";
+import {IFeedAggregator, RecordedRound} from "./IFeedAggregator.sol";
+import {Flaw, IIndexRounds} from "./IIndexRounds.sol";
+
+/// @title The final evidence of one feed, read as a Chainlink price feed
+/// @dev It succeeds `IndexRounds`, and shares no code with it, because the bytecode of that contract must not change.
+contract FeedAggregator is IFeedAggregator {
+    using ShortStrings for *;
+
+    struct Round {
+        // slot 0: 8 + 5 + 10 bytes; the end of the window is part of the round's ID
+        int64 value;
+        uint40 from;
+        uint80 previousId; // the next lower ID that is recorded, or 0
+        // slot 1
+        AepId aepId; // 0 if nothing was recorded
+    }
+
+    bytes12 private constant DECIMALS_KEY = hex"2c22646563696d616c73223a"; // ,"decimals":
+    uint8 private constant SEQUENCE_BITS = 32;
+
+    /// @inheritdoc IIndexRounds
+    IEvidenceRegistry public immutable registry;
+    /// @inheritdoc IIndexRounds
+    FeedId public immutable feedId;
+    /// @inheritdoc AggregatorV3Interface
+    uint8 public immutable decimals;
+    /// @inheritdoc IIndexRounds
+    uint40 public immutable maxAgeSeconds;
+    /// @inheritdoc IIndexRounds
+    uint8 public immutable minEql;
+    /// @inheritdoc IIndexRounds
+    bool public immutable acceptsProvisional;
+    ShortString private immutable DESCRIPTION;
+
+    /// @dev A linked list in the order of the IDs, which begins at `_newestId`.
+    mapping(uint256 roundId => Round) private _rounds;
+    uint80 private _newestId;
+    /// @inheritdoc IFeedAggregator
+    uint32 public roundCount;
+    mapping(uint256 sequence => uint80 roundId) private _idOfSequence;
+
+    /// @param specification the feed's specification, in the bytes whose hash is its ID: the decimals are read from them
+    /// @param description_ at most 31 bytes
+    constructor(
+        IEvidenceRegistry registry_,
+        bytes memory specification,
+        uint40 maxAgeSeconds_,
+        uint8 minEql_,
+        bool acceptsProvisional_,
+        string memory description_
+    ) {
+        registry = registry_;
+        feedId = FeedId.wrap(keccak256(specification));
+        decimals = _decimalsIn(specification);
+        maxAgeSeconds = maxAgeSeconds_;
+        minEql = minEql_;
+        acceptsProvisional = acceptsProvisional_;
+        DESCRIPTION = description_.toShortString();
+    }
+
+    /// @inheritdoc IIndexRounds
+    /// @dev INV-EV-16
+    function record(AepId aepId) external returns (uint80 roundId) {
+        (FeedId found, Anchor memory anchor, AnchorState state) = registry.evidenceOf(aepId);
+        if (FeedId.unwrap(found) != FeedId.unwrap(feedId)) revert Rounds_OtherFeed(found);
+        roundId = _idOf(anchor);
+        Flaw flaw = flawOf(anchor, state);
+        if (flaw != Flaw.None) revert Rounds_Flawed(roundId, flaw);
+        if (_counts(roundId)) revert Rounds_AlreadyRecorded(roundId);
+
+        if (!_isRecorded(roundId)) _link(roundId);
+        Round storage round = _rounds[roundId];
+        (round.value, round.from, round.aepId) = (anchor.value, anchor.from, aepId);
+        if (!_counts(_idOfSequence[anchor.sequence])) _idOfSequence[anchor.sequence] = roundId;
+
+        emit RoundRecorded(roundId, aepId, anchor.value, anchor.from, anchor.to);
+        if (roundId != _newestId) return roundId;
+        emit NewRound(roundId, msg.sender, anchor.from);
+        emit AnswerUpdated(anchor.value, roundId, anchor.to);
+    }
+
+    /// @inheritdoc AggregatorInterface
+    function latestAnswer() external view returns (int256 answer) {
+        (, answer, , , ) = latestRoundData();
+    }
+
+    /// @inheritdoc AggregatorInterface
+    function latestTimestamp() external view returns (uint256 updatedAt) {
+        (, , , updatedAt, ) = latestRoundData();
+    }
+
+    /// @inheritdoc AggregatorInterface
+    function latestRound() external view returns (uint256 roundId) {
+        (roundId, , , , ) = latestRoundData();
+    }
+
+    /// @inheritdoc AggregatorInterface
+    function getAnswer(uint256 roundId) external view returns (int256 answer) {
+        (, answer, , , ) = _find(roundId);
+    }
+
+    /// @inheritdoc AggregatorInterface
+    function getTimestamp(uint256 roundId) external view returns (uint256 updatedAt) {
+        (, , , updatedAt, ) = _find(roundId);
+    }
+
+    /// @inheritdoc AggregatorV3Interface
+    function getRoundData(uint80 roundId) external view returns (uint80, int256, uint256, uint256, uint80) {
+        return _find(roundId);
+    }
+
+    /// @inheritdoc IFeedAggregator
+    function recentRounds(uint256 maxCount) external view returns (RecordedRound[] memory rounds) {
+        rounds = new RecordedRound[](maxCount < roundCount ? maxCount : roundCount);
+        uint256 count = 0;
+        for (uint80 id = _newestId; id != 0 && count < rounds.length; id = _rounds[id].previousId) {
+            if (!_counts(id)) continue;
+            Round storage round = _rounds[id];
+            rounds[count++] = RecordedRound(round.aepId, id, round.value, round.from, uint40(id >> SEQUENCE_BITS));
+        }
+        // Rounds that were proved false leave empty places at the end.
+        assembly ("memory-safe") {
+            mstore(rounds, count)
+        }
+    }
+
+    /// @inheritdoc AggregatorV3Interface
+    function description() external view returns (string memory) {
+        return DESCRIPTION.toString();
+    }
+
+    /// @inheritdoc AggregatorV3Interface
+    function version() external pure returns (uint256) {
+        return 3;
+    }
+
+    /// @inheritdoc AggregatorV3Interface
+    function latestRoundData()
+        public
+        view
+        returns (uint80 roundId, int256 answer, uint256 startedAt, uint256 updatedAt, uint80 answeredInRound)
+    {
+        (Anchor memory anchor, AnchorState state) = registry.latestOf(feedId);
+        Flaw flaw = flawOf(anchor, state);
+        (roundId, answer, startedAt) = (_idOf(anchor), anchor.value, anchor.from);
+        if (flaw != Flaw.None || roundId <= _newestId) {
+            if (_counts(_newestId)) {
+                roundId = _newestId;
+                (answer, startedAt) = (_rounds[roundId].value, _rounds[roundId].from);
+            } else if (flaw != Flaw.None) {
+                revert Rounds_Flawed(roundId, flaw);
+            }
+        }
+        (updatedAt, answeredInRound) = (roundId >> SEQUENCE_BITS, roundId);
+        if (block.timestamp > updatedAt + maxAgeSeconds)
+            revert Rounds_Stale(updatedAt, block.timestamp - maxAgeSeconds);
+    }
+
+    /// @inheritdoc IIndexRounds
+    function flawOf(Anchor memory anchor, AnchorState state) public view returns (Flaw) {
+        if (state != AnchorState.Final && state != AnchorState.Upheld) return Flaw.NotFinal;
+        if (anchor.eql < minEql) return Flaw.EqlTooLow;
+        if (!acceptsProvisional && anchor.flags & AnchorFlags.PROVISIONAL != 0) return Flaw.Provisional;
+        return Flaw.None;
+    }
+
+    /// @dev Inserts a new ID into the list. The loop passes the rounds that are later than this one. Only a quorum can
+    /// add to them, and a new period passes none.
+    function _link(uint80 roundId) private {
+        (uint80 laterId, uint80 earlierId) = (0, _newestId);
+        while (earlierId > roundId) (laterId, earlierId) = (earlierId, _rounds[earlierId].previousId);
+        _rounds[roundId].previousId = earlierId;
+        if (laterId == 0) _newestId = roundId;
+        else _rounds[laterId].previousId = roundId;
+        ++roundCount;
+    }
+
+    /// @param asked a round's ID, one less than the ID of the round after it, or an anchor's sequence
+    function _find(uint256 asked) private view returns (uint80, int256, uint256, uint256, uint80) {
+        if (asked >= type(uint80).max) revert Rounds_UnknownRound(asked);
+        uint80 roundId = asked >> SEQUENCE_BITS == 0 ? _idOfSequence[asked] : uint80(asked);
+        if (_counts(roundId)) return _recorded(roundId);
+
+        (Anchor memory anchor, AnchorState state) = registry.latestOf(feedId);
+        uint80 latestId = _idOf(anchor);
+        if (asked == latestId || asked == anchor.sequence) {
+            Flaw flaw = flawOf(anchor, state);
+            if (flaw != Flaw.None) revert Rounds_Flawed(latestId, flaw);
+            return (latestId, anchor.value, anchor.from, anchor.to, latestId);
+        }
+
+        if (_isRecorded(asked + 1)) roundId = _rounds[asked + 1].previousId;
+        else roundId = asked + 1 == latestId && latestId > _newestId ? _newestId : 0;
+        // The loop passes only rounds that were final, and were then proved false.
+        while (roundId != 0 && !_counts(roundId)) roundId = _rounds[roundId].previousId;
+        if (roundId == 0) revert Rounds_UnknownRound(asked);
+        return _recorded(roundId);
+    }
+
+    function _recorded(uint80 roundId) private view returns (uint80, int256, uint256, uint256, uint80) {
+        Round storage round = _rounds[roundId];
+        return (roundId, round.value, round.from, roundId >> SEQUENCE_BITS, roundId);
+    }
+
+    function _isRecorded(uint256 roundId) private view returns (bool) {
+        return AepId.unwrap(_rounds[roundId].aepId) != 0;
+    }
+
+    /// @dev INV-EV-16: a recorded round was final, but may have been proved false since.
+    function _counts(uint256 roundId) private view returns (bool) {
+        return _isRecorded(roundId) && registry.stateOf(_rounds[roundId].aepId) != AnchorState.Void;
+    }
+
+    function _idOf(Anchor memory anchor) private pure returns (uint80) {
+        return (uint80(anchor.to) << SEQUENCE_BITS) | anchor.sequence;
+    }
+
+    /// @dev The first `,"decimals":` is the key itself: keys are sorted, only the text of `datasetVersion` comes before, and a quote
+    /// inside a text is escaped. A feed has 0 to 9 decimals, so one digit and a comma follow.
+    function _decimalsIn(bytes memory specification) private pure returns (uint8) {
+        for (uint256 start = 0; start + 14 <= specification.length; ++start) {
+            bytes32 word;
+            assembly ("memory-safe") {
+                word := mload(add(add(specification, 0x20), start))
+            }
+            if (bytes12(word) != DECIMALS_KEY) continue;
+            if (word[12] < "0" || word[12] > "9" || word[13] != ",") break;
+            return uint8(word[12]) - 0x30;
+        }
+        revert Rounds_NoDecimals();
+    }
+}
