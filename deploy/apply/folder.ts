@@ -54,6 +54,8 @@ const lockSchema = z.strictObject({
   owned: ownedSchema,
   /** The deployed feeds, by name. */
   feeds: z.record(z.string(), lockedFeedSchema).optional(),
+  /** The contracts of removed feeds. The keeper raises no alarm when they stop answering. */
+  endedFeeds: z.array(address).optional(),
   /** What operators read for rails. It stays when a rail's request changes, because sold covers need it. */
   railSources: sourcesSchema.unwrap().optional(),
   /** The version of the site's pages. */

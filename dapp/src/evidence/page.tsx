@@ -24,6 +24,7 @@ import { RULING_CARD, Ruling } from './ruling.tsx'
 import { Sides } from './sides.tsx'
 import { Stakes } from './stakes.tsx'
 import { StateBadge } from './state-badge.tsx'
+import { Tolerance } from './tolerance.tsx'
 import type { EvidenceMessages } from './words.ts'
 import { useEvidenceWords } from './words.ts'
 
@@ -144,6 +145,7 @@ function Measured({ evidence: { aepId, feed, anchor }, isDoubted }: { evidence: 
           [say('fact.quality'), say(quality)],
         ]}
       />
+      <Tolerance feed={feed} feedId={anchor.feedId} />
       <Picture feed={feed} season={anchor} formula={null} aepId={aepId} />
     </Card>
   )

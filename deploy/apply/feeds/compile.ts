@@ -15,6 +15,7 @@ import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
 import { editionWithPublishers } from '@nexus/evidence/packs/publishers'
+import { DEFAULT_DECIMALS, ROUNDED_EDITION } from '@nexus/evidence/scope/feeds/range'
 import { listPeriods, maxAgeSeconds, type RepeatRequest } from '@nexus/evidence/scope/repeats'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { trimDecimal } from '@nexus/kit/decimal'
@@ -22,6 +23,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { findRangeProblem, readLongHistory } from './range.ts'
 import { type FeedEntry, fixedFields } from './schema.ts'
 
 const A_MONDAY = '1970-01-05'
@@ -38,13 +40,23 @@ const NO_ROWS =
 
 const refuse = (problem: string) => inputError('bad-feed', problem)
 
+/** A name such as `price` or `humidity` brings the bounds of that quantity. A feed has only those that its entry states. */
+function withStatedBounds(signal: SignalDescription, { min, max }: FeedEntry): SignalDescription {
+  const { min: _, max: __, ...unbounded } = signal.definition
+  const definition = { ...unbounded, quantity: 'number', ...(min && { min }), ...(max && { max }) }
+  return { ...signal, min: min ?? null, max: max ?? null, definition }
+}
+
 /** Checks what needs no request. @throws NexusError */
 function describeEntry(name: string, entry: FeedEntry): SignalDescription {
   const { url, period, aggregate, settings = {} } = entry
   const { secret } = feedAddress(url, new Uint8Array())
   if (secret) throw refuse(`its "url" becomes public, so move "${secret}" into a "loginFile"`)
   if ('address' in settings) throw refuse('remove settings.address: "url" is its address')
-  const signal = describeSignal(name, { ...entry, calendar: entry.calendar ?? period, format: SERIES })
+  const signal = withStatedBounds(
+    describeSignal(name, { ...entry, calendar: entry.calendar ?? period, format: SERIES }),
+    entry,
+  )
   // The model counts only whole weeks from a period's first day, so it would drop the fifth row of a month.
   if (signal.calendar === 'week' && period !== 'week')
     throw refuse(`weeks do not fit into a ${period}, so some rows would count in no period: write "period": "week"`)
@@ -75,6 +87,7 @@ function specify(
 ): FeedSpec {
   const { name, variable, definition, publisher } = signal
   const dataset = `${name}-${sha256Hex(canonicalBytes(fixedFields(entry))).slice(2, 10)}`
+  const edition = `each ${entry.period}${entry.decimals === DEFAULT_DECIMALS ? ROUNDED_EDITION : ''}`
   return feedSpecFor({
     catalogue,
     model: EXPRESSION,
@@ -84,8 +97,8 @@ function specify(
       ...Object.fromEntries(variableParams(variable, definition)),
     },
     ...variablesSource({ [variable]: { adapter: SERIES, dataset, options: { ...options, address: entry.url } } }),
-    datasetVersion: editionWithPublishers(`each ${entry.period}`, publisher ? [{ dataset, name: publisher }] : []),
-    decimals: entry.decimals,
+    datasetVersion: editionWithPublishers(edition, publisher ? [{ dataset, name: publisher }] : []),
+    decimals: entry.decimals ?? DEFAULT_DECIMALS,
     uncertainty: entry.uncertainty ?? null,
   })
 }
@@ -120,14 +133,21 @@ export interface CompiledFeed {
   request: RepeatRequest
   /** That value, with its unit. */
   sample: string
+  /** About its history, if that comes near the limits of its decimals. */
+  warning?: string | undefined
 }
 
-/** @param now by the chain's clock @throws NexusError; a retryable one if the source is down */
+/**
+ * @param now by the chain's clock
+ * @param isLocked whether the network has the feed already, in earlier contracts. Its range then refuses no upgrade
+ * @throws NexusError; a retryable one if the source is down
+ */
 export async function compileFeed(
   catalogue: Catalogue,
   name: string,
   entry: FeedEntry,
   now: number,
+  isLocked = false,
 ): Promise<CompiledFeed> {
   const { url, period, licence = 'none', login, loginFile } = entry
   const signal = describeEntry(name, entry)
@@ -148,13 +168,15 @@ export async function compileFeed(
   if (observations.length === 0) throw refuse(NO_ROWS)
   refuseSparseRows(signal, dataset)
   const origin = (signal.calendar === 'week' && observations[0]?.time.slice(0, 10)) || A_MONDAY
+  const problem = findRangeProblem(entry, (await readLongHistory(asking, feed, now)) ?? dataset, origin)
+  if (problem?.isFatal && !isLocked) throw refuse(problem.text)
   const obtain = url.includes('{') ? undefined : async () => inputs
   for (const window of listPeriods({ period, firstDay: origin }, since, now).slice(0, -1).reverse()) {
     const produced = await produceAep({ ...asking, feed, window, sequence: 1, obtain }).catch(unlessUnpublished)
     if (produced?.kind !== 'aep') continue
     const firstDay = formatUtcSeconds(window.from).slice(0, 10)
     const sample = `${trimDecimal(`${produced.result.index.value}`)} ${signal.unit}`.trim()
-    return { request: { name, url, licence, period, firstDay, dueAfterDays, feed }, sample }
+    return { request: { name, url, licence, period, firstDay, dueAfterDays, feed }, sample, warning: problem?.text }
   }
   const newest = observations.findLast(({ value }) => value !== null)?.time ?? 'no date'
   throw refuse(

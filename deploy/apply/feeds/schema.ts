@@ -1,7 +1,9 @@
 /** The field `feeds` of the network file, and what the lock keeps of it. */
 import { descriptionFields, signalSchema } from '@nexus/cover/playbooks/schema'
 import { httpAccessSchema } from '@nexus/evidence/packs/sources-config'
-import { periodSchema, repeatRequestSchema } from '@nexus/evidence/scope/repeats'
+import { DEFAULT_DECIMALS, MAX_DECIMALS } from '@nexus/evidence/scope/feeds/range'
+import { toleranceSchema } from '@nexus/evidence/scope/feeds/tolerance'
+import { periodSchema, repeatRequestSchema, valueSecuredSchema } from '@nexus/evidence/scope/repeats'
 import { address } from '@nexus/runtime/config'
 import { z } from 'zod'
 
@@ -20,7 +22,21 @@ const feedEntrySchema = z.strictObject({
     .optional()
     .describe('Makes one value of a period, if the calendar has several in it'),
   lateDays: z.int().min(0).max(150).default(0).describe('A row appears so many days after its period'),
-  decimals: z.int().min(0).max(9).default(8).describe("Of the contract's answer"),
+  decimals: z
+    .int()
+    .min(0)
+    .max(MAX_DECIMALS)
+    .optional()
+    .describe(`Of the contract's answer. Left out, it has ${DEFAULT_DECIMALS}, and no value is rounded to 0`),
+  tolerance: z
+    .union([z.string(), z.number()])
+    .transform(String)
+    .pipe(toleranceSchema)
+    .optional()
+    .describe("The most that a quorum can shift a value unseen, in the feed's unit. Default: 0.1 % of the value"),
+  valueSecured: valueSecuredSchema
+    .optional()
+    .describe('The most that a false value could cost those who read the feed'),
 })
 export type FeedEntry = z.infer<typeof feedEntrySchema>
 
@@ -33,8 +49,12 @@ export const lockedFeedSchema = z.strictObject({
   entry: z.record(z.string(), z.unknown()),
   request: repeatRequestSchema,
   contract: address,
+  valueSecured: valueSecuredSchema.optional(),
 })
 export type LockedFeed = z.infer<typeof lockedFeedSchema>
 
-/** The fields that the contract is made from. A login can change. */
-export const fixedFields = ({ login: _, loginFile: __, ...fixed }: FeedEntry) => fixed
+/** The fields that the contract is made from. The others can change, and are no part of the feed's ID. */
+export function fixedFields(entry: FeedEntry) {
+  const { login, loginFile, tolerance, valueSecured, decimals = DEFAULT_DECIMALS, ...fixed } = entry
+  return { ...fixed, decimals }
+}

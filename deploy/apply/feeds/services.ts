@@ -9,9 +9,10 @@ import type { World } from '../world.ts'
 
 /** Your own operators agree to each feed. */
 export function describeRepeats({ file, folder }: World) {
-  const all = Object.entries(folder.lock.feeds ?? {}).map(([name, { request }]) => {
+  const all = Object.entries(folder.lock.feeds ?? {}).map(([name, { request, valueSecured }]) => {
     const { login, loginFile } = file.feeds?.[name] ?? {}
-    const settings = toRepeatSettings(request)
+    const agreed = toRepeatSettings(request)
+    const settings = { ...agreed, repeat: { ...agreed.repeat, ...(valueSecured && { valueSecured }) } }
     if (!loginFile) return settings
     // A login opens only the entry's own address.
     return { ...settings, access: { ...settings.access, baseUrl: request.url, login, loginFile } }
@@ -29,7 +30,12 @@ export function withFeedContracts({ folder }: World, keeper: Service): Service {
   )
   const all = [...known, ...Object.values(folder.lock.feeds).map(({ contract }) => contract)]
   const indexRounds = [...new Set(all.map(one => `${one}`.toLowerCase()))].sort()
-  return { ...keeper, settings: mergeSettings(keeper.settings, { chain: { indexRounds } }) }
+  const live = Object.values(folder.lock.feeds).map(({ contract }) => contract)
+  const endedRounds = folder.lock.endedFeeds?.filter(one => !live.includes(one))
+  return {
+    ...keeper,
+    settings: mergeSettings(keeper.settings, { chain: { indexRounds, ...(endedRounds && { endedRounds }) } }),
+  }
 }
 
 /**

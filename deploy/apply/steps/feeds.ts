@@ -1,9 +1,12 @@
 /** Each feed of the file has a contract that answers as Chainlink's AggregatorV3Interface does. */
+import { parseAmount } from '@nexus/actions/asset'
 import { createWiring } from '@nexus/actions/send-calls'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { generationOf } from '@nexus/chain/generations'
 import { maxEqlOf } from '@nexus/evidence/aep/eql'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { unitOfFeed } from '@nexus/evidence/packs/units'
+import { describeTolerance } from '@nexus/evidence/scope/feeds/tolerance'
 import { maxAgeSeconds, type RepeatRequest, repeatRequestSchema } from '@nexus/evidence/scope/repeats'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { feedSpecBytes } from '@nexus/kit/feed'
@@ -20,7 +23,7 @@ import { type Admin, type Change, type Item, planFile, type Step, send, wait, wa
 import type { World } from '../world.ts'
 
 /** For the contract, and for publishing its feed. */
-const FEED_GAS = 1_800_000n
+const FEED_GAS = 2_300_000n
 
 const requestPath = (name: string): string => `${names.published}/feeds/${name}.json`
 
@@ -37,15 +40,93 @@ export const planFeeds: Step = async world => {
   for (const [name, entry] of Object.entries(entries)) {
     const known = locked.get(name)
     const isDeployed = known && (await world.client.getCode({ address: known.contract }))
-    items.push(...(isDeployed ? planDeployed(world, entry, known) : await planNew(world, name, entry)))
+    requireAmount(world, name, entry)
+    items.push(...(await (isDeployed ? planDeployed(world, entry, known) : planNew(world, name, entry))))
   }
+  items.push(...warnOfFewDisputes(world, Object.keys(entries).length))
   for (const [name, known] of locked) if (!Object.hasOwn(entries, name)) items.push(...planEnd(world, known))
   return items
 }
 
-function planDeployed(world: World, entry: FeedEntry, { entry: fixed, request, contract }: LockedFeed): Item[] {
+function requireAmount({ fileName, asset }: World, name: string, { valueSecured }: FeedEntry): void {
+  try {
+    if (valueSecured) parseAmount(valueSecured, asset)
+  } catch (error) {
+    if (!(error instanceof NexusError)) throw error
+    throw badNetwork(fileName, `feeds.${name}.valueSecured: ${error.message}`)
+  }
+}
+
+/** An operator that cannot pay for a dispute holds the whole committee instead. */
+function warnOfFewDisputes({ file: { funding }, own }: World, feedCount: number): Item[] {
+  if (own.length === 0 || funding.disputes >= feedCount) return []
+  return [
+    warning(
+      `funding.disputes is ${funding.disputes}, and the network has ${feedCount} feed${feedCount === 1 ? '' : 's'}. An operator that cannot dispute a false value holds the whole committee, and all feeds then stop for up to 14 days: write "disputes": ${feedCount}`,
+    ),
+  ]
+}
+
+/** The request has a tolerance only if the entry states one, because earlier releases refuse that field. */
+const withTolerance = ({ tolerance: _, ...request }: RepeatRequest, { tolerance }: FeedEntry): RepeatRequest => ({
+  ...request,
+  ...(tolerance && { tolerance }),
+})
+
+const toleranceText = ({ tolerance, feed }: RepeatRequest): string => describeTolerance(tolerance, unitOfFeed(feed))
+
+/** The changes that a deployed feed can take. */
+function planEdits(world: World, entry: FeedEntry, known: LockedFeed): Item[] {
+  const { file, folder, own } = world
+  const [request, { valueSecured }] = [withTolerance(known.request, entry), entry]
+  const { name } = request
+  async function run() {
+    folder.lock.feeds = { ...folder.lock.feeds, [name]: { ...known, request, valueSecured } }
+    await folder.saveLock()
+  }
+  const partners =
+    own.length < file.operators.length
+      ? `. Each partner keeps its present tolerance until it saves ${file.site.url}/${requestPath(name)} again, and runs: nexus operator allow --repeat ${name}.json`
+      : ''
+  const texts = [
+    request.tolerance !== known.request.tolerance &&
+      `change the tolerance of the feed ${name} from ${toleranceText(known.request)} to ${toleranceText(request)}${partners}`,
+    valueSecured !== known.valueSecured &&
+      `state that ${valueSecured ?? 'an unknown amount'} rests on the feed ${name}`,
+  ]
+  return texts.flatMap((text): Item[] => (text ? [{ kind: 'change', text, run }] : []))
+}
+
+/** By network file and feed. One apply plans many times, and asks each API once. */
+const rangeWarnings = new WeakMap<object, Map<string, Promise<string | undefined>>>()
+
+async function warnOfRange({ file, folder, now }: World, entry: FeedEntry, request: RepeatRequest): Promise<Item[]> {
+  async function check(): Promise<string | undefined> {
+    const { checkDeployedRange } = await import('../feeds/range.ts')
+    const loginFile = entry.loginFile && folder.at(entry.loginFile)
+    try {
+      const problem = await checkDeployedRange(loadCatalogue(), { ...entry, loginFile }, request, now)
+      return problem && `${problem.text}. A deployed feed cannot change, so that takes a feed under another name`
+    } catch (error) {
+      if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
+      return `its history was not checked against its decimals: ${error.message}`
+    }
+  }
+  const known = rangeWarnings.get(file) ?? new Map<string, Promise<string | undefined>>()
+  rangeWarnings.set(file, known.set(request.name, known.get(request.name) ?? check()))
+  const text = await known.get(request.name)
+  return text ? [warning(`feeds.${request.name}: ${text}`)] : []
+}
+
+async function planDeployed(world: World, entry: FeedEntry, known: LockedFeed): Promise<Item[]> {
+  const { entry: fixed, request, contract } = known
   const changed = listDifferences(fixed, fixedFields(entry))
-  if (changed.length === 0) return planRequest(world, request)
+  if (changed.length === 0)
+    return [
+      ...planEdits(world, entry, known),
+      ...planRequest(world, withTolerance(request, entry)),
+      ...(await warnOfRange(world, entry, request)),
+    ]
   throw badNetwork(
     world.fileName,
     `feeds.${request.name}: ${changed.join(', ')} cannot change, because contracts may read this feed at ${getAddress(contract)}. Put it back as ${names.lock} has it, and add the new feed under another name`,
@@ -55,9 +136,15 @@ function planDeployed(world: World, entry: FeedEntry, { entry: fixed, request, c
 async function planNew(world: World, name: string, entry: FeedEntry): Promise<Item[]> {
   const { compileFeed } = await import('../feeds/compile.ts')
   const loginFile = entry.loginFile && world.folder.at(entry.loginFile)
+  const isLocked = [world, ...(world.generations ?? [])].some(({ folder }) => folder.lock.feeds?.[name])
   try {
-    const { request, sample } = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now)
-    return [planContract(world, entry, request, sample), ...planRequest(world, request)]
+    const compiled = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now, isLocked)
+    const request = withTolerance(compiled.request, entry)
+    return [
+      planContract(world, entry, request, compiled.sample),
+      ...planRequest(world, request),
+      ...(compiled.warning ? [warning(`feeds.${name}: ${compiled.warning}`)] : []),
+    ]
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
     const problem = `feeds.${name}: ${error.message.replace(new RegExp(`^signals\\.${name}[.:] ?`), '')}`
@@ -76,7 +163,7 @@ function planContract(
   const specification = toHex(feedSpecBytes(feed))
   const maxAge = maxAgeSeconds(request, file.rules.challengeWindow)
   const level = maxEqlOf(feed, licence)
-  const artifact = ownArtifact('IndexRounds')
+  const artifact = ownArtifact('FeedAggregator')
   const args = [manifest.registry, specification, maxAge, level, false, name]
   const { address } = placed(artifact, args)
   async function run(admin: Admin) {
@@ -86,10 +173,13 @@ function planContract(
     ])
     await ensureSingletonFactory(createWiring(admin))
     await ensureDeployed(createWiring(admin), `the feed ${name}`, artifact, args)
-    folder.lock.feeds = { ...folder.lock.feeds, [name]: { entry: fixedFields(entry), request, contract: address } }
+    folder.lock.feeds = {
+      ...folder.lock.feeds,
+      [name]: { entry: fixedFields(entry), request, contract: address, valueSecured: entry.valueSecured },
+    }
     await folder.saveLock()
   }
-  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}`
+  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}. Its tolerance is ${toleranceText(request)}`
   return { kind: 'change', text, gas: FEED_GAS, run }
 }
 
@@ -112,6 +202,7 @@ function planEnd(world: World, { request: { name }, contract }: LockedFeed): Ite
   const { folder } = world
   async function run() {
     delete folder.lock.feeds?.[name]
+    folder.lock.endedFeeds = [...new Set([...(folder.lock.endedFeeds ?? []), contract])]
     await folder.saveLock()
   }
   const text = `stop measuring the feed ${name}: ${getAddress(contract)} stops answering when its last value is too old`

@@ -32,3 +32,11 @@ export function unscaleDecimal(units: bigint, decimals: number): string {
   const split = digits.length - decimals
   return decimals === 0 ? sign + digits : `${sign}${digits.slice(0, split)}.${digits.slice(split)}`
 }
+
+/** `Math.max` and `Math.min` take no bigints. */
+export function larger(a: bigint, b: bigint): bigint {
+  if (a < b) return b
+  return a
+}
+
+export const smaller = (a: bigint, b: bigint): bigint => a + b - larger(a, b)

@@ -209,6 +209,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Run `nexus node doctor`. If the source has moved, name a mirror in `sources`, or follow a table with `nexus operator allow --moved`. If operators are down, call them. If the data are late, ask the publisher.',
     },
+    'feed-out-of-range': {
+      when: 'The newest value of a repeating feed is too large for its decimals, or would round to 0 although its entry states none. It is not signed.',
+      remedy:
+        "Check the API's value. If it is right, add a feed under another name, with the `decimals` or the `settings.factor` that the message names, and move your contracts to it.",
+    },
     'source-corrected': {
       when: 'The source now contradicts evidence that is not final.',
       remedy:
@@ -272,6 +277,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'execution-late': {
       when: 'A passed vote has been executable for an hour.',
       remedy: 'Run the command in the message from any account.',
+    },
+    'feed-not-answering': {
+      when: 'A contract of `chain.indexRounds` reverts, or its answer will be too old before newer evidence can become final. The message names the feed and the cause.',
+      remedy:
+        'Run `nexus feed show --address ADDRESS`. If evidence is disputed or held, ask the institutions for a ruling. If there is none, see the alarms of the observatory. If the feed has ended, list its contract in `chain.endedRounds`.',
     },
     'delivery-late': {
       when: 'Final evidence has waited an hour for a contract in `gas.recipients`.',

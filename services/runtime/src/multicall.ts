@@ -7,10 +7,13 @@ import { type Call, isRequestFailure, toBatches } from './multicall-batches.ts'
 /** The result of a call, or the name of the error that it reverts with. The name is undefined if the revert cannot be decoded. */
 export type Answer<T> = { ok: true; result: T } | { ok: false; refusal: string | undefined }
 
+type Reader = { client: Pick<Chain['client'], 'getCode' | 'multicall' | 'readContract'> }
+type Block = Pick<Head, 'number'>
+
 /** Caches for each client whether its chain has Multicall3. */
 const withMulticall = new WeakMap<object, boolean>()
 
-async function hasMulticall({ client }: Chain): Promise<boolean> {
+async function hasMulticall({ client }: Reader): Promise<boolean> {
   const known = withMulticall.get(client)
   if (known !== undefined) return known
   const code = await readChain(() => client.getCode({ address: MULTICALL3 }))
@@ -24,7 +27,7 @@ async function hasMulticall({ client }: Chain): Promise<boolean> {
  * Each call sees the effects of the earlier calls in its request.
  * @throws NexusError retryable, if the endpoint fails: only a contract's own revert counts as an answer
  */
-export async function tryMulticall<T>(chain: Chain, head: Head, contracts: readonly object[]): Promise<Answer<T>[]> {
+export async function tryMulticall<T>(chain: Reader, head: Block, contracts: readonly object[]): Promise<Answer<T>[]> {
   const calls = contracts as readonly Call[] // each names its own ABI; the caller knows what comes back
   const answers = await Promise.all(toBatches(calls).map(some => sendBatch<T>(chain, head, some)))
   return answers.flat()
@@ -32,8 +35,8 @@ export async function tryMulticall<T>(chain: Chain, head: Head, contracts: reado
 
 /** Makes a batch of reads on one block. A read that reverts gives undefined. @throws NexusError as `tryMulticall` */
 export async function readMulticall<T>(
-  chain: Chain,
-  head: Head,
+  chain: Reader,
+  head: Block,
   contracts: readonly object[],
 ): Promise<(T | undefined)[]> {
   const answers = await tryMulticall<T>(chain, head, contracts)
@@ -41,7 +44,7 @@ export async function readMulticall<T>(
 }
 
 /** Sends one batch. If the endpoint rejects it, it is halved. A single call goes without multicall, so its result may have any length. */
-async function sendBatch<T>(chain: Chain, head: Head, calls: readonly Call[]): Promise<Answer<T>[]> {
+async function sendBatch<T>(chain: Reader, head: Block, calls: readonly Call[]): Promise<Answer<T>[]> {
   const target = (await hasMulticall(chain)) ? { multicallAddress: MULTICALL3 } : { deployless: true }
   const results = (await readChain(() =>
     chain.client.multicall({
@@ -67,7 +70,7 @@ async function sendBatch<T>(chain: Chain, head: Head, calls: readonly Call[]): P
   ]
 }
 
-async function callAlone<T>({ client }: Chain, head: Head, call: Call): Promise<Answer<T>> {
+async function callAlone<T>({ client }: Reader, head: Block, call: Call): Promise<Answer<T>> {
   try {
     const result = await client.readContract({ ...call, blockNumber: head.number })
     return { ok: true, result: result as T }

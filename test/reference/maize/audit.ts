@@ -59,9 +59,13 @@ export async function auditFees(world: World): Promise<void> {
       expect(Number(args?.assets ?? 0), `the fees of cover ${n}`).to.equal(fees[n])
       return { fee: pick(fees, n), packs: args?.counted.map(aepId => signers.get(aepId) ?? []) ?? [] }
     })
+    const sent = await readEvents(world, contract, 'FeesWithdrawn')
     for (const operator of operators) {
+      const own = sent.filter(({ args }) => args.account?.toLowerCase() === operator.toLowerCase())
       const due = await client.readContract({ ...contract, functionName: 'dueOf', args: [assets.USDC, operator] })
-      expect(Number(due), operator).to.equal(shareFees(covers, operator))
+      expect(Number(own.reduce((sum, { args }) => sum + (args.assets ?? 0n), due)), operator).to.equal(
+        shareFees(covers, operator),
+      )
     }
   })
 }

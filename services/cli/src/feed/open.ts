@@ -1,4 +1,4 @@
-import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
+import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
 import { readChallengeSeconds } from '@nexus/cover/onchain/feed-contract'
 import { maxEqlOf } from '@nexus/evidence/aep/eql'
 import { readLatestAnchor } from '@nexus/evidence/onchain/latest-anchor'
@@ -68,8 +68,8 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
   const { account, sending } = deps
   const provisional = input.provisional === true
   const deployment: Deployment = {
-    contract: 'IndexRounds',
-    abi: indexRoundsAbi,
+    contract: 'FeedAggregator',
+    abi: feedAggregatorAbi,
     args: [network.manifest.registry, specification, maxAgeSeconds, minEql, provisional, name],
   }
   await reading(() => tryDeployment(network, account.address, deployment))

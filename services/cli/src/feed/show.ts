@@ -1,4 +1,5 @@
 import { type Round, readFeedContract } from '@nexus/cover/onchain/feed-contract'
+import { describeTolerance, TOLERANCE_MEANING } from '@nexus/evidence/scope/feeds/tolerance'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import type { Address } from 'viem'
@@ -7,6 +8,7 @@ import type { Network } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { readStatedFeeds } from './stated.ts'
 
 export const show = query({
   description: 'Show what such a contract answers now: the latest final reading, and earlier ones',
@@ -15,7 +17,7 @@ export const show = query({
     address: required('address', 'the contract, as `nexus feed open` printed it', parseAddress),
     rounds: withDefault(optional('n', 'how many earlier readings to show', parseRounds), '10'),
   },
-  read: ({ address, rounds }, network) => readFeedDocument(network, address, rounds),
+  read: ({ address, rounds, manifest }, network) => readFeedDocument(network, address, rounds, manifest),
   json: ({ document }) => document,
   text: feedText,
 })
@@ -26,19 +28,30 @@ function parseRounds(text: string): number {
 }
 
 /** The document has at most `maxRounds` of the `earlierCount` rounds before the latest. */
-async function readFeedDocument(network: Network, address: Address, maxRounds: number) {
-  const { recorded, ...feed } = await readFeedContract(network, address)
+async function readFeedDocument(
+  network: Network,
+  address: Address,
+  maxRounds: number,
+  manifestFile: string | undefined,
+) {
+  const [{ recorded, recordedCount, ...feed }, stated] = await Promise.all([
+    readFeedContract(network, address, maxRounds + 1),
+    readStatedFeeds(network, manifestFile),
+  ])
+  const tolerances = stated.find(({ feedId }) => feedId === feed.feedId)?.tolerances
+  // Each operator has agreed to its own. They differ until all have taken a change.
+  const tolerance = tolerances?.map(one => describeTolerance(one, feed.unit)).join(', or for some operators ') ?? null
   const earlier = recorded.filter(({ roundId }) => roundId !== feed.latest?.roundId)
   return {
-    document: { ...feed, recordedRounds: recorded.length, earlier: earlier.slice(0, maxRounds) },
-    earlierCount: earlier.length,
+    document: { ...feed, tolerance, recordedRounds: recordedCount, earlier: earlier.slice(0, maxRounds) },
+    earlierCount: recordedCount - (recorded.length - earlier.length),
   }
 }
 
 const packRows = (round: Round | null): Row[] => (round?.aepId ? [['', `evidence pack ${round.aepId}`]] : [])
 
 function feedText({ document, earlierCount }: Awaited<ReturnType<typeof readFeedDocument>>): string {
-  const { name, address, feedId, unit, latest, whyNone, waiting, earlier, maxAgeSeconds } = document
+  const { name, address, feedId, unit, latest, whyNone, waiting, earlier, maxAgeSeconds, tolerance } = document
   const roundText = ({ roundId, value, from, to }: Round) =>
     `${value}${unit ? ` ${unit}` : ''}, ${from} to ${to} (round ${roundId})`
   const lines: Row[] = [
@@ -52,5 +65,9 @@ function feedText({ document, earlierCount }: Awaited<ReturnType<typeof readFeed
   if (earlierCount > earlier.length)
     lines.push(['', `and ${earlierCount - earlier.length} more: add --rounds ${earlierCount}`])
   lines.push(['max age', `${maxAgeSeconds / DAY} days after the end of the measured window`])
+  lines.push([
+    'tolerance',
+    tolerance ? `${tolerance}. ${TOLERANCE_MEANING}` : 'unknown: no operator that answers lists it as a repeating feed',
+  ])
   return rows(`${name}, read at ${address}`, lines)
 }

@@ -1,7 +1,9 @@
 import { findExcludedCovers } from '@nexus/cover/onchain/pools/excluded-covers'
+import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { disallow, setRepeat, allow as widenScope } from '@nexus/evidence/relayer/operator/allow'
 import type { ScheduleConfig } from '@nexus/evidence/scope/config'
+import { describeTolerance, TOLERANCE_MEANING } from '@nexus/evidence/scope/feeds/tolerance'
 import { repeatRequestSchema } from '@nexus/evidence/scope/repeats'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
@@ -99,13 +101,18 @@ async function requireNoneExcluded(configFile: string, listed: ScheduleConfig): 
 
 async function runRepeat({ config, json, remove }: Options, file: string): Promise<void> {
   const request = readConfig(file, repeatRequestSchema)
-  const { name, url, period, firstDay } = request
+  const { name, url, period, firstDay, tolerance, feed } = request
+  const before = readRelayerConfig(config).scope?.repeats?.[feed.source.dataset]
+  const describe = (one: string | undefined) => describeTolerance(one, unitOfFeed(feed))
+  const change = before && before.tolerance !== tolerance ? `, and was ${describe(before.tolerance)}` : ''
+  const toleranceRows: Row[] = remove ? [] : [['tolerance', `${describe(tolerance)}${change}. ${TOLERANCE_MEANING}`]]
   await setRepeat(config, request, !remove)
-  emit(json === true, { name, url, period, firstDay, agreed: !remove }, () =>
+  emit(json === true, { name, url, period, firstDay, tolerance, agreed: !remove }, () =>
     rows(`${config} is changed. Restart the relayer and its observatory.`, [
       ['feed', name],
       ['address', url],
       ['measured', remove ? 'no longer' : `each ${period} from ${firstDay}`],
+      ...toleranceRows,
     ]),
   )
 }

@@ -1,5 +1,6 @@
 import { type Asset, amountText, parseAmount } from '@nexus/actions/asset'
 import { readTokenExposures, type TokenExposure } from '@nexus/staking/committee/insured-feeds'
+import { listSecuredFeeds, type SecuredFeed, sumSecured } from '@nexus/staking/committee/secured-feeds'
 import {
   computeStakes,
   type Exposure,
@@ -8,6 +9,7 @@ import {
   type Stake,
 } from '@nexus/staking/committee/stakes'
 import { readBondTerms } from '@nexus/staking/operator-bonds/terms'
+import { readStatedFeeds } from '../feed/stated.ts'
 import { optional, withDefault } from '../shared/fields.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
@@ -16,6 +18,8 @@ interface Report extends Exposure {
   asset: Asset
   stakes: readonly Stake[]
   tokens: readonly TokenExposure[]
+  /** The network's repeating feeds. Their known amounts are part of `otherAssets`. */
+  feeds: readonly SecuredFeed[]
   warning: string | null
 }
 
@@ -32,10 +36,11 @@ export const stakes = query({
       '0',
     ),
   },
-  async read({ elsewhere }, network): Promise<Report> {
+  async read({ elsewhere, manifest }, network): Promise<Report> {
     const terms = await readBondTerms(network)
     const { asset } = terms
-    const exposure = await readExposure(network, terms, parseAmount(elsewhere, asset))
+    const feeds = listSecuredFeeds(await readStatedFeeds(network, manifest), asset)
+    const exposure = await readExposure(network, terms, parseAmount(elsewhere, asset) + sumSecured(feeds))
     const all = computeStakes(exposure)
     const lie = findProfitableLie(all)
     const tokens = await readTokenExposures(network)
@@ -43,8 +48,16 @@ export const stakes = query({
     const warnings = [
       ...(lie ? [warningText(lie, exposure, asset)] : []),
       ...(others.length > 0 ? [otherTokensWarning(others, asset)] : []),
+      ...unknownFeedsWarning(feeds),
     ]
-    return { ...exposure, asset, stakes: all, tokens, warning: warnings.length > 0 ? warnings.join('. Also, ') : null }
+    return {
+      ...exposure,
+      asset,
+      stakes: all,
+      tokens,
+      feeds,
+      warning: warnings.length > 0 ? warnings.join('. Also, ') : null,
+    }
   },
   text: report => (report.stakes.length === 0 ? 'no committee is in force' : reportText(report)),
 })
@@ -52,6 +65,16 @@ export const stakes = query({
 function warningText({ winAssets, loseAssets }: Stake, { otherAssets }: Exposure, asset: Asset): string {
   const what = otherAssets > 0n ? 'covers and other contracts' : 'covers'
   return `${what} of ${amountText(winAssets, asset)} rest on ${amountText(loseAssets, asset)} of bonds. Only disputes stop a quorum that lies: have several people run a relayer with \`disputes\`, raise the bonds, or sell less`
+}
+
+const listUnknown = (feeds: readonly SecuredFeed[]) => feeds.filter(({ securedAssets }) => securedAssets === null)
+
+function unknownFeedsWarning(feeds: readonly SecuredFeed[]): string[] {
+  const names = listUnknown(feeds).map(({ name, feedId }) => name ?? feedId)
+  if (names.length === 0) return []
+  return [
+    `it is unknown how much rests on ${names.join(', ')}. A feed's owner states that as "valueSecured" in the network file`,
+  ]
 }
 
 const otherTokens = (tokens: readonly TokenExposure[], { address }: Asset) =>
@@ -76,9 +99,10 @@ function feedRows(token: TokenExposure): Row[] {
   })
 }
 
-function reportText({ asset, operators, quorum, stakes: all, tokens, warning }: Report): string {
+function reportText({ asset, operators, quorum, stakes: all, tokens, feeds: repeating, warning }: Report): string {
   const others = otherTokens(tokens, asset)
-  const more = others.length > 0 ? ` and ${insuredText(others)}` : ''
+  const unknown = listUnknown(repeating).length > 0 ? ' and an unknown amount on feeds' : ''
+  const more = `${others.length > 0 ? ` and ${insuredText(others)}` : ''}${unknown}`
   const money = (assets: bigint) => amountText(assets, asset)
   const lines = all.map(({ liars, can, winAssets, loseAssets, loseLaterAssets }): Row => {
     const effect = {
@@ -93,7 +117,19 @@ function reportText({ asset, operators, quorum, stakes: all, tokens, warning }: 
   const feeds = tokens.flatMap(feedRows)
   const bonds = money(all.find(({ can }) => can === 'lie')?.loseAssets ?? 0n)
   const byFeed = rows(`What one false report could cost all pools and plans, by feed; a quorum loses ${bonds}`, feeds)
-  return [rows(title, lines), ...(feeds.length > 0 ? [byFeed] : []), ...(warning ? [`Warning: ${warning}.`] : [])].join(
-    '\n',
+  const secured = rows(
+    'What rests on the feeds that contracts read, as their owner states it',
+    repeating.map(
+      ({ name, feedId, securedAssets }): Row => [
+        name ?? feedId,
+        securedAssets === null ? 'unknown' : money(securedAssets),
+      ],
+    ),
   )
+  return [
+    rows(title, lines),
+    ...(feeds.length > 0 ? [byFeed] : []),
+    ...(repeating.length > 0 ? [secured] : []),
+    ...(warning ? [`Warning: ${warning}.`] : []),
+  ].join('\n')
 }

@@ -1,4 +1,4 @@
-/** IndexRounds, the contract through which other contracts read a feed. */
+/** FeedAggregator and IndexRounds, the contracts through which other contracts read a feed. */
 
 import { type Readable, reading } from '@nexus/actions/reading'
 import { type Refusal, unlessRefused } from '@nexus/actions/unless-refused'
@@ -9,10 +9,9 @@ import { readLatestAnchor } from '@nexus/evidence/onchain/latest-anchor'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { unpackHeader } from '@nexus/kit/report'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress, type Hex } from 'viem'
+import { type RawRound, readRounds } from './feeds/rounds.ts'
 
 export interface Round {
   roundId: string
@@ -32,9 +31,10 @@ export const readChallengeSeconds = ({ client, manifest }: Readable): Promise<nu
 
 /**
  * The settings of a feed contract, its current answer, and the rounds that it has recorded, newest first.
+ * @param maxRounds the most recorded rounds to return
  * @throws NexusError `no-feed-contract`, `wrong-contract`
  */
-export async function readFeedContract(network: Readable, address: Address) {
+export async function readFeedContract(network: Readable, address: Address, maxRounds = Number.POSITIVE_INFINITY) {
   const { client, manifest } = network
   const contract = { address, abi: indexRoundsAbi } as const
   const settings = await unlessRefused(() =>
@@ -61,38 +61,24 @@ export async function readFeedContract(network: Readable, address: Address) {
       `${address} takes its readings from the registry ${registry}, not from that of this deployment, ${manifest.registry}: do not rely on it`,
       { expected: manifest.registry, actual: registry },
     )
-  const anchored = await readEvents(client, {
-    address: registry,
-    abi: evidenceRegistryAbi,
-    eventName: 'AepAnchored',
-    args: { feedId },
-    strict: true,
-    fromBlock: BigInt(manifest.deployedAtBlock),
-  })
-  // The ID of a round is the sequence number of its report.
-  const packs = new Map(anchored.map(({ args }) => [`${unpackHeader(args.header).sequence}`, args.aepId]))
-  const toRound = (roundId: bigint | number, value: bigint, from: bigint | number, to: bigint | number): Round => ({
-    roundId: `${roundId}`,
-    aepId: packs.get(`${roundId}`) ?? null,
-    value: unscaleDecimal(value, decimals),
-    from: formatUtcSeconds(Number(from)),
-    to: formatUtcSeconds(Number(to)),
-  })
-  const [published, events, newest, answer] = await Promise.all([
+  const [published, rounds, newest, answer] = await Promise.all([
     publishedFeed(network, feedId),
-    readEvents(client, {
-      ...contract,
-      eventName: 'RoundRecorded',
-      strict: true,
-      fromBlock: BigInt(manifest.deployedAtBlock),
-    }),
+    reading(() => readRounds(network, address, feedId, maxRounds)),
     readLatestAnchor(network, feedId),
     unlessRefused(() => client.readContract({ ...contract, functionName: 'latestRoundData' })),
   ])
-  const recorded = events
-    .map(({ args: { roundId, value, from, to } }) => ({ to, round: toRound(roundId, value, from, to) }))
-    .sort((a, b) => b.to - a.to || Number(b.round.roundId) - Number(a.round.roundId))
-    .map(({ round }) => round)
+  const toRound = ({ roundId, aepId, value, from, to }: Omit<RawRound, 'aepId'> & Pick<Round, 'aepId'>): Round => ({
+    roundId: `${roundId}`,
+    aepId,
+    value: unscaleDecimal(value, decimals),
+    from: formatUtcSeconds(from),
+    to: formatUtcSeconds(to),
+  })
+  async function withPack(round: Omit<RawRound, 'aepId'>): Promise<Round> {
+    const known = rounds.recorded.find(({ roundId }) => roundId === round.roundId)?.aepId
+    return toRound({ ...round, aepId: known ?? (await reading(() => rounds.findPack(round))) ?? null })
+  }
+  const [roundId = 0n, value = 0n, from, to] = 'value' in answer ? answer.value : []
   const state = newest?.state
   const isWaiting = state === 'anchored' || state === 'disputed'
   return {
@@ -104,17 +90,18 @@ export async function readFeedContract(network: Readable, address: Address) {
     maxAgeSeconds,
     minEql,
     acceptsProvisional,
-    latest: 'refusal' in answer ? null : toRound(answer.value[0], answer.value[1], answer.value[2], answer.value[3]),
+    latest: 'refusal' in answer ? null : await withPack({ roundId, value, from: Number(from), to: Number(to) }),
     whyNone: 'refusal' in answer ? explainNoAnswer(answer, newest !== null, maxAgeSeconds) : null,
     waiting:
       newest && isWaiting
         ? {
-            ...toRound(newest.sequence, newest.value, newest.from, newest.to),
+            ...(await withPack({ ...newest, roundId: rounds.idOf(newest) })),
             state,
             finalFrom: formatUtcSeconds(newest.finalAt),
           }
         : null,
-    recorded,
+    recorded: rounds.recorded.map(toRound),
+    recordedCount: rounds.recordedCount,
   }
 }
 

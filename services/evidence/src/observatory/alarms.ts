@@ -5,6 +5,7 @@ import type { Log } from '@nexus/runtime/log'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { expectedWaitSeconds, sourceDelaySeconds } from '../packs/source-delay.ts'
+import { isOutOfRange } from '../scope/feeds/range.ts'
 import { SPARE_SECONDS } from '../scope/repeats.ts'
 import type { Job } from './config.ts'
 import type { Correction } from './corrections.ts'
@@ -36,10 +37,14 @@ const isSuperseded = ({ repeats, feedId, window }: Job, jobs: PassState['jobs'])
 const isStarting = ({ repeats }: Job, { outcome }: JobReport): boolean =>
   repeats?.isFirst === true && ['queued', 'standby', 'sealed'].includes(outcome.kind)
 
+const findOutOfRange = ({ outcome, waitingFor }: JobReport): string | undefined =>
+  outcome.kind === 'anchored' ? undefined : waitingFor?.find(isOutOfRange)
+
 /** Raises an alarm for each sold cover that will not be measured, each window that should have evidence by now, and each corrected source. */
 export function watchJobs(catalogue: Catalogue, log?: Log): (chains: readonly PassState[]) => void {
   const setSkipped = createAlarmGroup('cover-not-measured', log)
   const setLate = createAlarmGroup('window-late', log)
+  const setOutOfRange = createAlarmGroup('feed-out-of-range', log)
   const setCorrected = createAlarmGroup('source-corrected', log)
 
   function lateAfterSeconds({ feed, window, repeats }: Job, { outcome }: JobReport): number {
@@ -63,14 +68,22 @@ export function watchJobs(catalogue: Catalogue, log?: Log): (chains: readonly Pa
       .filter(
         ({ job, report }) => report.outcome.kind !== 'anchored' && now - job.window.to >= lateAfterSeconds(job, report),
       )
-      .filter(({ job, report }) => !isSuperseded(job, jobs) && !isStarting(job, report))
+      .filter(({ job, report }) => !isSuperseded(job, jobs) && !isStarting(job, report) && !findOutOfRange(report))
       .sort((a, b) => b.job.window.to - a.job.window.to)
       .map(({ report: { name, to, outcome, waitingFor = [STATES[outcome.kind]] } }) => ({
         subject: name,
         message: `${name} has no evidence ${durationText(now - to)} after its window: ${waitingFor.join('; ')}`,
       }))
 
+  /** One alarm for each feed, about its newest period. Waiting does not help, so it is raised at once. */
+  const outOfRangeIn = ({ jobs }: PassState) =>
+    jobs.toReversed().flatMap(({ job, report }) => {
+      const reason = findOutOfRange(report)
+      return reason && !isSuperseded(job, jobs) ? { subject: job.feedId, message: `${job.name}: ${reason}` } : []
+    })
+
   return chains => {
+    setOutOfRange(chains.flatMap(outOfRangeIn))
     setSkipped(chains.flatMap(skippedIn))
     setLate(chains.flatMap(lateIn))
     setCorrected(

@@ -171,7 +171,8 @@ function assemble(
       revises,
       ...accessTo(feed),
       obtain: deps.obtain,
-      compute: deps.compute ?? ((_, __, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
+      compute: deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
+      checksRange: repeats !== undefined,
     }).catch((error: unknown) => {
       if ((coverId === undefined && !repeats) || (error instanceof NexusError && error.exitCode !== ExitCode.bug))
         throw error
@@ -463,7 +464,9 @@ export async function startObservatory(
     })
     server.get('/sources', async () => ({ findings: await sources.probe() }))
     server.get('/jobs', async () => ({ jobs: reports() }))
-    server.get('/', async (_, reply) => reply.type('text/html; charset=utf-8').send(renderJobs(reports())))
+    server.get('/', async (_, reply) =>
+      reply.type('text/html; charset=utf-8').send(renderJobs(reports(), config.repeats)),
+    )
     const loops: Loop[] = []
     /** Whether the next pass of the first chain is the first after a jump of its time. */
     let hasJumped = false

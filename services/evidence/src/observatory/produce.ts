@@ -14,6 +14,7 @@ import { failureIn } from '../packs/plan-inputs.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import type { Sources } from '../packs/sources-config.ts'
 import { review } from '../packs/waiting.ts'
+import { explainOutOfRange } from '../scope/feeds/range.ts'
 
 export type Obtain = (feed: FeedSpec, window: Window) => Promise<readonly ObtainedInput[]>
 export type Compute = (
@@ -46,6 +47,8 @@ export interface ProduceInput {
   obtain?: Obtain | undefined
   /** Instead of the catalogue's model. */
   compute?: Compute | undefined
+  /** For a period of a repeating feed: a value that the feed's decimals cannot carry gives no index. */
+  checksRange?: boolean | undefined
 }
 
 export type Produced =
@@ -63,7 +66,8 @@ export type Produced =
 export async function produceAep(input: ProduceInput): Promise<Produced> {
   const { catalogue, feed, window, sequence } = input
   const obtain: Obtain = input.obtain ?? (async () => (await obtainSource(input)).inputs)
-  const compute: Compute = input.compute ?? ((_, __, inputs) => computeIndex({ catalogue, feed, window, inputs }))
+  const compute: Compute =
+    input.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs }))
   const inputs = await obtain(feed, window)
   const { dataset, result, read = [] } = await compute(feed, window, inputs)
   const computed = { dataset, result }
@@ -72,6 +76,8 @@ export async function produceAep(input: ProduceInput): Promise<Produced> {
   if (failure) throw failure
   if (waitingFor.length > 0) return { kind: 'no-index', result, waitingFor }
   if (result.index.scaled === null) return { kind: 'no-index', result }
+  const outOfRange = input.checksRange && (await explainOutOfRange(feed, computed, one => compute(one, window, inputs)))
+  if (outOfRange) return { kind: 'no-index', result, waitingFor: [outOfRange] }
   const pack = buildPack({
     feed,
     window,

@@ -12,6 +12,7 @@ import { EXPRESSION } from '../packs/expression.ts'
 import { listSignedDatasets, PLAN } from '../packs/feed-sources.ts'
 import { retryAfterMs } from '../packs/fetch.ts'
 import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
+import { isOutOfRange } from '../scope/feeds/range.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
 import type { Job } from './config.ts'
 import { DAILY_RETRIES } from './daily-publisher.ts'
@@ -178,7 +179,10 @@ async function sealUnder(
   if (produced.kind === 'no-index') {
     const { waitingFor = [], result } = produced
     const stated = waitingFor.length > 0 ? waitingFor : [`the data give no index: ${result.quality.flags.join(', ')}`]
-    const reasons = job.repeats ? ['the source has no final value for this period, or one beyond its bounds'] : stated
+    const reasons =
+      job.repeats && !stated.some(isOutOfRange)
+        ? ['the source has no final value for this period, or one beyond its bounds']
+        : stated
     state.postpone(job, 'no-index', nowMs + newsMs, reasons)
     log.warn({ job: job.name, flags: result.quality.flags, waitingFor: reasons }, 'nothing is sealed or sent')
     return { kind: 'no-index' }

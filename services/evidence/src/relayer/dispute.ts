@@ -11,11 +11,27 @@ import type { Sender } from '@nexus/runtime/sender'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { describeDisputeAgenda } from './agenda.ts'
 import { type Blocked, extendDisputes, holdCommittee, openDisputes } from './disputes/act.ts'
-import { createDisputeAlarms, describeRevision, type Findings, NOTHING_FOUND } from './disputes/alarms.ts'
+import {
+  COVERS_UNKNOWN,
+  createDisputeAlarms,
+  describeGone,
+  describeRevision,
+  type Findings,
+  NOTHING_FOUND,
+} from './disputes/alarms.ts'
 import { watchBonds } from './disputes/bonds.ts'
 import { type CheckerDeps, createChecker } from './disputes/checker.ts'
 import { type Contracts, openContracts } from './disputes/contracts.ts'
-import { isAtStake, isLie, type Lie, planCommitteeHolds, planDisputes, type Rules } from './disputes/policy.ts'
+import {
+  isAtStake,
+  isExcused,
+  isLie,
+  type Lie,
+  listFeedStakes,
+  planCommitteeHolds,
+  planDisputes,
+  type Rules,
+} from './disputes/policy.ts'
 import { createStakes } from './disputes/stakes.ts'
 import { readFindingHold, readSettings, readStandings, type WatchedAnchor } from './disputes/standing.ts'
 
@@ -28,8 +44,8 @@ export interface DisputeDeps extends CheckerDeps {
   maxOpen: number
 }
 
-/** The sold covers that an anchor's window can pay. */
-export type FindCovers = (anchor: AnchorRecord) => readonly SoldWindow[]
+/** The sold covers that an anchor's window can pay. `isUnknown`: they could not be read, so it finds none. */
+export type FindCovers = ((anchor: AnchorRecord) => readonly SoldWindow[]) & { isUnknown?: boolean }
 
 export interface WatchDeps extends Omit<DisputeDeps, 'contract'> {
   contracts: Contracts
@@ -94,12 +110,20 @@ export function watchAnchors(deps: WatchDeps) {
       const { verdict, value, reason = checker.failure(aepId) } = contradiction ?? {}
       const isOverdue = finalAt - rules.now <= rules.challengeSeconds * (1 - QUIET_SHARE)
       const sold = findCovers?.(anchor) ?? []
-      const covers = value === undefined ? sold : await listAtStake(head, sold, anchor.value, BigInt(value))
+      const repeat = contradiction && deps.feeds?.findRepeat?.(anchor.feedId)
+      const covers = [
+        ...(value === undefined ? sold : await listAtStake(head, sold, anchor.value, BigInt(value))),
+        ...(repeat ? listFeedStakes(anchor, contradiction) : []),
+      ]
+      const excuse = repeat && isExcused(contradiction, sold) ? contradiction.drift : undefined
       const isFalse =
-        contradiction && isLie(anchor, contradiction, covers, rules, findingHolds.get(anchor.configVersion))
+        contradiction && !excuse && isLie(anchor, contradiction, covers, rules, findingHolds.get(anchor.configVersion))
       if (reason && isFalse) lies.push({ ...anchor, reason })
       else if (isFinal(state) && checker.wasTried(aepId)) checker.forget(aepId)
-      else if (verdict === 'revised')
+      else if (repeat && excuse === 'gone') unchecked.push({ ...anchor, reason: describeGone(anchor, repeat) })
+      else if (excuse === 'within') {
+        if (findCovers?.isUnknown) unchecked.push({ ...anchor, reason: `${reason}; ${COVERS_UNKNOWN}` })
+      } else if (verdict === 'revised')
         unchecked.push({
           ...anchor,
           reason: `${reason}; ${describeRevision(anchor, isAtStake(anchor, covers), rules)}`,

@@ -9,6 +9,8 @@ import type { Catalogue } from '../packs/catalogue.ts'
 import { EXPRESSION } from '../packs/expression.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { isProvisional } from '../packs/provisional.ts'
+import { explainOutOfRange } from '../scope/feeds/range.ts'
+import type { FeedWindow } from '../scope/windows.ts'
 import { computeLevel } from './own-level.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
 import { isInReach, lastInReach, MOST_SEQUENCES_AHEAD } from './sequences.ts'
@@ -25,6 +27,8 @@ export interface EvaluateDeps {
   freshMs: number
   /** The inputs that this operator obtained when it checked the pack for another chain. */
   checkedElsewhere?: ((aepId: Hex) => Promise<readonly OwnInput[] | undefined>) | undefined
+  /** Whether the window is a period of a repeating feed, and no sold cover needs its value. */
+  isFeedOnly?: ((window: FeedWindow) => Promise<boolean>) | undefined
 }
 
 /** An operator's result after doing the work again. Only `agrees` may be signed. */
@@ -94,6 +98,11 @@ export async function evaluate(
     return { kind: 'differs', differences: [...ofSource, ...lasting] }
   if (own.waitingFor?.length) return { kind: 'not-now', error: tooEarly(own.waitingFor) }
   if (ofSource.length > 0) return { kind: 'in-doubt', differences: ofSource }
+  // An observatory of an earlier release seals a tiny value as 0. The API may still correct it, so the refusal is not final.
+  if (own.result.index.scaled === '0' && (await deps.isFeedOnly?.({ feedId: claims.feedId, ...window }))) {
+    const reason = await explainOutOfRange(feed, own, one => deps.compute(one, window, own.inputs))
+    if (reason) return { kind: 'in-doubt', differences: [{ check: 'range', mine: reason, theirs: '0' }] }
+  }
   return {
     kind: 'agrees',
     own: own.inputs.map(({ name, sha256, obtained, retrievedAt }) => ({ name, sha256, obtained, retrievedAt })),

@@ -27,6 +27,9 @@ import { computeIndex } from '../packs/compute.ts'
 import { type OpenGrids, withGrids } from '../packs/grid-inputs.ts'
 import { parseOnce } from '../packs/parse-once.ts'
 import { chooseSourceClock } from '../packs/source-clock.ts'
+import { repeatsByFeed } from '../scope/repeats.ts'
+import { paysOn } from '../scope/rules.ts'
+import type { FeedWindow } from '../scope/windows.ts'
 import { stationReader } from '../stations/records/reader.ts'
 import type { RelayerConfig } from './config.ts'
 import { contradictions } from './contradictions.ts'
@@ -203,6 +206,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
       loops.decide?.wake()
     },
   }
+  const repeats = repeatsByFeed(config.scope?.repeats)
   return {
     config,
     identity,
@@ -240,6 +244,14 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
       compute,
       freshMs: config.packs.freshMs,
       checkedElsewhere: config.ownRelayers && ownReceipts({ ...checked, relayers: config.ownRelayers }),
+      async isFeedOnly(window: FeedWindow) {
+        const head = registry.head()
+        if (!head || !repeats.has(window.feedId)) return false
+        const { assets } = config.chain
+        return !(await unpaid.sold(head, 0)).some(
+          cover => paysOn(cover, window) && (!cover.pool || (assets?.includes(cover.pool.asset) ?? true)),
+        )
+      },
     },
     verdicts: createVerdicts(clock),
     sourceClock,

@@ -1,9 +1,11 @@
 /** Feeds that operators measure in each period, although no cover needs them. */
-import { feedSpecSchema } from '@nexus/kit/feed'
+import type { Hex } from '@nexus/kit/canonical'
+import { feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import { z } from 'zod'
 import { periodAt } from '../../../../oracles/models/expression/calendars.ts'
+import { toleranceSchema } from './feeds/tolerance.ts'
 
 export const periodSchema = z.enum(['day', 'workday', 'pentad', 'week', 'dekad', 'month'])
 export type Period = z.infer<typeof periodSchema>
@@ -15,17 +17,28 @@ export const cadenceSchema = z.object({
 })
 export type Cadence = z.infer<typeof cadenceSchema>
 
+export const valueSecuredSchema = z
+  .string()
+  .regex(/^\d{1,30}(\.\d{1,18})? [A-Za-z][\w.-]{0,15}$/, 'an amount with its token, such as "250000 USDC"')
+
 export const repeatSchema = z.strictObject({
   ...cadenceSchema.shape,
   /** A period's value is expected so many days after its end. */
   dueAfterDays: z.int().min(0),
   /** The feed specification. */
   feed: feedSpecSchema,
+  /** An operator that reads late disputes only a larger difference, in the feed's unit. Left out, 0.1 % of its own value. */
+  tolerance: toleranceSchema.optional(),
+  /** The amount that rests on the feed, as its owner states it. The operator only publishes it. */
+  valueSecured: valueSecuredSchema.optional(),
 })
 export type Repeat = z.infer<typeof repeatSchema>
 
-/** What a network publishes of a repeating feed, so that its partners can agree to it. */
-export const repeatRequestSchema = repeatSchema.extend({
+export const repeatsByFeed = (repeats: Readonly<Record<string, Repeat>> = {}): ReadonlyMap<Hex, Repeat> =>
+  new Map(Object.values(repeats).map(repeat => [feedIdOf(repeat.feed), repeat]))
+
+/** What a network publishes of a repeating feed, so that its partners can agree to it. Earlier releases refuse a `tolerance`. */
+export const repeatRequestSchema = repeatSchema.omit({ valueSecured: true }).extend({
   name: z.string().regex(/^[a-z][a-z\d-]*$/, 'lower-case words with hyphens'),
   url: z.url({ protocol: /^https?$/ }),
   licence: z.string().min(1),

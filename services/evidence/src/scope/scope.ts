@@ -13,7 +13,8 @@ import { namedSources, needsNoSetup, publisherUrl } from '../packs/named-sources
 import type { Sources } from '../packs/sources-config.ts'
 import { hashAddress } from './addresses.ts'
 import { MAX_POOLS, MAX_SCHEDULES, type ScheduleConfig, type ScopeConfig } from './config.ts'
-import { cadenceSchema } from './repeats.ts'
+import { toleranceSchema } from './feeds/tolerance.ts'
+import { cadenceSchema, valueSecuredSchema } from './repeats.ts'
 
 const HOUR = 3_600
 const seconds = z.int().min(0)
@@ -55,7 +56,16 @@ export const scopeSchema = z.object({
   pools: z.array(hash).max(MAX_POOLS),
   schedules: z.array(scheduleSchema).max(MAX_SCHEDULES),
   /** Feeds that the operator signs for each period. */
-  repeats: z.array(cadenceSchema.extend({ feedId: hash })).optional(),
+  repeats: z
+    .array(
+      cadenceSchema.extend({
+        feedId: hash,
+        dataset: z.string().optional(),
+        tolerance: toleranceSchema.optional(),
+        valueSecured: valueSecuredSchema.optional(),
+      }),
+    )
+    .optional(),
   maxPacksPerDay: z.int().min(0).nullable(),
   /** Marketplace packs, with the names of their datasets. */
   packs: z.array(z.object({ componentId: hash, authorBps: z.int(), datasets: z.array(z.string()) })).optional(),
@@ -103,10 +113,13 @@ export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalog
     authorBps: pack.authorBps,
     datasets: [...pack.datasets, ...pack.tables].map(({ id }) => packDatasetName(id, pack.componentId)),
   }))
-  const repeats = Object.values(scope?.repeats ?? {}).map(({ feed, period, firstDay }) => ({
+  const repeats = Object.values(scope?.repeats ?? {}).map(({ feed, period, firstDay, tolerance, valueSecured }) => ({
     feedId: feedIdOf(feed),
     period,
     firstDay,
+    dataset: feed.source.dataset,
+    ...(tolerance && { tolerance }),
+    ...(valueSecured && { valueSecured }),
   }))
   const grids = [...listGrids(catalogue, sources, scope?.catalogue)].map(([name, { licence }]) => ({ name, licence }))
   const live = Object.entries(sources).flatMap(([dataset, one]) => (one.kind === 'http' ? { dataset, ...one } : []))

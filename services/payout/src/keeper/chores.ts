@@ -16,6 +16,7 @@ import { createPoolCovers } from './covers/pools.ts'
 import { createPoolsWork } from './covers/pools-work.ts'
 import { MAX_SIMULATED } from './covers/settling.ts'
 import { createEquivocations } from './equivocations.ts'
+import { watchFeeds } from './feeds/alarms.ts'
 import { createHearingsWork } from './hearings.ts'
 import type { Jobs } from './jobs/jobs.ts'
 import { createRoundsWork } from './rounds.ts'
@@ -31,6 +32,7 @@ export interface Chores {
   missing(): readonly string[]
   /** Whether the endpoint has lost events. */
   isDoubted(): boolean
+  clearAlarms(): void
 }
 
 export interface ChoresDeps {
@@ -74,6 +76,8 @@ export function createChores(deps: ChoresDeps): Chores {
       : []),
   ]
   const rounds = createRoundsWork({ chain, store, submit, registry, contracts: indexRounds })
+  const live = indexRounds.filter(one => !config.chain.endedRounds?.includes(one))
+  const feeds = watchFeeds({ chain, store, registry, contracts: live })
   const atEachHead = [
     createSeasonWork({ chain, submit, pools: seasonPools }),
     rounds,
@@ -103,10 +107,12 @@ export function createChores(deps: ChoresDeps): Chores {
       for (const work of atEachPass) queued += await work(head)
       if (seen?.hash === head.hash) return queued
       for (const work of atEachHead) queued += await work(head)
+      await feeds.look(head)
       seen = head
       return queued
     },
     isDoubted,
+    clearAlarms: feeds.clear,
     activeCovers: () => (covers?.active() ?? 0) + (poolCovers?.active() ?? 0),
     nextDueAt(nowSeconds) {
       const times = [covers, poolCovers].flatMap(each => {

@@ -32,8 +32,10 @@ export const keeperSchema = payingServiceSchema.extend({
     hearings: address.optional(),
     /** Pools with seasons, to pay out. */
     seasonPools: z.array(address).optional(),
-    /** IndexRounds contracts, each of one feed, in which final evidence is recorded. */
+    /** FeedAggregator and IndexRounds contracts, each of one feed, in which final evidence is recorded. */
     indexRounds: z.array(address).optional(),
+    /** Those of `indexRounds` whose feed has ended. They raise no alarm when they stop answering. */
+    endedRounds: z.array(address).optional(),
     /** EvidenceGateway contracts, beside the one that follows from `registry` and `bonds`. */
     gateways: z.array(address).optional(),
     /** The DistributionFactory, for the lists in `listsDir`. */
@@ -59,7 +61,7 @@ export const keeperSchema = payingServiceSchema.extend({
     poolCompensation: address.optional(),
     /** The Facilities contract. With it, the keeper rolls standing orders and pays the other investors. */
     facilities: address.optional(),
-    /** The FeedFees contract. With it and `poolCompensation`, the keeper pays operators their share of premiums. */
+    /** The FeedFees contract. With it, the keeper pays operators from sponsors' budgets; with `poolCompensation` too, their share of premiums. */
     feedFees: address.optional(),
     /** The DisputeBond contract, whose bonds and rewards are paid out. */
     disputeBond: address.optional(),

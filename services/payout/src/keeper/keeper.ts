@@ -167,6 +167,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       lacksAnchors: () => registry.missing().length > 0,
       log,
     })
+    life.add('alarms of feeds', async () => chores.clearAlarms())
     const workDeps = {
       clock,
       log,

@@ -30,7 +30,7 @@ export function createRoundsWork(deps: {
   store: Store
   submit: Submit
   registry: Hex
-  /** IndexRounds contracts. */
+  /** FeedAggregator and IndexRounds contracts, which record alike. */
   contracts: readonly Hex[]
 }): RoundsWork {
   const { chain, store, submit, registry, contracts } = deps

@@ -1,6 +1,7 @@
 import { isFinal } from '@nexus/chain/states'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { createAlarmGroup } from '@nexus/runtime/alarm-group'
+import type { Repeat } from '../../scope/repeats.ts'
 import type { Blocked } from './act.ts'
 import type { Lie, Rules } from './policy.ts'
 import type { WatchedAnchor } from './standing.ts'
@@ -31,6 +32,12 @@ export function describeRevision({ finalAt }: WatchedAnchor, isAtStake: boolean,
   const hold = rules.hasHolds ? ' Without tokens for that bond, it will hold the whole committee.' : ''
   return `${doubt}. A payout depends on the difference, so the relayer will dispute by ${at}.${hold} If you can verify the anchored value, add its ID to disputes.confirmed and restart`
 }
+
+export const describeGone = ({ from }: WatchedAnchor, { feed, period }: Repeat): string =>
+  `the API of the feed ${feed.source.dataset} has no value for the ${period} of ${formatUtcSeconds(from).slice(0, 10)}. It may have dropped that period since the signers read it, so the relayer will not dispute`
+
+export const COVERS_UNKNOWN =
+  "that is within the feed's tolerance, which applies only if no cover is sold, and the sold covers cannot be read"
 
 /** @returns a function that replaces the alarms about anchored evidence */
 export function createDisputeAlarms(service = 'relayer'): (findings: Findings) => void {

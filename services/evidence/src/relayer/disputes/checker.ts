@@ -10,6 +10,7 @@ import { windowKey } from '@nexus/runtime/unpaid/events'
 import { readDocument } from '../../aep/pack.ts'
 import { findGapDeadline } from '../../packs/expression.ts'
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
+import type { Repeat } from '../../scope/repeats.ts'
 import { signersOf } from '../committee.ts'
 import { type EvaluateDeps, listInputs } from '../evaluate.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
@@ -17,6 +18,7 @@ import { withRecordsOf } from '../signed-records.ts'
 import { openState, type PackRecord } from '../state.ts'
 import type { AnyPackStore } from '../store.ts'
 import { compareAnchor, isLive, MAX_SKEW_SECONDS } from './compare.ts'
+import { judgeDrift } from './drift.ts'
 import type { ListEditions } from './editions.ts'
 import { openGapLedger } from './gaps.ts'
 import { type Contradiction, openLedger } from './ledger.ts'
@@ -47,6 +49,8 @@ export interface CheckerDeps {
     /** Whether its publisher says that it changes final data. */
     isRevised(feed: FeedSpec): Promise<boolean>
     listEditions?: ListEditions
+    /** The operator's agreement, if it measures the feed in each period. */
+    findRepeat?(feedId: Hex): Repeat | undefined
     /** Those that the configuration names. */
     listed: readonly Hex[] | undefined
     compute: Compute
@@ -234,21 +238,35 @@ export function createChecker(deps: CheckerDeps) {
     const edition = await findEdition(anchor, anchoredAt, feed, own)
     if (typeof edition === 'object') return judgeLevel(anchor, feed, edition, now)
     const retrievedAt = Math.max(...own.inputs.map(input => Date.parse(input.retrievedAt) / 1_000))
-    const { dataAt = Math.min(now, retrievedAt), sinceMs = clock.nowMs() } = ledger.contradiction(aepId) ?? {}
+    const before = ledger.contradiction(aepId)
+    const { dataAt = Math.min(now, retrievedAt), sinceMs = clock.nowMs() } = before ?? {}
     const isLater = dataAt > anchoredAt + SAME_EDITION_SECONDS
     const isRevisable = isLater && (provisional || (await feeds?.isRevised(feed)) === true)
     const confirmAtMs = sinceMs + (isLive(own) || isRevisable ? deps.confirmMs : 0)
     const isConfirmed = clock.nowMs() >= confirmAtMs
     if (!isConfirmed) attempt.nextAtMs = Math.min(attempt.nextAtMs, confirmAtMs)
+    const repeat = isLater ? feeds?.findRepeat?.(anchor.feedId) : undefined
+    let drift = repeat && judgeDrift(repeat, value, merged.result, before?.drift)
+    // The tolerance is for the value. It excuses no level that our data do not bear out.
+    if (drift === 'within' && before?.drift !== drift && anchor.eql > findMaxLevel(anchor, feed, merged))
+      drift = 'beyond'
+    // Signers who hide or misstate their pack get no benefit of the doubt. After an outage, it takes a while to fetch it.
+    const isPackShown = !isConfirmed || findPack(anchor)?.state === 'archived'
     let verdict: Contradiction['verdict'] = 'suspected'
-    if (isLater && isExplained === 'perhaps') verdict = 'filled'
+    if (isLater && isExplained === 'perhaps' && drift !== 'beyond') verdict = 'filled'
     else if (found.kind === 'differs') {
-      // Signers who hide or misstate their pack get no benefit of the doubt. After an outage, it takes a while to fetch it.
-      if (isRevisable && (!isConfirmed || findPack(anchor)?.state === 'archived')) verdict = 'revised'
+      if (isRevisable && isPackShown) verdict = 'revised'
       else if (isConfirmed && edition === 'none') verdict = 'false'
     }
     const revised = verdict === 'revised' ? findRevisedValue(anchor, feed, merged) : undefined
-    ledger.contradict(aepId, { reason: found.reason, dataAt, sinceMs, verdict, value: revised })
+    ledger.contradict(aepId, {
+      reason: found.reason,
+      dataAt,
+      sinceMs,
+      verdict,
+      value: revised,
+      ...(drift && { drift, isPackShown }),
+    })
   }
 
   /** All copies and revisions of a window share one request to the source. */

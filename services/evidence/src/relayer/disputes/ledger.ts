@@ -2,6 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
 import type { Store } from '@nexus/runtime/sqlite'
 import { contractsMigration } from './contracts.ts'
+import type { Drift } from './drift.ts'
 
 export const disputesMigration = `
   -- A reorg can anchor the same root with another report, so the whole report is the key.
@@ -35,6 +36,10 @@ export interface Contradiction {
   eql?: number
   /** Our own value, scaled, if the anchor may be revised and differs in nothing else. */
   value?: string | undefined
+  /** For a repeating feed that this operator first read more than an hour after the anchor. */
+  drift?: Drift | undefined
+  /** Whether the signers' pack is here, or this operator is still waiting for it. Only set with `drift`. */
+  isPackShown?: boolean | undefined
 }
 
 export type Ledger = ReturnType<typeof openLedger>

@@ -42,6 +42,22 @@ export function isLie(
   return isAtStake(anchor, covers, eql)
 }
 
+/**
+ * INV-REL-19: whether a revision of a repeating feed's API excuses a contradiction. It never does in a window with a sold cover.
+ * @param sold all sold covers of the anchor's window
+ */
+export const isExcused = (
+  { drift, isPackShown }: Pick<Contradiction, 'drift' | 'isPackShown'>,
+  sold: readonly unknown[],
+): boolean => sold.length === 0 && isPackShown === true && (drift === 'within' || drift === 'gone')
+
+/** Contracts read a repeating feed, so it counts as a cover does: for a level that is too high, and for a value beyond its tolerance. */
+export const listFeedStakes = (
+  { eql }: Pick<Lie, 'eql'>,
+  { verdict, drift }: Pick<Contradiction, 'verdict' | 'drift'>,
+): Pick<SoldWindow, 'accepts'>[] =>
+  verdict === 'overrated' || drift === 'beyond' ? [{ accepts: { minEql: eql, acceptsProvisional: true } }] : []
+
 /** Whether one of these covers accepts the anchor, and would not accept evidence of level `eql`. */
 export const isAtStake = (
   anchor: Pick<Lie, 'eql' | 'provisional'>,

@@ -6,6 +6,7 @@ import type { LoopOptions } from '@nexus/runtime/loop'
 import type { AnchorRecord } from '@nexus/runtime/registry'
 import { toFunctionSelector } from 'viem'
 import { publishedFeeds, type ReadFeed, storedFeeds } from '../../observatory/published-feeds.ts'
+import { repeatsByFeed } from '../../scope/repeats.ts'
 import { paysOn } from '../../scope/rules.ts'
 import { disputesSchema } from '../config.ts'
 import { type FindCovers, watchAnchors } from '../dispute.ts'
@@ -26,6 +27,7 @@ export function createDisputeLoop(parts: Parts): Pick<LoopOptions, 'idleMs' | 's
   const { contract, maxOpen, confirmMs, checkMs, confirmed } = config.disputes ?? disputesSchema.parse({})
   const { registry: address, fromBlock } = config.chain
   const contracts = openContracts(chain, database, { registry: address, fromBlock, preferred: contract })
+  const repeats = repeatsByFeed(config.scope?.repeats)
   const watch = watchAnchors({
     clock,
     log,
@@ -47,6 +49,7 @@ export function createDisputeLoop(parts: Parts): Pick<LoopOptions, 'idleMs' | 's
       isServed: (feedId, feed) => isServed(parts, feedId, feed),
       isRevised: async feed => (await listRevising(evaluation.catalogue, feed)).length > 0,
       listEditions: createEditions({ ...evaluation, collection, sources: config.sources, clock }),
+      findRepeat: feedId => repeats.get(feedId),
       listed: config.feeds,
       compute: evaluation.compute,
       maxLevel: (feed, own) => computeMaxLevel(evaluation.catalogue, feed, own),
@@ -101,10 +104,11 @@ function isServed({ intake, scope }: Parts, feedId: Hex, feed: FeedSpec): boolea
 async function readCovers({ config, registry, unpaid }: Parts): Promise<FindCovers> {
   const head = registry.head()
   // Plain lies are disputed without a list of covers too. Doubts stay alarms, and `/ready` says that it is missing.
-  const sold = head ? await unpaid.sold(head, 0).catch(() => []) : []
-  const listed = sold.filter(({ pool }) => !pool || (config.chain.assets?.includes(pool.asset) ?? true))
+  const sold = head && (await unpaid.sold(head, 0).catch(() => undefined))
+  const listed = (sold ?? []).filter(({ pool }) => !pool || (config.chain.assets?.includes(pool.asset) ?? true))
   const byFeed = Map.groupBy(listed, ({ feedId }) => feedId)
-  return anchor => (byFeed.get(anchor.feedId) ?? []).filter(cover => paysOn(cover, anchor))
+  const find: FindCovers = anchor => (byFeed.get(anchor.feedId) ?? []).filter(cover => paysOn(cover, anchor))
+  return Object.assign(find, { isUnknown: !sold })
 }
 
 /** Lies that pay nothing must not take the time and the bonds from one that pays. */

@@ -80,7 +80,10 @@ export async function disallow(configFile: string, { pools, schedule }: Allowanc
   return scope
 }
 
-/** Agrees to a repeating feed and its address, or takes both off the lists. @throws NexusError `bad-config`, `not-listed` */
+/**
+ * Agrees to a repeating feed, its tolerance and its address, or takes them off the lists. Nothing else changes a partner's tolerance.
+ * @throws NexusError `bad-config`, `not-listed`
+ */
 export async function setRepeat(configFile: string, request: RepeatRequest, isAgreed: boolean): Promise<void> {
   const { dataset, repeat, access } = toRepeatSettings(request)
   const { scope, sources, feeds } = readRelayerConfig(configFile)

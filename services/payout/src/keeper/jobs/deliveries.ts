@@ -2,6 +2,7 @@ import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { deliveryStatuses } from '@nexus/cover/onchain/gateway'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
+import { watchNewAnchors } from '../feeds/new-anchors.ts'
 import { eventsOf, HOUR, type Job, type Step, sourceOf } from '../tasks/job.ts'
 import type { Queue } from '../tasks/queue.ts'
 import type { Tasks } from '../tasks/tables.ts'
@@ -37,16 +38,9 @@ export function createDeliveriesJob({ gateways, store, tasks, queue, listed }: D
   const events = eventsOf(evidenceGatewayAbi, 'Subscribed', 'Unsubscribed')
   // New bonds give a network a new gateway, but the subscribers of the old one stay.
   const followed = new Set([...gateways, ...tasks.ids(KIND).map(id => parseTask(id)[0])])
-  const anchorsSeen = new Map<Hex, string>()
+  const pickWithNews = watchNewAnchors(store, id => parseTask(id)[2])
   const progress = new Map<string, Progress>()
   let turn = 0
-
-  function hasNewAnchors(feedId: Hex): boolean {
-    const mark = JSON.stringify(store.get('SELECT count(*), max(block_number) FROM anchors WHERE feed_id = ?', feedId))
-    const isNew = anchorsSeen.get(feedId) !== mark
-    anchorsSeen.set(feedId, mark)
-    return isNew
-  }
 
   return {
     kind: KIND,
@@ -55,10 +49,7 @@ export function createDeliveriesJob({ gateways, store, tasks, queue, listed }: D
         { kind: KIND, id: `${gateway}:${args.recipient.toLowerCase()}:${args.feedId}` },
       ]),
     ),
-    refresh: () =>
-      [...Map.groupBy(tasks.ids(KIND), id => parseTask(id)[2])].flatMap(([feedId, ids]) =>
-        hasNewAnchors(feedId) ? ids : [],
-      ),
+    refresh: () => pickWithNews(tasks.ids(KIND)),
     async plan(id, view) {
       const [address, recipient, feedId] = parseTask(id)
       const gateway = { address, abi: evidenceGatewayAbi }

@@ -4,6 +4,7 @@ import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
+import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
 import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
@@ -26,6 +27,7 @@ import type { Transport } from '@nexus/runtime/transport'
 import type { Abi } from 'viem'
 import { type KeeperConfig, listsFolder } from '../config.ts'
 import { countOpenCovers } from '../covers/pools.ts'
+import { createSponsorJobs } from '../feeds/sponsors.ts'
 import { createAlarmSet } from '../tasks/alarms.ts'
 import { openBudgets } from '../tasks/budgets.ts'
 import { createSharedFollower } from '../tasks/follower.ts'
@@ -91,6 +93,7 @@ export const jobErrors = [
   evidenceGatewayAbi,
   evidenceHearingsAbi,
   facilitiesAbi,
+  feedFeesAbi,
   fiatOrdersAbi,
   grievanceLedgerAbi,
   grievanceOrdersAbi,
@@ -106,6 +109,7 @@ export function createJobs(deps: JobsDeps) {
   const { config, chain, store, calls, transport, officers, postedResultOf, isDoubted, log } = deps
   const { chainId, fromBlock, coverPools: pools, distributions: factory, fiatOrders, payoutRuns } = config.chain
   const { grievance, hearings, fundingRounds, bonds, disputeBond, poolCompensation: book } = config.chain
+  const { feedFees: fees, registry } = config.chain
   const { gas } = config
   const tasks = openTasks(store)
   const follower = createSharedFollower(chain, store, { fromBlock, tasks, isDoubted, log })
@@ -134,12 +138,12 @@ export function createJobs(deps: JobsDeps) {
       createHoldersJob(paying, sharesToken(pools)),
       createSubsidiesJob(paying),
     )
-    const { feedFees: fees, registry } = config.chain
     if (fees && book)
       jobs.push(
         createFeesJob({ ...paying, client: chain.client, store, fees, book, registry, deployedAtBlock: fromBlock }),
       )
   }
+  if (fees) jobs.push(...createSponsorJobs({ client: chain.client, store, tasks, tokens, fees, registry }))
   if (config.chain.facilities) jobs.push(createFacilitiesJob(config.chain.facilities, tokens))
   const wakeOrders = () => {
     for (const { distribution, list } of lists.all()) if (list.fiat) tasks.wake(ORDERS, distribution)

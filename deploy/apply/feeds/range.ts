@@ -1,0 +1,109 @@
+/** Checks a feed's history against its decimals, so that its contract neither answers 0 for a price nor stops at a large one. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { parseInputs } from '@nexus/evidence/packs/compute'
+import { obtainSource } from '@nexus/evidence/packs/fetch'
+import {
+  AMPLE_ROOM,
+  adviseScale,
+  DEFAULT_DECIMALS,
+  EXACT_DECIMALS,
+  largestOf,
+  sizeOf,
+  sizeText,
+  stepOf,
+} from '@nexus/evidence/scope/feeds/range'
+import { type Cadence, listPeriods, type RepeatRequest } from '@nexus/evidence/scope/repeats'
+import { decimalsText, larger, scaleDecimal, smaller } from '@nexus/kit/decimal'
+import { NexusError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { Dataset } from '@nexus/kit/observation'
+import { DAY } from '@nexus/kit/time'
+import type { FeedEntry } from './schema.ts'
+
+/** With less room above its largest value, a feed with the default decimals is refused; with less than the second, it gets a warning. */
+const [MIN_ROOM, QUIET_ROOM] = [2n, 10n]
+/** An address with dates is asked for so many days of history. */
+const HISTORY_DAYS = 366
+const A_MONDAY = '1970-01-05'
+
+type Entry = Pick<FeedEntry, 'period' | 'aggregate' | 'decimals'>
+
+export interface RangeProblem {
+  text: string
+  /** Whether a new feed is refused for it. */
+  isFatal: boolean
+}
+
+/** The sizes that the contract would have been given. Only a sum is larger than its rows, so other aggregates are judged by their rows. */
+function listSizes({ period, aggregate }: Entry, { observations }: Dataset, firstDay: Cadence['firstDay']): bigint[] {
+  const rows = observations.flatMap(({ attributes, time, value }) =>
+    value === null ? [] : { series: attributes['variable'], time, value: scaleDecimal(value, EXACT_DECIMALS) },
+  )
+  if (aggregate !== 'sum') return rows.map(({ value }) => sizeOf(value))
+  // Weeks keep the feed's weekday, and begin before every row.
+  const origin = new Date(Date.parse(firstDay) % (7 * DAY * 1_000)).toISOString().slice(0, 10)
+  const periods = Map.groupBy(rows, ({ series, time }) => {
+    const at = Date.parse(time) / 1_000
+    return `${series} ${listPeriods({ period, firstDay: origin }, at, at)[0]?.from}`
+  })
+  return [...periods.values()].map(group => sizeOf(group.reduce((sum, { value }) => sum + value, 0n)))
+}
+
+/** Looks at both ends of a history. Stated decimals are the owner's choice, so only a value that cannot be signed at all refuses them. */
+export function findRangeProblem(entry: Entry, dataset: Dataset, firstDay = A_MONDAY): RangeProblem | undefined {
+  const sizes = listSizes(entry, dataset, firstDay).filter(size => size > 0n)
+  if (sizes.length === 0) return undefined
+  const [min, max] = [sizes.reduce(smaller), sizes.reduce(larger)]
+  const { decimals = DEFAULT_DECIMALS } = entry
+  const [isStated, step, largest] = [entry.decimals !== undefined, stepOf(decimals), largestOf(decimals)]
+  const advice = adviseScale(min, max)
+  const holds = `${decimalsText(decimals)} hold at most ${sizeText(largest - (largest % stepOf(0)))}`
+  if (max * QUIET_ROOM > largest)
+    return {
+      text: `its history reaches a size of ${sizeText(max)}, and ${holds}${max > largest ? '' : ', which leaves little room to grow'}. What fits is ${advice}`,
+      isFatal: max * (isStated ? 1n : MIN_ROOM) > largest,
+    }
+  if (isStated ? 2n * min >= step : min >= AMPLE_ROOM * step) return undefined
+  const roundingError = (size: bigint) => sizeOf(((2n * size + step) / (2n * step)) * step - size)
+  const lost = sizes.find(size => roundingError(size) * AMPLE_ROOM > size)
+  const effect = 2n * min < step ? 'round to 0' : 'carry with fewer than four digits'
+  const consent = isStated ? '' : `. To accept the rounding, write "decimals": ${decimals}`
+  const fits = advice === `"decimals": ${decimals}` ? '' : `. What fits is ${advice}`
+  return {
+    text: `its history has a size of ${sizeText(min)}, which ${decimalsText(decimals)} ${effect}${fits}${consent}`,
+    isFatal: !isStated && lost !== undefined,
+  }
+}
+
+type Asking = Omit<Parameters<typeof obtainSource>[0], 'feed' | 'window'>
+
+async function readRows(asking: Asking, feed: FeedSpec, from: number, to: number): Promise<Dataset> {
+  const { inputs } = await obtainSource({ ...asking, feed, window: { from, to } })
+  const { adapter, codeHash, options } = feed.source
+  return (await parseInputs({ source: asking.catalogue.source(adapter, codeHash), options, inputs })).dataset
+}
+
+/** An address with a range of dates gives only what it is asked for, so this asks for a year. Null for other addresses, or if the API refuses. */
+export async function readLongHistory(asking: Asking, feed: FeedSpec, now: number): Promise<Dataset | null> {
+  if (!JSON.stringify(feed.source.options).includes('{first')) return null
+  const today = now - (now % DAY)
+  return readRows(asking, feed, today - HISTORY_DAYS * DAY, today).catch((error: unknown) => {
+    if (error instanceof NexusError) return null
+    throw error
+  })
+}
+
+/** The same check for a feed that is deployed, with the code that it was made with. @throws NexusError if its API cannot be read */
+export async function checkDeployedRange(
+  catalogue: Catalogue,
+  entry: FeedEntry,
+  { feed, url, licence, period, firstDay, dueAfterDays }: RepeatRequest,
+  now: number,
+): Promise<RangeProblem | undefined> {
+  const access = { kind: 'http', baseUrl: url, licence, login: entry.login, loginFile: entry.loginFile } as const
+  const asking = { catalogue, access, clock: { nowSeconds: () => now } }
+  const today = now - (now % DAY)
+  const since = today - (dueAfterDays + (period === 'month' ? 62 : 14)) * DAY
+  const dataset = (await readLongHistory(asking, feed, now)) ?? (await readRows(asking, feed, since, today))
+  return findRangeProblem(entry, dataset, firstDay)
+}
