@@ -28,4 +28,6 @@ export interface RequestModule {
   tooMany?(status: number, body: string): boolean
   /** The parser joins inputs named `NAME[.at-TIME][.page-N].EXT`: the pages of an answer, and answers that were collected over time. */
   readsParts?: boolean
+  /** An answer also goes on at the address of its field `next`, or of its header `Link`. Earlier versions never ask for those pages. */
+  followsLinks?: boolean
 }

@@ -13,16 +13,17 @@ import { type NamedInput, parseInputs } from '@nexus/evidence/packs/compute'
 import { EXPRESSION } from '@nexus/evidence/packs/expression'
 import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
-import { obtainSource } from '@nexus/evidence/packs/fetch'
+import { type ObtainedInput, obtainSource } from '@nexus/evidence/packs/fetch'
 import { editionWithPublishers } from '@nexus/evidence/packs/publishers'
-import { listPeriods, maxAgeSeconds, type RepeatRequest } from '@nexus/evidence/scope/repeats'
+import { datasetOfAddress, listPeriods, maxAgeSeconds, type RepeatRequest } from '@nexus/evidence/scope/repeats'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { trimDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { type FeedEntry, fixedFields } from './schema.ts'
+import { writeExpression } from './expression.ts'
+import { type AddressEntry, type FeedEntry, fixedFields, listAddresses } from './schema.ts'
 
 const A_MONDAY = '1970-01-05'
 /** The shortest and the longest step between two rows. Other calendars have a row on each day. */
@@ -39,7 +40,7 @@ const NO_ROWS =
 const refuse = (problem: string) => inputError('bad-feed', problem)
 
 /** Checks what needs no request. @throws NexusError */
-function describeEntry(name: string, entry: FeedEntry): SignalDescription {
+function describeEntry(name: string, entry: AddressEntry): SignalDescription {
   const { url, period, aggregate, settings = {} } = entry
   const { secret } = feedAddress(url, new Uint8Array())
   if (secret) throw refuse(`its "url" becomes public, so move "${secret}" into a "loginFile"`)
@@ -49,7 +50,9 @@ function describeEntry(name: string, entry: FeedEntry): SignalDescription {
   if (signal.calendar === 'week' && period !== 'week')
     throw refuse(`weeks do not fit into a ${period}, so some rows would count in no period: write "period": "week"`)
   if (signal.calendar !== period && !aggregate)
-    throw refuse(`say with "aggregate" how the values of one ${period} become one: sum, mean, min or max`)
+    throw refuse(`say with "aggregate" how the values of one ${period} become one: sum, mean, min, max or last`)
+  if (aggregate === 'last' && signal.calendar === 'event')
+    throw refuse('"last" needs rows at regular times: state their "calendar", such as "hour" or "5min"')
   return signal
 }
 
@@ -67,24 +70,45 @@ function refuseSparseRows({ calendar }: SignalDescription, dataset: Dataset): vo
     throw refuse(`it has one row for each ${found}, and is read by the ${calendar}: write "period": "${found}"`)
 }
 
-function specify(
-  catalogue: Catalogue,
-  entry: FeedEntry,
-  signal: SignalDescription,
-  options: Reader['options'],
-): FeedSpec {
-  const { name, variable, definition, publisher } = signal
-  const dataset = `${name}-${sha256Hex(canonicalBytes(fixedFields(entry))).slice(2, 10)}`
+/** One address of a feed, which is one variable and one dataset. */
+interface Part {
+  entry: AddressEntry
+  signal: SignalDescription
+  variable: string
+  dataset: string
+  options: Reader['options']
+}
+
+function listParts(name: string, entry: FeedEntry): Part[] {
+  const first = `${name}-${sha256Hex(canonicalBytes(fixedFields(entry))).slice(2, 10)}`
+  return listAddresses(entry).map((own, n) => {
+    const signal = describeEntry(name, own)
+    const variable = n === 0 ? signal.variable : `${signal.variable}_${n + 1}`
+    return { entry: own, signal, variable, dataset: datasetOfAddress(first, n), options: {} }
+  })
+}
+
+function specify(catalogue: Catalogue, entry: FeedEntry, parts: readonly Part[]): FeedSpec {
+  const sources = parts.map(({ variable, dataset, options, entry: { url } }) => [
+    variable,
+    { adapter: SERIES, dataset, options: { ...options, address: url } },
+  ])
+  const publishers = parts.flatMap(({ dataset, signal }) =>
+    signal.publisher ? { dataset, name: signal.publisher } : [],
+  )
   return feedSpecFor({
     catalogue,
     model: EXPRESSION,
     params: {
-      expression: `${entry.aggregate ?? 'mean'}(${variable})`,
+      expression: writeExpression(
+        entry.aggregate,
+        parts.map(({ variable }) => variable),
+      ),
       gapDays: 0, // it has no rule for gaps to wait for
-      ...Object.fromEntries(variableParams(variable, definition)),
+      ...Object.fromEntries(parts.flatMap(({ variable, signal }) => variableParams(variable, signal.definition))),
     },
-    ...variablesSource({ [variable]: { adapter: SERIES, dataset, options: { ...options, address: entry.url } } }),
-    datasetVersion: editionWithPublishers(`each ${entry.period}`, publisher ? [{ dataset, name: publisher }] : []),
+    ...variablesSource(Object.fromEntries(sources)),
+    datasetVersion: editionWithPublishers(`each ${entry.period}`, publishers),
     decimals: entry.decimals,
     uncertainty: entry.uncertainty ?? null,
   })
@@ -99,7 +123,9 @@ async function findOptions(
   const { name: file = '', bytes = new Uint8Array() } = pages[0] ?? {}
   if (/^[\s\d.-]*$/.test(new TextDecoder().decode(bytes))) throw refuse(NO_ROWS)
   const layout = detectLayout(bytes, definition.column ?? variable, definition.settings?.['rows']?.toString())
-  const table = { file, bytes, format: SERIES, settings: Object.entries(layout).map(pair => pair.join('=')) }
+  // With `verbatim`, the reader guesses no codes and no bounds.
+  const settings = Object.entries({ ...layout, verbatim: true }).map(pair => pair.join('='))
+  const table = { file, bytes, format: SERIES, settings }
   // A single page is refused as incomplete, so several are first read when they are measured.
   if (pages.length > 1) return (await listReaders(catalogue, table, variable, definition))[0]?.options ?? {}
   try {
@@ -111,6 +137,7 @@ async function findOptions(
       .replace(/\. A design names.*/, '')
       .replace(/(there is no field ".*") any more/, '$1')
       .replace(/say with (\w+)= which one it is/, 'name it with "settings": { "$1": "…" }')
+      .replace(/\b(factor|weeks|time)=([\w.-]*\w)/g, '"settings": { "$1": "$2" }')
     throw refuse(`${problem}. Check "column", "unit" and "settings"`)
   }
 }
@@ -129,32 +156,48 @@ export async function compileFeed(
   entry: FeedEntry,
   now: number,
 ): Promise<CompiledFeed> {
-  const { url, period, licence = 'none', login, loginFile } = entry
-  const signal = describeEntry(name, entry)
+  const { period, licence = 'none' } = entry
+  const parts = listParts(name, entry)
+  const [{ signal }] = parts as [Part] // an entry has at least one address
+  const [url = '', ...otherUrls] = parts.map(part => part.entry.url)
   const dueAfterDays = countDueDays(entry, signal)
   const since = now - maxAgeSeconds({ period, dueAfterDays }, 0)
-  const asking = {
-    catalogue,
-    access: { kind: 'http', baseUrl: url, licence, login, loginFile } as const,
-    clock: { nowSeconds: () => now },
-  }
+  const accesses = parts.map(
+    ({ dataset, entry: { url: baseUrl, login, loginFile } }) =>
+      [dataset, { kind: 'http', baseUrl, licence, login, loginFile }] as const,
+  )
+  const asking = { catalogue, sources: Object.fromEntries(accesses), clock: { nowSeconds: () => now } }
   const from = listPeriods({ period, firstDay: A_MONDAY }, since, since)[0]?.from ?? since
   const window = { from, to: now - (now % DAY) }
-  const { inputs } = await obtainSource({ ...asking, feed: specify(catalogue, entry, signal, {}), window })
-  const feed = specify(catalogue, entry, signal, await findOptions(catalogue, signal, inputs))
+  const inputs: ObtainedInput[] = []
+  for (const part of parts) {
+    const pages = (await obtainSource({ ...asking, feed: specify(catalogue, entry, [part]), window })).inputs
+    part.options = await findOptions(catalogue, part.signal, pages).catch(error => {
+      if (parts.length > 1 && error instanceof NexusError) error.message = `${part.entry.url}: ${error.message}`
+      throw error
+    })
+    inputs.push(...pages)
+  }
+  const feed = specify(catalogue, entry, parts)
   const { adapter, options } = feed.source
   const { dataset } = await parseInputs({ source: catalogue.source(adapter), options, inputs })
   const { observations } = dataset
   if (observations.length === 0) throw refuse(NO_ROWS)
-  refuseSparseRows(signal, dataset)
+  for (const { variable } of parts) {
+    const own = observations.filter(({ attributes }) => attributes['variable'] === variable)
+    refuseSparseRows(signal, { ...dataset, observations: own })
+  }
   const origin = (signal.calendar === 'week' && observations[0]?.time.slice(0, 10)) || A_MONDAY
-  const obtain = url.includes('{') ? undefined : async () => inputs
+  const obtain = [url, ...otherUrls].some(one => one.includes('{')) ? undefined : async () => inputs
   for (const window of listPeriods({ period, firstDay: origin }, since, now).slice(0, -1).reverse()) {
     const produced = await produceAep({ ...asking, feed, window, sequence: 1, obtain }).catch(unlessUnpublished)
     if (produced?.kind !== 'aep') continue
     const firstDay = formatUtcSeconds(window.from).slice(0, 10)
     const sample = `${trimDecimal(`${produced.result.index.value}`)} ${signal.unit}`.trim()
-    return { request: { name, url, licence, period, firstDay, dueAfterDays, feed }, sample }
+    return {
+      request: { name, url, ...(otherUrls.length > 0 && { otherUrls }), licence, period, firstDay, dueAfterDays, feed },
+      sample,
+    }
   }
   const newest = observations.findLast(({ value }) => value !== null)?.time ?? 'no date'
   throw refuse(

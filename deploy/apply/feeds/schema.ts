@@ -1,5 +1,6 @@
 /** The field `feeds` of the network file, and what the lock keeps of it. */
 import { descriptionFields, signalSchema } from '@nexus/cover/playbooks/schema'
+import { settingsSchema } from '@nexus/cover/sheet/schema'
 import { httpAccessSchema } from '@nexus/evidence/packs/sources-config'
 import { periodSchema, repeatRequestSchema } from '@nexus/evidence/scope/repeats'
 import { address } from '@nexus/runtime/config'
@@ -9,20 +10,47 @@ const MAX_FEEDS = 100
 /** The contract keeps its name in one word. */
 const MAX_NAME_LENGTH = 31
 
+const url = repeatRequestSchema.shape.url.max(500)
+/** One of three addresses can be read in its own way. */
+const oneOfThree = z.union([
+  url,
+  z.strictObject({ url, column: descriptionFields.column, settings: settingsSchema.optional() }),
+])
+
 const feedEntrySchema = z.strictObject({
-  url: repeatRequestSchema.shape.url.max(500).describe('Answers with dated rows, as JSON or CSV. It becomes public'),
+  url: z
+    .union([url, z.array(oneOfThree).length(3, 'exactly three addresses, of which the median counts')], {
+      error: 'an http or https address, or a list of exactly three',
+    })
+    .describe('Answers with dated rows, as JSON or CSV. It becomes public. Of three, the median counts'),
   period: periodSchema.describe('The contract gets one value for each'),
   ...descriptionFields,
   ...signalSchema.pick({ variable: true, settings: true, uncertainty: true, licence: true }).shape,
   ...httpAccessSchema.pick({ loginFile: true, login: true }).shape,
   aggregate: z
-    .enum(['sum', 'mean', 'min', 'max'])
+    .enum(['sum', 'mean', 'min', 'max', 'last'])
     .optional()
     .describe('Makes one value of a period, if the calendar has several in it'),
   lateDays: z.int().min(0).max(150).default(0).describe('A row appears so many days after its period'),
   decimals: z.int().min(0).max(9).default(8).describe("Of the contract's answer"),
 })
 export type FeedEntry = z.infer<typeof feedEntrySchema>
+
+/** An entry with one of its addresses. */
+export type AddressEntry = Omit<FeedEntry, 'url'> & { url: string }
+
+/** The entry as it holds for each of its addresses. A login opens only the first. */
+export function listAddresses({ url: all, login, loginFile, ...shared }: FeedEntry): AddressEntry[] {
+  return [all].flat().map((one, n) => {
+    const own: Exclude<typeof one, string> = typeof one === 'string' ? { url: one } : one
+    return {
+      ...shared,
+      ...(n === 0 && { login, loginFile }),
+      ...own,
+      settings: { ...shared.settings, ...own.settings },
+    }
+  })
+}
 
 export const feedsSchema = z
   .record(repeatRequestSchema.shape.name.max(MAX_NAME_LENGTH), feedEntrySchema)

@@ -14,9 +14,10 @@ export function describeRepeats({ file, folder }: World) {
     const settings = toRepeatSettings(request)
     if (!loginFile) return settings
     // A login opens only the entry's own address.
-    return { ...settings, access: { ...settings.access, baseUrl: request.url, login, loginFile } }
+    const access = { ...settings.access, baseUrl: request.url, login, loginFile }
+    return { ...settings, sources: { ...settings.sources, [settings.dataset]: access } }
   })
-  const sources: NetworkFile['sources'] = Object.fromEntries(all.map(one => [one.dataset, one.access]))
+  const sources: NetworkFile['sources'] = Object.fromEntries(all.flatMap(one => Object.entries(one.sources)))
   const repeats = Object.fromEntries(all.map(one => [one.dataset, one.repeat]))
   return { sources, scope: all.length > 0 ? { repeats } : undefined }
 }

@@ -99,12 +99,12 @@ async function requireNoneExcluded(configFile: string, listed: ScheduleConfig): 
 
 async function runRepeat({ config, json, remove }: Options, file: string): Promise<void> {
   const request = readConfig(file, repeatRequestSchema)
-  const { name, url, period, firstDay } = request
+  const { name, url, otherUrls, period, firstDay } = request
   await setRepeat(config, request, !remove)
-  emit(json === true, { name, url, period, firstDay, agreed: !remove }, () =>
+  emit(json === true, { name, url, otherUrls, period, firstDay, agreed: !remove }, () =>
     rows(`${config} is changed. Restart the relayer and its observatory.`, [
       ['feed', name],
-      ['address', url],
+      ['address', [url, ...(otherUrls ?? [])].join(', ')],
       ['measured', remove ? 'no longer' : `each ${period} from ${firstDay}`],
     ]),
   )

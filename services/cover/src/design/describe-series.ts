@@ -10,7 +10,10 @@ import type { Row } from '../../../../oracles/sources/series/rows.ts'
 import { type Document, readDocument } from '../../../../oracles/sources/series/v3/document.ts'
 import { requireAllPages } from '../../../../oracles/sources/series/v3/pages.ts'
 import { merge, parse } from '../../../../oracles/sources/series/v3/parse.ts'
-import { timeFields } from '../../../../oracles/sources/series/v3/times.ts'
+import { isTimeKey, withListedRecords } from '../../../../oracles/sources/series/v6/editable.ts'
+import { prepare } from '../../../../oracles/sources/series/v6/prepare.ts'
+import { findTimeFields as timeFields } from '../../../../oracles/sources/series/v6/weeks.ts'
+import { WEEKS_QUESTION } from '../sheet/weeks.ts'
 import type { Questions } from './questions.ts'
 
 /** A source that was tried on a sample of its data. */
@@ -54,10 +57,11 @@ export async function understand(
   source: CatalogueSource,
   questions: Questions,
 ): Promise<Understood> {
-  const pages = sample instanceof Uint8Array ? [sample] : sample
-  const [bytes = new Uint8Array()] = pages
-  const rows = rowsAt(bytes, given['rows'])
+  const asGiven = sample instanceof Uint8Array ? [sample] : sample
+  const rows = rowsAt(asGiven[0] ?? new Uint8Array(), given['rows'])
   const at = rows.rows ?? ''
+  const pages = asGiven.map(page => refusing(() => listRecords(page, at, given['value'] ?? 'value')))
+  const [bytes = new Uint8Array()] = pages
   // before any question
   if (documentIn(bytes) !== null)
     refusing(() =>
@@ -92,15 +96,23 @@ export async function understand(
   for (;;)
     try {
       const expects = given['expects'] ?? [...meaningOf(document.rows, options), ...beside].join('; ')
-      return read(pages, { ...options, ...(expects === '' ? {} : { expects }) }, source)
+      return read(asGiven, { ...options, ...(expects === '' ? {} : { expects }) }, source)
     } catch (error) {
       options = { ...options, ...(await remedyFor(error, options, questions)) }
     }
 }
 
+/** JSON with a record under each date, as a list. Any other document stays as it is. @throws Refusal */
+function listRecords(bytes: Uint8Array, rows: string, value: string): Uint8Array {
+  if (documentIn(bytes) === null) return bytes
+  return new TextEncoder().encode(withListedRecords(new TextDecoder().decode(bytes), rows, value))
+}
+
 /** Reads the sample, and writes down the unit that it states, so that a change of it is refused. @throws Refusal */
 function read(pages: readonly Uint8Array[], options: Options, source: CatalogueSource): Understood {
-  const parts = pages.map(page => parse(page, source.normaliseOptions(options)))
+  // Version 2.0.0 refuses each impossible value, so that the user is asked about it.
+  const prepared = pages.map(page => prepare(page, source.normaliseOptions(options)))
+  const parts = prepared.map(page => parse(page.bytes, page.options))
   const { observations } = merge(parts)
   const [first, last, part] = [observations[0], observations.at(-1), parts[0]]
   if (first === undefined || last === undefined || part === undefined)
@@ -112,7 +124,7 @@ function read(pages: readonly Uint8Array[], options: Options, source: CatalogueS
   const step = first.attributes['step']
   return {
     options: isNew ? { sourceUnit: unit, ...options } : options,
-    sentence: `${pages.length === 1 ? part.understood : `${options['value']}, ${counts}`}${step === undefined ? '' : `, step ${step}`}`,
+    sentence: `${pages.length === 1 ? part.understood : `${options['value']}, ${counts}`}${step === undefined ? '' : `, step ${step}`}${prepared[0]?.remark ?? ''}`,
     first,
     last,
     observations,
@@ -131,6 +143,7 @@ async function remedyFor(error: unknown, options: Options, questions: Questions)
     })
     return { where: [options['where'], where].filter(Boolean).join('; ') }
   }
+  if (error.code === 'ambiguous-week') return { weeks: await questions.ask(undefined, WEEKS_QUESTION) }
   if (error.code !== 'implausible') throw refusalAsInputError(error)
   const missing = await questions.ask(undefined, {
     flag: 'missing=',
@@ -178,7 +191,12 @@ function datedDocument(bytes: Uint8Array, rows: string, time: string | undefined
 export function detectLayout(bytes: Uint8Array, value: string, givenRows?: string): Options {
   const found = rowsAt(bytes, givenRows)
   try {
-    const { names, rows } = readDocument(bytes, { rows: found.rows ?? '', needed: [value], isHeader: () => true })
+    const at = found.rows ?? ''
+    const { names, rows } = readDocument(listRecords(bytes, at, value), {
+      rows: at,
+      needed: [value],
+      isHeader: () => true,
+    })
     const hasDates = (name: string) => rows.slice(0, SAMPLE).some(row => /^\d{4}-W?\d\d/.test(row.cell(name) ?? ''))
     const [time, other] = timeFields(names) === null ? names.filter(hasDates) : []
     return time === undefined || other !== undefined ? found : { ...found, time }
@@ -287,9 +305,13 @@ function rowsAt(bytes: Uint8Array, given: string | undefined): { rows?: string }
 const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
 const child = (node: unknown, key: string): unknown => (isRecord(node) ? node[key] : undefined)
 
-/** How many records a list has, or an object of at least two columns. */
+/** How many records a list has, or an object of at least two columns, or one with a record under each date. */
 function rowsIn(node: object): number {
   if (Array.isArray(node)) return isRecord(node[0]) ? node.length : 0
+  const dated = Object.entries(node)
+  const isDatedRecord = ([key, one]: [string, unknown]) =>
+    isTimeKey(key) && !Array.isArray(one) && typeof one === 'object'
+  if (dated.length > 0 && dated.every(isDatedRecord)) return dated.length
   const columns = Object.values(node).filter((value): value is unknown[] => Array.isArray(value) && !isRecord(value[0]))
   return columns.length > 1 ? (columns[0]?.length ?? 0) : 0
 }

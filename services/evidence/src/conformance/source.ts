@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path'
 import { good, unknown } from '@nexus/runtime/finding'
 import { z } from 'zod'
 import { readSeries } from '../../../../oracles/sources/series/v3/parse.ts'
+import { prepare } from '../../../../oracles/sources/series/v6/prepare.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { attempt, type Conformity } from './conformity.ts'
 import { levelOf } from './sector.ts'
@@ -18,9 +19,13 @@ export const sourceSchema = z.object({
 /** Reads a sample of a described source as operators will. */
 export function checkSource(path: string, source: z.infer<typeof sourceSchema>, catalogue: Catalogue): Conformity {
   const { file, options, listed, uncertainty } = source
-  const read = attempt('source', 'Describe it anew: nexus source new', () =>
-    readSeries(readFileSync(resolve(dirname(path), file)), catalogue.source('series').normaliseOptions(options)),
-  )
+  const read = attempt('source', 'Describe it anew: nexus source new', () => {
+    const sample = prepare(
+      readFileSync(resolve(dirname(path), file)),
+      catalogue.source('series').normaliseOptions(options),
+    )
+    return readSeries(sample.bytes, sample.options)
+  })
   if ('finding' in read) return { findings: [read.finding], level: null }
   const licence = listed?.licence ?? 'unknown'
   const reach = levelOf({ adapter: 'series', licence, uncertainty: uncertainty ?? null })

@@ -122,6 +122,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/v4/parse.ts'),
   '0x5babde58305e3b383d9ca960addfafa94803ed7991bf607e59abfe280ee8562b': () =>
     import('../../../../oracles/sources/series/v5/parse.ts'),
+  '0xaacd03379ee1e1da953bccb82b21aee8a5ce87c1f9287d7be4dab34667f5756c': () =>
+    import('../../../../oracles/sources/series/v6/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
   '0x720a0f9788f92459d13dcc8c30a071aaa95df34efb3b24dd4950c8f5f1100c93': () =>
@@ -156,6 +158,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/variables/v2/parse.ts'),
   '0x189546556cdca32af0ca42d8e322d8e2d728b877ef84dcc88e640a37be94ccd3': () =>
     import('../../../../oracles/sources/variables/v3/parse.ts'),
+  '0xd9440619aec589fdc0881687fe98fb7664880b3a7bee7e0c5639399d51d76116': () =>
+    import('../../../../oracles/sources/variables/v4/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),
   '0x19adcb79073c4a30f83f8a955037f499a81fbd6bffbdcb63c29b82cb5b89b005': () =>

@@ -19,6 +19,8 @@ export interface Document {
   retrievedAt: string
   /** The header of that name, if a range was asked for. */
   contentRange?: string
+  /** The header `Link`, which can name the next page. */
+  link?: string
 }
 
 export type Answer =
@@ -50,7 +52,15 @@ export async function download(request: SourceRequest, options: DownloadOptions)
     throw inputError('source-refused', `${url} repeats your login in its answer, which would publish it`, { url })
   const { headers } = outcome
   const contentRange = range && headers.get('content-range')
-  const document: Document = { kind: 'document', url, bytes, retrievedAt, ...(contentRange && { contentRange }) }
+  const link = headers.get('link')
+  const document: Document = {
+    kind: 'document',
+    url,
+    bytes,
+    retrievedAt,
+    ...(contentRange && { contentRange }),
+    ...(link && { link }),
+  }
   const version = versionOf(headers)
   if ((immutable || version !== null) && !/\bno-store\b/i.test(headers.get('cache-control') ?? ''))
     cache?.write(key, { document, version })

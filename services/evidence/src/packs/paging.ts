@@ -14,7 +14,7 @@ interface Page {
   total: number | null
 }
 /** Null: the document is no page of this kind. */
-type PageReader = (json: unknown, url: string) => Page | null
+type PageReader = (json: unknown, url: string, link?: string) => Page | null
 
 const at = (json: unknown, path: string): unknown =>
   path.split('.').reduce((value, key) => (value as Record<string, unknown> | null | undefined)?.[key], json)
@@ -98,6 +98,38 @@ const described =
     return { next: at(json, paging.more) === true ? offsetAfter(url, paging.param, rows) : null, rows, total: null }
   }
 
+/** Where Django REST framework, Laravel, JSON:API, HAL, OData and others write the address of the next page. */
+const NEXT_NAMES = [
+  'next',
+  'next_url',
+  'nextUrl',
+  'next_page',
+  'nextPage',
+  'next_page_url',
+  'nextLink',
+  '@odata.nextLink',
+]
+const ABOUT_PAGES = ['links', '_links', 'meta', 'paging', 'pagination', 'info']
+
+/** A cursor or a page's number is no address. The parser refuses an answer that goes on in such a way. */
+const nextInBody: PageReader = json => {
+  if (json === null) return null
+  const holders = [json, ...ABOUT_PAGES.map(name => at(json, name))]
+  const links = holders.flatMap(holder => Object.entries(holder ?? {}).filter(([name]) => NEXT_NAMES.includes(name)))
+  const next = links.map(([, link]) => at(link, 'href') ?? link).find(link => /^(?:https?:\/\/|[/?])/.test(`${link}`))
+  return { next: typeof next === 'string' ? next : null, rows: null, total: null }
+}
+
+/** RFC 8288: `<https://api.example/rows?page=2>; rel="next"`, among other links. */
+const nextInHeader: PageReader = (_, __, link = '') => {
+  const isNext = (parameters: string) => {
+    const [, quoted, bare] = /;\s*rel\s*=\s*(?:"([^"]*)"|([^\s;,]+))/i.exec(parameters) ?? []
+    return (quoted ?? bare ?? '').toLowerCase().split(' ').includes('next')
+  }
+  const next = [...link.matchAll(/<([^<>]*)>([^<]*)/g)].find(([, , parameters = '']) => isNext(parameters))
+  return { next: next?.[1] ?? null, rows: null, total: null }
+}
+
 function jsonOf({ bytes }: Document): unknown {
   if (!/^\s*\{/.test(new TextDecoder().decode(bytes.subarray(0, 256)))) return null
   try {
@@ -117,10 +149,13 @@ export async function allPages(
   paging?: Paging,
   /** A mirror passes on the publisher's links. */
   relink = (url: string) => url,
+  /** `followsLinks` is the adapter's: covers that were sold on an earlier one must read the same rows as before. */
+  { followsLinks = false }: { followsLinks?: boolean | undefined } = {},
 ): Promise<readonly Document[]> {
   const json = jsonOf(first)
-  const read = [fhir, ogc, arcgis, dhis2, ...(paging ? [described(paging)] : [])].find(
-    reader => typeof reader(json, first.url)?.next === 'string',
+  const linked = followsLinks ? [nextInBody, nextInHeader] : []
+  const read = [fhir, ogc, arcgis, dhis2, ...(paging ? [described(paging)] : []), ...linked].find(
+    reader => typeof reader(json, first.url, first.link)?.next === 'string',
   )
   if (read === undefined) return [first]
   const details = { url: first.url }
@@ -130,7 +165,7 @@ export async function allPages(
   const pages: Page[] = []
   const seen = new Set<string>()
   for (let document = first; ; ) {
-    const page = read(jsonOf(document), document.url)
+    const page = read(jsonOf(document), document.url, document.link)
     if (page === null) throw incomplete(`page ${pages.length + 1} is not a page of data`)
     documents.push(document)
     pages.push(page)

@@ -128,7 +128,7 @@ async function askAt(
   { catalogue, feed, clock, interactive, timeoutMs = 60_000, fetch = globalThis.fetch, ...rest }: AskOptions,
   exact: boolean,
 ): Promise<readonly SourceDocument[]> {
-  const { request, askedSpan, tooMany, readsParts } = await catalogue
+  const { request, askedSpan, tooMany, readsParts, followsLinks } = await catalogue
     .source(feed.source.adapter, feed.source.codeHash)
     .loadRequest()
   // A login under the name of a source is guarded as that source's, whatever address the feed names.
@@ -162,6 +162,12 @@ async function askAt(
     return answer
   }
   async function laterPage(url: string): Promise<Document> {
+    // The addresses of all pages are published, and a header can repeat what the request had.
+    if (login?.isIn(url))
+      throw inputError(
+        'source-refused',
+        `${feed.source.dataset} repeats your login in the address of its next page, which would publish it: send the login in a header`,
+      )
     const answer = await get(url, { patience: OF_LATER_PAGES })
     if (answer.kind === 'refused') throw answer.error
     return answer
@@ -180,7 +186,9 @@ async function askAt(
   const documents: SourceDocument[] = []
   for (const [n, first] of parts.entries()) {
     const part = parts.length === 1 ? '' : `-${numbered(n, String(parts.length).length)}`
-    const pages = readsParts ? await allPages(first, laterPage, rules.paging, url => toMirror(mirror, url)) : [first]
+    const pages = readsParts
+      ? await allPages(first, laterPage, rules.paging, url => toMirror(mirror, url), { followsLinks })
+      : [first]
     for (const [page, { url, bytes, retrievedAt }] of pages.entries())
       documents.push({
         suffix: pages.length === 1 ? part : `${part}.page-${numbered(page, 3)}`,

@@ -28,15 +28,30 @@ export type Repeat = z.infer<typeof repeatSchema>
 export const repeatRequestSchema = repeatSchema.extend({
   name: z.string().regex(/^[a-z][a-z\d-]*$/, 'lower-case words with hyphens'),
   url: z.url({ protocol: /^https?$/ }),
+  /** Present if the feed is the median of three addresses. */
+  otherUrls: z
+    .array(z.url({ protocol: /^https?$/ }))
+    .length(2)
+    .optional(),
   licence: z.string().min(1),
 })
 export type RepeatRequest = z.infer<typeof repeatRequestSchema>
 
-/** The settings of an operator that agrees. Both are named after the feed's dataset, which no other feed reads. */
-export function toRepeatSettings({ name: _, url, licence, ...repeat }: RepeatRequest) {
+/** Each further address of a feed is a dataset of its own, named after the first. @param position from 0 */
+export const datasetOfAddress = (first: string, position: number): string =>
+  position === 0 ? first : `${first}-${position + 1}`
+
+/**
+ * The settings of an operator that agrees. They are named after the feed's dataset, which no other feed reads.
+ * `access` is that of the first address, and `sources` has those of all, by their datasets.
+ */
+export function toRepeatSettings({ name: _, url, otherUrls = [], licence, ...repeat }: RepeatRequest) {
+  const { dataset } = repeat.feed.source
   // A move replaces the start of an address, so that has no query and no dates.
-  const baseUrl = url.replace(/\?.*/s, '').replace(/[^/]*\{.*/s, '')
-  return { dataset: repeat.feed.source.dataset, repeat, access: { kind: 'http', baseUrl, licence } as const }
+  const accessTo = (address: string) =>
+    ({ kind: 'http', baseUrl: address.replace(/\?.*/s, '').replace(/[^/]*\{.*/s, ''), licence }) as const
+  const sources = [url, ...otherUrls].map((one, n) => [datasetOfAddress(dataset, n), accessTo(one)] as const)
+  return { dataset, repeat, access: accessTo(url), sources: Object.fromEntries(sources) }
 }
 
 const isWeekend = (time: number): boolean => [0, 6].includes(new Date(time * 1_000).getUTCDay())

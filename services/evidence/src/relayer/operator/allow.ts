@@ -82,21 +82,23 @@ export async function disallow(configFile: string, { pools, schedule }: Allowanc
 
 /** Agrees to a repeating feed and its address, or takes both off the lists. @throws NexusError `bad-config`, `not-listed` */
 export async function setRepeat(configFile: string, request: RepeatRequest, isAgreed: boolean): Promise<void> {
-  const { dataset, repeat, access } = toRepeatSettings(request)
+  const { dataset, repeat, sources: ofFeed } = toRepeatSettings(request)
   const { scope, sources, feeds } = readRelayerConfig(configFile)
   const known = scope?.repeats?.[dataset]
   const feedId = feedIdOf(repeat.feed)
   if (!isAgreed && !known) throw inputError('not-listed', `${configFile} does not list the feed ${request.name}`)
   // Somebody else wrote the request. It must not move a dataset on which covers are sold.
   const isOwnName = new RegExp(`^${request.name}-[0-9a-f]{8}$`).test(dataset)
-  if (isAgreed && (!isOwnName || (known ? feedIdOf(known.feed) !== feedId : Object.hasOwn(sources, dataset))))
+  const isTaken = Object.keys(ofFeed).some(name => Object.hasOwn(sources, name))
+  if (isAgreed && (!isOwnName || (known ? feedIdOf(known.feed) !== feedId : isTaken)))
     throw inputError(
       'bad-config',
       `the feed ${request.name} names the dataset ${JSON.stringify(dataset)}, which other feeds may read: ask the network's admin for the file that apply wrote`,
     )
   const config = JSON.parse(readFileSync(configFile, 'utf8')) // parsed by readRelayerConfig above
   config.scope = { ...config.scope, repeats: { ...scope?.repeats, [dataset]: isAgreed ? repeat : undefined } }
-  config.sources = { ...config.sources, [dataset]: isAgreed ? (config.sources?.[dataset] ?? access) : undefined }
+  for (const [name, access] of Object.entries(ofFeed))
+    config.sources = { ...config.sources, [name]: isAgreed ? (config.sources?.[name] ?? access) : undefined }
   if (isAgreed && feeds) config.feeds = [...new Set([...feeds, feedId])]
   await writeConfig(configFile, config)
 }

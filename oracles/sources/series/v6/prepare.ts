@@ -1,0 +1,170 @@
+/** Turns what only this version reads into a document and options for the earlier readers. It leaves any other input as it is. */
+import { dialectOf } from '../../../shared/intake/dialect.ts'
+import { type DecimalMark, decimalMarkOf } from '../../../shared/intake/numbers.ts'
+import { tableText } from '../../../shared/intake/table-text.ts'
+import { excerpt, Refusal } from '../../../shared/refusal.ts'
+import type { Params } from '../../../types.ts'
+import { holds, readConditions } from '../conditions.ts'
+import type { Row } from '../rows.ts'
+import { membersOf } from '../v2/members.ts'
+import { readTime, timeFields } from '../v3/times.ts'
+import { type Editable, encode, openDocument, withListedRecords } from './editable.ts'
+import {
+  createScaler,
+  HAS_LONG_NUMBER,
+  isUsualFactor,
+  keepDigits,
+  needsFactorFirst,
+  readFactor,
+  suggestFactor,
+} from './numbers.ts'
+import { findTimeFields, MENTIONS_WEEKS, readCalendar, readWeeks, WEEK_CALENDARS } from './weeks.ts'
+
+export interface Prepared {
+  bytes: Uint8Array
+  options: Params
+  /** Continues the sentence on how the input was read. */
+  remark: string
+  /** Its values were multiplied, and now have a decimal point. */
+  isScaled: boolean
+}
+
+interface Draft {
+  text: string
+  options: Params
+}
+
+export const NOT_STATED_WEEKS = `${WEEK_CALENDARS.iso} (the table does not say)`
+/** The widest bounds. A reader that has bounds takes no number within them for a code. */
+const UNBOUNDED = { min: '-999999999999999', max: '999999999999999' }
+
+const textOf = (options: Params, name: string): string => `${options[name] ?? ''}`
+
+/** @param stated the decimal mark, if the feed states it. @throws Refusal */
+export function prepare(bytes: Uint8Array, all: Params, stated: DecimalMark | null = null): Prepared {
+  const { weeks, verbatim = 'false', ...given } = all
+  if (!['true', 'false'].includes(`${verbatim}`))
+    throw new Refusal('bad-param', 'verbatim must be true or false', { param: 'verbatim' })
+  const isVerbatim = `${verbatim}` === 'true'
+  const original = tableText(bytes)
+  const text = withListedRecords(original, textOf(given, 'rows'), textOf(given, 'value'))
+  const dated = withWeeks({ text, options: isVerbatim ? { ...UNBOUNDED, ...given } : given }, weeks)
+  const read = withLongNumbers(dated, isVerbatim, stated)
+  const { options, isScaled = false } = read
+  return { bytes: read.text === original ? bytes : encode(read.text), options, remark: dated.remark ?? '', isScaled }
+}
+
+/** @throws Refusal */
+function open({ text, options }: Draft, isHeader?: (names: readonly string[]) => boolean): Editable {
+  const time = textOf(options, 'time').split(',').filter(Boolean)
+  return openDocument(text, {
+    rows: textOf(options, 'rows'),
+    needed: [...time, ...listValueFields(options)],
+    isHeader: isHeader ?? (names => time.length > 0 || findTimeFields(names) !== null),
+  })
+}
+
+function listValueFields(options: Params): readonly string[] {
+  const value = textOf(options, 'value')
+  return value === '' ? [] : (membersOf(value) ?? [value])
+}
+
+/** Null for a document that cannot be opened: the earlier readers say why. */
+function tryOpen(...input: Parameters<typeof open>): Editable | null {
+  try {
+    return open(...input)
+  } catch (error) {
+    if (error instanceof Refusal) return null
+    throw error
+  }
+}
+
+function listCounted({ document }: Editable, options: Params): readonly Row[] {
+  const where = readConditions(textOf(options, 'where'))
+  return document.rows.filter(row => where.every(condition => holds(condition, row)))
+}
+
+/** The header, or the first record, stands within so many characters. */
+const HEAD = 139_264
+
+function withWeeks(draft: Draft, option: unknown): Draft & { remark?: string } {
+  const { text, options } = draft
+  const stated = readCalendar(option)
+  const opened = (stated !== null || MENTIONS_WEEKS.test(text.slice(0, HEAD))) && tryOpen(draft)
+  if (!opened) return draft
+  const said = options['time'] ? textOf(options, 'time').split(',') : null
+  const { names } = opened.document
+  const fields = said ?? findTimeFields(names)
+  const weeks =
+    fields && readWeeks(listCounted(opened, options), { fields, earlier: said ?? timeFields(names) }, stated)
+  if (!weeks) return draft
+  const { field, edits, calendar, isAssumed } = weeks
+  const remark = calendar === null ? '' : `; ${isAssumed ? NOT_STATED_WEEKS : WEEK_CALENDARS[calendar]}`
+  if (field === null) return { ...draft, remark }
+  return { text: edits.size > 0 ? opened.rewrite(field, edits) : text, options: { ...options, time: field }, remark }
+}
+
+function withLongNumbers(draft: Draft, isVerbatim: boolean, stated: DecimalMark | null): Draft & { isScaled?: true } {
+  const { text, options } = draft
+  const factor = textOf(options, 'factor') || '1'
+  const isUsual = isUsualFactor(factor)
+  if (!isUsual) readFactor(factor)
+  const [field, other] = listValueFields(options)
+  if (field === undefined || other !== undefined) return draft
+  if (isUsual && ((factor === '1' && !isVerbatim) || !HAS_LONG_NUMBER.test(text))) return draft
+  const opened = isUsual ? tryOpen(draft) : open(draft)
+  if (opened === null) return draft
+  const cells = listCounted(opened, options).flatMap(row => {
+    const value = row.cell(field)
+    return value ? [{ row, line: row.line, value }] : []
+  })
+  if (isUsual && !cells.some(({ value }) => HAS_LONG_NUMBER.test(value))) return draft
+  const mark = stated ?? decimalMarkOf(cells.filter(({ value }) => /\d/.test(value)))
+  if (isUsual && !cells.some(({ value }) => needsFactorFirst(value, mark, factor))) {
+    const kept = cells.flatMap(({ row, value }) => {
+      const longer = isVerbatim ? keepDigits(value, mark) : null
+      return longer === null ? [] : [[row, longer] as const]
+    })
+    return kept.length === 0 || /^\s*</.test(text) ? draft : { options, text: opened.rewrite(field, new Map(kept)) }
+  }
+  const scale = createScaler(factor, mark, [...textOf(options, 'missing').split(','), ...opened.document.missing])
+  const { missing: _, ...others } = options
+  return {
+    text: opened.rewrite(field, new Map(cells.map(({ row, value }) => [row, scale(value)]))),
+    // Any factor but "1" keeps the earlier readers from converting the unit as well.
+    options: { ...others, factor: '1.0' },
+    isScaled: true,
+  }
+}
+
+/** Names the cause where the earlier readers blame something else: a column of times with an unknown name, or too many digits. */
+export function explain(refusal: Refusal, { bytes, options }: Prepared): Refusal {
+  const [field] = listValueFields(options)
+  if (field === undefined || !['no-column', 'implausible', 'bad-value'].includes(refusal.code)) return refusal
+  const draft = { text: tableText(bytes), options }
+  if (refusal.code === 'no-column') return (options['time'] === undefined && explainTime(draft, field)) || refusal
+  const row = tryOpen(draft)?.document.rows.find(({ line }) => line === refusal.line)
+  const value = row?.cell(field) ?? ''
+  const factor = suggestFactor(value)
+  if (row === undefined || factor === null) return refusal
+  return new Refusal(
+    'too-many-digits',
+    `row ${row.line}: ${excerpt(value)} has more than 15 whole digits. Read it in a larger unit with a power of ten, such as factor=${factor}; an amount in wei takes factor=1e-18`,
+    { line: row.line, param: 'factor' },
+  )
+}
+
+function explainTime(draft: Draft, value: string): Refusal | null {
+  // A title such as "Cases by district" is no header, so blanks do not separate.
+  const isTable = (names: readonly string[]) => names.length > 1 && findTimeFields(names) === null
+  const hasHeader = dialectOf(draft.text.slice(0, HEAD).replaceAll(' ', '\u00a0'), isTable) !== null
+  const { names = [], rows = [] } = (hasHeader ? tryOpen(draft, isTable)?.document : null) ?? {}
+  if (rows.length === 0 || tryOpen(draft) !== null) return null
+  const isTime = (text: string) => text.length > 4 && readTime(text, null, 0) !== null
+  const likely = names.find(name => rows.slice(0, 20).some(row => isTime(row.cell(name) ?? '')))
+  return new Refusal(
+    'no-column',
+    `the table has the column ${excerpt(value)}, but none of its columns is known as one of times: name that with time=${excerpt(likely ?? 'NAME')}`,
+    { param: 'time', ...(likely !== undefined && { column: likely }) },
+  )
+}

@@ -1,0 +1,3 @@
+export * from '../v4/request.ts'
+
+export const followsLinks = true

@@ -1,0 +1,2 @@
+export { followsLinks } from '../../series/v6/request.ts'
+export * from '../request.ts'
