@@ -12,7 +12,7 @@ import {
   sizeText,
   stepOf,
 } from '@nexus/evidence/scope/feeds/range'
-import { type Cadence, listPeriods, type RepeatRequest } from '@nexus/evidence/scope/repeats'
+import { type Cadence, listPeriods, type RepeatRequest, toRepeatSettings } from '@nexus/evidence/scope/repeats'
 import { decimalsText, larger, scaleDecimal, smaller } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
@@ -97,11 +97,13 @@ export async function readLongHistory(asking: Asking, feed: FeedSpec, now: numbe
 export async function checkDeployedRange(
   catalogue: Catalogue,
   entry: FeedEntry,
-  { feed, url, licence, period, firstDay, dueAfterDays }: RepeatRequest,
+  request: RepeatRequest,
   now: number,
 ): Promise<RangeProblem | undefined> {
+  const { feed, url, licence, period, firstDay, dueAfterDays } = request
+  const { dataset: first, sources } = toRepeatSettings(request)
   const access = { kind: 'http', baseUrl: url, licence, login: entry.login, loginFile: entry.loginFile } as const
-  const asking = { catalogue, access, clock: { nowSeconds: () => now } }
+  const asking = { catalogue, sources: { ...sources, [first]: access }, clock: { nowSeconds: () => now } }
   const today = now - (now % DAY)
   const since = today - (dueAfterDays + (period === 'month' ? 62 : 14)) * DAY
   const dataset = (await readLongHistory(asking, feed, now)) ?? (await readRows(asking, feed, since, today))

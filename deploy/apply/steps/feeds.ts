@@ -1,4 +1,5 @@
 /** Each feed of the file has a contract that answers as Chainlink's AggregatorV3Interface does. */
+import path from 'node:path'
 import { parseAmount } from '@nexus/actions/asset'
 import { createWiring } from '@nexus/actions/send-calls'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
@@ -16,7 +17,8 @@ import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@ne
 import { getAddress, toHex } from 'viem'
 import { planRemoval } from '../../engine/files.ts'
 import { type FeedEntry, fixedFields, type LockedFeed } from '../feeds/schema.ts'
-import { names, toJson } from '../folder.ts'
+import { names, openFolder, toJson } from '../folder.ts'
+import { openGenerationFolder } from '../generations/folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { listDifferences } from '../overlay.ts'
 import { type Admin, type Change, type Item, planFile, type Step, send, wait, warning } from '../step.ts'
@@ -133,12 +135,18 @@ async function planDeployed(world: World, entry: FeedEntry, known: LockedFeed): 
   )
 }
 
+/** An upgrade deploys each feed anew, with a lock of its own. */
+function isLocked({ fileName, manifest }: World, name: string): boolean {
+  const root = openFolder(path.dirname(fileName))
+  const generations = Array.from({ length: generationOf(manifest) - 1 }, (_, n) => openGenerationFolder(root, n + 1))
+  return generations.some(({ lock }) => lock.feeds?.[name])
+}
+
 async function planNew(world: World, name: string, entry: FeedEntry): Promise<Item[]> {
   const { compileFeed } = await import('../feeds/compile.ts')
   const loginFile = entry.loginFile && world.folder.at(entry.loginFile)
-  const isLocked = [world, ...(world.generations ?? [])].some(({ folder }) => folder.lock.feeds?.[name])
   try {
-    const compiled = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now, isLocked)
+    const compiled = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now, isLocked(world, name))
     const request = withTolerance(compiled.request, entry)
     return [
       planContract(world, entry, request, compiled.sample),

@@ -34,9 +34,5 @@ export function unscaleDecimal(units: bigint, decimals: number): string {
 }
 
 /** `Math.max` and `Math.min` take no bigints. */
-export function larger(a: bigint, b: bigint): bigint {
-  if (a < b) return b
-  return a
-}
-
-export const smaller = (a: bigint, b: bigint): bigint => a + b - larger(a, b)
+export const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b)
+export const smaller = (a: bigint, b: bigint): bigint => (a < b ? a : b)

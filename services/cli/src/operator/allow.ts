@@ -101,16 +101,16 @@ async function requireNoneExcluded(configFile: string, listed: ScheduleConfig): 
 
 async function runRepeat({ config, json, remove }: Options, file: string): Promise<void> {
   const request = readConfig(file, repeatRequestSchema)
-  const { name, url, period, firstDay, tolerance, feed } = request
+  const { name, url, otherUrls, period, firstDay, tolerance, feed } = request
   const before = readRelayerConfig(config).scope?.repeats?.[feed.source.dataset]
   const describe = (one: string | undefined) => describeTolerance(one, unitOfFeed(feed))
   const change = before && before.tolerance !== tolerance ? `, and was ${describe(before.tolerance)}` : ''
   const toleranceRows: Row[] = remove ? [] : [['tolerance', `${describe(tolerance)}${change}. ${TOLERANCE_MEANING}`]]
   await setRepeat(config, request, !remove)
-  emit(json === true, { name, url, period, firstDay, tolerance, agreed: !remove }, () =>
+  emit(json === true, { name, url, otherUrls, period, firstDay, tolerance, agreed: !remove }, () =>
     rows(`${config} is changed. Restart the relayer and its observatory.`, [
       ['feed', name],
-      ['address', url],
+      ['address', [url, ...(otherUrls ?? [])].join(', ')],
       ['measured', remove ? 'no longer' : `each ${period} from ${firstDay}`],
       ...toleranceRows,
     ]),
