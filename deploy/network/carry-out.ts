@@ -7,6 +7,7 @@ import { revertDataOf, wordsOf } from '@nexus/runtime/failures'
 import { bumpFees, type Offer, readFeeData, withMargin } from '@nexus/runtime/fees'
 import { isOverInFlightLimit } from '@nexus/runtime/refusals'
 import { broadcast } from '@nexus/runtime/transactions/broadcast'
+import { estimateTransaction } from '@nexus/runtime/transactions/estimate'
 import { type Address, type Hex, keccak256, type LocalAccount, type PublicClient } from 'viem'
 import { schemaRegistration } from './attestations.ts'
 import type { Plan } from './plan.ts'
@@ -132,7 +133,7 @@ export async function contractsThere(client: PublicClient, { contracts }: Plan):
 /** Undefined if the chain would refuse the transaction now. */
 async function gasOf({ client, account }: CarryOutDeps, { to, data }: Step): Promise<bigint | undefined> {
   try {
-    return await client.estimateGas({ account: account.address, to, data })
+    return await estimateTransaction(client, { account: account.address, to, data })
   } catch (error) {
     if (revertDataOf(error) !== undefined) return undefined
     return readChain(() => Promise.reject(error))

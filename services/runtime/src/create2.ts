@@ -24,6 +24,7 @@ import { headOf } from './chain.ts'
 import { bumpFees, readFeeData, withMargin } from './fees.ts'
 import { awaitReceipt } from './receipt.ts'
 import { broadcast } from './transactions/broadcast.ts'
+import { estimateTransaction } from './transactions/estimate.ts'
 import { awaitBlock } from './transactions/follow.ts'
 import { type SendDeps, sendTransaction } from './transactions/send.ts'
 
@@ -76,12 +77,14 @@ export async function mined(
   role?: 'step',
 ) {
   const { client, wallet } = wiring
-  const estimated = await client.estimateGas({ account: wallet.account, ...tx }).catch((cause: unknown) => {
-    const revert = cause instanceof BaseError ? cause.walk(one => one instanceof ExecutionRevertedError) : null
-    if (revert instanceof ExecutionRevertedError)
-      throw inputError('would-revert', `${what}: ${revert.shortMessage}`, { to: tx.to }, cause)
-    throw tryAgainError('chain-unavailable', `${what}: ${(cause as Error).message}`, {}, cause)
-  })
+  const estimated = await estimateTransaction(client, { account: wallet.account.address, ...tx }).catch(
+    (cause: unknown) => {
+      const revert = cause instanceof BaseError ? cause.walk(one => one instanceof ExecutionRevertedError) : null
+      if (revert instanceof ExecutionRevertedError)
+        throw inputError('would-revert', `${what}: ${revert.shortMessage}`, { to: tx.to }, cause)
+      throw tryAgainError('chain-unavailable', `${what}: ${(cause as Error).message}`, {}, cause)
+    },
+  )
   const { gasLimit } = await client.getBlock()
   const gas = withMargin(estimated, gasLimit)
   const receipt = await sendTransaction(wiring, what, { ...tx, gas }, role)

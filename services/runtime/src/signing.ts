@@ -11,6 +11,7 @@ import { readL1Fee } from './l1-fee.ts'
 import { errorFields } from './log.ts'
 import { finalRefusal } from './refusals.ts'
 import { SET_ASIDE, type SenderDeps } from './sender-types.ts'
+import { estimateTransaction } from './transactions/estimate.ts'
 
 /** `Evidence_AlreadyAnchored(0x…)` from what a contract gave back. */
 export function describeRevert(data: Hex, errors: Abi): string {
@@ -45,7 +46,7 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
   /** Gas of a call as things stand, or undefined when it cannot be sent now: dropped, set aside, or refused by the node for this time. */
   async function simulate({ key, to, data }: Call): Promise<bigint | undefined> {
     try {
-      const gas = await client.estimateGas({ account: account.address, to, data })
+      const gas = await estimateTransaction(client, { account: account.address, to, data })
       const limit = deps.gasLimitOf?.(key) ?? gas
       if (gas <= limit) return gas
       const reason = `it needs ${gas} gas, and may use ${limit}`

@@ -172,6 +172,29 @@ describe('A committee that lies', () => {
     expect((await rounds.latestRoundData())[1]).to.equal(640n)
   })
 
+  it('has no false round served or listed by a FeedAggregator', async () => {
+    const specification = '{"datasetVersion":"1","decimals":1,"model":"rain-sum"}'
+    const words = ethers.toUtf8Bytes(specification)
+    const feed = await ethers.deployContract('FeedAggregator', [w.registry, words, 90 * DAY, 3, false, 'Rain, mm'])
+    const lie = await add(specification)
+    await time.increase(CHALLENGE)
+    await feed.record(lie.aepId)
+    const falseId = await feed.latestRound()
+    await accuse(w, lie, QUORUM)
+    await expect(feed.latestAnswer()).to.be.revertedWithCustomError(feed, 'Rounds_Flawed')
+    const successor = await rotate()
+    const { truth } = lieBy(w, successor, {
+      feedId: hash(specification),
+      to: lie.report.to,
+      sequence: lie.report.sequence + 1,
+    })
+    await anchorBy(w, truth, successor)
+    await time.increase(CHALLENGE)
+    await feed.record(truth.aepRoot)
+    expect([await feed.latestAnswer(), (await feed.recentRounds(9)).length]).to.deep.equal([640n, 1])
+    await expect(feed.getRoundData(falseId)).to.be.revertedWithCustomError(feed, 'Rounds_UnknownRound')
+  })
+
   describe('INV-EV-24: an operator’s hold', () => {
     it('keeps the packs of all feeds open for 14 days and a challenge window, once', async () => {
       const before = await add()

@@ -26,6 +26,8 @@ const { keeper } = accounts
 const DAY = 86_400
 const first = { from: '2012-03-01T00:00:00Z', to: '2012-03-07T00:00:00Z' }
 const second = { from: '2012-03-07T00:00:00Z', to: '2012-03-13T00:00:00Z' }
+const roundIdOf = ({ to }: typeof first, sequence: number) =>
+  `${BigInt(Date.parse(to) / 1_000) * 2n ** 32n + BigInt(sequence)}`
 
 describe('nexus feed', () => {
   let world: World
@@ -96,7 +98,7 @@ describe('nexus feed', () => {
     const newer = await world.anchor({ window: second, sequence: 2, untilFinal: false })
     const between = (await show(address, '--json')).json()
     expect(between).to.deep.include({
-      latest: { roundId: '1', aepId, value: '1.5', ...first },
+      latest: { roundId: roundIdOf(first, 1), aepId, value: '1.5', ...first },
       earlier: [],
     })
     expect(between.waiting).to.include({ value: '8.8', state: 'anchored', aepId: newer.aepId })
@@ -104,9 +106,10 @@ describe('nexus feed', () => {
     await world.clock.moveBy(2 * DAY)
     const { stdout } = await show(address)
     expect(stdout)
-      .to.match(/latest +8\.8 mm, 2012-03-07T00:00:00Z to 2012-03-13T00:00:00Z \(round 2\)\n/)
+      .to.match(/latest +8\.8 mm, 2012-03-07T00:00:00Z to 2012-03-13T00:00:00Z \(round \d+\)\n/)
+      .and.include(`(round ${roundIdOf(second, 2)})`)
       .and.include(`evidence pack ${newer.aepId}`)
-      .and.match(/earlier +1\.5 mm, 2012-03-01T00:00:00Z to 2012-03-07T00:00:00Z \(round 1\)\n/)
+      .and.match(/earlier +1\.5 mm, 2012-03-01T00:00:00Z to 2012-03-07T00:00:00Z \(round \d+\)\n/)
     const rounds = { address: address as Hex, abi: indexRoundsAbi } as const
     expect(await world.rpc.client.readContract({ ...rounds, functionName: 'latestRoundData' })).to.include(88n)
 

@@ -1,7 +1,9 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { disputesSchema } from '@nexus/evidence/relayer/config'
 import { examine } from '@nexus/evidence/relayer/operator/doctor/doctor'
+import { scopeConfigSchema } from '@nexus/evidence/scope/config'
 import { roleId } from '@nexus/governance/powers/roles'
 import { accounts } from '@nexus/practice/local/accounts'
 import { ownArtifact } from '@nexus/runtime/create2'
@@ -235,5 +237,71 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
     await w.clock.moveBy(w.challengeSeconds)
     await w.pass(1)
     expect(w.alarms()['false-evidence']).to.contain('It is final already')
+  })
+
+  describe('of a repeating feed with a tolerance of 0.5', () => {
+    /** The source says 0.0 for days 0 and 2, on which no cover is sold. */
+    const UNSOLD = { day: 2, isShown: true }
+    const outcome = async (...aepIds: Hex[]) => [...(await w.states(...aepIds)), ...Object.keys(w.alarms())].join(' ')
+    /** With less than half of the challenge window left, it acts at once. */
+    async function returnLate() {
+      await w.clock.moveBy(Math.round(0.6 * w.challengeSeconds))
+      await w.pass(5)
+    }
+    beforeEach(async () => {
+      const repeat = { feed: w.village.feed, period: 'day', firstDay: '2020-01-01', dueAfterDays: 0, tolerance: '0.5' }
+      const scope = scopeConfigSchema.parse({ repeats: { 'village-rain': repeat } })
+      await w.restart({ scope, disputes: disputesSchema.parse({ confirmMs: 90_000 }) })
+      w.source.isLive = true
+    })
+
+    it('lets revisions within it pass without a bond, a hold or an alarm, also when more follow', async () => {
+      const revised = [await w.anchor({ ...UNSOLD, value: 5n }), await w.anchor({ ...UNSOLD, day: 0, value: -1n })]
+      await returnLate()
+      w.source.rain = null
+      await w.pass()
+      expect([await outcome(...revised), await w.holds()]).to.deep.equal(['anchored anchored', []])
+    })
+
+    it('raises an alarm and does no more if the source has dropped the period', async () => {
+      await w.fund(1)
+      const aepId = await w.anchor({ ...UNSOLD, value: 315n })
+      w.source.rain = null
+      await returnLate()
+      expect(await outcome(aepId)).to.equal('anchored evidence-not-checked')
+      expect(w.alarms()['evidence-not-checked']).to.match(/feed village-rain has no value .* will not dispute/)
+    })
+
+    const attacks = {
+      'go one step beyond it': { ...UNSOLD, value: 6n },
+      'go beyond it, and call the value provisional': { ...UNSOLD, value: 6n, isProvisional: true },
+      'stay within it, and hide their pack': { day: 2, value: 1n },
+      'stay within it, and claim a higher level': { ...UNSOLD, value: 1n, eql: 4 },
+      'sign the true value with a higher level': { ...UNSOLD, value: 0n, eql: 4 },
+      'stay within it in the window of a sold cover': { day: 1, isShown: true, value: 314n },
+    }
+    for (const [attack, report] of Object.entries(attacks))
+      it(`disputes, however late, liars who ${attack}`, async () => {
+        await w.fund(1)
+        const lie = await w.anchor(report)
+        await returnLate()
+        expect(await outcome(lie)).to.equal('disputed false-evidence')
+      })
+
+    it('disputes the smallest difference if it has read within an hour of the anchor', async () => {
+      await w.fund(1)
+      const lie = await w.anchor({ ...UNSOLD, value: 1n })
+      await w.pass(5)
+      expect(await outcome(lie)).to.equal('disputed false-evidence')
+    })
+
+    it('remembers a lie beyond it when the source drops the period, and holds the committee without a bond', async () => {
+      await w.anchor({ ...UNSOLD, value: 6n })
+      await w.clock.moveBy(7_200)
+      await w.pass(1)
+      w.source.rain = null
+      await returnLate()
+      expect(await w.holds()).to.have.length(1)
+    })
   })
 })

@@ -115,10 +115,18 @@ describe('a keeper follows the rules of its pools (long)', () => {
     const { w, fees } = await loadFixture(flooded)
     await keeper.start({ ...toConfig(w), feedFees: fees.target })
     await holderHas(w, 4_000)
-    await eventually('the fees', async () => (await fees.queryFilter(fees.filters.FeePaid()))[0])
+    const readSent = () => fees.queryFilter(fees.filters.FeesWithdrawn())
+    await eventually('the fees', async () => (await readSent())[2])
+    const sent = new Map((await readSent()).map(({ args }) => [args.account, args.assets]))
+    expect(w.evidence.operators.map(({ address }) => sent.get(address))).to.deep.equal([
+      whole(30),
+      whole(30),
+      whole(30),
+      undefined,
+    ])
     const network = await toNetwork(w, { feedFees: fees.target })
     const due = await Promise.all(w.evidence.operators.map(({ address }) => readDueFees(network, address as Hex)))
-    expect(due.map(([one]) => one?.assets)).to.deep.equal([whole(30), whole(30), whole(30), undefined])
+    expect(due.flat()).to.deep.equal([])
   })
 
   it('reports in steps the loss of a cover that the SDK closed in steps', async () => {

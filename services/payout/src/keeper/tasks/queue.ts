@@ -9,6 +9,7 @@ import { describeRevert } from '@nexus/runtime/sender'
 import type { Shard, Work } from '@nexus/runtime/shard'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Submit } from '@nexus/runtime/submit'
+import { estimateTransaction } from '@nexus/runtime/transactions/estimate'
 import { type Abi, encodeFunctionData } from 'viem'
 import type { Budgets } from './budgets.ts'
 import { DAY, type Skipped, type Step } from './job.ts'
@@ -105,7 +106,7 @@ export function openQueue(deps: QueueDeps) {
   /** The gas of a step, or why it cannot be sent. @throws NexusError `chain-unavailable`, retryable */
   async function estimate({ target: to, data }: StepRow): Promise<number | string> {
     try {
-      return Number(await chain.client.estimateGas({ account, to, data }))
+      return Number(await estimateTransaction(chain.client, { account, to, data }))
     } catch (error) {
       const revert = revertDataOf(error)
       if (revert !== undefined) return describeRevert(revert, errors)

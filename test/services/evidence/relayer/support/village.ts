@@ -63,6 +63,7 @@ export async function sellVillageCover({ rpc, manifest, actions, clock }: Networ
   return {
     pools,
     coverId,
+    feed,
     feedId,
     from,
     /** The gauge's file. @param rain of the cover's day; null if the file ends before it */

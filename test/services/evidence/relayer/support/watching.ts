@@ -85,6 +85,7 @@ export async function startWatching(cluster: Network) {
     config,
     operator,
     source,
+    village,
     asset: token.address,
     challengeSeconds: await rpc.client.readContract({ ...registry, functionName: 'challengeSeconds' }),
     /** Lets all disputes end, and starts a new relayer without tokens. */

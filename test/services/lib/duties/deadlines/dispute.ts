@@ -48,4 +48,5 @@ export const deadlines: Deadlines = {
   },
   'IndexFeed._answer': staleFeed,
   'IndexRounds.latestRoundData': staleFeed,
+  'FeedAggregator.latestRoundData': staleFeed,
 }
