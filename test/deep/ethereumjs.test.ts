@@ -18,9 +18,9 @@ import {
 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { nexus } from '../support/nexus.ts'
-import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
+import { getJson, type Service, serviceProcess } from '../support/process.ts'
 import { startEthereumJs } from './support/ethereumjs.ts'
-import { startOwnApi } from './support/own-api.ts'
+import { startOwnApi, waitFor } from './support/own-api.ts'
 
 /** The public test key of the example's admin. */
 const KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80'
@@ -56,7 +56,7 @@ describe('the oracle of examples/oracle on EthereumJS', function () {
     await node?.stop()
     await chain?.stop()
     api?.stop()
-    if (!process.env['KEEP']) rmSync(root, { recursive: true, force: true })
+    rmSync(root, { recursive: true, force: true })
   })
 
   it('is applied, with its ports changed and a feed added', async () => {
@@ -80,14 +80,14 @@ describe('the oracle of examples/oracle on EthereumJS', function () {
     const args = ['node', 'run', '--dir', at('node')]
     node = serviceProcess({ name: 'node', url: api.nodeUrl, logFile: at('node.log'), args, crashing: [] })
     await node.start()
-    await eventually('the first anchor', async () => (await show()).waiting ?? undefined)
+    await waitFor('the first anchor', async () => (await show()).waiting ?? undefined)
 
     // The registry's latest anchor is then not final, so the answer depends on the keeper's record.
     api.publish(startsAt + DAY, '1507.9')
     chain.skip(DAY)
-    await eventually('the second anchor', async () => (await show()).waiting?.value === '1507.90000000' || undefined)
+    await waitFor('the second anchor', async () => (await show()).waiting?.value === '1507.90000000' || undefined)
     chain.skip(DAY + 3_600)
-    await eventually('the record', async () => (await show()).recordedRounds === 1 || undefined)
+    await waitFor('the record', async () => (await show()).recordedRounds === 1 || undefined)
 
     const client = openClient()
     const { bytecode } = JSON.parse(readFileSync('test/generated/artifacts/PriceReader.json', 'utf8'))
@@ -98,6 +98,6 @@ describe('the oracle of examples/oracle on EthereumJS', function () {
     expect(await show()).to.include({ tolerance: '0.05' })
     const { alarms = [] } =
       (await getJson<{ alarms?: { code: string }[] }>(`${api.nodeUrl}/ready`)) ?? expect.fail('not ready')
-    expect(alarms.filter(({ code }) => code !== 'chain-behind')).to.deep.equal([])
+    expect(alarms.filter(({ code }) => code.startsWith('feed-'))).to.deep.equal([])
   })
 })

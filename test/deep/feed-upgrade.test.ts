@@ -1,17 +1,16 @@
 /** A feed that the seventh release deployed, in the hands of today's code and of a committee with both releases. */
+import { execFileSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { DAY } from '@nexus/kit/time'
 import { expect } from 'chai'
-import { layRelease, skipWithout } from '../releases/checkout.ts'
+import { commits, layRelease, skipWithout } from '../releases/checkout.ts'
 import { type NetworkFolder, openNetworkFolder, person } from '../support/growing-network.ts'
 import { type PlainNode, startPlainNode } from '../support/plain-node.ts'
-import { eventually, type Service, serviceProcess } from '../support/process.ts'
-import { startOwnApi } from './support/own-api.ts'
-
-const SEVENTH = '9a1426f7'
+import { type Service, serviceProcess } from '../support/process.ts'
+import { startOwnApi, waitFor } from './support/own-api.ts'
 
 describe('a feed of the seventh release', function () {
   this.bail(true)
@@ -26,9 +25,10 @@ describe('a feed of the seventh release', function () {
     JSON.parse(await folder.run(`feed show --address ${folder.read('network.lock.json').feeds.diesel.contract} --json`))
 
   before(async function () {
-    skipWithout(this, SEVENTH)
+    skipWithout(this, commits.seventh)
     root = mkdtempSync(path.join(tmpdir(), 'nexus-seventh-'))
-    layRelease(SEVENTH, path.join(root, 'release'))
+    layRelease(commits.seventh, path.join(root, 'release'))
+    execFileSync(process.execPath, ['scripts/compat.mjs'], { cwd: path.join(root, 'release') }) // as its installation does
     api = await startOwnApi()
     api.publish(startsAt, '1501.4')
     chain = await startPlainNode({ rich: [person(0).address], blockTime: 3_600, startsAt })
@@ -88,12 +88,12 @@ describe('a feed of the seventh release', function () {
         path.join(root, 'release/services/cli/src/main.ts'),
       )
 
-    await eventually('the first anchor', async () => (await show()).waiting ?? undefined)
+    await waitFor('the first anchor', async () => (await show()).waiting ?? undefined)
     api.publish(startsAt + DAY, '1507.9')
     await folder.passDays(1)
-    await eventually('the second anchor', async () => (await show()).waiting?.value === '1507.90000000' || undefined)
+    await waitFor('the second anchor', async () => (await show()).waiting?.value === '1507.90000000' || undefined)
     await folder.passDays(1.1)
-    await eventually('the record', async () => (await show()).recordedRounds === 1 || undefined)
+    await waitFor('the record', async () => (await show()).recordedRounds === 1 || undefined)
     const { latest, tolerance } = await show()
     expect([latest.value, latest.roundId, tolerance]).to.deep.equal(['1501.40000000', '1', '0.1 % of the value'])
     const registry = { address: folder.read('manifest.json').registry, abi: evidenceRegistryAbi } as const

@@ -3,6 +3,11 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { freePorts } from '@nexus/runtime/ports'
+import { until, WITHIN_MS } from '../../support/process.ts'
+
+/** As `eventually`, for a question that runs a command, and so is asked only once a second. */
+export const waitFor = <T>(what: string, ask: () => Promise<T | undefined>) =>
+  until(ask, { what, withinMs: WITHIN_MS, everyMs: 1_000 })
 
 const POLLING = { pollMs: 1_000, idleMs: 2_000, confirmations: 1 }
 

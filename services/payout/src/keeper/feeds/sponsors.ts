@@ -6,6 +6,7 @@ import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import type { Chain } from '@nexus/runtime/chain'
+import { explainFailure } from '@nexus/runtime/failures'
 import type { Store } from '@nexus/runtime/sqlite'
 import { possible } from '../jobs/possible.ts'
 import { lower, type Tokens } from '../jobs/tokens.ts'
@@ -113,14 +114,17 @@ function createPaymentsJob({ client, store, tasks, tokens, fees: address, regist
         ])
         if (one) steps.set(period, one)
       } catch (error) {
-        if (!(error instanceof NexusError && error.code === 'no-signatures')) throw error
-        skipped.push({ ...step, why: 'its transaction does not show the signatures' })
+        // One report that cannot be read must not keep the later periods unpaid.
+        const failure = error instanceof NexusError ? error : explainFailure(error)
+        if (!(failure instanceof NexusError) || failure.code === 'chain-unavailable') throw failure
+        skipped.push({ ...step, why: failure.message })
       }
     }
     // A ruling can make disputed evidence final before its `finalAt`.
     const looks = unpaid.flatMap(({ state, finalAt }) =>
       state === 'disputed' ? Math.min(finalAt, now + HOUR) : state === 'anchored' ? finalAt : [],
     )
+    if (final.length > 0) looks.push(now + DAY) // what cannot be paid today is tried again
     return { steps: [...steps.values()], skipped, lookAt: looks.length > 0 ? Math.min(...looks) : undefined }
   }
 
