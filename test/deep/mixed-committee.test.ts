@@ -29,7 +29,7 @@ import { deliver } from '../services/evidence/relayer/support/cluster.ts'
 import { sealed } from '../services/evidence/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
-const NODES = ['third', 'fourth', 'fifth', 'sixth', 'today'] as const
+const NODES = ['third', 'fourth', 'fifth', 'sixth', 'seventh', 'today'] as const
 const MEMBERS = ['first', 'second', ...NODES] as const
 type Member = (typeof MEMBERS)[number]
 
@@ -40,6 +40,7 @@ const FOLDERS = {
   fourth: 'fourth/relayer',
   fifth: 'fifth/relayer',
   sixth: 'sixth/relayer',
+  seventh: 'seventh/relayer',
   today: 'today/relayer',
 }
 const OTHER_CONFIGS = [
@@ -47,6 +48,7 @@ const OTHER_CONFIGS = [
   'fourth/node.json',
   'fifth/node.json',
   'sixth/node.json',
+  'seventh/node.json',
   'third/keeper/keeper.json',
   'run/observatory/observatory.json',
 ]
@@ -55,7 +57,7 @@ const JANUARY = seconds('2012-01-01')
 
 /**
  * On the network of the first release, with one of its operators. The others were made by their own release's commands. The third runs a
- * node, with a keeper and the first release's observatory. The quorum of seven is five, so a pack that is anchored while two members are down
+ * node, with a keeper and the first release's observatory. The quorum of eight is six, so a pack that is anchored while two members are down
  * needs all the others.
  */
 describe('a committee with an operator of each release', function () {
@@ -164,7 +166,7 @@ describe('a committee with an operator of each release', function () {
       address: manifest.registry,
       abi: evidenceRegistryAbi,
       functionName: 'announceConfiguration',
-      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 5, activeFrom],
+      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 6, activeFrom],
     })
     await clock.moveTo(activeFrom)
     const mining = keepMining(rpc, 1_000)
@@ -217,13 +219,12 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first three releases, the sixth and today's", () => anchorWithout('fourth', 'fifth'))
+  it("anchors with the first three releases, the sixth, the seventh and today's", () =>
+    anchorWithout('fourth', 'fifth'))
 
-  it("anchors with the first release, the second, the fourth, the fifth and today's", () =>
-    anchorWithout('third', 'sixth'))
+  it('anchors without the third and the sixth release', () => anchorWithout('third', 'sixth'))
 
-  it("anchors with the first release, the third, the fourth, the fifth and today's, while the second is upgraded", () =>
-    upgrade('second', 'sixth'))
+  it('anchors without the sixth release, while the second is upgraded', () => upgrade('second', 'sixth'))
 
   it('anchors while the first is upgraded', () => upgrade('first', 'second'))
 
@@ -234,6 +235,8 @@ describe('a committee with an operator of each release', function () {
   it("anchors while the fifth's node is upgraded", () => upgrade('fifth', 'fourth'))
 
   it("anchors while the sixth's node is upgraded", () => upgrade('sixth', 'fifth'))
+
+  it("anchors while the seventh's node is upgraded", () => upgrade('seventh', 'sixth'))
 
   it('anchors with only the upgraded operators', () => anchorWithout('today', 'second'))
 

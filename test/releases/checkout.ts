@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { globSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { cpSync, globSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 
 export const commits = {
@@ -8,6 +8,7 @@ export const commits = {
   fourth: '4c773cb4',
   fifth: 'fbe19d79',
   sixth: '18410996',
+  seventh: '9a1426f7',
 } as const
 
 /** Skips the tests of a hook's suite in a clone that lacks a commit. */
@@ -17,12 +18,32 @@ export function skipWithout(context: Mocha.Context, commit: string): void {
   context.skip()
 }
 
+const PARTS = ['package.json', 'services', 'oracles', 'standards', 'packs', 'deploy', 'scripts', 'test/support']
+
+/** A file as a release had it. */
+export const readReleased = (commit: string, file: string): string =>
+  execFileSync('git', ['show', `${commit}:${file}`], { encoding: 'utf8' })
+
+/** The files that a release had at or below these paths. */
+export const listReleased = (commit: string, ...paths: string[]): string[] =>
+  execFileSync('git', ['ls-tree', '-r', '--name-only', commit, ...paths], { encoding: 'utf8' }).match(/.+/g) ?? []
+
 /** Lays down the sources of a release, with the packages of this checkout in place of its own. */
 export function layRelease(commit: string, folder: string): void {
   mkdirSync(folder)
-  const parts = ['package.json', 'services', 'oracles', 'standards', 'packs', 'deploy', 'scripts', 'test/support']
-  const archive = execFileSync('git', ['archive', commit, ...parts], { maxBuffer: 2 ** 30 })
+  const archive = execFileSync('git', ['archive', commit, ...PARTS], { maxBuffer: 2 ** 30 })
   execFileSync('tar', ['x', '-C', folder], { input: archive })
+  linkPackages(folder)
+}
+
+/** Copies the sources of this checkout, for a test that edits them as a contributor would. */
+export function layCheckout(folder: string): void {
+  const filter = (file: string) => path.basename(file) !== 'node_modules'
+  for (const part of PARTS) cpSync(part, path.join(folder, part), { recursive: true, filter })
+  linkPackages(folder)
+}
+
+function linkPackages(folder: string): void {
   const modules = path.join(folder, 'node_modules')
   mkdirSync(path.join(modules, '@nexus'), { recursive: true })
   for (const name of readdirSync('node_modules'))
