@@ -1,7 +1,6 @@
 /**
- * What each package exports: the paths that a release recorded, and the modules that another package imports. Every export becomes a promise
- * with the next release, so tests, scripts and the package itself add none. Old paths, which services/compat/map.json lists, lead to
- * generated re-exports.
+ * What each package exports: its public paths, and the internal modules that another package imports. Tests, scripts and the package itself
+ * add none. Old paths, which services/compat/map.json lists, lead to generated re-exports.
  */
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -25,6 +24,16 @@ export interface ExportLists {
 
 const SOURCES = '{dapp,deploy,scripts,services,subgraph/scripts,test}/**/*.{ts,tsx,mjs}'
 const IMPORT = /(?:\bfrom|\bimport|\b(?:import|resolve)\()\s*'(@nexus\/[\w./-]+)'/g
+const OFFERED = /(?<=[`'])@nexus\/[\w-]+\/[\w./-]+(?=[`'])/g
+
+/** The import paths that later releases must keep: those that a release has recorded, and those that the SDK's reference or a how-to offers. */
+export function listPublicPaths(root: string): Set<string> {
+  const readAll = (pattern: string) =>
+    globSync(pattern, { cwd: root }).map(file => readFileSync(path.join(root, file), 'utf8'))
+  const released = readAll('test/releases/*/surface/modules.json').flatMap(text => Object.keys(JSON.parse(text)))
+  const offered = readAll('docs/{how-to/*,reference/sdk}.md').flatMap(text => text.match(OFFERED) ?? [])
+  return new Set([...released.filter(name => !name.includes(' ')), ...offered])
+}
 
 export function planExportLists(root: string): ExportLists {
   const glob = (patterns: string | string[]) =>
@@ -41,9 +50,6 @@ export function planExportLists(root: string): ExportLists {
     .filter(({ manifest }) => manifest.exports && !(manifest.name in old.packages))
   const isOf = ({ manifest }: Package, specifier: string) => specifier.startsWith(`${manifest.name}/`)
 
-  const released = glob('test/releases/*/surface/modules.json').flatMap(file =>
-    Object.keys(readJson<object>(file)).filter(name => !name.includes(' ')),
-  )
   /** Some code picks an ABI by the contract's name. */
   const abis = glob('services/chain/generated/abi/*.ts').map(file => `@nexus/chain/abi/${path.parse(file).name}`)
   const imports = glob(SOURCES).flatMap(file => {
@@ -51,7 +57,7 @@ export function planExportLists(root: string): ExportLists {
     return [...read(file).matchAll(IMPORT)].map(([, specifier = '']) => ({ file, importer, specifier }))
   })
   const needed = imports.flatMap(({ importer, specifier }) => (importer && !isOf(importer, specifier) ? specifier : []))
-  const exported = new Set([...released, ...abis, ...needed].sort())
+  const exported = new Set([...listPublicPaths(root), ...abis, ...needed].sort())
 
   function findModule({ folder, manifest }: Package, specifier: string): string | undefined {
     const subpath = specifier.slice(manifest.name.length + 1)

@@ -120,6 +120,19 @@ describe('the exports of a release', () => {
     })
   })
 
+  it('leave an internal path out of a later record, and keep one that a how-to offers', async () => {
+    const exports = Object.fromEntries([...Object.entries(LISTED), ['./inner', './src/inner.ts']].sort())
+    const later = (howTo: string) => ({
+      'test/releases/seventh/surface/modules.json': JSON.stringify(record),
+      'services/low/package.json': manifest('low', exports),
+      'docs/how-to/adding.md': howTo,
+    })
+    expect(await inCheckout(later('Copy the gauge.'), root => modulesOf(root))).to.deep.equal(record)
+    const offering = later('Import `@nexus/low/inner`.')
+    expect(await inCheckout(offering, root => modulesOf(root))).to.include.keys('@nexus/low/inner parse')
+    expect((await plan(offering)).manifests.size).to.equal(0)
+  })
+
   for (const [file, byFile] of Object.entries({
     'test/low/inner.test.ts': '../../services/low/src/inner.ts',
     'scripts/bench.ts': '../services/low/src/inner.ts',

@@ -1,6 +1,7 @@
-import { globSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import ts from 'typescript'
+import { listPublicPaths } from '../../../scripts/export-lists.ts'
 import type { Fact, Facts } from './fact.ts'
 import { fileOf, importerIn } from './resolve.ts'
 
@@ -13,8 +14,14 @@ interface Package {
 
 const packageIn = (folder: string): Package => JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'))
 
-/** The import path of every module that the packages of a checkout export. */
+/** The import paths that the record of a checkout promises. Up to the seventh release, these were all that its packages exported. */
 export function pathsOf(root: string): string[] {
+  if (!existsSync(path.join(root, 'test/releases/seventh'))) return listExportedPaths(root)
+  const isPublic = listPublicPaths(root)
+  return listExportedPaths(root).filter(name => isPublic.has(name))
+}
+
+function listExportedPaths(root: string): string[] {
   const { workspaces = [] } = packageIn(root)
   const paths = new Set<string>()
   for (const manifest of globSync(

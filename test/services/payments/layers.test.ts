@@ -38,16 +38,20 @@ const sources = globSync('**/*.ts', { cwd: SOURCE }).map(file => ({
 
 describe('the layers of payments', () => {
   const rankOf = (file: string) => layers.findIndex(layer => file.startsWith(`${layer}/`))
+  const isBeside = (file: string) => rankOf(file) < 0 && !file.startsWith('../')
 
-  it('are the folders that the README lists, with no file beside them', () => {
-    expect(readdirSync(SOURCE).filter(name => !name.startsWith('.'))).to.have.members(layers)
+  it('are the folders that the README lists, and the files beside them only re-export', () => {
+    expect(readdirSync(SOURCE)).to.include.members(layers)
+    const beside = sources.filter(({ file }) => rankOf(file) < 0)
+    const isReexport = (text: string) => /^(\s*(\/\/.*|\/\*\*[\s\S]*?\*\/|export [^=;']+ from '[^']+'))+\s*$/.test(text)
+    expect(beside.filter(({ text }) => !isReexport(text)).map(({ file }) => file)).to.deep.equal([])
   })
 
   it('import upwards only where the list says so', () => {
     const upward = sources.flatMap(({ file, text }) =>
       [...text.matchAll(/(?:\bfrom|\bimport\(?)\s*'(?:(\.[^']+)|@nexus\/payments\/([^']+))'/g)]
         .map(([, relative, exported]) => (relative ? path.posix.join(file, '..', relative) : `${exported}.ts`))
-        .filter(imported => rankOf(imported) > rankOf(file))
+        .filter(imported => rankOf(file) >= 0 && (rankOf(imported) > rankOf(file) || isBeside(imported)))
         .map(imported => `${file} -> ${imported}`),
     )
     const added = upward.filter(line => !UPWARD_IMPORTS.includes(line))

@@ -1,20 +1,15 @@
-import { once } from 'node:events'
 import {
   appendFileSync,
   cpSync,
   globSync,
-  mkdirSync,
   mkdtempSync,
   readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { text } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 import { silentLog } from '@nexus/runtime/log'
 import { httpTransport } from '@nexus/runtime/transport'
@@ -22,32 +17,7 @@ import { expect } from 'chai'
 import { zeroAddress, zeroHash } from 'viem'
 import type { Sale } from '../../../services/payments/src/policies/premiums/sale-types.ts'
 import { listProviders } from '../../../services/payments/src/transfers/connections/provider-kind.ts'
-
-const [AMINA, BARAKA, NOBODY] = ['+254712345650', '+254712345651', '+254712345652']
-
-/** The made-up provider of the page. It loses its first reply to each transfer. */
-async function serveAcme() {
-  const shillings = new Map([
-    [AMINA, 800],
-    [BARAKA, 20],
-  ])
-  const transfers = new Map<string, Record<string, string>>()
-  const server = createServer(async (request, response) => {
-    const [, till, id = ''] = request.url?.split('/') ?? []
-    if (till !== '7' || request.headers.authorization !== 'Bearer key') return response.writeHead(403).end()
-    if (request.method === 'GET') return response.end(JSON.stringify(transfers.get(id) ?? { status: 'unknown' }))
-    const { from, to, refunds, amount } = JSON.parse(await text(request))
-    if (transfers.has(id)) return response.writeHead(202).end()
-    const phone = from ?? to ?? transfers.get(refunds)?.['phone']
-    const left = (shillings.get(phone) ?? 0) + (from ? -amount : +amount)
-    const reason = !shillings.has(phone) ? 'E14' : left < 0 ? 'E51' : ''
-    if (!reason) shillings.set(phone, left)
-    transfers.set(id, { status: reason ? 'refused' : 'paid', phone, amount, reason, receipt: `R${transfers.size}` })
-    return response.writeHead(504).end()
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  return { shillings, server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }
-}
+import { AMINA, BARAKA, NOBODY, serveAcme } from './acme-server.ts'
 
 const askedSale = (phone: string): Sale => ({
   id: `S${phone.slice(1)}`,
@@ -94,11 +64,7 @@ describe('a provider that is added by the manual alone', () => {
     const section = sections.find(one => one.startsWith('A payment provider')) ?? ''
     const [, line = ''] = /```ts\n(.*\n)```/.exec(section) ?? expect.fail('the page has no single line for index.ts')
     appendFileSync(at('payments/providers/index.ts'), line)
-    mkdirSync(at('payments/providers/acme'))
-    for (const file of ['template.json', 'provider.ts']) {
-      const code = readFileSync(`test/services/payments/acme/${file}`, 'utf8')
-      writeFileSync(at('payments/providers/acme', file), code.replace(/(\.\.\/){2}services\/payments\//g, ''))
-    }
+    cpSync('test/services/payments/acme', at('payments/providers/acme'), { recursive: true })
     writeFileSync(at('token'), 'key', { mode: 0o600 })
   })
   beforeEach(async () => {
@@ -180,6 +146,15 @@ describe('the core of payments', () => {
     )
     expect(files).to.include(path.normalize('services/payments/src/transfers/sync.ts'))
     expect(found).to.deep.equal([])
+  })
+
+  it('offers providers an entry that does not load their list', () => {
+    const loaded = new Set([path.resolve('services/payments/src/provider.ts')])
+    for (const file of loaded)
+      for (const [, from = ''] of readFileSync(file, 'utf8').matchAll(/^(?:im|ex)port (?!type )[^;=']*'(\.[^']+)'/gm))
+        loaded.add(path.resolve(path.dirname(file), from))
+    expect(loaded).to.include(path.resolve('services/payments/src/formats/letters.ts'))
+    expect([...loaded].filter(file => file.includes(`${path.sep}providers${path.sep}`))).to.deep.equal([])
   })
 
   it('finds one cause for each failure code', () => {

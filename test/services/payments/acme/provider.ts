@@ -1,16 +1,19 @@
-import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { jsonOf } from '@nexus/runtime/transport'
-import { z } from 'zod'
-import { fileIdOf, unclear } from '../../../../services/payments/src/formats/counterpart.ts'
-import { currencyDecimals } from '../../../../services/payments/src/formats/currency.ts'
-import type { Report } from '../../../../services/payments/src/transfers/connections/deposits.ts'
-import type { Account, Provider } from '../../../../services/payments/src/transfers/connections/provider.ts'
-import { sentRows } from '../../../../services/payments/src/transfers/connections/sent-rows.ts'
 import {
+  type Account,
+  currencyDecimals,
+  fileIdOf,
   isDone,
+  jsonOf,
   type Outcome,
+  type Provider,
+  type Report,
+  scaleDecimal,
+  sentRows,
   statusReport,
-} from '../../../../services/payments/src/transfers/connections/status-report.ts'
+  unclear,
+  unscaleDecimal,
+} from '@nexus/payments/provider'
+import { z } from 'zod'
 
 const settings = z.strictObject({ till: z.string() })
 type Settings = z.infer<typeof settings>
