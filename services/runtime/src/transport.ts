@@ -17,7 +17,7 @@ export interface Outgoing {
   timeoutMs: number
   /** An answer with more is cut off and refused. */
   mostBytes: number
-  /** It changes nothing, so it is sent again if the server has closed a kept connection. */
+  /** It changes nothing, so it is sent again if the server has closed a kept connection. The default is true for a GET. */
   isReadOnly?: boolean
 }
 
@@ -73,7 +73,7 @@ function identityCheck(trusted: string) {
 }
 
 function send(outgoing: Outgoing, http: HttpAgent, https: HttpsAgent): Promise<Answer> {
-  const { method, url, body, contentType, headers: own, timeoutMs, mostBytes } = outgoing
+  const { method, url, body, contentType, headers: own, timeoutMs, mostBytes, isReadOnly = method === 'GET' } = outgoing
   return new Promise((resolve, reject) => {
     const secure = url.startsWith('https:')
     const headers: Record<string, string> = { accept: '*/*', ...own }
@@ -106,7 +106,7 @@ function send(outgoing: Outgoing, http: HttpAgent, https: HttpsAgent): Promise<A
     }
     request.on('error', (error: NodeJS.ErrnoException) => {
       const isStale = request.reusedSocket && (error.code === 'ECONNRESET' || error.code === 'EPIPE')
-      if (hasFailed || !isStale || !outgoing.isReadOnly) return fail(error)
+      if (hasFailed || !isStale || !isReadOnly) return fail(error)
       clearTimeout(timer)
       resolve(send(outgoing, http, https))
     })

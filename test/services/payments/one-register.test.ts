@@ -38,7 +38,7 @@ import { aepIdOf, proverOf, reportOf } from '../../../services/payments/src/form
 import { eachEntry } from '../../../services/payments/src/people/register/entries.ts'
 import { ledgerTables } from '../../../services/payments/src/store/ledger-tables.ts'
 import { nexus } from '../../support/nexus.ts'
-import { quickly, WITHIN_MS } from '../../support/process.ts'
+import { quickly } from '../../support/process.ts'
 import { openDesk } from './desk-world.ts'
 import { startPayouts } from './payouts-world.ts'
 
@@ -74,7 +74,7 @@ describe('lists, commands and the desk', () => {
     const file = (name: string) => path.join(p.folder, name)
     const listed = [{ id: '7', name: 'Ben Kiptoo', birthDate: '1961-02-03' }]
     const lists = await serveSanctions(listed, 'secret')
-    writeFileSync(file('lists.json'), JSON.stringify({ url: lists.url, timeoutMs: WITHIN_MS, watchman: {} }))
+    writeFileSync(file('lists.json'), JSON.stringify({ url: lists.url, watchman: {} }))
     writeFileSync(file('manifest.json'), JSON.stringify(w.manifest))
     const screening = openScreening(file('lists.json'))
     closing.push(store.close, lists.close, screening.close)

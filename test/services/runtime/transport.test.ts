@@ -105,6 +105,8 @@ describe('messages between processes', () => {
         ({ code }) => code,
       )
     expect([await post(false), await post(true), await post(false)]).to.deep.equal([200, 200, 'peer-unreachable'])
+    const get = async () => (await transport.request({ method: 'GET', url, timeoutMs: WITHIN_MS, mostBytes: 1 })).status
+    expect([await get(), await get()]).to.deep.equal([200, 200])
   })
 
   it('takes a certificate that it trusts itself at any address, and one of an authority only at its own', async () => {

@@ -48,7 +48,9 @@ function chooseService(ask: Ask, connection: Connection): [kind: string, service
 export function openScreening(file: string): Screening {
   const connection = readConnection(file)
   const transport = httpTransport(connection.tls)
-  const [kind, lists] = chooseService(asker(transport, connection, connection.timeoutMs), connection)
+  const request = asker(transport, connection, connection.timeoutMs)
+  const search: Ask = (method, route, more) => request(method, route, { ...more, isReadOnly: true })
+  const [kind, lists] = chooseService(search, connection)
   const service = `${kind} at ${new URL(connection.url).host}`
   const showsMatches = kind !== 'adapter'
   let known: { version: Promise<string>; until: number } | undefined
