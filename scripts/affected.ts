@@ -17,7 +17,7 @@ export interface Change {
 
 /** They decide how every test runs. */
 const UNDER_EVERY_TEST =
-  /^(package(-lock)?\.json|\.mocharc\.json|hardhat\.config\.ts|test\/support\/(compile-cache|derived-keys|fixed-seed|no-event-cache|own-alarms)\.(mjs|ts))$/
+  /^(package(-lock)?\.json|\.mocharc\.json|hardhat\.config\.ts|test\/support\/(compile-cache|derived-keys|fixed-seed|no-event-cache|own-alarms|progress\/\w+)\.(mjs|ts))$/
 /** They look at all sources, and do not test what one of them does. */
 const PROJECT_WIDE = /^test\/(project\/|releases\/surface\.test\.ts)/
 

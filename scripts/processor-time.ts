@@ -1,13 +1,36 @@
-import { globSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 
-/** Empty if the process has ended, or where there is no /proc. */
-function readProc(file: string): string {
+/** Reads something of a process. Undefined if that process or its file is gone, or where there is no /proc. */
+export function unlessGone<T>(read: () => T): T | undefined {
   try {
-    return readFileSync(`/proc/${file}`, 'utf8')
+    return read()
   } catch (error) {
-    if (error instanceof Error && 'code' in error && /^(ENOENT|ESRCH)$/.test(`${error.code}`)) return ''
+    // The files of a process that has ended, and was not yet waited for, belong to root.
+    if (error instanceof Error && 'code' in error && /^(ENOENT|ESRCH|EACCES)$/.test(`${error.code}`)) return undefined
     throw error
   }
+}
+
+const readProc = (file: string): string => unlessGone(() => readFileSync(`/proc/${file}`, 'utf8')) ?? ''
+const listThreads = (pid: number): string[] =>
+  (unlessGone(() => readdirSync(`/proc/${pid}/task`)) ?? []).map(thread => `${pid}/task/${thread}`)
+
+/** A process and all its running descendants. Where there is no /proc, only the process. */
+export function listTree(pid: number): number[] {
+  const children = listThreads(pid).flatMap(thread => readProc(`${thread}/children`).match(/\d+/g) ?? [])
+  return [pid, ...children.flatMap(child => listTree(Number(child)))]
+}
+
+/** How long the threads of a process have run, or waited for a processor. Zero where there is no /proc. */
+export function readRunnableSeconds(pid: number): number {
+  const times = listThreads(pid).flatMap(thread => readProc(`${thread}/schedstat`).split(' ').slice(0, 2))
+  return times.reduce((sum, nanoseconds) => sum + Number(nanoseconds), 0) / 1e9
+}
+
+/** How long all processors together have had nothing to do. Null where there is no /proc. */
+export function readIdleSeconds(): number | null {
+  const [, idle] = readProc('uptime').split(' ')
+  return idle === undefined ? null : Number(idle)
 }
 
 function readSeconds(pid: number): { own: number; children: number } | null {
@@ -24,9 +47,7 @@ function readSeconds(pid: number): { own: number; children: number } | null {
 export const readChildSeconds = (): number | null => readSeconds(process.pid)?.children ?? null
 
 /** Processor seconds of a process and all its descendants, running or ended. Zero where there is no /proc. */
-export function readTreeSeconds(pid: number): number {
-  const { own = 0, children = 0 } = readSeconds(pid) ?? {}
-  const threads = globSync(`${pid}/task/*`, { cwd: '/proc' })
-  const running = threads.flatMap(thread => readProc(`${thread}/children`).match(/\d+/g) ?? [])
-  return running.reduce((sum, child) => sum + readTreeSeconds(Number(child)), own + children)
-}
+export const readTreeSeconds = (pid: number): number =>
+  listTree(pid)
+    .map(readSeconds)
+    .reduce((sum, seconds) => sum + (seconds ? seconds.own + seconds.children : 0), 0)

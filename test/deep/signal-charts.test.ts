@@ -19,7 +19,6 @@ import type { Browser, BrowserContextOptions } from 'playwright-core'
 import { getAddress, type Hex, keccak256 } from 'viem'
 import { serveSite } from '../../deploy/site/serve.ts'
 import { fetchProgress } from '../../services/evidence/src/progress/fetch.ts'
-import { until } from '../../services/practice/src/local/poll.ts'
 import { openGauges } from '../../services/practice/src/world/gauges.ts'
 import { barriers, isTooWide } from '../dapp/support/barriers.ts'
 import { builtPages } from '../dapp/support/recorded-run.ts'
@@ -30,7 +29,7 @@ import { UNIT } from '../services/cli/rail-world.ts'
 import { type RecordsWorld, startRecords } from '../services/cli/records.ts'
 import { writeHistories } from '../services/cover/playbooks/city.ts'
 import { ana, ben, cleo, createClerk, townFile } from '../services/deploy/rail-clerk.ts'
-import { WITHIN_MS } from '../support/process.ts'
+import { until, WITHIN_MS } from '../support/process.ts'
 
 const { governor: admin, sponsor: holder, operators } = accounts
 const seconds = (day: string) => Date.parse(day) / 1_000

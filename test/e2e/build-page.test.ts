@@ -3,12 +3,11 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { readSource } from '@nexus/cli/shared/source'
-import { until } from '@nexus/practice/local/poll'
 import { expect } from 'chai'
 import { startBuildersRun } from '../support/builders-run.ts'
 import { files } from '../support/insurers-page.ts'
 import { nexus } from '../support/nexus.ts'
-import { WITHIN_MS } from '../support/process.ts'
+import { until, WITHIN_MS } from '../support/process.ts'
 import { readTranscript } from '../support/transcript.ts'
 
 const page = readTranscript('demo-cover')

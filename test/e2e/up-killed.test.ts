@@ -5,9 +5,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { runLayout } from '@nexus/practice/local/layout'
 import { lockFolder } from '@nexus/practice/local/lock'
-import { until } from '@nexus/practice/local/poll'
 import { expect } from 'chai'
-import { WITHIN_MS } from '../support/process.ts'
+import { until, WITHIN_MS } from '../support/process.ts'
 import { nexus } from './support/nexus.ts'
 
 const processesOf = (folder: string) =>

@@ -9,11 +9,10 @@ import { readManifest } from '@nexus/chain/manifest'
 import { runLayout } from '@nexus/practice/local/layout'
 import { extras } from '@nexus/practice/local/play/cast'
 import type { PlayView } from '@nexus/practice/local/play/protocol'
-import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import { erc20Abi } from 'viem'
-import { WITHIN_MS } from '../support/process.ts'
+import { until, WITHIN_MS } from '../support/process.ts'
 
 describe('a newcomer with a fresh clone', function () {
   this.bail(true)

@@ -1,11 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { until } from '@nexus/practice/local/poll'
 import type { Fault } from '@nexus/practice/sandbox/faulty-endpoint'
 import { expect } from 'chai'
 import { FAULTS, goThrough } from '../e2e/support/faults.ts'
-import { eventually, getJson } from '../support/process.ts'
+import { eventually, getJson, until } from '../support/process.ts'
 import { type Network, seldom, startNetwork } from './support/seven-nodes.ts'
 
 const deep = process.env['NEXUS_DEEP'] === '1'

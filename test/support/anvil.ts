@@ -11,6 +11,7 @@ import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import type { LocalChain } from '@nexus/runtime/localchain/spawn'
 import type { Address, Hex } from 'viem'
 import { failOnDeath } from './process.ts'
+import { watchChain } from './progress/chains.ts'
 
 const arch = process.arch === 'x64' ? 'amd64' : process.arch
 const binary = createRequire(import.meta.url).resolve(`@foundry-rs/anvil-${process.platform}-${arch}/bin/anvil`)
@@ -37,10 +38,12 @@ export async function spawnAnvil(args: string[], files: Record<string, string | 
   })
   failOnDeath(child, 'Anvil')
   await localRpc(url).request('anvil_setLoggingEnabled', false)
+  const unwatch = watchChain(url)
   return {
     url,
     process: child,
     async stop() {
+      unwatch()
       process.off('exit', kill)
       kill()
       await exited

@@ -1,16 +1,16 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { globSync, readFileSync } from 'node:fs'
+import { closeSync, globSync, openSync, readFileSync } from 'node:fs'
 import { appendFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { readManifest } from '@nexus/chain/manifest'
 import { isReady } from '@nexus/practice/local/http'
 import { expect } from 'chai'
 import { HAND_STEPS } from './hand-steps.ts'
-import './manual-ports.ts'
+import { claimManualPorts } from './manual-ports.ts'
 import { nexus } from './nexus.ts'
 import type { PlainNode } from './plain-node.ts'
-import { compileCache, eventually } from './process.ts'
+import { compileCache, eventually, failOnDeath, quickly } from './process.ts'
 
 const page = readFileSync('docs/how-to/deploy-steps.md', 'utf8')
 /** These send nothing, so that there is nothing to agree to. */
@@ -53,7 +53,17 @@ export function readerOf(node: PlainNode, folder: string) {
       JSON.stringify({ ...config, ...retry, chain: { ...config.chain, pollMs: 250, idleMs: 1_000 } }),
     )
     const main = path.resolve('services/cli/src/main.ts')
-    running.push(spawn(process.execPath, [main, ...args], { cwd: folder, env, stdio: 'ignore' }))
+    await claimManualPorts()
+    const logFile = file(`service-${running.length}.log`)
+    const log = openSync(logFile, 'a')
+    const child = spawn(process.execPath, [...quickly, main, ...args], {
+      cwd: folder,
+      env,
+      stdio: ['ignore', log, log],
+    })
+    closeSync(log)
+    failOnDeath(child, line, () => readFileSync(logFile, 'utf8'))
+    running.push(child)
     const { listen } = config
     await eventually(`${args[0]} is ready`, async () => (await isReady(`http://127.0.0.1:${listen.port}`)) || undefined)
   }

@@ -2,11 +2,37 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { until } from '@nexus/practice/local/poll'
+import { type PollOptions, until as poll } from '@nexus/practice/local/poll'
+import { noteProgress, onStall } from './progress/watch.ts'
 
-/** Only ends tests that hang. A busy machine can take ten times as long as an idle one, and must not fail a test. */
-export const WITHIN_MS = Number(process.env['TEST_WAIT_MS']) || 900_000
-/** Asks until there is an answer; a test waits for a condition, never for a time. */
+/** The limit of a wait during which other things keep moving. One in which nothing moves ends much sooner: see progress/watch.ts. */
+export const WITHIN_MS = 900_000
+
+/** Asks until there is an answer. @throws if all progress stops, or after `withinMs`, with what it waited for and the last error */
+export async function until<T>(ask: () => Promise<T | undefined>, options: PollOptions): Promise<T> {
+  const stall = Promise.withResolvers<never>()
+  let [isOver, reason] = [false, '']
+  const forget = onStall(describe => stall.reject(describe(options.what + reason)))
+  async function askUnlessOver(): Promise<T | undefined> {
+    if (isOver) return new Promise(() => {})
+    try {
+      return await ask()
+    } catch (error) {
+      reason = `: ${error instanceof Error ? error.message : error}`
+      throw error
+    }
+  }
+  try {
+    const answer = await Promise.race([poll(askUnlessOver, options), stall.promise])
+    noteProgress()
+    return answer
+  } finally {
+    isOver = true
+    forget()
+  }
+}
+
+/** A test waits for a condition, never for a time. */
 export const eventually = <T>(what: string, ask: () => Promise<T | undefined>, withinMs = WITHIN_MS) =>
   until(ask, { what, withinMs, everyMs: 40 })
 

@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline'
 import { freePorts } from '@nexus/runtime/ports'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { WITHIN_MS } from '../../support/process.ts'
+import { onStall } from '../../support/progress/watch.ts'
 import { CONFIRM_REVIEWS } from './review.ts'
 
 /** First the one without windows: a new page takes it a fifth of the work. */
@@ -23,6 +24,9 @@ export async function launchChromium(): Promise<Browser | null> {
   browser.newContext = async options => {
     const context = await newContext({ serviceWorkers: 'block', ...options }) // a worker's requests pass by `page.route`
     context.setDefaultTimeout(WITHIN_MS) // its own limit, 30 s, fails on a busy machine
+    // The call that waits then fails, and its log says for which part of the page.
+    const forget = onStall(describe => void context.close({ reason: describe('the page').message }))
+    context.once('close', forget)
     await context.addInitScript(CONFIRM_REVIEWS)
     return context
   }

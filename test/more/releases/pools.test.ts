@@ -24,7 +24,6 @@ import { sendEther } from '@nexus/practice/local/faucet'
 import { runLayout } from '@nexus/practice/local/layout'
 import { type NvmCall, type Seats, seats } from '@nexus/practice/local/nvm'
 import { addOwnSources } from '@nexus/practice/local/own-sources'
-import { until } from '@nexus/practice/local/poll'
 import { coverPools } from '@nexus/practice/local/pools'
 import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { DAY, USD } from '@nexus/practice/local/scenario'
@@ -38,6 +37,7 @@ import { type Address, encodeFunctionData, type Hex } from 'viem'
 import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder } from '../../releases/run-folder.ts'
 import { nexus } from '../../support/nexus.ts'
+import { until } from '../../support/process.ts'
 
 /** Long, for a machine that is busy. */
 const HOUR = 3_600_000

@@ -25,12 +25,12 @@ import {
   localPolling,
   prepareOperators,
 } from '@nexus/practice/local/operators'
-import { until } from '@nexus/practice/local/poll'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { silentLog as log } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { type Hex, keccak256, toHex, zeroHash } from 'viem'
+import { until } from '../../../support/process.ts'
 import { anchorReport } from '../../cli/anchor-report.ts'
 import { catalogue } from './support/parts.ts'
 import { type Network, sellVillageCover, startNetwork } from './support/village.ts'

@@ -1,8 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { until } from '@nexus/practice/local/poll'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
-import { type Service, serviceProcess } from '../../../support/process.ts'
+import { type Service, serviceProcess, until } from '../../../support/process.ts'
 import { seller } from '../premiums/seller.ts'
 import { DAY, type RunsBridge, startRunsBridge } from './runs-world.ts'
 

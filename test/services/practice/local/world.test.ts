@@ -8,7 +8,6 @@ import { promisify } from 'node:util'
 import { readDevices } from '@nexus/edge-bridge/setup'
 import { START, verifyBatch } from '@nexus/evidence/stations/signed/batch'
 import type { Reading } from '@nexus/evidence/stations/signed/reading'
-import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { followWorldClock } from '@nexus/practice/world/clock'
 import { startWorld } from '@nexus/practice/world/world'
@@ -23,7 +22,7 @@ import {
   inventMembers,
 } from '../../../../examples/maize/invent.ts'
 import { nexus } from '../../../support/nexus.ts'
-import { WITHIN_MS } from '../../../support/process.ts'
+import { until, WITHIN_MS } from '../../../support/process.ts'
 
 describe('the practice world (long)', () => {
   let root: string
