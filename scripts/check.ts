@@ -2,21 +2,23 @@
  * Runs `npm test`, `npm run test:more` (`--more`) and `npm run test:deep` (`--deep`). CONTRIBUTING.md has the options.
  * Each step's output is kept in `.nexus/check/`, and shown when the step fails. Ends with `N passed, N failed`.
  */
-import { spawn } from 'node:child_process'
-import { createWriteStream, mkdirSync, readFileSync } from 'node:fs'
+import { type ChildProcess, spawn } from 'node:child_process'
+import { appendFileSync, createWriteStream, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { findBase, narrowSteps, readChange } from './affected.ts'
 import { isBuildCurrent } from './build/hash.ts'
-import { nameTest, parseFileSeconds, recordCosts } from './check/costs.ts'
+import type { Cost } from './check/costs.ts'
 import { describeFailure } from './check/failure.ts'
+import { MAX_FLAKY_FILES, planRerun, type Rerun } from './check/flaky.ts'
 import { openPassed, type Result } from './check/passed.ts'
+import { listCosts, recordRun } from './check/record.ts'
 import { runSteps, splitShards, sumSeconds } from './check/schedule.ts'
 import { BUILD, listSteps, omitCiTests, type Step, usesMocha } from './check/steps.ts'
-import { root } from './check/tiers.ts'
+import { CI_SECONDS, root } from './check/tiers.ts'
 import './compat.mjs'
-import { readChildSeconds } from './processor-time.ts'
+import { listTree, readChildSeconds, readIdleSeconds, unlessGone } from './processor-time.ts'
 
 const logs = path.join(root, '.nexus', 'check')
 const COMMANDS = { quick: 'npm test', more: 'npm run test:more', deep: 'npm run test:deep' }
@@ -117,20 +119,29 @@ function getRepeatCommand(step: Step): string[] {
   ]
 }
 
-function recordStep(step: Step, output: string, processorSeconds: number): void {
-  const files = [...parseFileSeconds(output)].map(
-    ([file, seconds]) => [nameTest(file) + (step.variant ?? ''), seconds] as const,
-  )
-  recordCosts(usesMocha(step) ? files : [[step.name, processorSeconds]])
+let countedSeconds = 0
+const costs: Cost[] = []
+const running = new Set<ChildProcess>()
+/** With `--bail`, a real failure ends the run. */
+let isStopped = false
+
+function stopRun(): void {
+  isStopped = true
+  for (const { pid } of running)
+    for (const one of pid ? listTree(pid) : []) unlessGone(() => process.kill(one, 'SIGKILL'))
 }
 
-let countedSeconds = 0
+const nameRun = ({ name, part }: Step) => (part ? `${name} (${part})` : name)
 
-async function runStep(step: Step): Promise<Result> {
+/** @returns undefined if another step's failure has ended it */
+async function runStep(step: Step): Promise<{ result: Result; output: string } | undefined> {
+  if (isStopped) return undefined
   const began = Date.now()
-  const log = path.join(logs, `${step.name.replace(/[^a-zA-Z0-9]+/g, '-')}.log`)
+  const log = path.join(logs, `${nameRun(step).replace(/[^a-zA-Z0-9]+/g, '-')}.log`)
   const file = createWriteStream(log)
-  const mocha = usesMocha(step) ? [...(values.bail ? ['--bail'] : []), 'test/support/measure-files.ts'] : []
+  const mocha = usesMocha(step)
+    ? [...(values.bail ? ['--bail', 'test/support/name-failures.ts'] : []), 'test/support/measure-files.ts']
+    : []
   const args = [...step.run, ...mocha, ...(step.tests ?? step.lints?.all ?? [])]
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', ...args], {
     cwd: root,
@@ -153,24 +164,27 @@ async function runStep(step: Step): Promise<Result> {
   if (givesWay && child.pid) setPriority(child.pid, Math.min(getPriority() + 5, 19))
   child.stdout.pipe(file, { end: false })
   child.stderr.pipe(file, { end: false })
+  running.add(child)
   let processorSeconds = 0
   child.once('exit', () => {
+    running.delete(child)
     processorSeconds = Math.round(readChildSeconds() ?? 0) - countedSeconds
     countedSeconds += processorSeconds
   })
   const status = await new Promise<number>(resolve => child.on('close', code => resolve(code ?? 1)))
   await new Promise(resolve => file.end(resolve))
+  if (isStopped) return undefined
   const output = readFileSync(log, 'utf8')
   const counts = countTests(step, output, status)
   const seconds = Math.round((Date.now() - began) / 1000)
   const time = `${seconds} s${processorSeconds > 0 ? `, ${processorSeconds} s of processor time` : ''}`
-  console.log(`${status === 0 ? '✔' : '✘'} ${step.name}: ${describeCounts(counts)} (${time})`)
+  console.log(`${status === 0 ? '✔' : '✘'} ${nameRun(step)}: ${describeCounts(counts)} (${time})`)
   for (const reason of new Set(output.match(/^\s*skipped: .*$/gm))) console.log(`  ${reason.trim()}`)
   if (child.signalCode) console.log(`  Its process was ended by ${child.signalCode}.`)
   if (status !== 0) console.log(describeFailure(output, path.relative(root, log), getRepeatCommand(step)))
   else if (values.record && counts.skipped > 0) console.log('  Its costs are not recorded, because it skipped tests.')
-  else if (values.record) recordStep(step, output, processorSeconds)
-  return { ...counts, seconds, processorSeconds }
+  else if (values.record) costs.push(...listCosts(step, output, processorSeconds, !step.part && !values.changed))
+  return { result: { ...counts, seconds, processorSeconds }, output }
 }
 
 const all = listSteps(values.full ? 'full' : values.deep ? 'deep' : 'usual')
@@ -198,21 +212,56 @@ if (values.list) {
 mkdirSync(logs, { recursive: true })
 if (steps.some(({ name }) => name === BUILD) && !isBuildCurrent(root))
   console.log('Contracts or their settings differ from the last `npm run build`. Compiling them can take minutes.')
-const began = Date.now()
+const [began, idleBefore] = [Date.now(), readIdleSeconds()]
+
+/** `.ci/run` names a file, so that its two commands share one limit. */
+const flakyList = process.env['TEST_FLAKY_LIST']
+const flaky: string[] = flakyList && existsSync(flakyList) ? (readFileSync(flakyList, 'utf8').match(/.+/g) ?? []) : []
+const reruns: Rerun[] = []
+
+async function takeStep(step: Step, mayRerun = values.bail): Promise<void> {
+  const { result, output = '' } = (await runStep(step)) ?? {}
+  if (!result) return
+  if (!step.part) passed.record(step, result)
+  const rerun = result.failed > 0 && mayRerun ? planRerun(step, output) : undefined
+  if (!rerun || flaky.length + reruns.length >= MAX_FLAKY_FILES) {
+    if (rerun) console.log(`  This was ${rerun.cause}, but a run may have only ${MAX_FLAKY_FILES} flaky files.`)
+    results.set(nameRun(step), result)
+    if (result.failed > 0 && values.bail) stopRun()
+    return
+  }
+  console.log(`  This was ${rerun.cause}, so ${rerun.file} will run once more, alone.`)
+  results.set(nameRun(step), { ...result, failed: 0 })
+  reruns.push(rerun)
+  if (rerun.rest) await takeStep(rerun.rest)
+}
+
 // The quick tier ends first: later steps write packages and types, which the linters must not see half written.
 const isEarly = (step: Step) => step.tier === 'quick' || tier === 'quick'
-for (const phase of [steps.filter(isEarly), steps.filter(step => !isEarly(step))])
-  await runSteps(phase, Number(values.jobs), async step => {
-    if (values.bail && [...results.values()].some(({ failed }) => failed > 0)) return
-    const result = await runStep(step)
-    passed.record(step, result)
-    results.set(step.name, result)
-  })
+for (const phase of [steps.filter(isEarly), steps.filter(step => !isEarly(step))]) {
+  await runSteps(phase, Number(values.jobs), step => takeStep(step), values.bail ? CI_SECONDS : 0)
+  for (const { file, cause, again } of reruns.splice(0)) {
+    await takeStep(again, false)
+    if (isStopped) break
+    flaky.push(`${file}, after ${cause}`)
+    if (flakyList) appendFileSync(flakyList, `${flaky.at(-1)}\n`)
+  }
+}
 
 const sum = (key: keyof Result) => [...results.values()].reduce((total, result) => total + result[key], 0)
 const total = { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped') }
-console.log(`\n${Math.round((Date.now() - began) / 1000)} s; the output of every step is in .nexus/check`)
-if (sum('processorSeconds') > 0) console.log(`${sum('processorSeconds')} s of processor time in all steps`)
+const seconds = Math.round((Date.now() - began) / 1000)
+console.log(`\n${seconds} s; the output of every step is in .nexus/check`)
+if (idleBefore !== null) {
+  const idle = Math.round((readIdleSeconds() ?? 0) - idleBefore)
+  const predicted = `costs.json has ${sumSeconds(steps)} s for them`
+  console.log(
+    `${sum('processorSeconds')} s of processor time in all steps; ${predicted}; the processors idled for ${idle} s`,
+  )
+}
+if (values.record) console.log(recordRun(costs, path.join(logs, 'pace')).join('\n'))
+if (isStopped) console.log('The run stopped at its first real failure.')
+for (const line of flaky) console.log(`flaky: ${line}`)
 for (const [name, { failed }] of results) if (failed > 0) console.log(`✘ ${name}`)
 console.log(describeCounts(total))
 const hasRun = total.passed > 0 || values.changed

@@ -2,11 +2,20 @@ import type { Step } from './steps.ts'
 
 type Job = Pick<Step, 'name' | 'seconds' | 'after' | 'locks'>
 
-/** Runs at most `lanes` steps at once. The longest start first, so that no processor is idle at the end. */
-export async function runSteps<T extends Job>(steps: readonly T[], lanes: number, run: (step: T) => Promise<void>) {
+/**
+ * Runs at most `lanes` steps at once. The longest start first, so that no processor is idle at the end.
+ * @param cheapSeconds steps that cost less go before those, the cheapest first, so that most failures show early
+ */
+export async function runSteps<T extends Job>(
+  steps: readonly T[],
+  lanes: number,
+  run: (step: T) => Promise<void>,
+  cheapSeconds = 0,
+) {
   const withFollowers = ({ name, seconds }: T): number =>
     seconds + Math.max(0, ...steps.filter(({ after }) => after === name).map(withFollowers))
-  const waiting = new Set(steps.toSorted((a, b) => withFollowers(b) - withFollowers(a)))
+  const cheap = steps.filter(({ seconds }) => seconds < cheapSeconds).sort((a, b) => a.seconds - b.seconds)
+  const waiting = new Set([...cheap, ...steps.toSorted((a, b) => withFollowers(b) - withFollowers(a))])
   const running = new Map<T, Promise<unknown>>()
   const isBlocked = ({ after, locks = [] }: T) =>
     [...waiting, ...running.keys()].some(({ name }) => name === after) ||

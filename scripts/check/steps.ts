@@ -1,12 +1,14 @@
 /** The steps of all tiers. */
 import { globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { findSeconds, nameTest } from './costs.ts'
+import { findSeconds, nameStart, nameTest } from './costs.ts'
 import { findPackageTests, PACKAGES } from './packages.ts'
 import { CI_SECONDS, getTier, imports, journeys, reductions, root, type Tier } from './tiers.ts'
 
 export interface Step {
   name: string
+  /** Tells a run of some of its files from the whole step. */
+  part?: string
   tier: Tier
   /** Arguments to node. */
   run: string[]
@@ -44,6 +46,7 @@ const MOCHA = [bin('mocha/bin/mocha.js'), '--exit']
 const HARDHAT = bin('hardhat/dist/src/cli.js')
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
 const hasFixedPorts = (file: string) => imports(file, /^test\/support\/manual-ports\.ts$/)
+const opensProgramme = (file: string) => imports(file, /^test\/releases\/programme\/open\.ts$/)
 
 const LARGE_NETWORK_SECONDS = 200
 const LONGEST_SECONDS = 900
@@ -149,7 +152,10 @@ function addCost(step: UnpricedStep): Step {
   // Until its deep tests are recorded, a file counts as it does without them.
   const findCost = (test: string) => findSeconds(test + variant) ?? findSeconds(test + variant.replace(' (deep)', ''))
   const costs = usesMocha(step) ? tests.map(nameTest).map(findCost) : [findSeconds(name)]
-  return { ...step, seconds: costs.reduce<number>((sum, seconds = 1) => sum + seconds, 0) }
+  return {
+    ...step,
+    seconds: costs.reduce<number>((sum, seconds = 1) => sum + seconds, findSeconds(nameStart(name)) ?? 0),
+  }
 }
 
 function addLocks(step: Step): Step {
@@ -159,6 +165,7 @@ function addLocks(step: Step): Step {
   const locks = [
     ...(step.tests?.length === 1 && step.seconds >= LARGE_NETWORK_SECONDS ? [queue] : []),
     ...(step.tests?.some(hasFixedPorts) ? ['the ports that the manual names'] : []),
+    ...(step.tests?.some(opensProgramme) ? ['the ports of kept programmes'] : []),
   ]
   return { ...step, locks }
 }

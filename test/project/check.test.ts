@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { expect } from 'chai'
-import { nameTest, parseFileSeconds, recordCosts } from '../../scripts/check/costs.ts'
+import { type Cost, findPace, nameTest, parseFileSeconds, recordCosts } from '../../scripts/check/costs.ts'
 import { describeFailure } from '../../scripts/check/failure.ts'
 import { openPassed } from '../../scripts/check/passed.ts'
+import { leavesCi } from '../../scripts/check/record.ts'
 import { runSteps, splitShards } from '../../scripts/check/schedule.ts'
 import { BUILD, listSteps, omitCiTests, type Size, type Step } from '../../scripts/check/steps.ts'
 import { getTier } from '../../scripts/check/tiers.ts'
@@ -82,13 +83,14 @@ describe('the runner of all checks', () => {
     expect(tiersOf('services/cli/seats')).to.equal('quick,more,deep')
     expect(tiersOf('dapp/pages')).to.equal('more,more,deep')
     expect(tiersOf('e2e/tour')).to.equal('more,more,more')
+    expect(tiersOf('e2e/main-job')).to.equal('more,more,more')
     expect(getTier('test/dapp/amounts.test.ts')).to.equal('quick')
   })
 
   it('has costs only for tests that exist', () => {
     const { measured, estimated } = JSON.parse(readFileSync('scripts/check/costs.json', 'utf8'))
     const known = listSteps('usual').flatMap(({ name, tests = [] }) => [name, ...tests.map(nameTest)])
-    const names = Object.keys({ ...measured, ...estimated }).map(name => name.replace(/ \((long|deep)\)/g, ''))
+    const names = Object.keys({ ...measured, ...estimated }).map(name => name.replace(/ \((long|deep|start)\)/g, ''))
     expect(
       names.filter(name => !known.includes(name)),
       'remove them from scripts/check/costs.json',
@@ -128,6 +130,19 @@ describe('the runner of all checks', () => {
     }
   })
 
+  it("finds a machine's pace although some tests have changed, and records no cost that moves a file out of the CI", () => {
+    const recorded = Object.fromEntries(Array.from({ length: 21 }, (_, n) => [`${n}`, 10 + n]))
+    const measured = Object.entries(recorded).map(([name, seconds], n): Cost => [name, n < 5 ? 500 : seconds / 2])
+    expect(findPace(measured, recorded)).to.equal(0.5)
+    expect(findPace(measured.slice(2), recorded)).to.equal(undefined)
+    const leaves = (name: string) => [59, 60].map(seconds => leavesCi([name, seconds])).join()
+    expect(['project/check', 'dapp/pages', 'deep/results'].map(leaves)).to.deep.equal([
+      'false,false',
+      'false,true',
+      'false,false',
+    ])
+  })
+
   it('puts each step into one shard, and gives the shards equal costs', () => {
     const steps = [2, 9, 4, 5, 1, 6].map(seconds => ({ name: `${seconds}`, seconds }))
     expect(splitShards(steps, 3).map(shard => shard.map(({ name }) => name).join('+'))).to.deep.equal([
@@ -159,6 +174,13 @@ describe('the runner of all checks', () => {
       events.push(`-${name}`)
     })
     expect(events.join(' ')).to.equal('+b +d -b +a -d +c -a +e -c -e')
+  })
+
+  it('can start the cheap steps first, and the longest of the others after them', async () => {
+    const started: number[] = []
+    const steps = [70, 5, 300, 59, 1, 60].map(seconds => ({ name: `${seconds}`, seconds }))
+    await runSteps(steps, 1, async ({ seconds }) => void started.push(seconds), 60)
+    expect(started).to.deep.equal([1, 5, 59, 300, 70, 60])
   })
 
   it('resumes only after a whole pass with the same files and settings', () => {
