@@ -3,12 +3,11 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { readPath } from '@nexus/deploy/apply/overlay'
 import { expect } from 'chai'
 import { installedPackage } from '../../support/installed.ts'
 import { reserveNodePorts } from '../../support/node-ports.ts'
-import { failOnDeath, WITHIN_MS } from '../../support/process.ts'
+import { failOnDeath, until, WITHIN_MS } from '../../support/process.ts'
 import { type Browsed, createBrowsers } from './browser.ts'
 import { readSteps, type Step, shows } from './pages.ts'
 
@@ -77,8 +76,10 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
       child.kill()
       return exited
     })
-    for (const deadline = Date.now() + withinMs; !shows(read(log), step.expected); await sleep(POLL_MS))
-      if (child.exitCode !== null || Date.now() >= deadline) failWith(step, child.exitCode, read(log))
+    const isShown = () => shows(read(log), step.expected)
+    const what = `"${step.text}" to print ${step.expected.join(', ')}`
+    await until(async () => isShown() || child.exitCode !== null || undefined, { what, withinMs, everyMs: POLL_MS })
+    if (!isShown()) failWith(step, child.exitCode, read(log))
   }
 
   async function take(step: Step): Promise<void> {
