@@ -1,5 +1,5 @@
 /** A user's folder as one file: the zip form of packs, compressed with Zstandard. */
-import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
@@ -55,5 +55,5 @@ export function unpackFolder(archive: string, folder: string): void {
     chmodSync(file, mode)
   }
   const bridge = path.join(folder, 'node/payments/bridge.json')
-  writeFileSync(bridge, readFileSync(bridge, 'utf8').replaceAll(index.folder, folder))
+  if (existsSync(bridge)) writeFileSync(bridge, readFileSync(bridge, 'utf8').replaceAll(index.folder, folder))
 }

@@ -1,13 +1,12 @@
-/** The guide's Hill Town, a year earlier. Its round is moved into June, so that voting is open in mid-season. */
-import { BRIDGE } from './ports.ts'
+/** The manual's Hill Town, a year earlier. Its round is moved into June, so that voting is open in mid-season. */
 import type { User } from './user.ts'
 
 const HOUSEHOLDS = 6
 
 export async function openRail(user: User): Promise<void> {
-  await user.type('cp "$EXAMPLES"/delta/{hill-town.json,rail.local.json,charter.md,dyke.md,pumps.md} .')
+  await user.followEdited('how-to/town', 'Describe the town', text => text.replace('nexus clock 2028-02-01', 'true'))
+  await user.type('cp "$EXAMPLES"/delta/{dyke.md,pumps.md} .')
   await user.type(`head -${1 + HOUSEHOLDS} "$EXAMPLES"/delta/households.csv > households.csv`)
-  await user.follow('4-city', 'Another city, another peril')
   await user.edit('rail.json', ({ round }) => ({
     year: 2027,
     round: {
@@ -19,18 +18,19 @@ export async function openRail(user: User): Promise<void> {
       payoutUntil: '12-31',
     },
   }))
-  await user.follow('4-city', 'Open the rail')
-  await user.type('vote') // for the residents' credits
+  await user.follow('how-to/town', 'Open the rail')
+  for (const line of ['CITY_POOL=hill-town/heat', 'CITY_ROUND=hill-town/round', 'REGISTER=hill-town/residents'])
+    await user.type(line)
   await user.set('TREASURY', /"treasury": *"(0x\w{40})"/, await user.type('nexus rail show --json'))
 }
 
 export async function insureCity(user: User): Promise<void> {
   await user.type('nexus clock 2027-03-02')
   await user.type(
-    `nexus fiat sell --list households.csv --cover $CITY_POOL --consent "signed forms" ${BRIDGE}`,
+    'nexus fiat sell --list households.csv --cover $CITY_POOL --consent "signed forms"',
     new RegExp(`${HOUSEHOLDS} people`),
   )
-  await user.type(`nexus fiat sales ${BRIDGE}`, new RegExp(`${50 + HOUSEHOLDS} covered`))
+  await user.type('nexus fiat sales', new RegExp(`${50 + HOUSEHOLDS} covered`))
 }
 
 export async function acceptProjects(user: User): Promise<void> {

@@ -3,15 +3,18 @@ import { promised } from '../kept/results.ts'
 import { ORDER } from './payments.ts'
 import type { User } from './user.ts'
 
-export interface Facts {
-  /** The shell's variables for what commands printed, such as POOL and TREASURY. DECISION and PROPOSAL are still open. */
+export interface Reports {
+  /** The shell's variables for IDs and names, such as POOL and TREASURY. DECISION and PROPOSAL are still open. */
   ids: Record<string, string>
+  /** The JSON of commands that only read, by command. Sentences and what changes with each block stand as their type. */
+  reports: Record<string, unknown>
+}
+
+export interface Facts extends Reports {
   /** The rows of `nexus fiat show --out`. */
   orders: { person: string; shillings: string; state: string; orderId: string }[]
   /** How many of the second phase's payments are at each stage. */
   inFlight: Record<'owed' | 'signed' | 'escrowed' | 'queued' | 'unconfirmed', number>
-  /** The JSON of commands that only read, by command. Sentences and what changes with each block stand as their type. */
-  reports: Record<string, unknown>
   /** The counts of `nexus fiat sales`, which needs the node. */
   sales: Record<string, number>
   /** The cookie that ties the officer's login on the desk to her browser. The fifth release had no desk. */
@@ -39,24 +42,32 @@ const parseReport = (json: string): unknown =>
   JSON.parse(json, (field, value) => (LEFT_OUT.includes(field) ? undefined : value))
 const isPromised = (value: unknown, field: string) => field === 'name' || !`${value}`.includes(' ')
 
-/** @param sales was printed before the node stopped */
-export async function readFacts(user: User, sales: string): Promise<Facts> {
-  const readReports = async () => {
+/** Runs commands that only read, twice, an hour apart. */
+export async function readReports(user: User, lines: readonly string[]): Promise<Reports> {
+  const readAll = async () => {
     const reports: Record<string, unknown> = {}
-    for (const line of REPORTS) reports[line] = parseReport(await user.type(`nexus ${line} --json 2>/dev/null`))
+    for (const line of lines) reports[line] = parseReport(await user.type(`nexus ${line} --json 2>/dev/null`))
     return reports
   }
-  const first = await readReports()
+  const first = await readAll()
   await user.type('nexus clock +1h')
-  const second = await readReports()
+  const second = await readAll()
+  const variables = [...user.read('.shell').matchAll(/^(\w+)=([\w/-]+)$/gm)]
+  return {
+    ids: Object.fromEntries(variables.map(([, name, value]) => [name, value])),
+    reports: Object.fromEntries(lines.map(line => [line, promised(first[line], second[line], isPromised)])),
+  }
+}
 
-  const variables = [...user.read('.shell').matchAll(/^(\w+)=(0x\w+|\d+)$/gm)]
+/** @param sales was printed before the node stopped */
+export async function readFacts(user: User, sales: string): Promise<Facts> {
+  const { ids, reports } = await readReports(user, REPORTS)
   const count = (stage: string): number => JSON.parse(user.read(`${stage}.json`)).run.run.count
   const owed = await user.type(`${ORDER} --out owed.json --retry --dry-run --json 2>/dev/null`)
   const rows = user.read('orders.csv').trim().split(/\r?\n/).slice(1)
   const { cookies }: { cookies: { name: string; value: string }[] } = JSON.parse(user.read('.browser-Olive.json'))
   return {
-    ids: Object.fromEntries(variables.map(([, name, value]) => [name, value])),
+    ids,
     orders: rows.map(row => {
       const [person = '', shillings = '', , state = '', , , orderId = ''] = row.split(',')
       return { person, shillings, state, orderId }
@@ -68,7 +79,7 @@ export async function readFacts(user: User, sales: string): Promise<Facts> {
       queued: count('queued'),
       unconfirmed: count('unconfirmed'),
     },
-    reports: Object.fromEntries(REPORTS.map(line => [line, promised(first[line], second[line], isPromised)])),
+    reports,
     sales: JSON.parse(sales).sales,
     login: `nexus-pay=${cookies.find(({ name }) => name === 'nexus-pay')?.value}`,
   }

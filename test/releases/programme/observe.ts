@@ -1,6 +1,5 @@
 /** Waits for a kept programme's services, and compares their payments with the term sheet. */
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { listGenerations } from '@nexus/chain/generations'
 import { readManifest } from '@nexus/chain/manifest'
 import { chainEvents } from '@nexus/practice/local/events'
@@ -9,10 +8,10 @@ import { chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
 import { erc20Abi, getAddress } from 'viem'
 import { computePayout } from '../../support/maize.ts'
-import { WITHIN_MS } from '../../support/process.ts'
+import { until, WITHIN_MS } from '../../support/process.ts'
 import { isCorrected } from '../kept/corrected.ts'
 import { missing } from '../kept/results.ts'
-import type { Programme } from './open.ts'
+import type { Opened, Programme } from './open.ts'
 
 export const ORDER = 'fiat order --approver $MANAGER --provider $SELLER --template pawapay --rate 129'
 const POLL_MS = 2_500
@@ -22,6 +21,15 @@ const NO_WALLET = '01'
 /** The dollars that the practice world gave each person. */
 export const FAUCET = 10_000_000
 export const usd = (dollars: number) => BigInt(Math.round(dollars * 1e6))
+
+/** Today's commands that only read say what the release's said when the recording ended. */
+export async function expectRecordedReports(programme: Opened): Promise<void> {
+  const changes: string[] = []
+  for (const [line, was] of Object.entries(programme.facts.reports))
+    for (const change of missing(was, await programme.run(line)))
+      if (!isCorrected(programme.release, line, change)) changes.push(`nexus ${line}: ${change}`)
+  expect(changes).to.deep.equal([])
+}
 
 export function observe(programme: Programme) {
   const rpc = localRpc(programme.expand('$NEXUS_RPC'))
@@ -33,12 +41,7 @@ export function observe(programme: Programme) {
 
   /** Today's commands say what the release said when the recording ended. */
   async function expectRecordedFacts(): Promise<void> {
-    const changes: string[] = []
-    for (const [line, was] of Object.entries(programme.facts.reports))
-      for (const change of missing(was, await programme.run(line)))
-        if (!isCorrected(programme.release, line, change)) changes.push(`nexus ${line}: ${change}`)
-    expect(changes).to.deep.equal([])
-
+    await expectRecordedReports(programme)
     await programme.run('fiat show --out today.csv')
     const orders = readRows('today.csv').map(([person, shillings, , state, , , orderId]) => ({
       person,
@@ -60,14 +63,23 @@ export function observe(programme: Programme) {
 
   /** Waits for the services, until the result has these fields. A command that says "try again" is repeated. */
   async function waitFor(read: () => Promise<unknown>, expected: unknown): Promise<void> {
-    for (const deadline = Date.now() + WITHIN_MS; ; await sleep(POLL_MS)) {
-      const changes = await read().then(
-        found => missing(expected, found),
-        error => (`${error}`.includes('exit 75:') ? [`${error}`] : Promise.reject(error)),
-      )
-      if (changes.length === 0) return
-      if (Date.now() > deadline) expect.fail(`${changes}\n${programme.read('node.log').slice(-4_000)}`)
+    async function findFailure(): Promise<{ error?: unknown }> {
+      let changes: string[]
+      try {
+        changes = missing(expected, await read())
+      } catch (error) {
+        if (`${error}`.includes('exit 75:')) throw error
+        return { error }
+      }
+      if (changes.length > 0) throw new Error(changes.join('\n'))
+      return {}
     }
+    const { error } = await until(findFailure, {
+      what: JSON.stringify(expected),
+      withinMs: WITHIN_MS,
+      everyMs: POLL_MS,
+    })
+    if (error) throw error
   }
   const waitForBalance = (account: string, assets: bigint) =>
     waitFor(() => readBalance(account).then(String), `${assets}`)

@@ -10,17 +10,17 @@ import { eventually, getJson, quickly } from '../../support/process.ts'
 import { runLine } from '../kept/results.ts'
 import { type Release, recorded } from '../releases.ts'
 import { unpackFolder } from './archive.ts'
-import type { Facts } from './facts.ts'
-import { ARCHIVE, FACTS } from './files.ts'
+import type { Facts, Reports } from './facts.ts'
+import { archiveOf, factsOf, type Part } from './files.ts'
 import { claimPorts, NODE_PORT, SITE_HOST } from './ports.ts'
 
 const main = fileURLToPath(new URL('../../../services/cli/src/main.ts', import.meta.url))
 const hasEnded = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
 
 /** Unpacks it into a temporary folder, and starts its world. The node is still stopped, as the user left it. */
-export async function openProgramme(release: Release) {
+export async function openPart<Known extends Reports>(release: Release, part: Part) {
   await claimPorts()
-  const facts = recorded<Facts>(release, FACTS)
+  const facts = recorded<Known>(release, factsOf(part))
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-programme-'))
   const read = (name: string) => readFileSync(path.join(folder, name), 'utf8')
   /** The user's shell. */
@@ -59,7 +59,7 @@ export async function openProgramme(release: Release) {
   }
 
   try {
-    unpackFolder(path.join(release.folder, ARCHIVE), folder)
+    unpackFolder(path.join(release.folder, archiveOf(part)), folder)
     await start('world', ['up', '--world'], () => read('world.log').includes('The practice world is ready'))
     const shell = execFileSync('bash', ['-c', '. world/env.sh; [ -f people.sh ] && . ./people.sh; env'], {
       cwd: folder,
@@ -97,4 +97,7 @@ export async function openProgramme(release: Release) {
     close,
   }
 }
+export type Opened = Awaited<ReturnType<typeof openPart<Reports>>>
+
+export const openProgramme = (release: Release) => openPart<Facts>(release, 'programme')
 export type Programme = Awaited<ReturnType<typeof openProgramme>>

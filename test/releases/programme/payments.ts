@@ -73,7 +73,7 @@ export async function interruptPayments(user: User): Promise<void> {
   await order(3, 'queued')
   await approve(user, 'queued')
   await decideUnpaid(user, WRONG_NUMBERS.uncorrected.wrong)
-  await user.type('nexus fiat show', /2 returned/)
+  await user.type('nexus fiat show', /1 payment given back/)
 
   await order(2, 'escrowed')
   await changeNumber(user, WRONG_NUMBERS.corrected.wrong, WRONG_NUMBERS.corrected.right)

@@ -2,8 +2,7 @@
  * A kept programme runs on the ports on which it was recorded, because its chain has the URLs of its site and operators. They lie
  * below those of `freePorts`, and are not the manual's.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
-import { reserve } from '@nexus/runtime/ports'
+import { claimFixedPorts } from '../../support/fixed-ports.ts'
 
 /** In place of the guide's 7400. */
 export const NODE_PORT = 17_400
@@ -11,17 +10,5 @@ export const WORLD_PORTS = { chain: 17_300, weather: 17_301, pawapay: 17_302, sm
 export const SITE_HOST = `127.0.0.1:${NODE_PORT + 10}`
 export const BRIDGE = `--bridge http://127.0.0.1:${NODE_PORT + 12} --token-file node/payments/sales.token`
 
-let claimed: Promise<void> | undefined
-
-async function waitForPorts(): Promise<void> {
-  for (;;)
-    try {
-      return await reserve(NODE_PORT)
-    } catch (error) {
-      if (!(error instanceof Error && 'code' in error && error.code === 'EADDRINUSE')) throw error
-      await sleep(1_000)
-    }
-}
-
 /** Waits until no other process has a kept programme, and keeps the ports until this process ends. */
-export const claimPorts = (): Promise<void> => (claimed ??= waitForPorts())
+export const claimPorts = (): Promise<void> => claimFixedPorts(NODE_PORT)

@@ -5,13 +5,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { installTarball } from '../../support/installed.ts'
 import { WITHIN_MS } from '../../support/process.ts'
+import type { Part } from './files.ts'
 import { claimPorts, NODE_PORT, SITE_HOST, WORLD_PORTS } from './ports.ts'
 
 /** The release's own reader of its guide. */
 interface Reader {
   progress: { servers: { text: string; expected: string[] }[] }
   type(text: string): { status: number | null; stdout: string }
-  follow(page: string): Promise<void>
+  follow(page: string, rewrite?: (text: string) => string): Promise<void>
   resume(): Promise<void>
   close(): Promise<void>
 }
@@ -24,20 +25,20 @@ function findOne(pattern: string, checkout: string): string {
   return path.join(checkout, file)
 }
 
-/** @param work gets the installed package, and the user's folder `programme` */
-export async function openUser(checkout: string, work: string) {
-  const folder = path.join(work, 'programme')
+/** @param work gets the installed package, and the user's folder with the name of the part */
+export async function openUser(checkout: string, work: string, part: Part) {
+  const folder = path.join(work, part)
   const at = (name: string) => path.join(folder, name)
   const read = (name: string) => readFileSync(at(name), 'utf8')
   const write = (name: string, content: string | object) =>
     writeFileSync(at(name), typeof content === 'string' ? content : `${JSON.stringify(content, null, 2)}\n`)
 
   await claimPorts()
+  if (!existsSync(path.join(work, 'packages'))) installTarball(findOne('nexus-*.tgz', checkout), work, checkout)
   if (!existsSync(at('.typed'))) {
-    installTarball(findOne('nexus-*.tgz', checkout), work, checkout)
     mkdirSync(at('world'), { recursive: true })
     write('world/world.json', WORLD_PORTS)
-    write('.progress', { port: NODE_PORT, done: {}, servers: [], output: '' })
+    write('.progress', { port: NODE_PORT, done: {}, servers: [] })
     write('.typed', {})
   }
   const { openReader } = await import(pathToFileURL(findOne('test/**/guide/reader.ts', checkout)).href)
@@ -79,6 +80,8 @@ export async function openUser(checkout: string, work: string) {
     })
 
   const readPage = (page: string) => readFileSync(findOne(`docs/${page}.md`, checkout), 'utf8')
+  const followEdited = (page: string, heading: string, rewrite?: (text: string) => string) =>
+    once(`follow ${page}#${heading}`, () => reader.follow(`${checkout}/docs/${page}.md#${heading}`, rewrite))
 
   return {
     folder,
@@ -100,11 +103,12 @@ export async function openUser(checkout: string, work: string) {
         const document = JSON.parse(read(name))
         write(name, { ...document, ...change(document) })
       }),
-    /** Types sections of a page of the guide. */
+    /** Types sections of a page of the manual. */
     async follow(page: string, ...headings: string[]): Promise<void> {
-      for (const heading of headings)
-        await once(`follow ${page}#${heading}`, () => reader.follow(`${checkout}/docs/guide/${page}.md#${heading}`))
+      for (const heading of headings) await followEdited(page, heading)
     },
+    /** Types one section, after a change of its text. */
+    followEdited,
     /** The world starts again with the next step. So does the site, from which commands read the lists of runs. */
     async stopNode(): Promise<void> {
       await reader.close()

@@ -19,7 +19,7 @@ import { openSeals } from '../../../../services/payments/src/policies/seals.ts'
 import { openLedger, paymentsOf } from '../../../../services/payments/src/store/ledger.ts'
 import { railView } from '../../../../services/payments/src/store/transfers.ts'
 import { unpackFolder } from '../../../releases/programme/archive.ts'
-import { ARCHIVE } from '../../../releases/programme/files.ts'
+import { archiveOf } from '../../../releases/programme/files.ts'
 import { releaseNamed, releases } from '../../../releases/releases.ts'
 import { runFolderFiles } from '../../../releases/run-folder.ts'
 import { quickly } from '../../../support/process.ts'
@@ -84,7 +84,7 @@ describe('the migration into the book', () => {
     const file = () => at('node/payments/bridge.json')
     let config: Config
     beforeEach(() => {
-      unpackFolder(path.join(releaseNamed('fifth').folder, ARCHIVE), at())
+      unpackFolder(path.join(releaseNamed('fifth').folder, archiveOf('programme')), at())
       config = readBridgeConfig(file())
     })
 
