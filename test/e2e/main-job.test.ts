@@ -31,9 +31,11 @@ import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
 import { moneyOf, readReceipt } from '../../dapp/src/receipt/read.ts'
 import { payoutBehind } from '../../dapp/src/receipt/reason.ts'
+import { nexus as runCommand } from '../support/nexus.ts'
 import { compileCache, until, WITHIN_MS } from '../support/process.ts'
-import { nexus, run, type Serving, serve } from './support/nexus.ts'
+import { run, type Serving, serve } from './support/nexus.ts'
 
+const nexus = (...args: string[]) => runCommand(args)
 const auditor = path.resolve('standards/auditor/reconstruct.mjs')
 const usd = (amount: number) => `${BigInt(amount) * 1_000_000n}`
 

@@ -127,6 +127,8 @@ export function finishSeason(release: string, outdated: readonly string[]): void
 
     it('finishes the open lines, pays the returned ones to corrected numbers, and pays nobody twice', async () => {
       const { orders, inFlight } = programme.facts
+      // pawaPay has no record of a payment that it rejected, so the operators wait until the run can no longer be sent.
+      if (countUnconfirmedReturns() > 0) await observer.passTime('2027-06-22 --ignore-duties')
       const { wrong, right } = WRONG_NUMBERS.uncorrected
       writeFileSync(path.join(programme.folder, 'north.csv'), programme.read('north.csv').replace(wrong, right))
       await programme.run('fiat import north.csv --cooperative north --template pawapay --consent form --by officer')
