@@ -60,7 +60,8 @@ function rewriteTable(text: string, dialect: Dialect, field: string, edits: Edit
   return lines.join('\n')
 }
 
-const findColumn = (names: readonly string[], name: string): number =>
+/** `wind` also finds `wind (km/h)`. */
+export const findColumn = (names: readonly string[], name: string): number =>
   (names.includes(name) ? names : names.map(withoutBrackets)).indexOf(name)
 
 function rewriteJson(text: string, at: string, rows: readonly Row[], field: string, edits: Edits): string {

@@ -1,5 +1,5 @@
 /** Brings numbers with more digits than a value can have, such as amounts in wei, into the range of the earlier readers. */
-import { divideHalfAway, format, MOST_DECIMALS } from '../../../shared/decimal.ts'
+import { format, MOST_DECIMALS } from '../../../shared/decimal.ts'
 import { codeTest } from '../../../shared/guards/codes.ts'
 import { type DecimalMark, plainNumber } from '../../../shared/intake/numbers.ts'
 import { excerpt, Refusal } from '../../../shared/refusal.ts'
@@ -34,13 +34,13 @@ const magnitude = ({ digits }: Scaled): bigint => (digits < 0n ? -digits : digit
 const countWhole = (number: Scaled): number =>
   number.digits === 0n ? 0 : `${magnitude(number)}`.length + number.exponent
 
-/** Rounded half away from zero, to as many decimals as fit. Null if its whole digits do not fit. */
+/** Cut off after as many decimals as fit, so that only the model rounds. Null if its whole digits do not fit. */
 function write(number: Scaled): string | null {
   if (countWhole(number) > MAX_WHOLE_DIGITS) return null
   const room = Math.max(KEPT_DECIMALS, MAX_DIGITS - Math.max(1, countWhole(number)))
   const decimals = Math.min(room, Math.max(0, -number.exponent))
   const shift = number.exponent + decimals
-  const units = shift >= 0 ? magnitude(number) * tenTo(shift) : divideHalfAway(magnitude(number), tenTo(-shift))
+  const units = shift >= 0 ? magnitude(number) * tenTo(shift) : magnitude(number) / tenTo(-shift)
   return format(number.digits < 0n ? -units : units, decimals).replace(/\.0+$|(\.\d*[1-9])0+$/, '$1')
 }
 

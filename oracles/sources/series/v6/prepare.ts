@@ -1,5 +1,5 @@
 /** Turns what only this version reads into a document and options for the earlier readers. It leaves any other input as it is. */
-import { dialectOf } from '../../../shared/intake/dialect.ts'
+import { dialectOf, plainName } from '../../../shared/intake/dialect.ts'
 import { type DecimalMark, decimalMarkOf } from '../../../shared/intake/numbers.ts'
 import { tableText } from '../../../shared/intake/table-text.ts'
 import { excerpt, Refusal } from '../../../shared/refusal.ts'
@@ -8,7 +8,7 @@ import { holds, readConditions } from '../conditions.ts'
 import type { Row } from '../rows.ts'
 import { membersOf } from '../v2/members.ts'
 import { readTime, timeFields } from '../v3/times.ts'
-import { type Editable, encode, openDocument, withListedRecords } from './editable.ts'
+import { type Editable, encode, findColumn, openDocument, withListedRecords } from './editable.ts'
 import {
   createScaler,
   HAS_LONG_NUMBER,
@@ -18,11 +18,13 @@ import {
   readFactor,
   suggestFactor,
 } from './numbers.ts'
-import { findTimeFields, MENTIONS_WEEKS, readCalendar, readWeeks, WEEK_CALENDARS } from './weeks.ts'
+import { findTimeFields, MENTIONS_WEEKS, type ReadWeeks, readCalendar, readWeeks, WEEK_CALENDARS } from './weeks.ts'
 
 export interface Prepared {
   bytes: Uint8Array
   options: Params
+  /** Null unless its rows are by the week. */
+  weeks: ReadWeeks | null
   /** Continues the sentence on how the input was read. */
   remark: string
   /** Its values were multiplied, and now have a decimal point. */
@@ -51,7 +53,13 @@ export function prepare(bytes: Uint8Array, all: Params, stated: DecimalMark | nu
   const dated = withWeeks({ text, options: isVerbatim ? { ...UNBOUNDED, ...given } : given }, weeks)
   const read = withLongNumbers(dated, isVerbatim, stated)
   const { options, isScaled = false } = read
-  return { bytes: read.text === original ? bytes : encode(read.text), options, remark: dated.remark ?? '', isScaled }
+  const prepared = read.text === original ? bytes : encode(read.text)
+  return { bytes: prepared, options, weeks: dated.weeks ?? null, remark: describeWeeks(dated.weeks), isScaled }
+}
+
+function describeWeeks(weeks: ReadWeeks | undefined): string {
+  if (!weeks?.calendar) return ''
+  return `; ${weeks.isAssumed ? NOT_STATED_WEEKS : WEEK_CALENDARS[weeks.calendar]}`
 }
 
 /** @throws Refusal */
@@ -87,21 +95,33 @@ function listCounted({ document }: Editable, options: Params): readonly Row[] {
 /** The header, or the first record, stands within so many characters. */
 const HEAD = 139_264
 
-function withWeeks(draft: Draft, option: unknown): Draft & { remark?: string } {
-  const { text, options } = draft
+const withoutBlanks = (text: string): string => text.replaceAll(' ', '\u00a0')
+
+/** A title such as "Cases by week" passes for a header whose columns are separated by blanks. Without those, it does not. */
+function withPlainTitle({ text, options }: Draft): Draft {
+  if (/^\s*[[{<]/.test(text)) return { text, options }
+  const isHeader = (names: readonly string[]) => names.length > 1 && findTimeFields(names) !== null
+  const header = dialectOf(withoutBlanks(text.slice(0, HEAD)), isHeader)
+  const titles = text.split('\n', (header?.headerLine ?? 1) - 1)
+  const plain = titles.map(line => (dialectOf(line, isHeader) ? withoutBlanks(line) : line)).join('\n')
+  return { text: plain + text.slice(plain.length), options }
+}
+
+function withWeeks(draft: Draft, option: unknown): Draft & { weeks?: ReadWeeks } {
   const stated = readCalendar(option)
-  const opened = (stated !== null || MENTIONS_WEEKS.test(text.slice(0, HEAD))) && tryOpen(draft)
-  if (!opened) return draft
+  if (stated === null && !MENTIONS_WEEKS.test(draft.text.slice(0, HEAD))) return draft
+  const { text, options } = withPlainTitle(draft)
+  const opened = tryOpen({ text, options })
+  if (opened === null) return draft
   const said = options['time'] ? textOf(options, 'time').split(',') : null
   const { names } = opened.document
   const fields = said ?? findTimeFields(names)
   const weeks =
     fields && readWeeks(listCounted(opened, options), { fields, earlier: said ?? timeFields(names) }, stated)
   if (!weeks) return draft
-  const { field, edits, calendar, isAssumed } = weeks
-  const remark = calendar === null ? '' : `; ${isAssumed ? NOT_STATED_WEEKS : WEEK_CALENDARS[calendar]}`
-  if (field === null) return { ...draft, remark }
-  return { text: edits.size > 0 ? opened.rewrite(field, edits) : text, options: { ...options, time: field }, remark }
+  const { field, edits } = weeks
+  if (field === null) return { text, options, weeks }
+  return { text: edits.size > 0 ? opened.rewrite(field, edits) : text, options: { ...options, time: field }, weeks }
 }
 
 function withLongNumbers(draft: Draft, isVerbatim: boolean, stated: DecimalMark | null): Draft & { isScaled?: true } {
@@ -141,9 +161,8 @@ function withLongNumbers(draft: Draft, isVerbatim: boolean, stated: DecimalMark 
 export function explain(refusal: Refusal, { bytes, options }: Prepared): Refusal {
   const [field] = listValueFields(options)
   if (field === undefined || !['no-column', 'implausible', 'bad-value'].includes(refusal.code)) return refusal
-  const draft = { text: tableText(bytes), options }
-  if (refusal.code === 'no-column') return (options['time'] === undefined && explainTime(draft, field)) || refusal
-  const row = tryOpen(draft)?.document.rows.find(({ line }) => line === refusal.line)
+  if (refusal.code === 'no-column') return findUnknownTime(bytes, options) ?? refusal
+  const row = tryOpen({ text: tableText(bytes), options })?.document.rows.find(({ line }) => line === refusal.line)
   const value = row?.cell(field) ?? ''
   const factor = suggestFactor(value)
   if (row === undefined || factor === null) return refusal
@@ -154,17 +173,28 @@ export function explain(refusal: Refusal, { bytes, options }: Prepared): Refusal
   )
 }
 
-function explainTime(draft: Draft, value: string): Refusal | null {
-  // A title such as "Cases by district" is no header, so blanks do not separate.
-  const isTable = (names: readonly string[]) => names.length > 1 && findTimeFields(names) === null
-  const hasHeader = dialectOf(draft.text.slice(0, HEAD).replaceAll(' ', '\u00a0'), isTable) !== null
-  const { names = [], rows = [] } = (hasHeader ? tryOpen(draft, isTable)?.document : null) ?? {}
-  if (rows.length === 0 || tryOpen(draft) !== null) return null
+/** The refusal of a table that has the column of values, and none with a usual name of a time. Null for any other input. @throws Refusal */
+export function findUnknownTime(bytes: Uint8Array, options: Params): Refusal | null {
+  const [[value], text] = [listValueFields(options), tableText(bytes)]
+  if (value === undefined || options['time'] !== undefined || /^\s*[[{<]/.test(text)) return null
+  const head = text.slice(0, HEAD)
+  if (dialectOf(withoutBlanks(head), names => names.length > 1 && findTimeFields(names) !== null)) return null
+  // Blanks separate nothing here, since a title such as "Cases by district" is no header.
+  const header = dialectOf(withoutBlanks(head), names => names.length > 1 && findColumn(names, plainName(value)) >= 0)
+  const table = header && {
+    text: head
+      .split('\n')
+      .slice(header.headerLine - 1, header.headerLine + 20)
+      .join('\n'),
+    options,
+  }
+  const { names = [], rows = [] } = (table && tryOpen(table, () => true)?.document) ?? {}
+  if (rows.length === 0) return null
   const isTime = (text: string) => text.length > 4 && readTime(text, null, 0) !== null
-  const likely = names.find(name => rows.slice(0, 20).some(row => isTime(row.cell(name) ?? '')))
+  const likely = names.find(name => rows.some(row => isTime(row.cell(name) ?? '')))
   return new Refusal(
     'no-column',
     `the table has the column ${excerpt(value)}, but none of its columns is known as one of times: name that with time=${excerpt(likely ?? 'NAME')}`,
-    { param: 'time', ...(likely !== undefined && { column: likely }) },
+    { param: 'time' },
   )
 }

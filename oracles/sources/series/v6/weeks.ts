@@ -65,6 +65,10 @@ function readWeek(year: string, text: string): Week | null {
   return before !== undefined && last !== undefined ? [last, before] : null
 }
 
+/** Whether most rows have the week of the row before, or one next to it. */
+const areInSequence = (weeks: readonly number[]): boolean =>
+  5 * weeks.filter((week, n) => Math.abs(week - (weeks[n - 1] ?? week)) <= 1).length > 4 * weeks.length
+
 export interface ReadWeeks {
   /** The field that holds the whole time once the edits are made. Null if the earlier reader dates these rows correctly. */
   field: string | null
@@ -73,6 +77,8 @@ export interface ReadWeeks {
   calendar: WeekCalendar | null
   /** Neither the options nor the header name the calendar. Only tables that earlier versions read as ISO weeks may leave it open. */
   isAssumed: boolean
+  /** If the calendar is assumed: the first day of each week. */
+  days?: readonly string[]
 }
 
 /**
@@ -104,7 +110,7 @@ export function readWeeks(
   // In a table by the year or month, such a column is a measurement: the week of sowing, or a standard error.
   const isOtherTime = earlier !== null && earlier.at(-1) !== field && stated === null
   if (isOtherTime && new Set(cells.map(({ row }) => readBefore(row)?.time)).size === cells.length) return null
-  if (isOtherTime && bare(field) === 'se' && numbered.length < cells.length) return null
+  if (isOtherTime && bare(field) === 'se' && !areInSequence(cells.map(({ week }) => Number(week?.[1])))) return null
 
   const named = findNamedCalendar(field)
   if (named !== null && stated !== null && named !== stated)
@@ -119,7 +125,10 @@ export function readWeeks(
     const before = readBefore(row)
     return before?.step === '7d' && week !== null && before.time === readTime(spell(week), null, 0)?.time
   })
-  if (isAsBefore) return { field: null, edits: new Map(), calendar: calendar ?? 'iso', isAssumed: calendar === null }
+  if (isAsBefore) {
+    const days = calendar === null && { days: numbered.map(({ row }) => readBefore(row)?.time ?? '') }
+    return { field: null, edits: new Map(), calendar: calendar ?? 'iso', isAssumed: calendar === null, ...days }
+  }
   if (calendar === null)
     throw new Refusal(
       'ambiguous-week',

@@ -42,7 +42,7 @@ export const open = action({
   async run(input) {
     const { out, rpc } = input
     const terms = await readJson(input.terms)
-    const later = z.object({ version: z.literal([3, 4]) }).safeParse(terms).data
+    const later = z.object({ version: z.literal([3, 4, 5]) }).safeParse(terms).data
     if (later)
       throw inputError(
         'bad-terms',

@@ -1,5 +1,7 @@
 import { backtestForPrice } from '../pricing/place.ts'
 import { listPlainLoadings } from '../pricing/premium-table.ts'
+import { warnOfPricedRefunds } from '../sheet/gap-report.ts'
+import { hasThirdReader } from '../sheet/model-version.ts'
 import { type BacktestInput, backtest } from './backtest.ts'
 import { changed, detrended, parseChange } from './detrend.ts'
 import { fittedLoss } from './fitted.ts'
@@ -30,7 +32,18 @@ export async function backtestHistory(study: Study): Promise<Report> {
   // A technical price needs all places, so `priceReports` sets it afterwards.
   if (design.written.pricing) {
     const { cover: counted, found } = await backtestForPrice(study, measured)
-    return { ...found, ...about, unadjusted: null, premium: null, fittedLoss: counted && secondOpinion(counted) }
+    const priced = 'past' in found && hasThirdReader(design.versions) ? found.past.map(({ indexes }) => indexes) : []
+    const gaps = facts.gaps?.filter(({ year }) => year >= (design.written.pricing?.fromYear ?? 0)) ?? []
+    const refunds = warnOfPricedRefunds(gaps, priced)
+    const warned = refunds.length > 0 && { codeWarnings: [...(facts.codeWarnings ?? []), ...refunds] }
+    return {
+      ...found,
+      ...about,
+      ...warned,
+      unadjusted: null,
+      premium: null,
+      fittedLoss: counted && secondOpinion(counted),
+    }
   }
   const asItWas = backtest(cover)
   const { detrend: isDetrended = false, climateChange } = design.written

@@ -34,13 +34,19 @@ export async function orThirdRelease<T>(
 const OF_FORM = ['out-of-order', 'duplicate-date', 'no-station', 'no-column', 'unknown-param']
 const READERS = ['csv', 'series', 'temperature-csv', 'river-csv', 'yield-csv']
 
+/** The back-tests of stored designs name these versions, so they get no later ones. Add a reader here when it gets a new version. */
+const OF_STORED: Readonly<Record<string, string>> = { series: '3.0.0' }
+
 /** For a design that names no versions. */
 export function withNewestReaders(study: Study): Study {
   const { catalogue, design } = study
   const known = READERS.filter(name =>
     catalogue.packs().some(({ sources }) => sources.some(one => one.adapter === name)),
   )
-  return { ...study, design: { ...design, versions: design.versions ?? currentVersions(catalogue, [], known) } }
+  const newest = currentVersions(catalogue, [], known)
+  const sources = known.map(name => [name, (!study.isNew && OF_STORED[name]) || newest.sources?.[name]])
+  const versions = design.versions ?? { ...newest, sources: Object.fromEntries(sources) }
+  return { ...study, design: { ...design, versions } }
 }
 
 export const UNKNOWN_UNIT = 'unknown-unit'

@@ -50,7 +50,8 @@ export interface Study extends History {
 
 /** A history that may hold several stations, with the settings that say how to read it. */
 export interface StationsInput extends Pick<History, 'bytes' | 'parts'> {
-  design: Pick<Design, 'settings' | 'sheet'> & { index: Pick<Design['index'], 'model'> }
+  design: Pick<Design, 'settings' | 'sheet'> &
+    Partial<Pick<Design, 'versions'>> & { index: Pick<Design['index'], 'model'> }
 }
 
 /** A place of a design, or a station of a file. */

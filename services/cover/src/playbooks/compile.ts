@@ -11,6 +11,7 @@ import { bindSignals } from './bind-signals.ts'
 import { merge } from './merge.ts'
 import {
   firstSignal,
+  isFifthVersion,
   isFourthVersion,
   listPlaybooks,
   listSignalNames,
@@ -39,6 +40,9 @@ const MODEL_VERSIONS: Versions = {
     'yield-csv': '4.0.0',
   },
 }
+
+const FIFTH_SHEET_VERSIONS: Versions = { ...SHEET_VERSIONS, sources: { variables: '3.0.0' } }
+const FIFTH_MODEL_VERSIONS: Versions = { sources: { ...MODEL_VERSIONS.sources, series: '4.0.0' } }
 
 export const defaultVersions = (design: Parameters<typeof isSheet>[0]): Versions =>
   isSheet(design) ? SHEET_VERSIONS : MODEL_VERSIONS
@@ -74,7 +78,7 @@ export function compileDesign(book: Playbooks, name: string, context: DesignCont
   const signal = findSignal(book, signalName)
   const variables = merge(terms.variables, signal.variables)
   const bound = isFourthVersion(book) ? bindSignals(book, playbook) : {}
-  return {
+  const design: WrittenDesign = {
     ...terms,
     name: `${context.railName} ${name}`,
     place: signal.place ?? context.railName,
@@ -98,6 +102,10 @@ export function compileDesign(book: Playbooks, name: string, context: DesignCont
     versions: terms.versions ?? (bound.variables ? FOURTH_SHEET_VERSIONS : defaultVersions({ ...terms, variables })),
     ...bound,
   }
+  if (!isFifthVersion(book)) return design
+  if (!isSheet(design)) return { ...design, versions: terms.versions ?? FIFTH_MODEL_VERSIONS }
+  // The file is compiled without its history. Unlike `maxFilled`, this narrows no long season, and still needs five past ones.
+  return { ...design, gaps: { minFilled: 1, ...design.gaps }, versions: terms.versions ?? FIFTH_SHEET_VERSIONS }
 }
 
 /** The published file is canonical JSON, so the order of names must not change a pool. */

@@ -12,11 +12,13 @@ import { describePhaseCode, designRisksText, FALSE_ZERO, NO_LOWER_BOUND } from '
 import type { DesignPhase } from '../design/phase.ts'
 import { explainUnreachable, isWorthless } from '../sale/check-payout.ts'
 import { findUncountedReport } from '../sheet/calendar.ts'
+import { warnOfUnfilled } from '../sheet/fit-gaps.ts'
 import { asSold } from '../sheet/long-table.ts'
 import { toWindow } from '../sheet/rule.ts'
+import { warnOfAssumedWeeks } from '../sheet/weeks.ts'
 import { compileDesign } from './compile.ts'
 import type { ReplayContext } from './replay.ts'
-import { isFourthVersion, type Playbooks } from './schema.ts'
+import { isFifthVersion, isFourthVersion, type Playbooks } from './schema.ts'
 import { findSectorPack } from './sectors.ts'
 import { compileStages, hasForecast } from './stages.ts'
 
@@ -42,6 +44,11 @@ export async function findPlaybookRisks(book: Playbooks, name: string, context: 
       // Gauges report each day, whatever their history has. A second signal comes from a table.
       const isOnlyGauges = design.gauges && Object.keys(design.sheet?.variables ?? {}).length < 2
       const measured = isOnlyGauges ? undefined : await measureHistory(study)
+      if (measured && design.sheet && isFifthVersion(book)) {
+        const { understood } = measured.facts
+        const notes = [...warnOfUnfilled(measured), ...warnOfAssumedWeeks([understood])]
+        found.warnings.push(...notes.map(note => `${subject} is at risk. ${note}`))
+      }
       const sparse = measured?.facts.sparseSource
       if (sparse) found.warnings.push(`${subject} can never pay: ${sparse}`)
       found.neverPays ||= sparse !== undefined

@@ -242,6 +242,8 @@ export type Playbooks = z.infer<typeof playbooksSchema>
 export const RAIL_FILE_VERSION = 4
 
 export const isFourthVersion = ({ version = 0 }: Pick<Playbooks, 'version'>): boolean => version >= 4
+/** From version 5 on, its designs have the readers that know calendars of weeks, and fill one gap of a short season. */
+export const isFifthVersion = ({ version = 0 }: Pick<Playbooks, 'version'>): boolean => version >= 5
 
 /** The names of a playbook's signals. A notice has none. */
 export const listSignalNames = (playbook: { kind?: unknown; signal?: string | string[] | undefined }): string[] =>

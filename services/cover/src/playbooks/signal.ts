@@ -4,6 +4,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
 import { datasetOfFile } from '../design/slug.ts'
 import { usualBounds } from '../sheet/bounds.ts'
+import { roundDelayUp } from '../sheet/calendar.ts'
 import { lookUp } from '../sheet/language.ts'
 import { compile } from '../sheet/rule.ts'
 import type { Variable } from '../sheet/schema.ts'
@@ -50,20 +51,6 @@ const OF_VALUES = ['column', 'unit', 'calendar', 'delayDays', 'min', 'max'] as c
 /** The fields by which a file describes the signal's values. */
 export const listStatedFields = (signal: Partial<Signal>): string[] =>
   OF_VALUES.filter(field => signal[field] !== undefined)
-
-/** The usual and the longest length of a period, in days. */
-const PERIOD_DAYS: Readonly<Record<string, readonly [number, number]>> = {
-  pentad: [5, 6],
-  week: [7, 7],
-  dekad: [10, 11],
-  month: [31, 31],
-}
-
-/** A table grows by whole periods, so a shorter delay would hold back nothing. */
-function roundDelayUp(days: number, calendar = 'day'): number {
-  const [usual, longest] = lookUp(PERIOD_DAYS, calendar) ?? [1, 1]
-  return Math.ceil(days / usual) * longest
-}
 
 function defineVariable(name: string, signal: Partial<Signal>, ofPlaybook: Variable = {}): Variable {
   const { column, unit, calendar, min, max, format, delayDays } = signal

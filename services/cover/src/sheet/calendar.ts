@@ -5,6 +5,7 @@ import { DAY } from '@nexus/kit/time'
 import { listPeriods } from '../../../../oracles/models/expression/calendars.ts'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import { parseSeason, type SeasonDays, seasonDays, seasonText, yearsAfter } from '../backtest/season.ts'
+import { lookUp } from './language.ts'
 import { sealed, toWindow } from './rule.ts'
 import type { Variable } from './schema.ts'
 
@@ -99,6 +100,20 @@ export function canFill(
     const window = toWindow(seasonDays(parseSeason(`${phase.season}`), COMMON_YEAR))
     return Number(gaps) <= findMaxFillable(sealed(() => listPeriods(calendar, window, [])).length)
   })
+}
+
+/** The usual and the longest length of a period, in days. */
+const PERIOD_DAYS: Readonly<Record<string, readonly [number, number]>> = {
+  pentad: [5, 6],
+  week: [7, 7],
+  dekad: [10, 11],
+  month: [31, 31],
+}
+
+/** A table grows by whole periods, so a shorter delay would hold back nothing. */
+export function roundDelayUp(days: number, calendar = 'day'): number {
+  const [usual, longest] = lookUp(PERIOD_DAYS, calendar) ?? [1, 1]
+  return Math.ceil(days / usual) * longest
 }
 
 const MONTHLY_WAIT_DAYS = 60

@@ -13,6 +13,7 @@ import { RAIN, type WrittenDesign } from '../design/schema.ts'
 import { designVersions } from '../design/versions.ts'
 import { perilOf } from '../terms/peril.ts'
 import { findCalendar } from './calendar.ts'
+import { fitDelay, fitGaps } from './fit-gaps.ts'
 import { readVariable } from './history.ts'
 import { lookUp } from './language.ts'
 import { measureSheet } from './measure.ts'
@@ -47,16 +48,36 @@ export function readWritten(catalogue: Catalogue, written: WrittenDesign): Desig
  * @throws NexusError what the history of a term sheet is refused for
  */
 export async function fitToHistory(written: WrittenDesign, past: Past): Promise<Fitted> {
-  if (isSheet(written)) return trySheet(written, past)
+  if (isSheet(written)) return fitSheet(written, past)
   if (!isSimpleModel(`${written.index ?? RAIN}`)) return { design: written, notes: [] }
   try {
-    return await trySheet({ ...written, ...toTermSheet(readWritten(past.catalogue, written)) }, past)
+    return await fitSheet({ ...written, ...toTermSheet(readWritten(past.catalogue, written)) }, past)
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
+    // No simple model could read this history either.
+    if (listSheetSettings(written).length > 0 || error.details['param'] === 'time') throw error
     return {
       design: written,
       notes: [`This design is no term sheet, so a season with gaps may have no result (${error.message})`],
     }
+  }
+}
+
+/** The settings that of all designs on tables only term sheets and the model `series` can use. */
+export const SHEET_SETTINGS = ['finalAfterDays', 'weeks']
+
+export const listSheetSettings = ({ settings = {} }: Pick<WrittenDesign, 'settings'>): string[] =>
+  SHEET_SETTINGS.filter(name => name in settings)
+
+/** Tries a term sheet, and writes what its calendars and its history mean for the delay and the gaps. @throws NexusError as `trySheet` */
+export async function fitSheet(written: WrittenDesign, past: Past): Promise<Fitted> {
+  const tried = await measureWritten(written, past)
+  const delayed = fitDelay(tried.design, tried.measured?.facts.design.sheet?.variables ?? {})
+  const { design, measured } = delayed.design === tried.design ? tried : await measureWritten(delayed.design, past)
+  const { gaps, notes = [] } = measured ? fitGaps(measured) : {}
+  return {
+    design: { ...design, ...(gaps && { gaps }) },
+    notes: [...(measured?.facts.codeWarnings ?? []), ...delayed.notes, ...notes],
   }
 }
 
@@ -74,6 +95,12 @@ export function toTermSheet({ index: { model }, phases }: Design): Pick<WrittenD
 
 /** @throws NexusError what its history is refused for */
 export async function trySheet(written: WrittenDesign, past: Past): Promise<Fitted> {
+  const { design, measured } = await measureWritten(written, past)
+  return { design, notes: measured?.facts.codeWarnings ?? [] }
+}
+
+/** Gives each variable the calendar of its history, and measures the first station. */
+async function measureWritten(written: WrittenDesign, past: Past) {
   const { catalogue } = past
   const stated = readWritten(catalogue, written)
   const stations = await listStations(stated, past)
@@ -98,7 +125,7 @@ export async function trySheet(written: WrittenDesign, past: Past): Promise<Fitt
   const fitted = { ...readWritten(catalogue, design), name: place?.name ?? stated.name }
   const own = fitted.gauges || !station ? {} : { bytes, station: station.name, stationColumn: station.column }
   const measured = fitted.sheet && (await measureSheet({ ...past, ...own, design: fitted, losses: null }, fitted.sheet))
-  return { design, notes: measured?.facts.codeWarnings ?? [] }
+  return { design, measured }
 }
 
 /** None if the file can be read as it is, whatever its other columns are. */

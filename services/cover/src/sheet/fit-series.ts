@@ -3,8 +3,15 @@ import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { refuse } from '../design/problems.ts'
 import type { WrittenDesign } from '../design/schema.ts'
 import { usualBounds } from './bounds.ts'
-import { canFill, longerSeasonText, monthlyWaitDays, withWholeWeekPhases, withWholeWeeks } from './calendar.ts'
-import { type Fitted, trySheet } from './fit-history.ts'
+import {
+  canFill,
+  longerSeasonText,
+  monthlyWaitDays,
+  roundDelayUp,
+  withWholeWeekPhases,
+  withWholeWeeks,
+} from './calendar.ts'
+import { type Fitted, fitSheet, trySheet } from './fit-history.ts'
 import type { Variable } from './schema.ts'
 import { findObstacle, gapsOfSeries } from './series-index.ts'
 import { findVariable } from './variables.ts'
@@ -35,7 +42,7 @@ async function convert(written: WrittenDesign, name: string, past: Past): Promis
     const variables = { [name]: { ...own, min: `${min}`, max: `${max}`, format: 'series' } }
     // A named source states its own delay.
     const wait = calendar === 'month' &&
-      !written.feed && { waitDays: monthlyWaitDays(Number(settings['finalAfterDays']) || 0) }
+      !written.feed && { waitDays: monthlyWaitDays(roundDelayUp(Number(settings['finalAfterDays']) || 0, calendar)) }
     return { ...written, settings, variables, gaps: { ...gapsOfSeries(settings), ...wait } }
   }
   const tried = await trySheet(declare(by === 'value' ? 'day' : `${by}`), past)
@@ -44,10 +51,7 @@ async function convert(written: WrittenDesign, name: string, past: Past): Promis
   if (!canFill(all['maxMissing'], calendar, design))
     throw refuse('only the model series can leave out half of a season or more: lower "maxMissing"')
   if (calendar === 'week' && design.phases) design.phases = withWholeWeekPhases(design.phases)
-  if (calendar !== 'week' || season === undefined) return { design, notes: tried.notes }
-  const whole = withWholeWeeks(`${season}`)
-  return {
-    design: { ...design, season: whole },
-    notes: tried.notes.concat(whole === season ? [] : longerSeasonText(whole)),
-  }
+  const whole = calendar === 'week' && season !== undefined ? withWholeWeeks(`${season}`) : season
+  const fitted = await fitSheet(whole === season ? design : { ...design, season: whole }, past)
+  return { ...fitted, notes: fitted.notes.concat(whole === season ? [] : longerSeasonText(`${whole}`)) }
 }

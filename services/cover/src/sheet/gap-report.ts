@@ -32,3 +32,18 @@ export function gapsText(places: readonly { gaps?: readonly GapResult[] }[]): st
 
 export const gapNote = (gaps: readonly GapResult[], year: number): string =>
   [...new Set(gaps.flatMap(gap => (gap.year === year ? stepWords(gaps)[gap.step] : [])))].join(', ')
+
+/**
+ * The price fills a few gaps from other years, also where the terms return the premium. @returns a sentence that names those seasons
+ * @param priced for each phase, the years that the price counts
+ */
+export function warnOfPricedRefunds(
+  gaps: readonly GapResult[],
+  priced: readonly { has(year: number): boolean }[],
+): string[] {
+  const years = listYears(gaps, 'refund').filter(year => priced.length > 0 && priced.every(phase => phase.has(year)))
+  if (years.length === 0) return []
+  return [
+    `The price counts ${years.join(', ')} with gaps filled from other years, but these terms would return the premium for such gaps. To pay such a season, raise "maxFilled" in "gaps" where the index can be filled, or add a "fallback"`,
+  ]
+}

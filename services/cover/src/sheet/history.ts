@@ -69,9 +69,10 @@ export async function readVariable(
     }
   const error =
     errors.find(({ code }) => !NOT_ITS_FORM.includes(code)) ??
+    errors.find(({ details }) => details['param'] === 'time') ??
     errors.find(({ code }) => code === 'no-column') ??
     errors[0]
-  if (error?.code !== 'no-column') throw error
+  if (error?.code !== 'no-column' || error.details['param'] === 'time') throw error
   throw withAdvice(
     error,
     `A design names the column in "variables": { "${name}": { "column": "…" } }, and a signal in "column"`,

@@ -24,9 +24,10 @@ import type { DesignPhase } from '../design/phase.ts'
 import { designVersions } from '../design/versions.ts'
 import { readSheetWeather } from '../pricing/sheet-weather.ts'
 import { requireCalendar } from './calendar.ts'
+import { warnOfNeverFinal } from './finality.ts'
 import { warnOfUnreadFlags } from './flags.ts'
 import { warnOfMisreading } from './misread.ts'
-import { hasNewerReader } from './model-version.ts'
+import { hasNewerReader, hasThirdReader } from './model-version.ts'
 import { type Past, readPast } from './past.ts'
 import { compile, sealed, toWindow } from './rule.ts'
 import { EXPRESSION, type GapResult, type Sheet } from './schema.ts'
@@ -35,6 +36,7 @@ import { SERIES_INDEX } from './series-index.ts'
 import { chooseGapDays, phaseSource } from './sources.ts'
 import { explainDeadVariable, explainSparseSource } from './sparse-source.ts'
 import { inUsualUnit, warnOfUnstatedUnits } from './units.ts'
+import { warnOfAssumedWeeks } from './weeks.ts'
 import { workYear } from './worked-year.ts'
 
 /** The indexes of a term sheet at one place. Its design gets the long-term means and the waits that its feeds will state. */
@@ -71,8 +73,14 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
   const filled = design.phases.map(phase => {
     const fill = sealed(() =>
       sheet.gaps.fill === 'trigger'
-        ? triggerFillParams(compile(phase.params), listSeasons(phase), sheet.gaps.maxFilled)
-        : fillParams(compile(phase.params), ownData(phase), listSeasons(phase), sheet.gaps.maxFilled),
+        ? triggerFillParams(compile(phase.params), listSeasons(phase), sheet.gaps.maxFilled, sheet.gaps.minFilled)
+        : fillParams(
+            compile(phase.params),
+            ownData(phase),
+            listSeasons(phase),
+            sheet.gaps.maxFilled,
+            sheet.gaps.minFilled,
+          ),
     )
     return { ...phase, params: { ...phase.params, ...fill } }
   })
@@ -134,6 +142,8 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
       versions: designVersions(catalogue, design.written),
       codeWarnings: [
         ...warnSeller({ ...design, phases }, past),
+        ...warnOfAssumedWeeks(past.parts.map(({ understood }) => understood)),
+        ...(hasThirdReader(versions) ? warnOfNeverFinal(past.parts, design.phases.map(listSeasons)) : []),
         ...warnOfUnreadFlags(study.bytes, past.parts),
         ...(isExactReader(source) ? warnOfUnstatedUnits(past.parts) : await warnOfMisreading(study, sheet, past.parts)),
       ],

@@ -14,6 +14,10 @@ const EXACT_READER = '2.0.0'
 export const hasNewerReader = (versions: Versions | undefined): boolean =>
   ![undefined, FIRST_VERSION, EXACT_READER].includes(versions?.sources?.['variables'])
 
+/** Whether a design has `variables` 3.0.0 or later, which knows calendars of weeks. Its checks and sentences are for those alone. */
+export const hasThirdReader = (versions: Versions | undefined): boolean =>
+  Number.parseInt(versions?.sources?.['variables'] ?? '', 10) >= 3
+
 /**
  * A term sheet that names no version has the first that can compute it.
  * @param phases of all places. One whose rule was refused has no formula

@@ -47,6 +47,8 @@ export async function listReaders(
   }
   const format = variable.format ?? table.format ?? (REGION.some(key => key in given) ? 'storms' : null)
   const layouts = format === null ? await listLayouts(catalogue, table, name, variable, isExact) : [format]
+  // A warning names no version. Its table with a delay has always been read as a series, if it can be.
+  if (table.isLive && 'finalAfterDays' in given) layouts.sort((a, b) => Number(b === SERIES) - Number(a === SERIES))
   return layouts.map(adapter => {
     const stated = {
       ...(isExact &&

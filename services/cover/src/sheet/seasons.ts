@@ -82,35 +82,52 @@ export function withDate<One extends SeasonDays & SeasonIndex>(rule: NewestRule,
 /** By default, one value in so many can be filled. */
 const VALUES_PER_FILL = 20
 /** A mean of fewer seasons is no long-term mean. */
-const MIN_SEASONS = 5
+export const MIN_SEASONS = 5
 
-function countFillable({ variables, fillable }: Rule, window: Window, stated: number | undefined): number {
+/** @param min raises the default, and no stated number */
+export function countFillable(
+  { variables, fillable }: Rule,
+  window: Window,
+  stated: number | undefined,
+  min = 0,
+): number {
   const counts = [...variables.values()]
     .filter(({ name }) => fillable.has(name))
     .map(({ calendar, holidays }) => listPeriods(calendar, window, holidays).length)
   const count = Math.min(...counts)
-  return Math.min(stated ?? Math.round(count / VALUES_PER_FILL), findMaxFillable(count))
+  return Math.min(stated ?? Math.max(min, Math.round(count / VALUES_PER_FILL)), findMaxFillable(count))
 }
 
 /** The parameters that count a few gaps as the trigger. They need no past. @throws NexusError `bad-design` */
-export function triggerFillParams(rule: NewestRule, seasons: readonly SeasonDays[], stated: number | undefined) {
+export function triggerFillParams(
+  rule: NewestRule,
+  seasons: readonly SeasonDays[],
+  stated: number | undefined,
+  min = 0,
+) {
   const [trigger, last, [name]] = [findTrigger(rule), seasons.at(-1), rule.fillable]
   if (trigger === null)
     throw inputError(
       'bad-design',
       'gaps: "fill": "trigger" needs an index such as mean(wind) that pays on one side only. Write "fill": "mean"',
     )
-  const maxFilled = last && name ? countFillable(rule, toWindow(last), stated) : 0
+  const maxFilled = last && name ? countFillable(rule, toWindow(last), stated, min) : 0
   return maxFilled > 0 ? { [`${name}.fill`]: trigger, maxFilled: `${maxFilled}` } : {}
 }
 
 /** The parameters that fill a few gaps with long-term means. None for spells and extremes. */
-export function fillParams(rule: Rule, data: Data, seasons: readonly SeasonDays[], stated: number | undefined) {
+export function fillParams(
+  rule: Rule,
+  data: Data,
+  seasons: readonly SeasonDays[],
+  stated: number | undefined,
+  min = 0,
+) {
   const windows = seasons.map(toWindow)
   const last = windows.at(-1)
   const fillable = [...rule.variables.values()].filter(({ name }) => rule.fillable.has(name))
   if (last === undefined || fillable.length === 0 || (stated === undefined && windows.length < MIN_SEASONS)) return {}
-  const maxFilled = countFillable(rule, last, stated)
+  const maxFilled = countFillable(rule, last, stated, min)
   if (maxFilled <= 0) return {}
   const means = fillable.flatMap(({ name }): [string, string][] => {
     const fill = longTermMeans(rule, data, name, windows)

@@ -28,12 +28,13 @@ import { designVersions } from '@nexus/cover/design/versions'
 import { designText } from '@nexus/cover/design/write'
 import { gridSources } from '@nexus/cover/grid/products'
 import { withDesignPack } from '@nexus/cover/marketplace/design'
-import { fitToHistory } from '@nexus/cover/sheet/fit-history'
+import { fitToHistory, listSheetSettings, SHEET_SETTINGS } from '@nexus/cover/sheet/fit-history'
 import { fitSeries } from '@nexus/cover/sheet/fit-series'
 import { applyTemplate, listSheetVariables } from '@nexus/cover/sheet/from-template'
 import { isSheet } from '@nexus/cover/sheet/schema'
 import { isSimpleModel } from '@nexus/cover/sheet/simple-models'
 import { readTemplateFile } from '@nexus/cover/sheet/template-file'
+import { askForTime, askForWeeks } from '@nexus/cover/sheet/weeks'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
@@ -133,7 +134,14 @@ function ownTemplate({ index, season, pays, limit, template, table, pack }: NewO
 async function fitted(design: WrittenDesign, { file, catalogue, notes, chosen }: Asked): Promise<WrittenDesign> {
   // A series that names its code needs that of an earlier release.
   const variable = design.index === SERIES && !design.versions ? chosen?.template?.variable : undefined
-  if (!variable && !isSheet(design) && !isSimpleModel(`${design.index ?? RAIN}`)) return design
+  if (!variable && !isSheet(design) && !isSimpleModel(`${design.index ?? RAIN}`)) {
+    const [setting] = design.index === SERIES ? [] : listSheetSettings(design)
+    if (setting === undefined) return design
+    throw inputError(
+      'usage',
+      `the model ${design.index} reads a list of events, which takes no ${setting}=: leave it out`,
+    )
+  }
   const station = resolve(dirname(file), `${design.station}`)
   if (!isSheet(design) && !existsSync(station)) return variable ? design : { ...design, gaps: {} }
   const past = { ...(await readHistoryFiles([station])), host: nodeHost, catalogue }
@@ -216,7 +224,8 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
         'usage',
         '--payout and --losses have no effect on a term sheet, which states its payouts: leave them out',
       )
-    const settings = { ...template.settings, ...(await settingsFor(asked, template)) }
+    const given = { ...template.settings, ...(await settingsFor(asked, template)) }
+    const settings = { ...given, ...(await askAboutTimes(asked, template, station, given)) }
     const own = options.index === undefined && { seasons: options.season, pays: options.pays }
     if (Object.values(builtInTemplates).includes(template))
       asked.notes.push('This is an example: change its dates, thresholds and amounts to fit your place')
@@ -298,14 +307,17 @@ async function fromTemplate(
   ]
   const seasons = answers.map(parseSeason)
   asked.notes.push(...seasonWarnings(template, seasons.map(seasonText)))
-  const settings = templateSettings(template, await settingsFor(asked, template))
+  const stated = templateSettings(template, await settingsFor(asked, template))
+  const settings = { ...stated, ...(await askAboutTimes(asked, template, station, stated)) }
   const model = template.index === RAIN ? null : template.index
   const index: DesignIndex = { model, ...describeIndex(catalogue)(model, settings) }
+  // A simple model suggests the rule, and its reader does not know the settings of a term sheet.
+  const ofReader = Object.entries(settings).filter(([key]) => model === SERIES || !SHEET_SETTINGS.includes(key))
   const readPast = async () => ({
     ...(await readHistoryFiles([station])),
     host: nodeHost,
     catalogue,
-    design: { settings: Object.entries(settings).map(([key, value]) => `${key}=${value}`), index },
+    design: { settings: ofReader.map(([key, value]) => `${key}=${value}`), index },
   })
   const isOwnSeries = model === SERIES && asked.isOwnFile === true && existsSync(station)
   const code = isOwnSeries ? await chooseCode(await readPast(), seasons) : catalogue
@@ -367,6 +379,24 @@ async function readBadYearsFile(file: string): Promise<ReadonlyMap<string, Reado
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }
+}
+
+/** The settings `time` and `weeks`, where the user's own table leaves them open. */
+async function askAboutTimes(
+  { questions, isOwnFile }: Asked,
+  { index, design }: Template,
+  station: string,
+  settings: Template['settings'],
+): Promise<Template['settings']> {
+  const isSeries = index === SERIES && !design
+  const isStated = Object.keys(settings).some(name => name.endsWith('.weeks'))
+  if (!isOwnFile || !existsSync(station) || isStated || !(isSeries || design || isSimpleModel(index))) return {}
+  const { bytes } = await readHistoryFiles([station])
+  const ofTable = Object.fromEntries(
+    Object.entries(settings).filter(([name]) => ['value', 'rows', 'time', 'where', 'weeks'].includes(name)),
+  )
+  const time = isSeries ? await askForTime(bytes, ofTable, questions) : {}
+  return { ...time, ...(await askForWeeks(bytes, { ...ofTable, ...time }, questions)) }
 }
 
 /** Those of the command, and what only the user knows. */

@@ -4,6 +4,7 @@ import { isZip } from '@nexus/kit/tables/archive'
 import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
 import { sheetOf } from '../../../../../oracles/shared/table/workbook.ts'
 import type { Design } from '../../design/design.ts'
+import { hasThirdReader } from '../../sheet/model-version.ts'
 import type { Sheet } from '../../sheet/schema.ts'
 import { USUAL_VARIABLES } from '../../sheet/variables.ts'
 import type { StationsInput, Study } from '../study.ts'
@@ -58,7 +59,8 @@ export async function splitHistory(
   pieces?: Iterable<string> | AsyncIterable<string>,
   store?: BatchStore,
 ): Promise<ReadonlyMap<string, StationTable>> {
-  const named = { ...namedColumns(design), place: findSetting(design, 'placeColumn') }
+  const knowsWeeks = hasThirdReader(design.versions) || findSetting(design, 'weeks') !== null
+  const named = { ...namedColumns(design), place: findSetting(design, 'placeColumn'), knowsWeeks }
   const sheet = findSetting(design, 'sheet')
   const splitter = stationSplitter(
     named,

@@ -8,6 +8,7 @@ import type { NamedColumns } from '../../../../../oracles/shared/intake/rain-col
 import { type Form, formOf, stationsForm } from '../../../../../oracles/shared/table/form.ts'
 import { PLACE_COLUMN } from '../../../../../oracles/shared/table/places.ts'
 import { findPlaceColumn, readTable } from '../../../../../oracles/shared/table/v2/place-column.ts'
+import { findTimeFields, isWeekName } from '../../../../../oracles/sources/series/v6/weeks.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { coordinateColumns } from './coordinates.ts'
 import { rowScanner } from './station-rows.ts'
@@ -187,12 +188,13 @@ interface Rows {
 
 function findRows(
   text: string,
-  named: NamedColumns & { place?: string | null },
+  named: NamedColumns & { place?: string | null; knowsWeeks?: boolean },
   tables: Tables,
   valueName = '',
 ): Rows | null {
   const byName = (names: readonly string[]) => formOf(names, named)?.stationAt ?? placeAt(names)
-  const place = named.place ?? (headerIn(text, names => byName(names) !== null) ? null : placeByContent(text))
+  const place =
+    named.place ?? (headerIn(text, names => byName(names) !== null) ? null : placeByContent(text, named.knowsWeeks))
   const column = (names: readonly string[]) =>
     place === null
       ? byName(names)
@@ -238,10 +240,14 @@ function headerIn(text: string, isHeader: (names: readonly string[]) => boolean)
 /** So much of a table has the first rows of its second place. */
 const SAMPLE = 4 * PIECE
 
-function placeByContent(text: string): string | null {
+/** @param knowsWeeks a column such as `semana` is a part of the time, as it is to the design's reader */
+function placeByContent(text: string, knowsWeeks = false): string | null {
   try {
     const table = readTable(text.slice(0, text.lastIndexOf('\n', SAMPLE) + 1))
-    return table && findPlaceColumn(table)
+    if (table === null) return null
+    const times = knowsWeeks ? (findTimeFields(table.names) ?? []) : []
+    const names = table.names.map(name => (times.includes(name) && isWeekName(name) ? 'week' : name))
+    return findPlaceColumn({ ...table, names })
   } catch (error) {
     throw refusalAsInputError(error)
   }

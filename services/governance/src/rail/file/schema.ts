@@ -87,7 +87,7 @@ export const programmeFields = {
 
 export const railSchema = secondVersionSchema.extend({
   $schema: z.string().optional(),
-  version: z.literal([2, 3, 4]),
+  version: z.literal([2, 3, 4, 5]),
   rail: z.int().positive().optional().describe("The rail's number. Default: the rail of this name"),
   clerk: account.optional().describe('Default: the first founder'),
   year: z
