@@ -138,7 +138,7 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
 
 export function parseRailFile(json: unknown, fileName: string): RailFile {
   if (z.object({ version: z.literal(1) }).safeParse(json).success)
-    throw badRail(fileName, 'version 1 has no budget or charter: open it with `nexus rail open`, or write version 4')
+    throw badRail(fileName, 'version 1 has no budget or charter: open it with `nexus rail open`, or write version 5')
   const parsed = railSchema.safeParse(json)
   if (!parsed.success) throw badRail(fileName, ...explainIssues(parsed.error, json))
   if (parsed.data.version === 2 && !secondVersionSchema.safeParse(json).success)
