@@ -110,6 +110,13 @@ describe("a new design on an insurer's own table", () => {
       expect(notes).to.not.include('stops with its season')
       expect((await draft(monthlyRain(2005, 4), fields)).notes).to.include('stops with its season')
     }
+    const until = (last: string) => {
+      const days = range(0, 6 * 365).map(n => dayAt(Date.UTC(2015, 0, 1 + n)))
+      return `date,rain (mm)\n${days.flatMap((day, n) => (day.slice(5) > last ? [] : `${day},${n % 7}\n`)).join('')}`
+    }
+    const notes = async (last: string) => (await draft(until(last), { settings: { finalAfterDays: 30 } })).notes
+    expect(await notes('05-29')).to.include('stops with its season')
+    expect(await notes('05-30')).to.equal('')
   })
 
   it('fills one month in a rail file of version 5, and keeps the terms of version 4', async () => {

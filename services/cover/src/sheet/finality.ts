@@ -2,10 +2,11 @@
 import { DAY } from '@nexus/kit/time'
 import { formatDay } from '../../../../oracles/shared/calendar.ts'
 import type { SeasonDays } from '../backtest/season.ts'
+import { findCalendar, roundDelayUp } from './calendar.ts'
 import type { Past } from './past.ts'
 
-/** A row that makes a season final is dated at most so many days after that wait. */
-const LONGEST_PERIOD_DAYS = 31
+/** The row that makes a season final is dated at most so many days after its wait. */
+const SPARE_DAYS = 31
 
 /**
  * `finalAfterDays` counts back from the table's newest row, and not from the clock. So a table needs rows after its season.
@@ -19,13 +20,12 @@ export function warnOfNeverFinal(parts: Past['parts'], phases: readonly (readonl
     const days = dataset.observations.flatMap(({ time, value }) =>
       value === null ? [] : Date.parse(time) / 1_000 / DAY,
     )
+    const step = roundDelayUp(1, findCalendar(dataset))
     const hasRow = (from: number, to: number) => days.some(day => day >= from && day < to)
     const stopped = phases.flatMap(seasons => {
       // The newest season may be waiting for its later rows.
       const past = seasons.filter(({ first, end }) => hasRow(first, end)).slice(0, -1)
-      const stopping = past.filter(
-        ({ end }) => !hasRow(Math.max(end, end + openDays - LONGEST_PERIOD_DAYS), end + openDays + LONGEST_PERIOD_DAYS),
-      )
+      const stopping = past.filter(({ end }) => !hasRow(end + Math.max(0, openDays - 2 * step + 1), end + openDays + SPARE_DAYS))
       return 2 * stopping.length > past.length ? stopping : []
     })
     const example = stopped.at(-1)

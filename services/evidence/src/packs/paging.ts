@@ -153,7 +153,7 @@ export async function allPages(
   { followsLinks = false }: { followsLinks?: boolean | undefined } = {},
 ): Promise<readonly Document[]> {
   const json = jsonOf(first)
-  const linked = followsLinks ? [nextInBody, nextInHeader] : []
+  const linked = followsLinks && numberAt(json, 'numberReturned') !== 0 ? [nextInBody, nextInHeader] : []
   const read = [fhir, ogc, arcgis, dhis2, ...(paging ? [described(paging)] : []), ...linked].find(
     reader => typeof reader(json, first.url, first.link)?.next === 'string',
   )
