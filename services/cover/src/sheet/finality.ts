@@ -25,7 +25,9 @@ export function warnOfNeverFinal(parts: Past['parts'], phases: readonly (readonl
     const stopped = phases.flatMap(seasons => {
       // The newest season may be waiting for its later rows.
       const past = seasons.filter(({ first, end }) => hasRow(first, end)).slice(0, -1)
-      const stopping = past.filter(({ end }) => !hasRow(end + Math.max(0, openDays - 2 * step + 1), end + openDays + SPARE_DAYS))
+      const stopping = past.filter(
+        ({ end }) => !hasRow(end + Math.max(0, openDays - 2 * step + 1), end + openDays + SPARE_DAYS),
+      )
       return 2 * stopping.length > past.length ? stopping : []
     })
     const example = stopped.at(-1)

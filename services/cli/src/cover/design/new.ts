@@ -131,7 +131,10 @@ function ownTemplate({ index, season, pays, limit, template, table, pack }: NewO
   }
 }
 
-async function fitted(design: WrittenDesign, { file, catalogue, notes, chosen, isOwnFile }: Asked): Promise<WrittenDesign> {
+async function fitted(
+  design: WrittenDesign,
+  { file, catalogue, notes, chosen, isOwnFile }: Asked,
+): Promise<WrittenDesign> {
   // A series that names its code needs that of an earlier release.
   const variable = design.index === SERIES && !design.versions ? chosen?.template?.variable : undefined
   if (!variable && !isSheet(design) && !isSimpleModel(`${design.index ?? RAIN}`)) {
