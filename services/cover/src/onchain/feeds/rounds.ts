@@ -83,7 +83,7 @@ const canMulticall = (client: Client): client is Client & Pick<PublicClient, 'mu
 
 async function tryOne(client: Client, call: object): Promise<Answer<unknown>> {
   const tried = await unlessRefused(() => client.readContract(call as ReadContractParameters)) // a call of `record` is only simulated
-  return 'refusal' in tried ? { ok: false, refusal: tried.refusal } : { ok: true, result: tried.value }
+  return 'refusal' in tried ? { ok: false, refusal: tried.refusal ?? undefined } : { ok: true, result: tried.value }
 }
 
 /** An IndexRounds lists nothing, so it is asked about each anchor of its feed. The ID of a round is the sequence of its anchor. */
