@@ -73,6 +73,17 @@ describe('FeedAggregator (INV-EV-16)', () => {
       await expect(feed.getAnswer(unknown)).to.be.revertedWithCustomError(feed, 'Rounds_UnknownRound')
   })
 
+  it('describes itself, with the decimals of its specification', async () => {
+    const { open, registry, third } = await loadFixture(world)
+    const feed = await open()
+    expect([await feed.description(), await feed.decimals(), await feed.version()]).to.deep.equal(['Price', 1n, 3n])
+    expect(await feed.getRoundData(idOf(third))).to.deep.equal(roundOf(third))
+    for (const words of ['{}', '{"a":1,"decimals":12,"b":1}'])
+      await expect(
+        ethers.deployContract('FeedAggregator', [registry, ethers.toUtf8Bytes(words), 1, 1, true, '']),
+      ).to.be.revertedWithCustomError(feed, 'Rounds_NoDecimals')
+  })
+
   it('lets a stranger record nothing twice, and nothing open, weak, provisional, void or of another feed', async () => {
     const w = await loadFixture(world)
     const feed = await w.open()

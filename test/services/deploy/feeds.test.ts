@@ -210,6 +210,11 @@ describe("a network's own feed", () => {
       )
     expect([signs('2027-03-09', 1), signs('2027-03-08', 2), signs('2027-03-06', 1)]).to.deep.equal([true, false, false])
 
+    const tolerated = await allow({ ...request, tolerance: '5' })
+    expect(tolerated.stdout).to.match(/tolerance +5, and was 0.1 % of the value/)
+    const stated = [agreed, scopeOf(readRelayerConfig(config), catalogue)].map(({ repeats }) => repeats?.[0]?.tolerance)
+    expect(stated, 'it changes only when the operator takes the request again').to.deep.equal([undefined, '5'])
+
     const moved = { ...request, feed: { ...feed, source: { ...feed.source, dataset: 'open-meteo' } } }
     expect((await allow(moved)).stderr).to.include('which other feeds may read')
     await allow(request, '--remove')

@@ -172,7 +172,7 @@ function assemble(
       ...accessTo(feed),
       obtain: deps.obtain,
       compute: deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
-      checksRange: repeats !== undefined,
+      checksRange: repeats !== undefined && !repeats.isSold,
     }).catch((error: unknown) => {
       if ((coverId === undefined && !repeats) || (error instanceof NexusError && error.exitCode !== ExitCode.bug))
         throw error
@@ -277,6 +277,14 @@ const workOf = ({ jobs, registry, deps }: ChainParts): ChainWork => ({
 })
 
 /** Brings the jobs up to date. If the covers cannot be read, the last jobs go on, and `/ready` says so. */
+/** A sold cover is measured by its terms, also where a repeating feed alone would not round its value to 0. */
+function markSold(written: readonly Job[], ofCovers: readonly Job[]): Job[] {
+  const sold = new Set(ofCovers.map(jobKey))
+  return written.map(job =>
+    job.repeats && sold.has(jobKey(job)) ? { ...job, repeats: { ...job.repeats, isSold: true } } : job,
+  )
+}
+
 async function updateJobs(parts: ChainParts): Promise<void> {
   const { covers, deps } = parts
   const written = await parts.listWritten()
@@ -285,7 +293,7 @@ async function updateJobs(parts: ChainParts): Promise<void> {
   if (covers)
     try {
       const { jobs, skipped } = await covers.follow()
-      parts.jobs = [...written, ...jobs.filter(job => !keys.has(jobKey(job)))]
+      parts.jobs = [...markSold(written, jobs), ...jobs.filter(job => !keys.has(jobKey(job)))]
       parts.skipped = skipped.filter(({ cover, window }) => !keys.has(jobKey({ feedId: cover.feedId, window })))
     } catch (error) {
       if (error instanceof NexusError && error.code === 'covers-unknown') return
