@@ -26,7 +26,7 @@ const [MIN_ROOM, QUIET_ROOM] = [2n, 10n]
 const HISTORY_DAYS = 366
 const A_MONDAY = '1970-01-05'
 
-type Entry = Pick<FeedEntry, 'period' | 'aggregate' | 'decimals'>
+type Entry = Pick<FeedEntry, 'period' | 'aggregate' | 'decimals' | 'settings'>
 
 export interface RangeProblem {
   text: string
@@ -56,7 +56,7 @@ export function findRangeProblem(entry: Entry, dataset: Dataset, firstDay = A_MO
   const [min, max] = [sizes.reduce(smaller), sizes.reduce(larger)]
   const { decimals = DEFAULT_DECIMALS } = entry
   const [isStated, step, largest] = [entry.decimals !== undefined, stepOf(decimals), largestOf(decimals)]
-  const advice = adviseScale(min, max)
+  const advice = adviseScale(min, max, entry.settings?.['factor'] !== undefined)
   const holds = `${decimalsText(decimals)} hold at most ${sizeText(largest - (largest % stepOf(0)))}`
   if (max * QUIET_ROOM > largest)
     return {

@@ -85,9 +85,14 @@ describe("the numbers of a network's own feed", () => {
   for (const [what, served, fields, sample] of unfit)
     it(`refuses a history that ${what}, and names what fits`, async () => {
       const [, advice] = /What fits is (".*?)(?:\. To accept|$)/.exec(await refusal(served(), fields)) ?? []
-      const fitted = await compile(served(), { ...fields, ...JSON.parse(`{${advice}}`) })
+      const fitted = await compile(served(), { ...fields, ...JSON.parse(`{${advice?.replace(' with ', ', ')}}`) })
       expect([fitted.sample, fitted.warning]).to.deep.equal([sample, undefined])
     })
+
+  it('counts the factor that an entry has in its advice', async () => {
+    const advice = await refusal(days('4.41', '4.69'), { settings: { factor: '1e-9' } })
+    expect(advice).to.include('1000000 times its present "settings.factor"')
+  })
 
   it('asks an address with dates for more than its last days', async () => {
     const history = days('99000000000', ...Array(200).fill('5'))

@@ -121,7 +121,7 @@ describe("the shapes of a feed's API", () => {
   const wei = { settings: { factor: '0.000000000000000001' } }
   const readable: [string, unknown, object, string][] = [
     ['a record under each date', { base: 'EUR', rates: { '2027-03-07': { v: 7 }, '2027-03-06': { v: 6 } } }, {}, '7'],
-    ['wei in quotes', rows('1', '1234567894999999999'), { ...wei, min: 0 }, '1.23456789'],
+    ['wei in quotes', rows('1000000000000000001', '1234567894999999999'), { ...wei, min: 0 }, '1.23456789'],
     ['wei as a number', '[{"date":"2027-03-07","v":98765432109876543210987}]', wei, '98765.43210988'],
     ['wei with an exponent', '[{"date":"2027-03-07","v":1.5e+21}]', { settings: { factor: 1e-18 } }, '1500'],
     ['18 whole digits', rows('123456789012345678'), { settings: { factor: '0.000000001' } }, '123456789.01234568'],

@@ -25,21 +25,28 @@ export const largestOf = (decimals: number): bigint => MAX_SCALED * stepOf(decim
 export const sizeText = (size: bigint): string => trimDecimal(unscaleDecimal(size, EXACT_DECIMALS))
 export const sizeOf = (value: bigint): bigint => (value < 0n ? -value : value)
 
-/** Names the `decimals`, or the `settings.factor`, that carry sizes from `min` to `max` with ample room. Both are above 0. */
-export function adviseScale(min: bigint, max: bigint): string {
+/**
+ * Names the `decimals`, or the `settings.factor`, that carry sizes from `min` to `max` with ample room. Both are above 0.
+ * @param hasFactor whether the sizes were multiplied by a factor already
+ */
+export function adviseScale(min: bigint, max: bigint, hasFactor = false): string {
+  const withFactor = (factor: string) =>
+    hasFactor ? `${factor} times its present "settings.factor"` : `"settings": { "factor": "${factor}" }`
   const hasRoom = (size: bigint, decimals: number) => size * AMPLE_ROOM <= largestOf(decimals)
   const isPrecise = (size: bigint, decimals: number) => size >= AMPLE_ROOM * stepOf(decimals)
   const choices = Array.from({ length: MAX_DECIMALS + 1 }, (_, n) => MAX_DECIMALS - n)
   const decimals = choices.find(one => hasRoom(max, one))
   if (decimals === undefined) {
     const power = [3, 6, 9].find(one => hasRoom(max / 10n ** BigInt(one), 0)) ?? 9
-    return `"decimals": 0 with "settings": { "factor": "${unscaleDecimal(1n, power)}" }`
+    return `"decimals": 0 with ${withFactor(unscaleDecimal(1n, power))}`
   }
   if (!isPrecise(min, decimals) && decimals === MAX_DECIMALS) {
     const factors = [3n, 6n, 9n, 12n].map(power => 10n ** power).filter(one => hasRoom(max * one, DEFAULT_DECIMALS))
     // Three more digits than are needed today let the value fall further.
-    const factor = factors.find(one => isPrecise((min * one) / 100n, DEFAULT_DECIMALS)) ?? factors.at(-1)
-    if (factor) return `"settings": { "factor": "${factor}" }`
+    const factor =
+      factors.find(one => isPrecise((min * one) / 100n, DEFAULT_DECIMALS)) ??
+      factors.find(one => isPrecise(min * one, DEFAULT_DECIMALS))
+    if (factor) return withFactor(`${factor}`)
   }
   return `"decimals": ${decimals}`
 }
@@ -58,9 +65,10 @@ export async function explainOutOfRange(
 ): Promise<string | undefined> {
   const { scaled } = computed.result.index
   if (scaled === null) return undefined
+  const hasFactor = Object.keys(feed.source.options).some(name => name.endsWith('.factor'))
   const has = `the feed's ${decimalsText(feed.decimals)}`
   const explain = (size: bigint, problem: string) =>
-    `${OUT_OF_RANGE}: ${problem}. Add a feed under another name, with ${adviseScale(size, size)}`
+    `${OUT_OF_RANGE}: ${problem}. Add a feed under another name, with ${adviseScale(size, size, hasFactor)}`
   const size = sizeOf(BigInt(scaled)) * stepOf(feed.decimals)
   if (size > largestOf(feed.decimals))
     return explain(size, `${trimDecimal(unscaleDecimal(BigInt(scaled), feed.decimals))} is too large for ${has}`)
