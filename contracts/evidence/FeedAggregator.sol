@@ -15,12 +15,13 @@ contract FeedAggregator is IFeedAggregator {
     using ShortStrings for *;
 
     struct Round {
-        // slot 0: 8 + 5 + 10 bytes; the end of the window is part of the round's ID
+        // slot 0: 8 + 5 + 10 + 1 bytes; the end of the window is part of the round's ID
         int64 value;
         uint40 from;
-        uint80 previousId; // the next lower ID that is recorded, or 0
+        uint80 previousId; // the next lower ID that is known, or 0
+        bool isRecorded; // false while it is only registered
         // slot 1
-        AepId aepId; // 0 if nothing was recorded
+        AepId aepId; // 0 if the round is unknown
     }
 
     bytes12 private constant DECIMALS_KEY = hex"2c22646563696d616c73223a"; // ,"decimals":
@@ -45,6 +46,7 @@ contract FeedAggregator is IFeedAggregator {
     uint80 private _newestId;
     /// @inheritdoc IFeedAggregator
     uint32 public roundCount;
+    uint32 private _knownCount;
     mapping(uint256 sequence => uint80 roundId) private _idOfSequence;
 
     /// @param specification the feed's specification, in the bytes whose hash is its ID: the decimals are read from them
@@ -66,23 +68,34 @@ contract FeedAggregator is IFeedAggregator {
         DESCRIPTION = description_.toShortString();
     }
 
+    /// @inheritdoc IFeedAggregator
+    function register(AepId aepId) external returns (uint80 roundId) {
+        (Anchor memory anchor, AnchorState state) = _anchorOf(aepId);
+        roundId = _idOf(anchor);
+        // It must be fit to answer as soon as it is final.
+        Flaw flaw = flawOf(anchor, state == AnchorState.Void ? state : AnchorState.Final);
+        if (flaw != Flaw.None) revert Rounds_Flawed(roundId, flaw);
+        if (_isKnown(roundId) && _stateOf(roundId) != AnchorState.Void) revert Rounds_AlreadyRecorded(roundId);
+        _store(roundId, aepId, anchor);
+        emit RoundRegistered(roundId, aepId);
+    }
+
     /// @inheritdoc IIndexRounds
     /// @dev INV-EV-16
     function record(AepId aepId) external returns (uint80 roundId) {
-        (FeedId found, Anchor memory anchor, AnchorState state) = registry.evidenceOf(aepId);
-        if (FeedId.unwrap(found) != FeedId.unwrap(feedId)) revert Rounds_OtherFeed(found);
+        (Anchor memory anchor, AnchorState state) = _anchorOf(aepId);
         roundId = _idOf(anchor);
         Flaw flaw = flawOf(anchor, state);
         if (flaw != Flaw.None) revert Rounds_Flawed(roundId, flaw);
-        if (_counts(roundId)) revert Rounds_AlreadyRecorded(roundId);
-
-        if (!_isRecorded(roundId)) _link(roundId);
         Round storage round = _rounds[roundId];
-        (round.value, round.from, round.aepId) = (anchor.value, anchor.from, aepId);
-        if (!_counts(_idOfSequence[anchor.sequence])) _idOfSequence[anchor.sequence] = roundId;
+        if (!_counts(roundId)) _store(roundId, aepId, anchor);
+        else if (round.isRecorded || AepId.unwrap(round.aepId) != AepId.unwrap(aepId))
+            revert Rounds_AlreadyRecorded(roundId);
+        round.isRecorded = true;
+        ++roundCount;
 
         emit RoundRecorded(roundId, aepId, anchor.value, anchor.from, anchor.to);
-        if (roundId != _newestId) return roundId;
+        if (roundId != _newestFinalId()) return roundId;
         emit NewRound(roundId, msg.sender, anchor.from);
         emit AnswerUpdated(anchor.value, roundId, anchor.to);
     }
@@ -119,14 +132,14 @@ contract FeedAggregator is IFeedAggregator {
 
     /// @inheritdoc IFeedAggregator
     function recentRounds(uint256 maxCount) external view returns (RecordedRound[] memory rounds) {
-        rounds = new RecordedRound[](maxCount < roundCount ? maxCount : roundCount);
+        rounds = new RecordedRound[](maxCount < _knownCount ? maxCount : _knownCount);
         uint256 count = 0;
         for (uint80 id = _newestId; id != 0 && count < rounds.length; id = _rounds[id].previousId) {
             if (!_counts(id)) continue;
             Round storage round = _rounds[id];
             rounds[count++] = RecordedRound(round.aepId, id, round.value, round.from, uint40(id >> SEQUENCE_BITS));
         }
-        // Rounds that were proved false leave empty places at the end.
+        // Rounds that are open or void leave empty places at the end.
         assembly ("memory-safe") {
             mstore(rounds, count)
         }
@@ -151,13 +164,12 @@ contract FeedAggregator is IFeedAggregator {
         (Anchor memory anchor, AnchorState state) = registry.latestOf(feedId);
         Flaw flaw = flawOf(anchor, state);
         (roundId, answer, startedAt) = (_idOf(anchor), anchor.value, anchor.from);
-        if (flaw != Flaw.None || roundId <= _newestId) {
-            if (_counts(_newestId)) {
-                roundId = _newestId;
-                (answer, startedAt) = (_rounds[roundId].value, _rounds[roundId].from);
-            } else if (flaw != Flaw.None) {
-                revert Rounds_Flawed(roundId, flaw);
-            }
+        uint80 knownId = _newestFinalId();
+        if (knownId != 0 && (flaw != Flaw.None || roundId <= knownId)) {
+            roundId = knownId;
+            (answer, startedAt) = (_rounds[roundId].value, _rounds[roundId].from);
+        } else if (flaw != Flaw.None) {
+            revert Rounds_Flawed(roundId, flaw);
         }
         (updatedAt, answeredInRound) = (roundId >> SEQUENCE_BITS, roundId);
         if (block.timestamp > updatedAt + maxAgeSeconds)
@@ -172,6 +184,13 @@ contract FeedAggregator is IFeedAggregator {
         return Flaw.None;
     }
 
+    function _store(uint80 roundId, AepId aepId, Anchor memory anchor) private {
+        if (!_isKnown(roundId)) _link(roundId);
+        Round storage round = _rounds[roundId];
+        (round.value, round.from, round.isRecorded, round.aepId) = (anchor.value, anchor.from, false, aepId);
+        if (!_counts(_idOfSequence[anchor.sequence])) _idOfSequence[anchor.sequence] = roundId;
+    }
+
     /// @dev Inserts a new ID into the list. The loop passes the rounds that are later than this one. Only a quorum can
     /// add to them, and a new period passes none.
     function _link(uint80 roundId) private {
@@ -180,7 +199,20 @@ contract FeedAggregator is IFeedAggregator {
         _rounds[roundId].previousId = earlierId;
         if (laterId == 0) _newestId = roundId;
         else _rounds[laterId].previousId = roundId;
-        ++roundCount;
+        ++_knownCount;
+    }
+
+    function _anchorOf(AepId aepId) private view returns (Anchor memory anchor, AnchorState state) {
+        FeedId found;
+        (found, anchor, state) = registry.evidenceOf(aepId);
+        if (FeedId.unwrap(found) != FeedId.unwrap(feedId)) revert Rounds_OtherFeed(found);
+    }
+
+    /// @dev Returns 0 if there is none, or if a later round was recorded and then proved false. The loop passes the
+    /// anchors since the last final one, which only a quorum can add to.
+    function _newestFinalId() private view returns (uint80 roundId) {
+        for (roundId = _newestId; roundId != 0 && !_counts(roundId); roundId = _rounds[roundId].previousId)
+            if (_rounds[roundId].isRecorded) return 0;
     }
 
     /// @param asked a round's ID, one less than the ID of the round after it, or an anchor's sequence
@@ -197,9 +229,9 @@ contract FeedAggregator is IFeedAggregator {
             return (latestId, anchor.value, anchor.from, anchor.to, latestId);
         }
 
-        if (_isRecorded(asked + 1)) roundId = _rounds[asked + 1].previousId;
+        if (_isKnown(asked + 1)) roundId = _rounds[asked + 1].previousId;
         else roundId = asked + 1 == latestId && latestId > _newestId ? _newestId : 0;
-        // The loop passes only rounds that were final, and were then proved false.
+        // The loop passes only rounds that are open or void.
         while (roundId != 0 && !_counts(roundId)) roundId = _rounds[roundId].previousId;
         if (roundId == 0) revert Rounds_UnknownRound(asked);
         return _recorded(roundId);
@@ -210,13 +242,19 @@ contract FeedAggregator is IFeedAggregator {
         return (roundId, round.value, round.from, roundId >> SEQUENCE_BITS, roundId);
     }
 
-    function _isRecorded(uint256 roundId) private view returns (bool) {
+    function _isKnown(uint256 roundId) private view returns (bool) {
         return AepId.unwrap(_rounds[roundId].aepId) != 0;
     }
 
-    /// @dev INV-EV-16: a recorded round was final, but may have been proved false since.
+    function _stateOf(uint256 roundId) private view returns (AnchorState) {
+        return registry.stateOf(_rounds[roundId].aepId);
+    }
+
+    /// @dev INV-EV-16: a registered round may still be open, and a recorded one may have been proved false since.
     function _counts(uint256 roundId) private view returns (bool) {
-        return _isRecorded(roundId) && registry.stateOf(_rounds[roundId].aepId) != AnchorState.Void;
+        if (!_isKnown(roundId)) return false;
+        AnchorState state = _stateOf(roundId);
+        return state == AnchorState.Final || state == AnchorState.Upheld;
     }
 
     function _idOf(Anchor memory anchor) private pure returns (uint80) {

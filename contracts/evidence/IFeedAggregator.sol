@@ -16,21 +16,29 @@ struct RecordedRound {
 }
 
 /// @title Final evidence of one feed, as Chainlink's AggregatorV2V3Interface
-/// @notice It records and answers as `IIndexRounds` does, with two differences.
+/// @notice It records and answers as `IIndexRounds` does, with three differences.
 ///
 /// Round IDs rise with time, also when a period is anchored late. An ID is the end of the anchor's window, shifted left
 /// by 32 bits, plus the anchor's sequence. So IDs are not consecutive. `getRoundData(id - 1)` returns the recorded round
 /// before the round `id`, with its own ID. `getRoundData` also takes the sequence of an anchor in place of its ID.
+///
+/// An anchor can be registered while it is still open. It then answers from the second in which it is final, even if a
+/// newer anchor hides it in the registry and nobody has recorded it yet.
 ///
 /// It also has the older functions, such as `latestAnswer`. Each of them reverts when `latestRoundData` or
 /// `getRoundData` would, so none returns a stale value or a placeholder of 0.
 /// @dev Anyone can deploy one, so check its `feedId` and limits before you read it. If the newest recorded round is
 /// proved false, reading reverts until a later one is final.
 interface IFeedAggregator is IIndexRounds, AggregatorV2V3Interface {
+    event RoundRegistered(uint80 indexed roundId, AepId indexed aepId);
+
+    /// @notice Makes an anchor of the feed known before it is final. Anyone can call. It is served only once it is final.
+    function register(AepId aepId) external returns (uint80 roundId);
+
     /// @notice Returns how many rounds were recorded, with those that were proved false since.
     function roundCount() external view returns (uint32);
 
-    /// @notice Returns the newest recorded rounds that still count, newest first. A reader then needs no events.
+    /// @notice Returns the newest final rounds that it knows, newest first. A reader then needs no events.
     /// @param maxCount the most rounds to return
     function recentRounds(uint256 maxCount) external view returns (RecordedRound[] memory rounds);
 }

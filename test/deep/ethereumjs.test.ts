@@ -82,7 +82,7 @@ describe('the oracle of examples/oracle on EthereumJS', function () {
     await node.start()
     await waitFor('the first anchor', async () => (await show()).waiting ?? undefined)
 
-    // The registry's latest anchor is then not final, so the answer depends on the keeper's record.
+    // The registry's latest anchor is then not final, so the answer depends on the keeper.
     api.publish(startsAt + DAY, '1507.9')
     chain.skip(DAY)
     await waitFor('the second anchor', async () => (await show()).waiting?.value === '1507.90000000' || undefined)

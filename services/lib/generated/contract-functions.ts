@@ -28,7 +28,7 @@ export interface ContractFunctions {
   EvidenceHearings: 'advance' | 'execute' | 'explain' | 'extendDispute' | 'open' | 'openUndisputed' | 'overrule' | 'overruleAll' | 'rule' | 'setAuthority' | 'voidDisputed'
   EvidenceRegistry: 'anchor' | 'announceConfiguration' | 'capFeed' | 'discredit' | 'dispute' | 'disputeBriefly' | 'extendDispute' | 'extendPause' | 'holdCommittee' | 'holdDispute' | 'liftHold' | 'markFalse' | 'pause' | 'rule' | 'setAuthority' | 'setClosed' | 'voidAndHold' | 'voidDisputed' | 'voidMisstated'
   Facilities: 'collect' | 'deposit' | 'endSales' | 'extendPause' | 'nameNext' | 'open' | 'pause' | 'registerPool' | 'roll' | 'setAuthority' | 'setOrder'
-  FeedAggregator: 'record'
+  FeedAggregator: 'record' | 'register'
   FeedFees: 'fund' | 'giveNotice' | 'open' | 'openForCover' | 'pay' | 'payForCover' | 'takeBack' | 'withdraw'
   FiatOrders: 'answer' | 'collect' | 'deposit' | 'forward' | 'giveBack' | 'markSent' | 'multicall' | 'open' | 'openBatch' | 'releaseBond' | 'repay' | 'reportPaid' | 'takeBond' | 'withdraw'
   GrievanceDesk: 'admit' | 'endWaiver' | 'setAuthority' | 'setTerms'

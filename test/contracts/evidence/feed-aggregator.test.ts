@@ -73,6 +73,26 @@ describe('FeedAggregator (INV-EV-16)', () => {
       await expect(feed.getAnswer(unknown)).to.be.revertedWithCustomError(feed, 'Rounds_UnknownRound')
   })
 
+  it('answers with a registered anchor from the second in which it is final, and never before or if it is void', async () => {
+    const w = await loadFixture(world)
+    const feed = await w.open()
+    await feed.record(w.third.aepRoot)
+    const [open, voided, weak] = [w.day(3, 7n), w.day(4, 8n), w.day(4, 9n, { eql: 2 })]
+    for (const report of [open, voided, weak]) await anchor(w, report)
+    for (const { aepRoot } of [open, voided]) await feed.register(aepRoot)
+    await expect(feed.register(open.aepRoot)).to.be.revertedWithCustomError(feed, 'Rounds_AlreadyRecorded')
+    const { disputer, adjudicator } = await roles()
+    await w.registry.connect(disputer).dispute(voided.aepRoot, ethers.ZeroHash)
+    expect([await feed.latestAnswer(), (await feed.recentRounds(9)).length]).to.deep.equal([-376n, 1])
+    await expect(feed.getRoundData(idOf(open))).to.be.revertedWithCustomError(feed, 'Rounds_UnknownRound')
+    await w.registry.connect(adjudicator).rule(voided.aepRoot, false, ethers.ZeroHash)
+    for (const { aepRoot } of [voided, weak])
+      await expect(feed.register(aepRoot)).to.be.revertedWithCustomError(feed, 'Rounds_Flawed')
+    await time.increase(CHALLENGE)
+    expect([await feed.latestRoundData(), await feed.roundCount()]).to.deep.equal([roundOf(open), 1n])
+    await expect(feed.record(open.aepRoot)).to.emit(feed, 'AnswerUpdated').withArgs(7, idOf(open), open.to)
+  })
+
   it('describes itself, with the decimals of its specification', async () => {
     const { open, registry, third } = await loadFixture(world)
     const feed = await open()

@@ -44,7 +44,7 @@ async function readFeedDocument(
   const earlier = recorded.filter(({ roundId }) => roundId !== feed.latest?.roundId)
   return {
     document: { ...feed, tolerance, recordedRounds: recordedCount, earlier: earlier.slice(0, maxRounds) },
-    earlierCount: recordedCount - (recorded.length - earlier.length),
+    earlierCount: Math.max(earlier.length, recordedCount - (recorded.length - earlier.length)),
   }
 }
 

@@ -1,4 +1,5 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
 import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
@@ -68,15 +69,21 @@ export function createRoundsWork(deps: {
       anchors.flatMap(({ aep_id: aepId }) => [
         { address: registry, abi: evidenceRegistryAbi, functionName: 'anchorOf', args: [aepId] },
         { address: rounds, abi: indexRoundsAbi, functionName: 'record', args: [aepId] },
+        { address: rounds, abi: feedAggregatorAbi, functionName: 'register', args: [aepId] },
       ]),
     )
     return anchors.filter(({ aep_id: aepId }, n) => {
-      const [found, recorded] = answers.slice(2 * n, 2 * n + 2)
+      const [found, recorded, registered] = answers.slice(3 * n, 3 * n + 3)
       const [anchor, state] = found?.ok ? (found.result as [{ finalAt: number }, number]) : [] // as `anchorOf` answers
       if (anchor && state === OPEN_STATE) dueAt = Math.min(dueAt, anchor.finalAt)
       if (recorded?.ok) {
         const data = encodeFunctionData({ abi: indexRoundsAbi, functionName: 'record', args: [aepId] })
         return submit({ key: `record:${rounds}:${aepId}`, to: rounds, data })
+      }
+      // A FeedAggregator then answers as soon as the anchor is final, without waiting for a keeper. An IndexRounds reverts.
+      if (registered?.ok) {
+        const data = encodeFunctionData({ abi: feedAggregatorAbi, functionName: 'register', args: [aepId] })
+        return submit({ key: `register:${rounds}:${aepId}`, to: rounds, data })
       }
       const isRefused = recorded?.refusal === 'Rounds_AlreadyRecorded' || recorded?.refusal === 'Rounds_Flawed'
       if (isRefused && FINAL_STATES.includes(state))

@@ -76,6 +76,17 @@ describe('a keeper of feeds', () => {
     await keeper.noAlarm(ALARM)
   })
 
+  it('registers open anchors, so that they answer when they are final even if the keeper is down then', async () => {
+    const { feed, measure, config } = await loadFixture(world)
+    await measure(0)
+    await keeper.start({ ...config, indexRounds: [feed.target] })
+    await eventually('the registration', async () => (await feed.queryFilter(feed.getEvent('RoundRegistered')))[0])
+    await keeper.stop()
+    await measure(1)
+    await time.increase(DAY + HOUR)
+    expect(await feed.getFunction('latestAnswer')()).to.equal(100n)
+  })
+
   it('names a hold on the committee', async () => {
     const { w, feed, measure, config } = await loadFixture(world)
     await measure(0)
