@@ -110,23 +110,29 @@ describe('a provider that is added by the manual alone', () => {
     store.close()
   })
 
-  it('pays everyone once', async () => {
-    const { store, template, connection } = await open()
-    const list = Buffer.from(`id,phone,amount\nA,${AMINA},4500\nB,${BARAKA},1200.50\nC,${NOBODY},900`)
-    const read = (await load('people/lists/people')).readPeople(list, template)
-    const { importPeople } = await load('transfers/import')
-    const { markApproved } = await load('transfers/approval')
-    const { syncPayments } = await load('transfers/sync')
-    const now = new Date().toISOString()
-    store.atomically(() =>
-      importPeople(store, { ...read, template, purpose: 'Drought', file: 'f.csv', by: 'officer', at: now }),
-    )
-    markApproved(store, 1, 'manager', now)
-    for (let n = 0; n < 4; n++) await syncPayments(store, { connection })
-    expect((await syncPayments(store, { connection })).imports[0].states).to.deep.equal({ paid: 2, refused: 1 })
-    expect([...acme.shillings.values()]).to.deep.equal([5300, 1220.5])
-    store.close()
-  })
+  const ownNames = { reference: 'ClientRef', status: 'State', amount: 'Value' }
+  for (const [title, results] of [
+    ['', {}],
+    [", also if the template has the provider's own names for its results", ownNames],
+  ] as const)
+    it(`pays everyone once${title}`, async () => {
+      const { store, template: shipped, connection } = await open()
+      const template = { ...shipped, results: { ...shipped.results, ...results } }
+      const list = Buffer.from(`id,phone,amount\nA,${AMINA},4500\nB,${BARAKA},1200.50\nC,${NOBODY},900`)
+      const read = (await load('people/lists/people')).readPeople(list, template)
+      const { importPeople } = await load('transfers/import')
+      const { markApproved } = await load('transfers/approval')
+      const { syncPayments } = await load('transfers/sync')
+      const now = new Date().toISOString()
+      store.atomically(() =>
+        importPeople(store, { ...read, template, purpose: 'Drought', file: 'f.csv', by: 'officer', at: now }),
+      )
+      markApproved(store, 1, 'manager', now)
+      for (let n = 0; n < 4; n++) await syncPayments(store, { connection })
+      expect((await syncPayments(store, { connection })).imports[0].states).to.deep.equal({ paid: 2, refused: 1 })
+      expect([...acme.shillings.values()]).to.deep.equal([5300, 1220.5])
+      store.close()
+    })
 })
 
 describe('the core of payments', () => {

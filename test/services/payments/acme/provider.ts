@@ -50,7 +50,7 @@ export const acme: Provider<Settings> = {
           amount: cell('amount'),
           currency: cell('currency'),
         })
-      return rows ? null : 'this file is not for Acme'
+      return rows ? null : 'this file has no column "paymentID", so it is not for Acme'
     },
     async *answers(known, taken) {
       for (const bytes of taken()) {

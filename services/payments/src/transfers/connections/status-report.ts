@@ -16,6 +16,19 @@ export interface Outcome {
   end: 'paid' | 'refused' | 'open'
 }
 
+/** The columns of a status report, in their order, by their field in a template's `results`. */
+export const REPORT_COLUMNS = {
+  reference: 'paymentID',
+  amount: 'amount',
+  status: 'status',
+  reason: 'reason',
+  receipt: 'receipt',
+  date: 'date',
+} as const
+const HEADER = [...Object.values(REPORT_COLUMNS), 'asked']
+
+export const isStatusReport = (text: string): boolean => text.startsWith(HEADER.join())
+
 const MINUTE = 60_000
 /** A second answer after this time confirms the first. */
 export const CONFIRMED_AFTER_MS = 15 * MINUTE
@@ -52,7 +65,7 @@ export function statusReport(
   const created = new Map(outcomes.flatMap(({ id, created }) => (created ? [[id, created]] : [])))
   const more = (cell: string) => (created.size > 0 ? [cell] : [])
   const text = csvLines([
-    ['paymentID', 'amount', 'status', 'reason', 'receipt', 'date', 'asked', ...more('created')],
+    [...HEADER, ...more('created')],
     ...rows.map(row => [...row, asked, ...more(created.get(row[0] ?? '') ?? '')]),
   ])
   const name = isDone ? `${file}-done.csv` : `${file}-${Math.floor(now / MINUTE)}-${version}.csv`

@@ -4,6 +4,7 @@ import { isBank } from '../../formats/template.ts'
 import { sourceOf } from '../../store/heard.ts'
 import { importOf } from '../../store/ledger.ts'
 import { templateProvider } from '../connections/provider-kind.ts'
+import { isStatusReport, REPORT_COLUMNS } from '../connections/status-report.ts'
 import { amountReader } from './amounts.ts'
 import type { Applied } from './applied.ts'
 import { usualColumn } from './choice.ts'
@@ -29,6 +30,16 @@ export function applyResults(
   return { unmatched, unanswered, contradictions, problems }
 }
 
+const listNeeded = ({
+  reference,
+  status,
+  amount,
+}: {
+  reference: string
+  status: string
+  amount?: string | undefined
+}) => (amount === undefined ? [reference, status] : [reference, status, amount])
+
 /** The same, with all that was found. @param options.text the decoded file, if the caller has it */
 export function takeResults(
   store: Store,
@@ -40,8 +51,11 @@ export function takeResults(
   if (isBank(layout))
     throw new Refusal('not-a-bank-file', `import ${number} was paid by a bank: give its answers, which are XML files`)
   const { text = replyText(bytes), reasonOf = reason => reason } = options
-  const { results, currency } = layout
-  const needed = [results.reference, results.status, ...(results.amount === undefined ? [] : [results.amount])]
+  const { currency } = layout
+  // A provider's code writes these reports with our names, whatever its template calls the provider's own columns.
+  const isOurs = isStatusReport(text) && !findHeader(text, listNeeded(layout.results))
+  const results = isOurs ? { ...layout.results, ...REPORT_COLUMNS } : layout.results
+  const needed = listNeeded(results)
   const dialect = findHeader(text, needed)
   if (!dialect)
     throw new Refusal('no-column', `the results need the columns ${needed.map(name => `"${name}"`).join(', ')}`)
