@@ -18,7 +18,7 @@ import { runSteps, splitShards, sumSeconds } from './check/schedule.ts'
 import { BUILD, listSteps, omitCiTests, type Step, usesMocha } from './check/steps.ts'
 import { CI_SECONDS, root } from './check/tiers.ts'
 import './compat.mjs'
-import { listTree, readChildSeconds, readIdleSeconds, unlessGone } from './processor-time.ts'
+import { killAll, listTree, readChildSeconds, readIdleSeconds } from './processor-time.ts'
 
 const logs = path.join(root, '.nexus', 'check')
 const COMMANDS = { quick: 'npm test', more: 'npm run test:more', deep: 'npm run test:deep' }
@@ -127,11 +127,10 @@ let isStopped = false
 
 function stopRun(): void {
   isStopped = true
-  for (const { pid } of running)
-    for (const one of pid ? listTree(pid) : []) unlessGone(() => process.kill(one, 'SIGKILL'))
+  for (const { pid } of running) if (pid) killAll(listTree(pid))
 }
 
-const nameRun = ({ name, part }: Step) => (part ? `${name} (${part})` : name)
+const nameRun = ({ name, part }: Step) => (part ? `${name}, ${part}` : name)
 
 /** @returns undefined if another step's failure has ended it */
 async function runStep(step: Step): Promise<{ result: Result; output: string } | undefined> {
@@ -171,16 +170,19 @@ async function runStep(step: Step): Promise<{ result: Result; output: string } |
     processorSeconds = Math.round(readChildSeconds() ?? 0) - countedSeconds
     countedSeconds += processorSeconds
   })
-  const status = await new Promise<number>(resolve => child.on('close', code => resolve(code ?? 1)))
+  const exitStatus = await new Promise<number>(resolve => child.on('close', code => resolve(code ?? 1)))
   await new Promise(resolve => file.end(resolve))
   if (isStopped) return undefined
   const output = readFileSync(log, 'utf8')
+  const isCutShort = exitStatus === 0 && step.tests !== undefined && !/^\s*\d+ passing/m.test(output)
+  const status = isCutShort ? 1 : exitStatus
   const counts = countTests(step, output, status)
   const seconds = Math.round((Date.now() - began) / 1000)
   const time = `${seconds} s${processorSeconds > 0 ? `, ${processorSeconds} s of processor time` : ''}`
   console.log(`${status === 0 ? '✔' : '✘'} ${nameRun(step)}: ${describeCounts(counts)} (${time})`)
   for (const reason of new Set(output.match(/^\s*skipped: .*$/gm))) console.log(`  ${reason.trim()}`)
   if (child.signalCode) console.log(`  Its process was ended by ${child.signalCode}.`)
+  if (isCutShort) console.log('  Its process exited before the tests had ended. Look for a call of process.exit.')
   if (status !== 0) console.log(describeFailure(output, path.relative(root, log), getRepeatCommand(step)))
   else if (values.record && counts.skipped > 0) console.log('  Its costs are not recorded, because it skipped tests.')
   else if (values.record) costs.push(...listCosts(step, output, processorSeconds, !step.part && !values.changed))

@@ -21,6 +21,11 @@ export function listTree(pid: number): number[] {
   return [pid, ...children.flatMap(child => listTree(Number(child)))]
 }
 
+/** Ends these processes at once. */
+export function killAll(pids: readonly number[]): void {
+  for (const pid of pids) unlessGone(() => process.kill(pid, 'SIGKILL'))
+}
+
 /** How long the threads of a process have run, or waited for a processor. Zero where there is no /proc. */
 export function readRunnableSeconds(pid: number): number {
   const times = listThreads(pid).flatMap(thread => readProc(`${thread}/schedstat`).split(' ').slice(0, 2))

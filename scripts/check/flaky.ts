@@ -1,4 +1,5 @@
 /** Which failures say nothing about the code, so that `--bail` runs their file once more. */
+import { nameTest } from './costs.ts'
 import type { Step } from './steps.ts'
 
 /** A run with more flaky files fails. */
@@ -53,7 +54,7 @@ export function planRerun(step: Step, output: string): Rerun | undefined {
   return {
     file,
     cause,
-    again: { ...step, part: `${file} again`, tests: [file] },
-    rest: rest.length > 0 ? { ...step, part: `after ${file}`, tests: rest } : undefined,
+    again: { ...step, part: `${nameTest(file)} again`, tests: [file] },
+    rest: rest.length > 0 ? { ...step, part: `the files after ${nameTest(file)}`, tests: rest } : undefined,
   }
 }

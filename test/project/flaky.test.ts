@@ -5,6 +5,10 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 import { findFlakyCause } from '../../scripts/check/flaky.ts'
+import { eventually } from '../support/process.ts'
+
+const isRunning = (pid: string) =>
+  /^[^Z]/.test(spawnSync('ps', ['-o', 'stat=', '-p', pid], { encoding: 'utf8' }).stdout)
 
 const TIME_OUT = "throw Object.assign(new Error('waited for the keeper'), { code: 'timed-out' })"
 const PORT_IN_USE = "throw new Error('listen EADDRINUSE: address already in use 127.0.0.1:7400')"
@@ -13,6 +17,7 @@ const ASSERTION = "assert.fail('the keeper said EADDRINUSE, and timed-out')"
 /** A file that notes each run with its seed, and fails in its first runs. */
 const writeTest = (name: string, failure = '', failedRuns = 1, place = 'it') => `
 import assert from 'node:assert'
+import { spawn } from 'node:child_process'
 import { appendFileSync, readFileSync } from 'node:fs'
 describe('${name}', () => {
   ${place}('runs', () => {
@@ -64,8 +69,17 @@ describe('a failure with --bail (long)', () => {
     expect([status, runs], output).to.deep.equal([1, 'A7'])
   })
 
-  it('fails the run if it comes again', () => {
-    const { status, output, runs } = run({ a: writeTest('A', TIME_OUT, 2) })
+  it('is also an exit in the middle of the tests, whatever its status', () => {
+    const { status, output } = run({ a: writeTest('A', 'process.exit(0)') })
+    expect(status).to.equal(1)
+    expect(output).to.include('✘ test: kit').and.include('exited before the tests had ended')
+  })
+
+  it('fails the run if it comes again, and leaves no process behind', async () => {
+    const leak = "appendFileSync('pids', spawn('sleep', ['600'], { stdio: 'ignore' }).pid + ' ')"
+    const { status, output, runs } = run({ a: writeTest('A', `${leak}; ${TIME_OUT}`, 2) })
+    for (const pid of readFileSync(at('pids'), 'utf8').trim().split(' '))
+      await eventually(`process ${pid} to end`, async () => !isRunning(pid) || undefined)
     expect([status, runs], output).to.deep.equal([1, 'A7 A7'])
     expect(output).not.to.include('flaky: ')
   })
