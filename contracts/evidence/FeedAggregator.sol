@@ -25,7 +25,8 @@ contract FeedAggregator is IFeedAggregator {
     }
 
     bytes12 private constant DECIMALS_KEY = hex"2c22646563696d616c73223a"; // ,"decimals":
-    uint8 private constant SEQUENCE_BITS = 32;
+    /// @dev Below the end of its window, an ID has 32 bits of sequence and a zero. So `id - 1` is never the ID of a round.
+    uint8 private constant TIME_SHIFT = 33;
 
     /// @inheritdoc IIndexRounds
     IEvidenceRegistry public immutable registry;
@@ -96,6 +97,8 @@ contract FeedAggregator is IFeedAggregator {
 
         emit RoundRecorded(roundId, aepId, anchor.value, anchor.from, anchor.to);
         if (roundId != _newestFinalId()) return roundId;
+        (Anchor memory latest, AnchorState latestState) = registry.latestOf(feedId);
+        if (_idOf(latest) > roundId && flawOf(latest, latestState) == Flaw.None) return roundId;
         emit NewRound(roundId, msg.sender, anchor.from);
         emit AnswerUpdated(anchor.value, roundId, anchor.to);
     }
@@ -137,7 +140,7 @@ contract FeedAggregator is IFeedAggregator {
         for (uint80 id = _newestId; id != 0 && count < rounds.length; id = _rounds[id].previousId) {
             if (!_counts(id)) continue;
             Round storage round = _rounds[id];
-            rounds[count++] = RecordedRound(round.aepId, id, round.value, round.from, uint40(id >> SEQUENCE_BITS));
+            rounds[count++] = RecordedRound(round.aepId, id, round.value, round.from, uint40(id >> TIME_SHIFT));
         }
         // Rounds that are open or void leave empty places at the end.
         assembly ("memory-safe") {
@@ -171,7 +174,7 @@ contract FeedAggregator is IFeedAggregator {
         } else if (flaw != Flaw.None) {
             revert Rounds_Flawed(roundId, flaw);
         }
-        (updatedAt, answeredInRound) = (roundId >> SEQUENCE_BITS, roundId);
+        (updatedAt, answeredInRound) = (roundId >> TIME_SHIFT, roundId);
         if (block.timestamp > updatedAt + maxAgeSeconds)
             revert Rounds_Stale(updatedAt, block.timestamp - maxAgeSeconds);
     }
@@ -218,7 +221,7 @@ contract FeedAggregator is IFeedAggregator {
     /// @param asked a round's ID, one less than the ID of the round after it, or an anchor's sequence
     function _find(uint256 asked) private view returns (uint80, int256, uint256, uint256, uint80) {
         if (asked >= type(uint80).max) revert Rounds_UnknownRound(asked);
-        uint80 roundId = asked >> SEQUENCE_BITS == 0 ? _idOfSequence[asked] : uint80(asked);
+        uint80 roundId = asked >> TIME_SHIFT == 0 ? _idOfSequence[asked] : uint80(asked);
         if (_counts(roundId)) return _recorded(roundId);
 
         (Anchor memory anchor, AnchorState state) = registry.latestOf(feedId);
@@ -231,15 +234,16 @@ contract FeedAggregator is IFeedAggregator {
 
         if (_isKnown(asked + 1)) roundId = _rounds[asked + 1].previousId;
         else roundId = asked + 1 == latestId && latestId > _newestId ? _newestId : 0;
-        // The loop passes only rounds that are open or void.
-        while (roundId != 0 && !_counts(roundId)) roundId = _rounds[roundId].previousId;
+        // The loop passes only rounds that are open or void, and earlier values for the same end of a window.
+        while (roundId != 0 && (roundId >> TIME_SHIFT == (asked + 1) >> TIME_SHIFT || !_counts(roundId)))
+            roundId = _rounds[roundId].previousId;
         if (roundId == 0) revert Rounds_UnknownRound(asked);
         return _recorded(roundId);
     }
 
     function _recorded(uint80 roundId) private view returns (uint80, int256, uint256, uint256, uint80) {
         Round storage round = _rounds[roundId];
-        return (roundId, round.value, round.from, roundId >> SEQUENCE_BITS, roundId);
+        return (roundId, round.value, round.from, roundId >> TIME_SHIFT, roundId);
     }
 
     function _isKnown(uint256 roundId) private view returns (bool) {
@@ -258,7 +262,7 @@ contract FeedAggregator is IFeedAggregator {
     }
 
     function _idOf(Anchor memory anchor) private pure returns (uint80) {
-        return (uint80(anchor.to) << SEQUENCE_BITS) | anchor.sequence;
+        return (uint80(anchor.to) << TIME_SHIFT) | (uint80(anchor.sequence) << 1);
     }
 
     /// @dev The first `,"decimals":` is the key itself: keys are sorted, only the text of `datasetVersion` comes before, and a quote

@@ -19,8 +19,8 @@ struct RecordedRound {
 /// @notice It records and answers as `IIndexRounds` does, with three differences.
 ///
 /// Round IDs rise with time, also when a period is anchored late. An ID is the end of the anchor's window, shifted left
-/// by 32 bits, plus the anchor's sequence. So IDs are not consecutive. `getRoundData(id - 1)` returns the recorded round
-/// before the round `id`, with its own ID. `getRoundData` also takes the sequence of an anchor in place of its ID.
+/// by 33 bits, plus twice the anchor's sequence. So IDs are even, and not consecutive. `getRoundData(id - 1)` returns the
+/// newest round of an earlier window, with its own ID. `getRoundData` also takes the sequence of an anchor in place of its ID.
 ///
 /// An anchor can be registered while it is still open. It then answers from the second in which it is final, even if a
 /// newer anchor hides it in the registry and nobody has recorded it yet.
@@ -28,7 +28,8 @@ struct RecordedRound {
 /// It also has the older functions, such as `latestAnswer`. Each of them reverts when `latestRoundData` or
 /// `getRoundData` would, so none returns a stale value or a placeholder of 0.
 /// @dev Anyone can deploy one, so check its `feedId` and limits before you read it. If the newest recorded round is
-/// proved false, reading reverts until a later one is final.
+/// proved false, reading reverts until a later one is final. If a round that was not yet recorded is proved false, or is
+/// hidden by a newer anchor before it was registered, the round before it answers again while it is young enough.
 interface IFeedAggregator is IIndexRounds, AggregatorV2V3Interface {
     event RoundRegistered(uint80 indexed roundId, AepId indexed aepId);
 

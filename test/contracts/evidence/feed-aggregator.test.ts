@@ -5,7 +5,7 @@ const { time, loadFixture } = networkHelpers
 const MAX_AGE = 30 * DAY
 const WORDS = ethers.toUtf8Bytes('{"datasetVersion":"1","decimals":1,"model":"price"}')
 
-const idOf = ({ to, sequence }: Report) => BigInt(to) * 2n ** 32n + BigInt(sequence)
+const idOf = ({ to, sequence }: Report) => BigInt(to) * 2n ** 33n + 2n * BigInt(sequence)
 const roundOf = (report: Report) => [idOf(report), report.value, BigInt(report.from), BigInt(report.to), idOf(report)]
 
 /** Days 0, 2 and 1 are final, and were anchored in that order. */
@@ -58,7 +58,7 @@ describe('FeedAggregator (INV-EV-16)', () => {
     const { open, second, third } = await loadFixture(world)
     const feed = await open()
     const reader = await ethers.deployContract('PriceReader', [feed])
-    await expect(feed.record(second.aepRoot)).to.emit(feed, 'AnswerUpdated').withArgs(110, idOf(second), second.to)
+    await expect(feed.record(second.aepRoot), 'it is not the answer').to.not.emit(feed, 'AnswerUpdated')
     // The registry's latest needs no recording.
     expect([await reader.price(), await reader.change()]).to.deep.equal([-376n, -486n])
     expect([await feed.latestRound(), await feed.latestTimestamp()]).to.deep.equal([idOf(third), BigInt(third.to)])
@@ -91,6 +91,24 @@ describe('FeedAggregator (INV-EV-16)', () => {
     await time.increase(CHALLENGE)
     expect([await feed.latestRoundData(), await feed.roundCount()]).to.deep.equal([roundOf(open), 1n])
     await expect(feed.record(open.aepRoot)).to.emit(feed, 'AnswerUpdated').withArgs(7, idOf(open), open.to)
+  })
+
+  it("never gives another period's value for the ID of a revised round, and walks back past a revision", async () => {
+    const w = await loadFixture(world)
+    const feed = await w.open()
+    await feed.record(w.third.aepRoot)
+    const [original, revision] = [w.day(3, 7n), w.day(3, 8n)]
+    expect(revision.sequence).to.equal(original.sequence + 1)
+    await anchor(w, original)
+    await time.increase(CHALLENGE)
+    expect(await feed.latestRound()).to.equal(idOf(original))
+    await anchor(w, revision)
+    await feed.register(revision.aepRoot)
+    await expect(feed.getAnswer(idOf(original))).to.be.revertedWithCustomError(feed, 'Rounds_UnknownRound')
+    await feed.record(original.aepRoot)
+    await time.increase(CHALLENGE)
+    expect([await feed.getAnswer(idOf(original)), await feed.latestAnswer()]).to.deep.equal([7n, 8n])
+    expect(await feed.getRoundData(idOf(revision) - 1n)).to.deep.equal(roundOf(w.third))
   })
 
   it('describes itself, with the decimals of its specification', async () => {

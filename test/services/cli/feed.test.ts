@@ -27,7 +27,7 @@ const DAY = 86_400
 const first = { from: '2012-03-01T00:00:00Z', to: '2012-03-07T00:00:00Z' }
 const second = { from: '2012-03-07T00:00:00Z', to: '2012-03-13T00:00:00Z' }
 const roundIdOf = ({ to }: typeof first, sequence: number) =>
-  `${BigInt(Date.parse(to) / 1_000) * 2n ** 32n + BigInt(sequence)}`
+  `${BigInt(Date.parse(to) / 1_000) * 2n ** 33n + 2n * BigInt(sequence)}`
 
 describe('nexus feed', () => {
   let world: World

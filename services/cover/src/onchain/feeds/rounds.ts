@@ -67,7 +67,7 @@ async function readAggregator(
     client.readContract({ ...contract, functionName: 'recentRounds', args }),
     client.readContract({ ...contract, functionName: 'roundCount' }),
   ])
-  const idOf: FeedRounds['idOf'] = ({ to, sequence }) => (BigInt(to) << 32n) | BigInt(sequence)
+  const idOf: FeedRounds['idOf'] = ({ to, sequence }) => (BigInt(to) << 33n) | (BigInt(sequence) << 1n)
   async function findPack({ roundId, to }: Pick<RawRound, 'roundId' | 'to'>) {
     const find = async (fromBlock: bigint, toBlock?: bigint) =>
       (await readAnchors(network, feedId, fromBlock, toBlock)).findLast(anchor => idOf(anchor) === roundId)?.aepId
