@@ -15,6 +15,8 @@ export const conversionFields = {
   missing: z.array(z.number()).max(16).default([]),
   /** The device counts up for ever, or `daily`, from midnight on: a reading is what came since the one before. */
   isTotal: z.union([z.boolean(), z.literal('daily')]).default(false),
+  /** The number at which a counter starts again, before `scale`: 65536 for one of 16 bits. */
+  rollsOverAt: z.number().positive().max(1e14).optional(),
 }
 export type IsTotal = boolean | 'daily'
 const conversionSchema = z.object(conversionFields)

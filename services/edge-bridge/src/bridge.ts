@@ -1,5 +1,6 @@
 import { createPrivateKey, type KeyObject } from 'node:crypto'
 import path from 'node:path'
+import { signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
 import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { inputError } from '@nexus/kit/errors'
@@ -18,7 +19,11 @@ import { httpTransport } from '@nexus/runtime/transport'
 import { createAccess } from './access.ts'
 import { findAccessWarning } from './access-warning.ts'
 import { createWatch } from './alerts/watch.ts'
+import { listDropped } from './clock/dropped.ts'
+import { createPosted } from './clock/posted.ts'
 import type { BridgeConfig } from './config.ts'
+import { openAmendments } from './counters/amendments.ts'
+import { listSources } from './counters/source.ts'
 import { importFolder } from './files/import.ts'
 import { openHeld } from './held.ts'
 import { MAX_MESSAGE_BYTES } from './intake/message.ts'
@@ -26,7 +31,9 @@ import { downlinkOf } from './lorawan/downlink.ts'
 import { openFrames } from './lorawan/frames.ts'
 import { reportDevice, takeUplink } from './lorawan/take.ts'
 import { isUplink } from './lorawan/uplink.ts'
-import { createPoll } from './modbus/poll.ts'
+import type { ModbusRegister } from './modbus/config.ts'
+import { describePoll, type PolledRegister } from './modbus/doctor.ts'
+import { createPoll, type PollDeps } from './modbus/poll.ts'
 import { retryHeld, startMqtt } from './mqtt.ts'
 import { connectTo, createOpcuaPoll } from './opcua/poll.ts'
 import { startOutputs } from './outputs/start.ts'
@@ -46,7 +53,7 @@ import { openRefusals } from './state/refusals.ts'
 import { serveSources } from './state/serve.ts'
 import { createSources } from './state/sources.ts'
 import { openTail } from './tail.ts'
-import { countersOf, openTotals } from './totals.ts'
+import { adoptSources, countersOf, openTotals } from './totals.ts'
 import { receiversOf } from './uplinks/config.ts'
 import { startUplinks } from './uplinks/start.ts'
 
@@ -88,9 +95,9 @@ export function readKey(file: string): KeyObject {
 
 /** Takes readings, and sends them on if there is a receiver. @throws NexusError for a configuration or store that cannot be used */
 export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): Promise<RunningBridge> {
-  const { clock = systemClock, onStep = () => {} } = deps
+  const { clock: wallClock = systemClock, onStep = () => {} } = deps
   // a test that passes only a wall clock has no other one
-  const monotonic = deps.monotonic ?? (deps.clock ? { boot: 'virtual', nowMs: clock.nowMs } : systemMonotonic())
+  const monotonic = deps.monotonic ?? (deps.clock ? { boot: 'virtual', nowMs: wallClock.nowMs } : systemMonotonic())
   const log = deps.log ?? createLog('edge-bridge', config.logLevel)
   return startService({ log }, async ({ life, keep, serve }) => {
     const key = readKey(config.keyFile)
@@ -102,8 +109,11 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     const hasReceiver = receiversOf(config).length > 0
     const folder = path.dirname(config.databaseFile)
     life.add('disk', watchDisk(folder, config.minFreeBytes))
-    const totals = openTotals(store)
-    const tail = openTail(store, spool, key, countersOf(totals, devices))
+    const tail = openTail(store, spool, key, countersOf(openTotals(store), devices))
+    const totals = openTotals(store, openAmendments(spool, tail, devices))
+    adoptSources(store, listSources(config))
+    const time = openOwnClock({ store, tail, clock: wallClock, monotonic, hasReceiver })
+    const clock = time.confirmed
     const links = createLinks()
     const refusals = openRefusals(store, clock, devices)
     const { refuse } = refusals
@@ -111,7 +121,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     const uptime = () => (monotonic.nowMs() - startedMs) / 1_000
     const readSources = createSources({ devices, spool, links, refusals, uptime }, config.alerts)
     const take = createReceiver({
-      ownClock: { read: () => time.read() },
+      ownClock: time,
       refuse,
       ...{ spool, clock, key, devices, own: { tail, totals, atomically: store.atomically } },
       requireRoom: () => requireRoom(folder, config.minFreeBytes),
@@ -120,7 +130,6 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       spool,
       devices.filter(device => !device.key),
     )
-    const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver })
     const uplinks = { take, devices, store, spool, totals, refuse, frames: openFrames(store) }
     for (const device of devices) reportDevice(uplinks, device)
     const metrics = createMetrics('nexus_edge_bridge')
@@ -151,7 +160,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
             tail,
             time,
             key,
-            clock,
+            clock: wallClock,
             elapsedMs: monotonic.nowMs,
             log,
             takeBatch: take.takeBatch,
@@ -188,14 +197,47 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     const unbound = findAccessWarning(config)
     if (unbound) log.warn({ remedy: unbound.remedy }, unbound.found)
     serveSources(server, { readSources, metrics, clock })
-    addRoutes(server, { take, commit, spool, clock, devices, access, isLast: !hasReceiver }, onStored)
+    const idOf = (name: string) => devices.find(device => device.name === name)?.id ?? '0x'
+    const held = openHeld(store)
+    const takeMessage = (name: string, json: unknown, topic: string) => {
+      if (isUplink(json)) {
+        const head = takeUplink(uplinks, json)
+        return head && config.lorawan ? downlinkOf(config.lorawan.network, topic, head) : undefined
+      }
+      const stored = take.takePlain(name, json)
+      const { at } = spool.headOf(stored.device)
+      // by a clock that is behind, all later messages would seem to have a wrong time
+      if (time.isKnown()) held.settle(name, at, Math.floor(clock.nowMs() / 1_000) + MAX_AHEAD_SECONDS)
+      return { topic: `${topic}/stored`, json: { ...stored, at } }
+    }
+    const mqtt = { takeMessage, held, commit, clock, log, onStored, refuse, links }
+    const posted = createPosted({
+      messages: mqtt,
+      time,
+      takePlain: take.takePlain,
+      takeUplink: json => takeUplink(uplinks, json),
+      acknowledge(name) {
+        const { sequence, hash } = spool.headOf(idOf(name))
+        return signAcknowledgement({ device: idOf(name), sequence, hash }, key)
+      },
+    })
+    const routes = { commit, spool, clock, devices, access, isLast: !hasReceiver }
+    addRoutes(
+      server,
+      { ...routes, take: { ...take, takePlain: posted.takePlain }, droppedOf: id => listDropped(store, id) },
+      onStored,
+    )
     addSensorThings(server, { devices, spool })
     addPage(server, { devices, spool, clock, readSources, warnings: warnings?.html })
     const token = config.lorawan?.token
-    if (token) addUplinkRoute(server, { token, commit, take: json => takeUplink(uplinks, json) }, onStored)
+    if (token) addUplinkRoute(server, { token, commit, take: posted.takeUplink }, onStored)
+    const polled = new Map<ModbusRegister, PolledRegister>()
+    server.get('/registers', async () => [...polled.values()])
     for (const controller of config.modbus) {
       const reportLink = links.add('modbus', `${controller.host}:${controller.port}/${controller.unit}`)
-      const poll = createPoll({ ...take, time, store, totals, onStored, refuse, reportLink }, controller)
+      const onRead: PollDeps['onRead'] = (register, value) =>
+        void polled.set(register, describePoll(controller, register, value, Math.floor(clock.nowMs() / 1_000)))
+      const poll = createPoll({ ...take, time, store, totals, onStored, refuse, reportLink, onRead }, controller)
       repeat(`modbus ${controller.host}`, 10_000, signal => poll(clock.nowMs(), signal))
     }
     for (const one of config.opcua) {
@@ -208,7 +250,6 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       const probe = createProbe({ ...take, time, onStored }, one)
       repeat(`probe ${one.device}`, 10_000, () => probe(clock.nowMs()))
     }
-    const idOf = (name: string) => devices.find(device => device.name === name)?.id ?? '0x'
     const has = (name: string, at: number) => spool.readingsAt(idOf(name), at).length > 0
     for (const folder of config.folders) {
       const reportLink = links.add('files', folder.folder)
@@ -239,21 +280,9 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       addAgendaRoute(server, async () => (await warnings?.readAgenda()) ?? { pending: [], deadlines: [] })
     }
     const url = await serve(server, config.listen)
-    if (!config.mqtt && !config.lorawan?.broker) return { url }
-    const held = openHeld(store)
-    const takeMessage = (name: string, json: unknown, topic: string) => {
-      if (isUplink(json)) {
-        const head = takeUplink(uplinks, json)
-        return head && config.lorawan ? downlinkOf(config.lorawan.network, topic, head) : undefined
-      }
-      const stored = take.takePlain(name, json)
-      const { at } = spool.headOf(stored.device)
-      held.settle(name, at, Math.floor(clock.nowMs() / 1_000) + MAX_AHEAD_SECONDS)
-      return { topic: `${topic}/stored`, json: { ...stored, at } }
-    }
-    const mqtt = { takeMessage, held, commit, clock, log, onStored, refuse, links }
-    const mqttUrl = await startMqtt(config, mqtt, life, ownKey.slice(2, 22))
-    repeat('held', config.sendMs, async () => void retryHeld(mqtt))
+    const hasBroker = config.mqtt ?? config.lorawan?.broker
+    const mqttUrl = hasBroker && (await startMqtt(config, mqtt, life, ownKey.slice(2, 22)))
+    if (hasBroker || hasReceiver) repeat('held', config.sendMs, async () => void retryHeld(mqtt))
     return { url, ...(mqttUrl ? { mqttUrl } : {}) }
   })
 }

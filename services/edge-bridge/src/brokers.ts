@@ -16,8 +16,8 @@ export interface Answer {
   json: object
 }
 
-/** Resolves when a message is on the disk, or refused for good. Only then is it acknowledged. */
-export type Take = (topic: string, payload: Uint8Array) => Promise<Answer | undefined>
+/** Resolves when a message is on the disk, or refused for good. Only then is it acknowledged. A retained one is the broker's copy, of any age. */
+export type Take = (topic: string, payload: Uint8Array, isRetained?: boolean) => Promise<Answer | undefined>
 
 type MqttConfig = NonNullable<BridgeConfig['mqtt']>
 
@@ -106,8 +106,8 @@ export async function subscribe(
     // The library gives up after a refused connection, and does not repeat a denied subscription.
     const client = connect(broker, { clientId, clean: false, reconnectPeriod: 0 })
     limitPackets(client.stream, MAX_PACKET_BYTES)
-    client.handleMessage = ({ topic, payload }, done) => {
-      take(topic, Buffer.from(payload)).then(answer => {
+    client.handleMessage = ({ topic, payload, retain }, done) => {
+      take(topic, Buffer.from(payload), retain).then(answer => {
         // If it is lost, the device repeats its readings. The Things Stack knows no other QoS.
         if (answer && client.connected) client.publish(answer.topic, JSON.stringify(answer.json), { qos: 0 })
         done()

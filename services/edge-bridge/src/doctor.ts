@@ -14,7 +14,9 @@ import { isForAnybody } from './access.ts'
 import { findAccessWarning } from './access-warning.ts'
 import { MAX_DRIFT_SECONDS, readKey } from './bridge.ts'
 import type { BridgeConfig } from './config.ts'
+import { checkModbus } from './modbus/doctor.ts'
 import { checkOpcua } from './opcua/doctor.ts'
+import { checkOwnOutputs, fetchOutputs } from './outputs/doctor.ts'
 import { checkSources } from './state/doctor.ts'
 import { isStick, nameOf, type ReceiverConfig, receiversOf, withoutPassword } from './uplinks/config.ts'
 import { hasStick } from './uplinks/stick.ts'
@@ -43,7 +45,10 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks, clock
   const { waiting = 0, receivers = [] } = (report ?? {}) as { waiting?: number; receivers?: ReceiverState[] }
   const transport = httpTransport(config.tls)
   const [url, local] = [localUrl(config), httpTransport(config.tls, { acceptsMoved: true })]
+  const running = report && url ? { url, transport: local } : undefined
+  const isNew = ({ found }: Finding) => !findings.some(told => told.found === found)
   try {
+    const outputs = running && (await fetchOutputs(local, running.url).catch(() => undefined))
     return [
       checkKey(config.keyFile),
       ...findings,
@@ -56,9 +61,13 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks, clock
             findings.map(({ found }) => found),
           )
         : []),
+      ...(await checkModbus(config.modbus, running)),
+      ...checkOwnOutputs(config.outputs, outputs, Math.floor(clock.nowMs() / 1_000)).filter(isNew),
       ...(await checkOpcua(config.opcua, path.dirname(config.databaseFile))),
       ...(await checkReceivers(config, receivers, transport, clock)),
-      ...(await checkWarnings(config.warnings, url => stateOf(url, transport), readSigners(config), clock)),
+      ...(await checkWarnings(config.warnings, url => stateOf(url, transport), readSigners(config), clock)).filter(
+        isNew,
+      ),
     ]
   } finally {
     transport.close()

@@ -117,12 +117,21 @@ const reportHeld = (name: string) =>
     message: `readings of "${name}" wait here, because their time is still to come`,
   })
 
+/** Holds a message that was refused because its time is still to come. @returns whether that was the reason */
+export function holdIfEarly({ held, clock }: MqttDeps, name: string, payload: Uint8Array, error: unknown): boolean {
+  const at = error instanceof NexusError && error.code === 'future' ? error.details['at'] : undefined
+  if (typeof at !== 'number') return false
+  held.add(name, payload, at, Math.floor(clock.nowMs() / 1_000))
+  reportHeld(name)
+  return true
+}
+
 /**
  * Stores a message as a reading, or holds it until its time has come, or sets it aside.
  * @throws NexusError `disk-full` and others that are not about the message
  */
 function settle(deps: MqttDeps, name: string, payload: Uint8Array, topic: string): Answer | undefined {
-  const { takeMessage, held, clock } = deps
+  const { takeMessage, held } = deps
   let json: unknown
   try {
     json = recordingRefusal(deps.refuse, name, () => parse(payload))
@@ -130,13 +139,8 @@ function settle(deps: MqttDeps, name: string, payload: Uint8Array, topic: string
     clearAlarm('bad-message', name)
     return answer
   } catch (error) {
+    if (holdIfEarly(deps, name, payload, error)) return undefined
     if (error instanceof NexusError) {
-      const { at } = error.details
-      if (error.code === 'future' && typeof at === 'number') {
-        held.add(name, payload, at, Math.floor(clock.nowMs() / 1_000))
-        reportHeld(name)
-        return undefined
-      }
       if (error.exitCode === ExitCode.tryAgain || error.code.startsWith('store-')) throw error
       if (json !== undefined) held.setAside(name, payload, error.message)
     }
@@ -177,12 +181,18 @@ export async function startMqtt(
 ): Promise<string | undefined> {
   const stopping = new AbortController()
   const take = createTake(deps, stopping.signal)
+  const takeUnlessUndated: Take = async (topic, payload, isRetained) => {
+    const device = isRetained ? devices.find(({ name }) => name === deviceIn(topic)) : undefined
+    if (!device?.message || device.message.time !== undefined) return take(topic, payload)
+    deps.refuse?.(device.name, "the broker's retained message has no time. Have the logger publish without retain")
+    return undefined
+  }
   const listenTo = async (broker: string, topics: string, name: string) =>
     life.add(
       name,
       await subscribe(
         { broker, topics, clientId: `${name}-${clientId}` },
-        take,
+        takeUnlessUndated,
         deps.log,
         deps.links?.add('mqtt', subscriptionName(broker, topics)),
       ),

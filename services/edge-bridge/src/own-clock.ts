@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Tail } from './tail.ts'
+import { correctTotals } from './totals.ts'
 
 /** The difference between the wall clock and the monotonic one, from a start of the machine or a jump on. */
 export const clocksMigration = `CREATE TABLE clocks (
@@ -33,8 +34,8 @@ function bootId(): string {
 }
 
 export interface OwnClock {
-  /** The time in unix seconds, and the row of `clocks` to correct it by, while nobody has confirmed it. */
-  read(): { at: number; clock: number | null }
+  /** The time in unix seconds, and the row of `clocks` to correct it by, while nobody has confirmed it. A provisional time waits for a receiver. */
+  read(): { at: number; clock: number | null; isProvisional?: boolean }
   /** Another machine has told the time. @returns whether ours is known now */
   compare(theirNowMs: number): boolean
   isKnown(): boolean
@@ -65,7 +66,7 @@ interface Deps {
  * Dates what this machine measures. Many gateways have no clock that runs on without power, so until a receiver has told the time,
  * readings are dated by a clock that may be wrong. Two contacts tell its error, which is then taken out of the readings before they are sent.
  */
-export function openOwnClock({ store, tail, clock, monotonic, hasReceiver }: Deps): OwnClock {
+export function openOwnClock({ store, tail, clock, monotonic, hasReceiver }: Deps): OwnClock & { confirmed: Clock } {
   const { boot, hasBattery = false } = monotonic
   const startedMs = monotonic.nowMs()
   let last: Contact | undefined
@@ -101,11 +102,12 @@ export function openOwnClock({ store, tail, clock, monotonic, hasReceiver }: Dep
         return Math.abs(error) <= TOLERANCE_MS ? 0 : Math.round(error / 1_000)
       }
       const now = Math.floor((monotonic.nowMs() + rightMs) / 1_000)
+      correctTotals(store, errorOf, hasReceiver)
       for (const { device, clocks: used } of tail.unconfirmed()) {
         const wrong = used.filter(({ clock: id }) => errorOf(id) !== 0)
         if (wrong.length === 0) continue
         const from = Math.min(...wrong.map(({ clock: id, at }) => at - Math.max(0, errorOf(id) ?? 0))) - 1
-        tail.correct(device, ({ clock: id }) => (id === null ? 0 : errorOf(id)), { from, now })
+        tail.correct(device, ({ clock: id }) => (id === null ? 0 : errorOf(id)), { from, now, mayChange: !hasReceiver })
       }
       if (hasReceiver) {
         tail.confirm()
@@ -113,15 +115,21 @@ export function openOwnClock({ store, tail, clock, monotonic, hasReceiver }: Dep
       } else store.run('UPDATE clocks SET aheadMs = ? WHERE boot = ?', Math.round(rightMs), boot)
     })
 
+  const nowMs = (): number => {
+    const wall = clock.nowMs()
+    if (!known) return wall
+    const passed = monotonic.nowMs() - known.monotonicMs
+    const right = known.theirMs + passed
+    return Math.abs(wall - right) <= TOLERANCE_MS + passed * MAX_DRIFT ? wall : right
+  }
+
   return {
+    /** For all that this machine does: the wall clock, until a receiver has shown it to be wrong. */
+    confirmed: { nowMs, sleep: (ms, signal) => clock.sleep(ms, signal) },
     isKnown: () => !hasReceiver || known !== undefined,
     read() {
-      const wall = clock.nowMs()
-      if (!known) return { at: Math.floor(wall / 1_000), clock: current() }
-      const passed = monotonic.nowMs() - known.monotonicMs
-      const right = known.theirMs + passed
-      const isRight = Math.abs(wall - right) <= TOLERANCE_MS + passed * MAX_DRIFT
-      return { at: Math.floor((isRight ? wall : right) / 1_000), clock: null }
+      const at = Math.floor(nowMs() / 1_000)
+      return known ? { at, clock: null } : { at, clock: current(), ...(hasReceiver && { isProvisional: true }) }
     },
     compare(theirMs) {
       const contact = { monotonicMs: monotonic.nowMs(), theirMs }

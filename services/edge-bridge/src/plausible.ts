@@ -1,4 +1,5 @@
 import { possibleRain } from '@nexus/evidence/stations/possible'
+import { continues } from '@nexus/evidence/stations/quality'
 import { METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { type Range, rangeOf, rateOf, stateOf } from '@nexus/evidence/stations/units'
 import type { Hex } from '@nexus/kit/canonical'
@@ -74,6 +75,22 @@ export function findValueBefore(spool: Spool, device: Hex, metric: Metric, at: n
       .readingsOf(device, metric, { from: 0, to: at, top, skip: 0, newestFirst: true })
       .find(one => one.value !== null)
   return newest(1) ?? newest(MAX_LOOKED_AT)
+}
+
+/** So many readings in a row without a value make an error code a lasting one. */
+const LASTING_READINGS = 3
+
+/** Whether a value that looks like an error code is one, because it comes suddenly. A lasting one raises an alarm until the next good value. */
+export function isSuddenCode(spool: Spool, site: Site, { at, metric, value }: Omit<Reading, 'sequence'>): boolean {
+  const before = findValueBefore(spool, site.id, metric, at)
+  const earlier = before && findValueBefore(spool, site.id, metric, before.at)
+  if (continues(Number(before?.value), Number(value), Number(earlier?.value))) return false
+  const part = { from: 0, to: at, top: LASTING_READINGS - 1, skip: 0, newestFirst: true }
+  if (spool.readingsOf(site.id, metric, part).filter(one => one.value === null).length === part.top) {
+    const message = `${site.name}: ${metric} keeps giving ${value}, an error code, and counts as missing`
+    raiseAlarm({ code: 'impossible', subject: `${site.name} ${metric}`, message })
+  }
+  return true
 }
 
 /** An alarm about a register lasts so long, so that the next reading does not end it before anybody has seen it. */

@@ -1,14 +1,6 @@
 import type { KeyObject } from 'node:crypto'
-import { continues } from '@nexus/evidence/stations/quality'
 import { type Acknowledgement, signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
-import {
-  type Batch,
-  type Head,
-  MAX_AHEAD_SECONDS,
-  MAX_READINGS,
-  signBatch,
-  verifyBatch,
-} from '@nexus/evidence/stations/signed/batch'
+import { type Batch, type Head, MAX_READINGS, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
 import { encodeBody, METRICS, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
@@ -18,14 +10,15 @@ import type { Clock } from '@nexus/runtime/clock'
 import type { Store } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
 import type { DeviceConfig } from './config.ts'
+import { MESSAGE_ORIGIN } from './counters/source.ts'
 import { metricSchema } from './intake/mapping.ts'
 import { errorCodeText, isCounter, type Measured, measure } from './intake/measure.ts'
 import { type MessageValue, parseBody, readMessage } from './intake/message.ts'
 import type { OwnClock } from './own-clock.ts'
-import { doubtIn, findValueBefore, valueInRange, watchRegister } from './plausible.ts'
+import { doubtIn, isSuddenCode, valueInRange, watchRegister } from './plausible.ts'
 import type { Spool } from './spool.ts'
 import { type Refuse, recordingRefusal } from './state/refusals.ts'
-import type { Draft, Tail } from './tail.ts'
+import { type Draft, notBefore, type Tail, toReading } from './tail.ts'
 import type { Totals } from './totals.ts'
 
 export interface ReceiveDeps {
@@ -119,32 +112,37 @@ export function createReceiver({
       own.tail.rewrite(device, at, later => [...drafts, ...later])
       return acknowledge(device)
     }
-    const readings = drafts.map(({ clock: _, ...draft }, i) => ({ ...draft, sequence: head.sequence + 1 + i }))
+    const readings = drafts.map((draft, i) => toReading(draft, head.sequence + 1 + i))
     const answer = store(signBatch({ device, head, readings }, key), ownKey, { now })
-    drafts.forEach(({ clock }, i) => {
-      if (clock !== null) own?.tail.markClock(device, head.sequence + 1 + i, clock)
+    drafts.forEach(({ clock, raw }, i) => {
+      if (clock !== null) own?.tail.markClock(device, head.sequence + 1 + i, clock, raw)
     })
     return answer
   }
 
-  /** Impossible values are never signed: they are missing, and their owner hears of it. */
-  const withoutDoubt = (name: string, device: Hex, reading: Omit<Reading, 'sequence'>, isCode = false) => {
+  /** Impossible values are never signed: they are missing, and their owner hears of it. @param rawAt by our clock, if the reading was moved */
+  const withoutDoubt = (
+    name: string,
+    device: Hex,
+    reading: Omit<Reading, 'sequence'>,
+    isCode = false,
+    rawAt = reading.at,
+  ) => {
     const { metric, value, at } = reading
     const missing = (reason: string) => {
       refuse?.(name, `${metric}: ${reason}`, at)
       return { ...reading, value: null }
     }
-    const doubt = doubtIn(spool, device, reading)
+    const doubt = doubtIn(spool, device, { ...reading, at: rawAt })
     if (doubt !== undefined) {
       raiseAlarm({ code: 'impossible', subject: name, message: `${name}: ${doubt}. It was not counted as rain` })
       return missing(doubt)
     }
     if (metric === 'rain') clearAlarm('impossible', name)
     const site = byName.get(name) ?? { name, id: device }
+    if (isCode && isSuddenCode(spool, site, reading)) return missing(errorCodeText(value))
     const checked = { ...reading, value: valueInRange(site, reading) }
     if (checked.value === null && value !== null) return missing(`${value} is outside the range of the site`)
-    if (isCode && !continues(Number(findValueBefore(spool, device, metric, at)?.value), Number(value)))
-      return missing(errorCodeText(value))
     watchRegister(spool, site, checked)
     return checked
   }
@@ -153,7 +151,12 @@ export function createReceiver({
   const draftValue = (name: string, device: Hex, at: number, { mapping, converted }: MessageValue): Draft[] => {
     const known = spool.readingsAt(device, at).find(one => one.metric === mapping.metric)
     if (known && isCounter(mapping)) return []
-    const [measured] = measure({ totals: own?.totals, refuse }, { device: name, at }, mapping, converted)
+    const [measured] = measure(
+      { totals: own?.totals, refuse },
+      { device: name, at, origin: MESSAGE_ORIGIN },
+      mapping,
+      converted,
+    )
     if (!measured) return []
     const { metric, value, isCode } = measured
     const reading = withoutDoubt(name, device, { at, metric, value, unit: METRICS[metric].unit }, isCode)
@@ -175,11 +178,18 @@ export function createReceiver({
   function takeOnArrival(name: string, device: Hex, values: readonly MessageValue[]): Acknowledgement {
     const time = ownClock?.read()
     const at = time?.at ?? nowSeconds()
-    const known = spool.readingsAt(device, at).map(({ metric }) => metric)
+    // a clock that is behind shows seconds again that other readings have
+    const isBehind = time?.isProvisional && at < spool.headOf(device).at
+    const known = isBehind ? [] : spool.readingsAt(device, at).map(({ metric }) => metric)
     const measured = values
       .filter(({ mapping }) => !known.includes(mapping.metric))
       .flatMap(({ mapping, converted }) =>
-        measure({ totals: own?.totals, refuse }, { device: name, at }, mapping, converted),
+        measure(
+          { totals: own?.totals, refuse },
+          { ...time, device: name, at, origin: MESSAGE_ORIGIN },
+          mapping,
+          converted,
+        ),
       )
     if (measured.length > 0) receiver.takeMeasured(name, measured, time)
     return acknowledge(device)
@@ -225,13 +235,11 @@ export function createReceiver({
         typeof time === 'number' ? { at: time, clock: null } : (time ?? { at: nowSeconds(), clock: null })
       const isOurs = typeof time !== 'number'
       const drafts = values.map(({ metric, value, isCode }): Draft => {
-        // our clock was set back, and nobody can change what others have seen: the amount would count at a wrong time
-        const isMisplaced = metric === 'rain' && isOurs && at < shown - MAX_AHEAD_SECONDS
-        const draft = {
-          ...{ at: isOurs ? Math.max(at, shown) : at, metric, unit: METRICS[metric].unit },
-          value: isMisplaced ? null : value,
-        }
-        return { ...withoutDoubt(name, device, draft, isCode), clock }
+        const reading = { at, metric, value, unit: METRICS[metric].unit }
+        // it is judged where it will stand, behind what others have seen
+        const checked = withoutDoubt(name, device, { ...reading, at: isOurs ? Math.max(at, shown) : at }, isCode, at)
+        const draft = { ...checked, at, clock }
+        return isOurs ? notBefore(draft, shown) : draft
       })
       add(device, drafts, isOurs ? Number.MAX_SAFE_INTEGER : nowSeconds())
     },

@@ -1,12 +1,13 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Acknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
+import type { Hex } from '@nexus/kit/canonical'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Commit } from '@nexus/runtime/group-commit'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { type Access, passwordIn } from './access.ts'
 import type { BridgeConfig } from './config.ts'
 import type { Receiver } from './receive.ts'
-import type { Spool } from './spool.ts'
+import type { Gap, Spool } from './spool.ts'
 
 interface Routes {
   devices: BridgeConfig['devices']
@@ -17,11 +18,13 @@ interface Routes {
   /** Readings go no further: who reads them here sees them first. */
   isLast: boolean
   access: Access
+  /** What this machine has left out itself. */
+  droppedOf?: (device: Hex) => Gap[]
 }
 
 export function addRoutes(
   server: FastifyInstance,
-  { take, commit, spool, clock, devices, isLast, access }: Routes,
+  { take, commit, spool, clock, devices, isLast, access, droppedOf }: Routes,
   onStored: () => void,
 ): void {
   const answer = (acknowledgement: Acknowledgement) => {
@@ -43,7 +46,7 @@ export function addRoutes(
     devices.map(({ name, id, signedBy, key }) => ({
       ...{ name, id, signedBy: key ? signedBy : 'gateway' },
       ...spool.arrivalOf(id),
-      lost: spool.gapsOf(id),
+      lost: [...spool.gapsOf(id), ...(droppedOf?.(id) ?? [])],
     })),
   )
   server.get<{ Params: { device: `0x${string}` }; Querystring: { after?: string; gaps?: string } }>(

@@ -1,16 +1,24 @@
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
+import { droppedMigration } from './clock/dropped.ts'
 import { fileStatesMigration, filesMigration, takenRowsMigration } from './files/states.ts'
 import { lastValuesMigration } from './files/unit-steps.ts'
 import { heldMigration, heldUntilMigration } from './held.ts'
+import { backlogsMigration } from './lorawan/backlog.ts'
 import { fieldsMigration } from './lorawan/fields.ts'
 import { framesMigration } from './lorawan/frames.ts'
 import { lossesMigration } from './lorawan/losses.ts'
 import { uplinksMigration } from './lorawan/repeats.ts'
 import { actsMigration } from './outputs/acts.ts'
 import { clocksMigration } from './own-clock.ts'
-import { driftsMigration, gapsMigration, migrations, shownMigration } from './spool-schema.ts'
+import { driftsMigration, gapsMigration, migrations, rawTimesMigration, shownMigration } from './spool-schema.ts'
 import { refusalsMigration } from './state/refusals.ts'
-import { badTotalsMigration, fallsMigration, totalsMigration, totalTimesMigration } from './totals.ts'
+import {
+  badTotalsMigration,
+  fallsMigration,
+  totalSourcesMigration,
+  totalsMigration,
+  totalTimesMigration,
+} from './totals.ts'
 import { cursorsMigration } from './uplinks/cursors.ts'
 import { warningsMigration } from './warnings/book.ts'
 
@@ -40,4 +48,8 @@ export const schema = [
   badTotalsMigration,
   refusalsMigration,
   takenRowsMigration,
+  totalSourcesMigration,
+  rawTimesMigration,
+  droppedMigration,
+  backlogsMigration,
 ]

@@ -66,7 +66,8 @@ export async function trySending(
   const { spool, own } = deps
   const waiting = spool.waiting().filter(({ device }) => !skips?.(device))
   const problems = new Map<Hex, Problem>()
-  const told = own && waiting.length > 0 && !own.time.isKnown() ? await askTime(deps, own.time) : undefined
+  // also if nothing waits: with a wrong clock, a gateway would refuse all readings and orders, and so never ask
+  const told = own && !own.time.isKnown() ? await askTime(deps, own.time) : undefined
   let aheadSeconds: number | undefined
   for (const { device } of waiting) {
     let hasAgreed = false

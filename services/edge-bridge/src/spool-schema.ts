@@ -33,6 +33,11 @@ export const shownMigration = `
   UPDATE devices SET shownSequence = sequence, shownHash = hash, shownAt = at;
   ALTER TABLE readings ADD COLUMN clock INTEGER`
 
+/** What a reading of an unconfirmed clock was, before it was moved behind the last one that others have seen. */
+export const rawTimesMigration = `
+  ALTER TABLE readings ADD COLUMN rawAt INTEGER;
+  ALTER TABLE readings ADD COLUMN rawValue TEXT`
+
 /** Where readings of a device are lost for good: the last of them, with its hash. */
 export const gapsMigration = `CREATE TABLE gaps (
   device TEXT NOT NULL, after INTEGER NOT NULL, sequence INTEGER NOT NULL, hash TEXT NOT NULL, PRIMARY KEY (device, sequence)

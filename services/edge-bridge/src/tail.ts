@@ -1,17 +1,36 @@
 import type { KeyObject } from 'node:crypto'
-import { type Head, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
+import { type Head, MAX_AHEAD_SECONDS, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
 import { decodeBody, MAX_DECIMALS, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { Store } from '@nexus/runtime/sqlite'
+import { recordDropped } from './clock/dropped.ts'
 import type { Spool } from './spool.ts'
 
 /** A reading that nobody else has seen yet. */
 export interface Draft extends Omit<Reading, 'sequence'> {
   /** Our clock that gave the time, while nobody has confirmed it: a row of `clocks`. */
   clock: number | null
+  /** What that clock and the sensor gave, if the reading had to be moved. A correction starts from these. */
+  raw?: Pick<Reading, 'at' | 'value'> | undefined
 }
+
+/** Moves a reading of our own clock behind what others have seen, since times never fall. Rain that is moved far would count at a wrong time. */
+export function notBefore(draft: Draft, shownAt: number): Draft {
+  const { at, metric, value } = draft
+  if (at >= shownAt) return draft
+  const isMisplaced = metric === 'rain' && at < shownAt - MAX_AHEAD_SECONDS
+  return { ...draft, at: shownAt, value: isMisplaced ? null : value, raw: { at, value } }
+}
+
+export const toReading = ({ at, metric, value, unit }: Draft, sequence: number): Reading => ({
+  at,
+  metric,
+  value,
+  unit,
+  sequence,
+})
 
 /**
  * INV-DEV-12: the end of a history for which this machine signs. A signed time never changes for others, so it can be put right only while nobody else
@@ -22,14 +41,16 @@ export interface Tail {
   rewrite(device: Hex, from: number, change: (drafts: Draft[]) => Draft[]): void
   /** Whether so little is later than this time that it can be signed anew for one late reading. */
   canTakeLate(device: Hex, at: number): boolean
-  /** Takes the errors of our clock out of what is later than `from`. */
-  correct(device: Hex, errorOf: ErrorOf, options: { from: number; now: number }): void
+  /** Takes the errors of our clock out of what is later than `from`. With `mayChange`, a later correction can still follow. */
+  correct(device: Hex, errorOf: ErrorOf, options: { from: number; now: number; mayChange?: boolean }): void
   /** Puts the history on another last reading, which others have. Readings after it are signed anew. */
   rebase(device: Hex, head: Head): void
   /** The receiver has refused what it was shown: it can change again, except for what others may have `seen`. */
   takeBack(device: Hex, seen?: number): void
   /** Says by which of our clocks a reading was dated. */
-  markClock(device: Hex, sequence: number, clock: number): void
+  markClock(device: Hex, sequence: number, clock: number, raw?: Draft['raw']): void
+  /** The last readings that nobody has seen, in the reverse order of their measurement, which a wrong clock does not show. */
+  listUnseen(device: Hex, max: number): Draft[]
   /** Devices with readings of clocks that nobody has confirmed, and the first time by each clock. */
   unconfirmed(): { device: Hex; clocks: { clock: number; at: number }[] }[]
   /** The times that are left are right. */
@@ -58,21 +79,26 @@ interface DraftRow {
   at: number
   body: Uint8Array
   clock: number | null
+  rawAt: number | null
+  rawValue: string | null
 }
 
 export function openTail(store: Store, spool: Spool, key: KeyObject, counters?: Counters): Tail {
   const ownKey = publicKeyOf(key)
   const rowsAfter = (device: Hex, sequence: number) =>
     store.all<DraftRow>(
-      'SELECT sequence, hash, at, body, clock FROM readings WHERE device = ? AND sequence > ? ORDER BY sequence',
+      'SELECT sequence, hash, at, body, clock, rawAt, rawValue FROM readings WHERE device = ? AND sequence > ? ORDER BY sequence',
       ...[device, sequence],
     )
-  const draftOf = ({ body, clock }: DraftRow): Draft => {
+  const draftOf = ({ body, clock, rawAt, rawValue }: DraftRow): Draft => {
     const { sequence: _, ...reading } = decodeBody(body)
-    return { ...reading, clock }
+    return rawAt === null ? { ...reading, clock } : { ...reading, clock, raw: { at: rawAt, value: rawValue } }
   }
-  const markClock: Tail['markClock'] = (device, sequence, clock) =>
-    void store.run('UPDATE readings SET clock = ? WHERE device = ? AND sequence = ?', clock, device, sequence)
+  const markClock: Tail['markClock'] = (device, sequence, clock, raw) =>
+    void store.run(
+      'UPDATE readings SET clock = ?, rawAt = ?, rawValue = ? WHERE device = ? AND sequence = ?',
+      ...[clock, raw?.at ?? null, raw?.value ?? null, device, sequence],
+    )
   const cut = (device: Hex, { sequence, hash, at }: Head) => {
     store.run('DELETE FROM readings WHERE device = ? AND sequence > ?', device, sequence)
     store.run('UPDATE devices SET sequence = ?, hash = ?, at = ? WHERE id = ?', sequence, hash, at, device)
@@ -82,29 +108,45 @@ export function openTail(store: Store, spool: Spool, key: KeyObject, counters?: 
     for (let i = 0; i < drafts.length; i += READINGS_A_SIGNATURE) {
       const head = spool.headOf(device)
       const some = drafts.slice(i, i + READINGS_A_SIGNATURE)
-      const readings = some.map(({ clock: _, ...draft }, n) => ({ ...draft, sequence: head.sequence + 1 + n }))
+      const readings = some.map((draft, n) => toReading(draft, head.sequence + 1 + n))
       const batch = signBatch({ device, head, readings }, key)
       const heads = verifyBatch(batch, { key: ownKey, head, now: Number.MAX_SAFE_INTEGER })
       spool.add(batch, heads, { at: receivedAt, aheadSeconds })
-      some.forEach(({ clock }, n) => {
-        if (clock !== null) markClock(device, head.sequence + 1 + n, clock)
+      some.forEach(({ clock, raw }, n) => {
+        if (clock !== null) markClock(device, head.sequence + 1 + n, clock, raw)
       })
     }
   }
   const tail: Tail = {
     markClock,
+    listUnseen: (device, max) =>
+      store
+        .all<DraftRow>(
+          'SELECT * FROM readings WHERE device = ? AND sequence > ? ORDER BY clock DESC, ifnull(rawAt, at) DESC LIMIT ?',
+          ...[device, spool.shownOf(device).sequence, max],
+        )
+        .map(draftOf),
     canTakeLate: (device, at) =>
       at >= spool.shownOf(device).at &&
       store.get('SELECT 1 FROM readings WHERE device = ? AND at > ? LIMIT 1 OFFSET ?', device, at, MAX_LATER) ===
         undefined,
-    correct: (device, errorOf, { from, now }) =>
+    correct: (device, errorOf, { from, now, mayChange = false }) =>
       store.atomically(() => {
         let lost: (string | null)[] = []
+        let dropped: number[] = []
+        const shownAt = spool.shownOf(device).at
         tail.rewrite(device, from, drafts => {
-          const corrected = withoutError(drafts, errorOf)
-          lost = corrected.lost
-          return corrected.found
+          const corrected = withoutError(drafts, errorOf, mayChange ? -Infinity : shownAt - MAX_AHEAD_SECONDS)
+          ;({ lost, dropped } = corrected)
+          return corrected.found.map(draft => notBefore(draft, shownAt))
         })
+        recordDropped(
+          store,
+          device,
+          spool.shownOf(device).sequence,
+          dropped,
+          'their clock was wrong or never confirmed, so their time is unknown',
+        )
         const [last] = spool.readingsOf(device, 'rain', {
           ...{ from: 0, to: now + 1, top: 1, skip: 0, newestFirst: true },
         })
@@ -156,7 +198,7 @@ export function openTail(store: Store, spool: Spool, key: KeyObject, counters?: 
         )
         append(
           device,
-          drafts.map((draft, i) => (i === rain ? { ...draft, value: null } : draft)),
+          drafts.map((draft, i) => (i === rain ? withoutValue(draft) : draft)),
         )
       }),
     unconfirmed() {
@@ -166,23 +208,35 @@ export function openTail(store: Store, spool: Spool, key: KeyObject, counters?: 
       )
       return [...Map.groupBy(rows, ({ device }) => device)].map(([device, clocks]) => ({ device, clocks }))
     },
-    confirm: () => void store.run('UPDATE readings SET clock = NULL WHERE clock IS NOT NULL'),
+    confirm: () =>
+      void store.run('UPDATE readings SET clock = NULL, rawAt = NULL, rawValue = NULL WHERE clock IS NOT NULL'),
   }
   return tail
 }
 
+export const withoutValue = (draft: Draft): Draft => ({
+  ...draft,
+  value: null,
+  raw: draft.raw && { ...draft.raw, value: null },
+})
+
 /**
  * Takes the error of a clock out of readings. Where nobody knows it, the time is unknown: such readings are left out, and the next amount of
  * rain contains theirs, as that of a counter.
- * @returns also the amounts that no later one contains yet
+ * @param earliest readings before this time are left out too
+ * @returns also the amounts that no later one contains yet, and the times of all that is left out
  */
-function withoutError(drafts: readonly Draft[], errorOf: ErrorOf): { found: Draft[]; lost: (string | null)[] } {
+function withoutError(drafts: readonly Draft[], errorOf: ErrorOf, earliest: number) {
   const found: Draft[] = []
+  const dropped: number[] = []
   let lost: (string | null)[] = []
-  for (const draft of drafts) {
+  // in the order in which they were measured, which a wrong clock does not show
+  const measured = drafts.map(({ raw, ...draft }) => ({ ...draft, ...raw }))
+  for (const draft of measured.sort((a, b) => (a.clock ?? 0) - (b.clock ?? 0) || a.at - b.at)) {
     const error = errorOf(draft)
     const isRain = draft.metric === 'rain'
-    if (error === undefined) {
+    if (error === undefined || draft.at - error < earliest) {
+      dropped.push(draft.at)
       if (isRain) lost.push(draft.value)
       continue
     }
@@ -190,7 +244,7 @@ function withoutError(drafts: readonly Draft[], errorOf: ErrorOf): { found: Draf
     if (isRain) lost = []
     found.push({ ...draft, at: draft.at - error, value })
   }
-  return { found, lost }
+  return { found, lost, dropped }
 }
 
 function sumOf(amounts: readonly (string | null)[]): string | null {

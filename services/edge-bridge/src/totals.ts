@@ -1,9 +1,20 @@
 import { possibleRain } from '@nexus/evidence/stations/possible'
-import { asCounted } from '@nexus/evidence/stations/signed/reading'
+import { asCounted, type Metric } from '@nexus/evidence/stations/signed/reading'
 import type { Hex } from '@nexus/kit/canonical'
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { Store } from '@nexus/runtime/sqlite'
-import { decimalsOf, type IsTotal } from './amounts.ts'
+import { applyScale, decimalsOf, type IsTotal } from './amounts.ts'
+import { type Amendments, endOfDay } from './counters/amendments.ts'
+import {
+  type Fall,
+  fitsRainAround,
+  hasRejoined,
+  isBack,
+  type Join,
+  lastFall,
+  NO_FALL,
+  type Rollover,
+} from './counters/falls.ts'
 import type { Counters } from './tail.ts'
 
 export const totalsMigration =
@@ -26,6 +37,26 @@ export const fallsMigration = `
 export const badTotalsMigration = `
   DELETE FROM totals WHERE total GLOB '*[^0-9.-]*' OR total NOT GLOB '*[0-9]' OR total GLOB '*.??????????*'`
 
+/** Totals of earlier releases have no source. They take the one of the configuration at the next start. */
+export const totalSourcesMigration = `
+  ALTER TABLE totals ADD COLUMN source TEXT;
+  ALTER TABLE totals ADD COLUMN session TEXT;
+  ALTER TABLE totals ADD COLUMN frame INTEGER;
+  ALTER TABLE totals ADD COLUMN wasReset INTEGER NOT NULL DEFAULT 0; -- this total is the first after a reset
+  ALTER TABLE totals ADD COLUMN clock INTEGER; -- that dated it, while nobody had confirmed it
+  ALTER TABLE totals ADD COLUMN doubtfulClock INTEGER`
+
+/** What else is known of a total. */
+export interface Circumstances {
+  /** As `sourceOf` names it. */
+  source?: string | undefined
+  rollover?: Rollover | undefined
+  join?: Join | undefined
+  /** As `OwnClock.read` gives them, if this machine has dated the total. */
+  clock?: number | null | undefined
+  isProvisional?: boolean | undefined
+}
+
 /** Registers that count up for ever, or from midnight on, such as the tips of a rain gauge. */
 export interface Totals {
   /**
@@ -33,26 +64,37 @@ export interface Totals {
    * later amount will contain it: the counter could not be read, or shows what it cannot have counted.
    * @param at unix seconds
    */
-  since(device: string, metric: string, total: string | null, at: number, kind?: IsTotal): string | null | undefined
+  since(
+    device: string,
+    metric: string,
+    total: string | null,
+    at: number,
+    kind?: IsTotal,
+    circumstances?: Circumstances,
+  ): string | null | undefined
   /** The logger says that its sensor has no value. Undefined for a short time; then null, since a dead sensor counts nothing. */
   sensorFailed(device: string, metric: string, at: number): null | undefined
   /** The last total that counted. */
   last(device: string, metric: string): string | undefined
-  forget(device: string): void
+  /** @param only the one counter, if its last total is older than `before` */
+  forget(device: string, only?: { metric: string; before: number }): void
   /** The last amount was given at this time. The next one contains `amount` too: null if nobody knows how much. */
   goBack(device: string, metric: string, at: number, amount: string | null): void
 }
 
-interface Known {
+interface Known extends Fall {
   total: string
   at: number | null
   pause: number | null
   amount: string | null
   doubtful: string | null
   doubtfulAt: number | null
-  fellFrom: number | null
-  fellTo: number | null
-  fellAt: number | null
+  doubtfulClock: number | null
+  source: string | null
+  session: string | null
+  frame: number | null
+  wasReset: number
+  clock: number | null
 }
 
 /** A pause so many times as long as usual is marked. If it stays, it becomes the usual one. */
@@ -61,11 +103,9 @@ const MAX_UNSEEN_SECONDS = 60
 /** Of a counter whose last time is not known: an earlier release did not store it. */
 const UNKNOWN_PAUSE = 86_400
 const MAX_FAILED_SECONDS = 5_400
-/** How long a dip can last. A total of the day reaches the height of yesterday by rain, too. */
-const MAX_DIP_SECONDS = { ever: 30 * 86_400, daily: 7_200 }
-const MIN_DAILY_DIP = 1
 
-export const openTotals = (store: Store): Totals => ({
+/** @param amendments without them, earlier amounts stay as they are, and a rollover counts with the total after it */
+export const openTotals = (store: Store, amendments?: Amendments): Totals => ({
   goBack(device, metric, at, amount) {
     const of = [device, metric]
     const known = store.get<Known>('SELECT * FROM totals WHERE device = ? AND metric = ?', ...of)
@@ -76,74 +116,173 @@ export const openTotals = (store: Store): Totals => ({
   },
   last: (device, metric) =>
     store.get<Known>('SELECT total FROM totals WHERE device = ? AND metric = ?', device, metric)?.total,
-  forget: device => void store.run('DELETE FROM totals WHERE device = ?', device),
+  forget(device, only) {
+    if (!only) store.run('DELETE FROM totals WHERE device = ?', device)
+    else store.run('DELETE FROM totals WHERE device = ? AND metric = ? AND at < ?', device, only.metric, only.before)
+  },
   sensorFailed(device, metric, at) {
     const known = store.get<Known>('SELECT * FROM totals WHERE device = ? AND metric = ?', device, metric)
     if (known && at - (known.at ?? 0) <= MAX_FAILED_SECONDS) return undefined
     store.run('DELETE FROM totals WHERE device = ? AND metric = ?', device, metric)
     return null
   },
-  since(device, metric, total, at, kind = true) {
+  since(device, metric, total, at, kind = true, circumstances = {}) {
     if (total === null) return undefined
     const before = store.get<Known>('SELECT * FROM totals WHERE device = ? AND metric = ?', device, metric)
-    const remember = (pause: number | null, amount: string | null) => {
-      store.run(
-        'INSERT OR REPLACE INTO totals VALUES (?, ?, ?, ?, ?, ?, NULL, NULL, ?, ?, ?)',
-        ...[device, metric, total, at, pause, amount],
-        ...lastFall(before, Number(total), at, kind),
-      )
-      return amount
-    }
-    if (!before) return remember(null, null)
-    if (before.at !== null && at <= before.at) return undefined // it came late, and later totals contain it
-    const pause = at - (before.at ?? at - UNKNOWN_PAUSE)
-    const amount = between(before.total, total)
-    const isPossible = (mm: string | undefined, seconds: number) =>
-      mm !== undefined && (metric !== 'rain' || Number(mm) <= possibleRain(seconds))
-    if (amount !== undefined && isPossible(amount, pause)) {
-      if (isBack(before, Number(total), at, kind)) return remember(before.pause, null)
-      const usual = before.pause ?? 3_600
-      const isUsual = pause <= LONGER * usual
-      remember(isUsual ? pause : LONGER * usual, amount)
-      return isUsual ? amount : asCounted(amount)
-    }
-    if (kind === 'daily' && amount === undefined && isPossible(total, pause)) {
-      // nobody knows what fell between the last look and midnight, unless that was just now or it was dry
-      const isJustReset = pause <= MAX_UNSEEN_SECONDS && 2 * Number(total) < Number(before.total) // not a small dip
-      const isWhole = isJustReset || (Number(before.amount ?? 1) === 0 && Number(total) === 0)
-      return remember(pause, isWhole ? total : null)
-    }
-    // One wrong number changes nothing. If the next one goes on from it, the counter has begun anew.
-    if (before.doubtful !== null && isPossible(between(before.doubtful, total), at - (before.doubtfulAt ?? at)))
-      return remember(null, null)
-    store.run(
-      'UPDATE totals SET doubtful = ?, doubtfulAt = ? WHERE device = ? AND metric = ?',
-      ...[total, at, device, metric],
-    )
-    return undefined
+    // the metric is one that a mapping has named
+    const step = { ...circumstances, store, amendments, device, metric: metric as Metric, total, at, kind }
+    return before ? follow(step, before) : remember(step, { amount: null })
   },
 })
 
-const isRecent = ({ fellAt }: Known, at: number, kind: IsTotal): boolean =>
-  fellAt !== null && at - fellAt <= MAX_DIP_SECONDS[kind === 'daily' ? 'daily' : 'ever']
-
-/** The counter jumps most of the way back to where it fell from: that is the end of a dip, and no amount. */
-function isBack(known: Known, total: number, at: number, kind: IsTotal): boolean {
-  const { fellFrom, fellTo } = known
-  if (fellFrom === null || fellTo === null || !isRecent(known, at, kind)) return false
-  const depth = fellFrom - fellTo
-  if (kind === 'daily' && depth < MIN_DAILY_DIP) return false
-  return total >= fellFrom - depth / 10 && total - Number(known.total) > depth / 2
+/** Gives the totals of earlier releases their sources, so that a later change of a setting is noticed. */
+export function adoptSources(
+  store: Store,
+  sources: readonly { device: string; metric: string; source: string }[],
+): void {
+  const adopt = 'UPDATE totals SET source = ? WHERE device = ? AND metric = ? AND source IS NULL'
+  store.atomically(() => {
+    for (const { device, metric, source } of sources) store.run(adopt, source, device, metric)
+  })
 }
 
-/** What to remember with this total. A dip that deepens keeps the height from which it began. */
-function lastFall(known: Known | undefined, total: number, at: number, kind: IsTotal): (number | null)[] {
-  const none = [null, null, null]
-  if (!known) return none
-  const from = isRecent(known, at, kind) ? known.fellFrom : null
-  if (total < Number(known.total)) return [Math.max(from ?? 0, Number(known.total)), total, at]
-  return from === null || total >= from || isBack(known, total, at, kind) ? none : [from, known.fellTo, known.fellAt]
+/** Forgets the totals of a device that an earlier release has stored without their source. */
+export const forgetUnsourced = (store: Store, device: string): void =>
+  void store.run('DELETE FROM totals WHERE device = ? AND source IS NULL', device)
+
+/**
+ * Takes the errors of our clocks out of the times that counters remember.
+ * @param errorOf the seconds by which a clock was ahead, or undefined if nobody knows
+ * @param isFinal a receiver has confirmed the time
+ */
+export function correctTotals(store: Store, errorOf: (clock: number) => number | undefined, isFinal: boolean): void {
+  const used = store.all<{ id: number | null }>('SELECT clock AS id FROM totals UNION SELECT doubtfulClock FROM totals')
+  for (const { id } of used) {
+    if (id === null) continue
+    const error = errorOf(id) ?? null
+    store.run('UPDATE totals SET at = at - ifnull(?, 0) WHERE clock = ?', error, id)
+    store.run('UPDATE totals SET doubtfulAt = doubtfulAt - ? WHERE doubtfulClock = ?', error, id)
+  }
+  if (isFinal) store.run('UPDATE totals SET clock = NULL, doubtfulClock = NULL')
 }
+
+/** A new total of a counter. */
+interface Step extends Circumstances {
+  store: Store
+  amendments: Amendments | undefined
+  device: string
+  metric: Metric
+  total: string
+  at: number
+  kind: IsTotal
+}
+
+interface Outcome {
+  amount: string | null
+  pause?: number | null
+  fall?: Fall
+  wasReset?: boolean
+}
+
+function remember(step: Step, { amount, pause = null, fall = NO_FALL, wasReset = false }: Outcome): string | null {
+  const { store, device, metric, total, at, source = null, join, clock = null } = step
+  store.run(
+    `INSERT OR REPLACE INTO totals (device, metric, total, at, pause, amount, fellFrom, fellTo, fellAt, source, session, frame, wasReset, clock)
+     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    ...[device, metric, total, at, pause, amount, fall.fellFrom, fall.fellTo, fall.fellAt],
+    ...[source, join?.session ?? null, join?.frame ?? null, Number(wasReset), clock],
+  )
+  return amount
+}
+
+const isPossible = ({ metric }: Step, amount: string | undefined, seconds: number): amount is string =>
+  amount !== undefined && (metric !== 'rain' || Number(amount) <= possibleRain(seconds))
+
+function follow(step: Step, before: Known): string | null | undefined {
+  const { total, at, kind, source, isProvisional } = step
+  // A total that came late is contained in later ones. One that an unconfirmed clock has dated is new, whatever its time.
+  if (before.at !== null && (at === before.at || (at < before.at && !isProvisional))) return undefined
+  if (source !== undefined && before.source !== null && source !== before.source) {
+    voidDoubtful(step, before)
+    return remember(step, { amount: null })
+  }
+  const pause = before.at === null || at < before.at ? UNKNOWN_PAUSE : at - before.at
+  const amount = between(before.total, total)
+  // After a reset, only the next total can be the old count that the device has restored.
+  const fall = before.wasReset && amount !== undefined ? NO_FALL : lastFall(before, Number(total), at, kind)
+  if (hasRejoined(before, step.join) && mayBeReset(before, total, amount)) {
+    voidDoubtful(step, before)
+    return remember(step, { amount: null, pause: before.pause, fall, wasReset: true })
+  }
+  if (isPossible(step, amount, pause)) {
+    if (isBack(before, Number(total), at, kind)) return remember(step, { amount: null, pause: before.pause })
+    const usual = before.pause ?? 3_600
+    const isUsual = pause <= LONGER * usual
+    remember(step, { amount, pause: isUsual ? pause : LONGER * usual, fall })
+    // by another clock, the pause may turn out to be longer
+    return isUsual && !(isProvisional && step.clock !== before.clock) ? amount : asCounted(amount)
+  }
+  const depth = Number(between(total, before.total) ?? 0)
+  if (kind === 'daily' && depth > 0 && isPossible(step, total, pause)) {
+    // nobody knows what fell between the last look and midnight, unless that was just now or it was dry
+    const isJustReset = pause <= MAX_UNSEEN_SECONDS && 2 * Number(total) < Number(before.total) // not a small dip
+    const isWhole = isJustReset || (Number(before.amount ?? 1) === 0 && Number(total) === 0)
+    if (!isWhole && Number(total) > 0 && depth <= Number(before.amount)) step.amendments?.takeBack(step, depth)
+    return remember(step, { amount: isWhole ? total : null, pause, fall })
+  }
+  // One wrong number changes nothing. If the next one goes on from it, the counter has rolled over or begun anew.
+  const after = before.doubtful === null ? undefined : between(before.doubtful, total)
+  if (isPossible(step, after, at - (before.doubtfulAt ?? at))) return goOnFromDoubtful(step, before, after, pause)
+  if (depth > 0 && findWrapped(step, before, total) === undefined) step.amendments?.takeBack(step, depth)
+  step.store.run(
+    'UPDATE totals SET doubtful = ?, doubtfulAt = ?, doubtfulClock = ? WHERE device = ? AND metric = ?',
+    ...[total, at, step.clock ?? null, step.device, step.metric],
+  )
+  return undefined
+}
+
+/** A device that has joined again may count from 0. A small count can pass its old value before the next total. */
+const mayBeReset = (before: Known, total: string, amount: string | undefined): boolean =>
+  amount === undefined ||
+  (Number(amount) > 0 &&
+    Number(before.total) > 0 &&
+    fitsRainAround(Number(total), [Number(amount), Number(before.amount)]))
+
+/** The amount if the counter has rolled over on its way to this total. Undefined if a spike or a dip is more likely. */
+function findWrapped({ rollover }: Step, before: Known, total: string): string | undefined {
+  const depth = between(total, before.total)
+  if (!rollover || depth === undefined || Number(depth) <= Number(before.amount)) return undefined
+  const wrapped = between(depth, rollover.range)
+  return Number(wrapped) < Number(depth) ? wrapped : undefined
+}
+
+/** @param after the amount since the doubtful total. @param pause since the last total that counted */
+function goOnFromDoubtful(step: Step, before: Known, after: string, pause: number): string | null {
+  const doubtful = before.doubtful ?? step.total
+  const wrapped = findWrapped(step, before, doubtful)
+  const around = [Number(before.amount), Number(after)]
+  if (isPossible(step, wrapped, pause) && fitsRainAround(Number(wrapped), around, step.rollover?.step)) {
+    remember(step, { amount: after, pause: before.pause })
+    return asCounted(amendDoubtful(step, before, asCounted(wrapped)) ? after : applyScale(after, '1', wrapped))
+  }
+  if (wrapped !== undefined) step.amendments?.takeBack(step, Number(before.total) - Number(doubtful))
+  const fall = lastFall(before, Number(step.total), step.at, step.kind)
+  if (!voidDoubtful(step, before)) return remember(step, { amount: null, fall })
+  remember(step, { amount: after, fall })
+  return asCounted(after)
+}
+
+/** Signs the amount up to the doubtful total, at its own time. */
+function amendDoubtful(step: Step, { doubtfulAt, doubtfulClock }: Known, value: string | null): boolean {
+  const { amendments, device, metric, clock = null } = step
+  if (doubtfulAt === null || !amendments || (doubtfulAt >= step.at && !step.isProvisional)) return false
+  return amendments.add({ device, metric, at: doubtfulAt }, value, clock === null ? null : doubtfulClock)
+}
+
+/** The unknown amount belongs to the day of the doubtful total. @returns whether that is marked, as it may be an earlier day */
+const voidDoubtful = (step: Step, before: Known): boolean =>
+  (step.isProvisional === true || endOfDay(before.doubtfulAt ?? step.at) !== endOfDay(step.at)) &&
+  amendDoubtful(step, before, null)
 
 /** Undefined if the counter went back. */
 function between(before: string, total: string, { isSigned = false } = {}): string | undefined {

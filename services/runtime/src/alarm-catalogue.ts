@@ -439,7 +439,8 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     },
     scale: {
       when: 'Values go on as if in another unit. They are still signed.',
-      remedy: "Check the logger's unit at once, and correct `unit` or `scale`.",
+      remedy:
+        "Check the logger's unit at once, and correct `unit` or `scale`. A rain counter then begins anew, so that day is missing.",
     },
     'low-battery': {
       when: 'The battery has less than 11.8 V, or `alerts.lowBattery`.',
@@ -510,6 +511,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       when: 'A LoRaWAN uplink has no time, or an impossible one.',
       remedy: 'Check the clocks of the radio gateway and the network server.',
     },
+    'uplink-backlog': {
+      when: 'A radio gateway has handed on uplinks late. The message says whether they got their true times, or were left out. Lasts for a day of readings.',
+      remedy: "Check the radio gateway's link to the network server, and its clock.",
+      level: 'warn',
+    },
     'lost-rain': {
       when: 'A LoRaWAN device has lost an amount of rain. Lasts for a day of readings.',
       remedy: 'The day stays missing. Check the radio link, and have the device send a running total (`isTotal`).',
@@ -543,6 +549,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     output: {
       when: 'A siren or relay cannot be switched.',
       remedy: 'Check its power, cable and Modbus settings. Until it works, warn people in another way.',
+    },
+    'output-stopped': {
+      when: 'The stop input has locked a siren or relay. Its gateway and the receiver that warns both raise it, until the release.',
+      remedy:
+        'Check the stop button and its wire. Then run `nexus station release` on the gateway. Until then, warn people in another way.',
     },
     warning: {
       when: 'A warning has begun, its table is stale or unreadable, or its gauges, list of people, SMS or siren fail.',

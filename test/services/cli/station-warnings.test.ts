@@ -30,5 +30,11 @@ describe('nexus station, for warnings', () => {
     const shown = await run('warnings', '--dir', river.receiver)
     expect(shown).to.match(/Drill nyando: approved[\s\S]*Chief was asked[\s\S]*Chief said yes[\s\S]*waiting/)
     expect(shown).to.contain(`${river.url}/alerts/feed.xml`)
+
+    await river.stopReceiver()
+    river.change({ sirens: [{ gateway: river.villageUrl, key: river.villageKey, output: 'horn' }] })
+    await Promise.all([river.startVillage(), river.startReceiver()])
+    const { status, stdout } = await nexus(['station', 'order', 'nyando', '--drill', ...at, river.receiver])
+    expect([status, stdout.includes('has no output "horn"')]).to.deep.equal([3, true])
   })
 })

@@ -108,8 +108,11 @@ describe('A bridge', () => {
     const { gateway, receiver } = await pair([{ name: 'ahero' }], { aheadMs: 300_000 })
     await post(`${gateway}/readings/ahero`, plain)
     expect((await alarm('clock')).message).to.match(/^the clock is (299|300|301) s ahead of the receiver's/)
-    const [device] = (await get(`${receiver}/devices`)) as { aheadSeconds: number }[]
-    expect(device?.aheadSeconds).to.be.within(299, 301)
+    const aheadSeconds = await eventually('the reading at the receiver', async () => {
+      const [device] = (await get(`${receiver}/devices`)) as { aheadSeconds?: number }[]
+      return device?.aheadSeconds
+    })
+    expect(aheadSeconds).to.be.within(299, 301)
   })
 
   it('keeps what an acknowledgement with another key covers', async () => {

@@ -65,6 +65,35 @@ const TABLE: readonly { mapping: { metric: string; [setting: string]: unknown };
     ],
   },
   {
+    mapping: { metric: 'level', unit: 'm' },
+    rows: [
+      [2.5, 2.5],
+      [65.535, null],
+      [32.767, null],
+      [-9.999, null],
+      [9.999, null],
+      [0.999, 0.999],
+      [8, 8],
+      [9, 9],
+      [9.999, 9.999],
+    ],
+  },
+  {
+    mapping: { metric: 'level', unit: 'cm' },
+    rows: [
+      [250, 2.5],
+      [-999, null],
+    ],
+  },
+  {
+    mapping: { metric: 'temperature', unit: '°C', scale: 0.1 },
+    rows: [
+      [-95, -9.5],
+      [-999, null],
+      [-99, -9.9],
+    ],
+  },
+  {
     mapping: { metric: 'energy', unit: 'Wh' },
     rows: [
       [9_990, 9.99],

@@ -96,7 +96,7 @@ describe('A bridge that reads registers by Modbus', () => {
     await stop()
     // a counter that cannot be read now says later what it has counted
     expect(await measureAt(START_MS + 1_800_000, port)).to.deep.equal([null, null])
-    await logger(port, registers.set(0, 0).set(4, 0).set(2, 14))
+    await logger(port, registers.set(0, 0).set(3, 0).set(4, 0).set(2, 14))
     // the clock was set back: the next amount contains this one
     expect(await measureAt(START_MS, port)).to.deep.equal(['0.0', '0'])
     expect(await measureAt(START_MS + 2_400_000, port)).to.deep.equal(['0.0', '1.000000000', '0'])

@@ -70,7 +70,10 @@ export function startMachine({ world, key, name, signer, aheadSeconds, hasReceiv
 export type RunningMachine = ReturnType<typeof startMachine>
 
 /** Sends what waits to the receiver, if there is a network. */
-export async function exchange(gateway: RunningMachine, receiver: RunningMachine): Promise<void> {
+export async function exchange(
+  gateway: Pick<RunningMachine, 'spool' | 'clock' | 'own'>,
+  receiver: RunningMachine,
+): Promise<void> {
   const transport: Transport = {
     async request({ method, url, body }) {
       const json = body === undefined ? undefined : JSON.parse(Buffer.from(body).toString())

@@ -5,4 +5,4 @@ export const gatewayOptions = {
   ...jsonOption,
 }
 
-export const datesField = optional('order', 'What comes first in 01/03/2026', oneOf(['dmy', 'mdy']))
+export const datesField = optional('order', 'What comes first in 01/03/2026 or 26/03/01', oneOf(['dmy', 'mdy', 'ymd']))

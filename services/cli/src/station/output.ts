@@ -9,6 +9,7 @@ import { isDecisionExecuted } from '@nexus/governance/is-executed'
 import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, inputError, NexusError, verificationError } from '@nexus/kit/errors'
 import { systemClock } from '@nexus/runtime/clock'
+import type { Finding } from '@nexus/runtime/finding'
 import { isHash } from 'viem'
 import { feedNamed } from '../feed/specification.ts'
 import { action } from '../shared/define.ts'
@@ -70,19 +71,30 @@ export const release = action({
 async function sendOrder(output: string, options: OrderOptions): Promise<void> {
   const { gateway, signer, seconds, wait, json } = options
   const key = readKey(path.join(signer, bridgeFiles.key))
-  const send = async (): Promise<Reason> => {
+  const send = async (): Promise<{ reason: Reason; checks: Finding[] | undefined }> => {
     const reason: Reason | string = options.drill
       ? { kind: 'drill', at: Math.floor(Date.now() / 1_000) }
       : await look(options, network => findReason(network, options))
     if (typeof reason === 'string') throw verificationError(NO_REASON, `nothing was switched: ${reason}`)
     const { key: gatewayKey } = (await ask(gateway, '/ready')) as { key: Hex }
     const expiresAt = Math.floor(Date.now() / 1_000) + ORDER_SECONDS
-    await ask(gateway, '/orders', signOrder({ gateway: gatewayKey, output, seconds, expiresAt, reason }, key))
-    return reason
+    const signed = signOrder({ gateway: gatewayKey, output, seconds, expiresAt, reason }, key)
+    const { checks } = (await ask(gateway, '/orders', signed)) as { checks?: Finding[] } // those of a warning's drill
+    return { reason, checks }
   }
-  const reason = await (wait ? retryUntilSent(send) : send())
-  emit(json === true, { output, seconds, reason }, () => `The gateway has accepted the order for "${output}"`)
+  const { reason, checks } = await (wait ? retryUntilSent(send) : send())
+  emit(json === true, { output, seconds, reason, checks }, () =>
+    [`The gateway has accepted the order for "${output}"`, ...(checks ?? []).map(checkText)].join('\n'),
+  )
+  if (checks?.some(({ state }) => state === 'bad'))
+    throw verificationError(
+      'siren-silent',
+      'the drill has begun, but a flood would leave a siren silent: mend what is listed',
+    )
 }
+
+const checkText = ({ state, found, remedy = '' }: Finding): string =>
+  `${state === 'bad' ? 'Mend this: ' : ''}${found}. ${remedy}`.trim()
 
 /** Tries until there is a reason, and also while the chain or the gateway cannot be reached: a siren may wait for years. */
 async function retryUntilSent<T>(send: () => Promise<T>): Promise<T> {

@@ -42,8 +42,10 @@ const TOLD_ALARMS = [
   'missing-frame',
   'missing-field',
   'uplink-time',
+  'uplink-backlog',
   'lost-rain',
   'output',
+  'output-stopped',
   'warning',
 ]
 

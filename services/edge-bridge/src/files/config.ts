@@ -41,7 +41,7 @@ export const folderSchema = z.strictObject({
   time: z.array(z.string()).min(1).max(2).optional(),
   /** Of the logger's clock, such as +03:00. Left out: as the file says, otherwise UTC. */
   zone: z.string().optional(),
-  dates: z.enum(['dmy', 'mdy']).optional(),
+  dates: z.enum(['dmy', 'mdy', 'ymd']).optional(),
   /** The meaning of a row's time: the end of its interval, or the beginning. */
   stamp: z.enum(['end', 'begin']).default('end'),
   values: z.array(columnSchema).min(1).max(16),

@@ -5,11 +5,12 @@ import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import type { Commit } from '@nexus/runtime/group-commit'
 import type { Store } from '@nexus/runtime/sqlite'
+import { columnOrigin } from '../counters/source.ts'
 import { measure } from '../intake/measure.ts'
 import type { Measured, Receiver } from '../receive.ts'
 import type { ReportLink } from '../state/links.ts'
 import type { Refuse } from '../state/refusals.ts'
-import type { Totals } from '../totals.ts'
+import { forgetUnsourced, type Totals } from '../totals.ts'
 import type { FolderConfig } from './config.ts'
 import { addProblem, type NewValue, scanFolder } from './scan.ts'
 import { type FileState, saveState, stateOf } from './states.ts'
@@ -62,7 +63,7 @@ export async function takeFolder(
   const { store, commit, has, clock = systemClock } = deps
   const now = Math.floor(clock.nowMs() / 1_000)
   const { states, changed, values, hasOtherValues, lastValues, corrected } = await scanFolder(store, config, now)
-  if (hasOtherValues) await commit(() => deps.totals.forget(config.device)) // two different counters have no difference
+  if (hasOtherValues) await commit(() => forgetUnsourced(store, config.device)) // two different counters have no difference
   const late: FileState[] = []
   let count = 0
   for (const piece of values) {
@@ -70,7 +71,7 @@ export async function takeFolder(
     for (let i = 0; i < times.length && !signal?.aborted; i += TIMES_TOGETHER) {
       const some = times.slice(i, i + TIMES_TOGETHER)
       const refused = await commit(() => {
-        const tooLate = some.filter(([at, row]) => !take(deps, config.device, at, row))
+        const tooLate = some.filter(([at, row]) => !take(deps, config, at, row))
         // late rows are reported at the end, so a restart must find them again
         if (late.length + tooLate.length === 0)
           saveProgress(
@@ -108,11 +109,11 @@ function saveProgress(store: Store, taken: readonly NewValue[]): void {
 }
 
 /** @returns false if the readings came too late */
-function take(deps: ImportDeps, device: string, at: number, row: readonly NewValue[]): boolean {
+function take(deps: ImportDeps, folder: FolderConfig, at: number, row: readonly NewValue[]): boolean {
   try {
     deps.store.atomically(() => {
-      const measured = row.flatMap(one => measureCell(deps, device, one))
-      if (measured.length > 0) deps.takeMeasured(device, measured, at)
+      const measured = row.flatMap(one => measureCell(deps, folder, one))
+      if (measured.length > 0) deps.takeMeasured(folder.device, measured, at)
     })
     return true
   } catch (error) {
@@ -121,9 +122,10 @@ function take(deps: ImportDeps, device: string, at: number, row: readonly NewVal
   }
 }
 
-function measureCell(deps: ImportDeps, device: string, cell: NewValue): Measured[] {
+function measureCell(deps: ImportDeps, folder: FolderConfig, cell: NewValue): Measured[] {
   const { config, at } = cell
-  const measured = measure(deps, { device, at }, config, cell)
+  const origin = config.isTotal ? columnOrigin(folder, config) : undefined
+  const measured = measure(deps, { device: folder.device, at, origin }, config, cell)
   if (config.isTotal !== true || config.metric !== 'rain') return measured
   // rows can come at any pace, as with a row for each tip: the counter covers every pause
   return measured.map(({ metric, value }) => ({ metric, value: value && asCounted(value) }))

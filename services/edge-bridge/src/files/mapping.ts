@@ -19,6 +19,7 @@ import { headerOf, type LongSeries } from './series.ts'
 import { listFiles } from './states.ts'
 import { findUnitChange } from './unit-change.ts'
 import { showsUnitSteps } from './unit-steps.ts'
+import { askForZone, findAbbreviatedZone } from './zone.ts'
 
 /** What a person has said about the files. The rest is read from them. */
 export interface MappingHints
@@ -94,10 +95,14 @@ function named(error: unknown, file: string): Error {
   return error instanceof Refusal ? inputError(error.code, message, error.details) : Object.assign(error, { message })
 }
 
-function mappingOf(table: InstrumentTable, hints: MappingHints, now: number): Omit<Proposal, 'file'> {
+function mappingOf(table: InstrumentTable, given: MappingHints, now: number): Omit<Proposal, 'file'> {
+  const hints = { ...given, zone: given.zone ?? findAbbreviatedZone(table) }
   const { folder, device, files, time, zone, stamp } = hints
   const timed = timedRows(table, hints, now + MAX_AHEAD_SECONDS)
+  const question = askForZone(table, timed, hints)
+  if (question) throw inputError('bad-zone', question)
   const notes = notesOnTime(table, timed, hints, now)
+  if (zone !== given.zone) notes.push(`times are taken as ${zone}, as the file says`)
   const found = columnsIn(table, hints)
   const main = found.find(({ metric }) => metric === 'rain') ?? (found.length === 1 ? found[0] : undefined)
   if (!main && (hints.units.any ?? hints.scale) !== undefined)

@@ -4,6 +4,8 @@ import { PIECE_ROWS } from '@nexus/evidence/stations/long-table'
 import type { Metric } from '@nexus/evidence/stations/signed/reading'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { openStore } from '@nexus/runtime/sqlite'
+import type { Amendments } from '../counters/amendments.ts'
+import { findTakenBack } from '../counters/falls.ts'
 import { schema } from '../schema.ts'
 import { openTotals } from '../totals.ts'
 import { CellList, type Value } from './cell-list.ts'
@@ -27,20 +29,35 @@ const NO_TOTAL = 'the total began anew between two rows, or had no value'
 export async function previewFolder(config: FolderConfig, now: number): Promise<Preview> {
   const store = openStore(':memory:', schema)
   const lists = new Map(config.values.map(({ metric }) => [metric, new CellList()]))
+  /** The last day of each metric, which a counter can still amend. */
+  const unpacked = new Map(config.values.map(({ metric }): [Metric, InstrumentReading[]] => [metric, []]))
   const seen: Pick<Preview, 'count' | 'first' | 'last'> = { count: 0, first: undefined, last: undefined }
+  const addReading = (reading: InstrumentReading) => {
+    seen.first ??= reading
+    if (reading.at >= (seen.last?.at ?? 0)) seen.last = reading
+    seen.count++
+    const recent = unpacked.get(reading.metric) ?? []
+    recent.push(reading)
+    while ((recent[0]?.at ?? reading.at) < reading.at - DAY) lists.get(reading.metric)?.push(recent.shift() ?? reading)
+  }
+  const amendments: Amendments = {
+    add({ metric, at }, value) {
+      addReading({ metric, value, at })
+      return true
+    },
+    takeBack({ metric, at }, depth) {
+      const recent = (unpacked.get(metric) ?? []).filter(one => one.at >= at - DAY).reverse()
+      for (const reading of findTakenBack(recent, depth)) reading.value = null
+    },
+  }
   try {
     const { problems } = await takeFolder(
       {
         takeMeasured(_, values, at) {
-          for (const { metric, value } of values) {
-            seen.last = { metric, value, at: Number(at) }
-            seen.first ??= seen.last
-            seen.count++
-            lists.get(metric)?.push(seen.last)
-          }
+          for (const { metric, value } of values) addReading({ metric, value, at: Number(at) })
         },
         has: () => false,
-        totals: openTotals(store),
+        totals: openTotals(store, amendments),
         store,
         commit: async work => store.atomically(work),
         onStored: () => {},
@@ -48,6 +65,7 @@ export async function previewFolder(config: FolderConfig, now: number): Promise<
       },
       config,
     )
+    for (const [metric, recent] of unpacked) for (const reading of recent) lists.get(metric)?.push(reading)
     const isTotal = config.values.some(value => value.metric === 'rain' && value.isTotal)
     // a reading does not say why it has no value
     const days = [...lists]

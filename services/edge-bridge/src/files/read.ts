@@ -19,6 +19,7 @@ import { CellList, type Value } from './cell-list.ts'
 import type { ColumnConfig, FolderConfig } from './config.ts'
 import { type LongSeries, seriesIn } from './series.ts'
 import { collectGarbage } from './small-heap.ts'
+import { checkZone } from './zone.ts'
 
 export interface FileContent {
   series: LongSeries[]
@@ -100,6 +101,7 @@ export function contentOf(
     latest,
     judgeFrom: Math.min(until, last - CONTEXT_SECONDS),
   })
+  notes.push(...checkZone(table, timed, config, until))
   const faults = [...timed.faults, ...series.flatMap(one => one.faults)].sort((a, b) => a.line - b.line)
   const damaged = new Set(faults.map(({ line }) => line)).size - future.length
   if (damaged > 1 && 2 * damaged > table.rows.length)

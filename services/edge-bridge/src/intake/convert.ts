@@ -16,8 +16,11 @@ import {
 
 export interface Mapping extends Partial<Conversion> {
   metric: Metric
+  /** Where the number is in a message. */
+  field?: string
   unit?: string | undefined
   isTotal?: IsTotal | undefined
+  rollsOverAt?: number | undefined
   quality?: { good: readonly Flag[] } | undefined
   /** The sender writes the signed format, in which trailing zeros have a meaning. */
   keepsDigits?: boolean
@@ -77,8 +80,9 @@ export function convertValue(raw: unknown, mapping: Mapping, flag?: unknown): Co
   if (metric === 'rain' && decimalsOf(value) === MAX_DECIMALS && !(isVerbatim && isUnchanged))
     return { value: value.slice(0, -1) }
   // 999 mm of a river, -99 tenths of a degree and 999 kW are ordinary
-  const isOrdinary = Math.abs(number) < 1_000 && (!isUnchanged || metric === 'power' || metric === 'flow')
-  return isErrorCode(text) && !isOrdinary ? { value, isCode: true } : { value }
+  const isRate = metric === 'power' || metric === 'flow'
+  const isOrdinary = isErrorCode(text) && Math.abs(number) < 1_000 && (isRate || (!isUnchanged && number > -999))
+  return isErrorCode(text, metric) && !isOrdinary ? { value, isCode: true } : { value }
 }
 
 /** Adds the parts of one value, such as a meter's tariffs. Without one of them, the sum is missing: it would look like a reset. */
@@ -93,6 +97,12 @@ export function convertSum([first, ...others]: readonly unknown[], mapping: Mapp
     sum = { value: fitDigits(applyScale(sum.value, '1', part.value)), isCode: sum.isCode || part.isCode }
   }
   return sum
+}
+
+/** What a difference of the device's numbers is in the signed unit. */
+export function convertDifference(number: number, { metric, scale = '1', unit }: Mapping): string {
+  const scaled = applyScale(significantText(number), scale, '0')
+  return inUnit(scaled, metric, requireUnit(metric, unit ?? METRICS[metric].unit)) ?? scaled
 }
 
 function readNumber(raw: unknown, metric: Metric): number {

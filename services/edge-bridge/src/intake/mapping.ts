@@ -44,11 +44,17 @@ export function checkSum(metric: Metric, parts: readonly unknown[], context: z.R
   if (new Set(parts).size < parts.length) refuse('it would count a part twice: list only the other parts')
 }
 
-/** Refuses `isTotal` where differences would be signed as a register, a rate or a state. */
+/** Refuses `isTotal` where differences would be signed as a register, a rate or a state, and a rollover of what is no counter. */
 export function checkTotal(
-  { metric, isTotal }: { metric: Metric; isTotal?: IsTotal | undefined },
+  { metric, isTotal, rollsOverAt }: { metric: Metric; isTotal?: IsTotal | undefined; rollsOverAt?: number | undefined },
   context: z.RefinementCtx,
 ): void {
+  if (rollsOverAt !== undefined && (isTotal !== true || isRegister(metric))) {
+    const message = isRegister(metric)
+      ? "a meter's register is signed as it is: name its rollover in the feed"
+      : 'only for a counter with "isTotal": true'
+    context.addIssue({ code: 'custom', path: ['rollsOverAt'], message })
+  }
   if (!isTotal || !rangeOf(metric) || (isRegister(metric) && isTotal === true)) return
   const message = isRegister(metric)
     ? `${metric} is the register that counts up for ever: use that one, not the total of the day`

@@ -1,8 +1,10 @@
 import { continues } from '@nexus/evidence/stations/quality'
 import { isRegister, type Metric } from '@nexus/evidence/stations/signed/reading'
+import type { Join } from '../counters/falls.ts'
+import { type Origin, sourceOf } from '../counters/source.ts'
 import type { Refuse } from '../state/refusals.ts'
-import type { Totals } from '../totals.ts'
-import type { Converted, Mapping } from './convert.ts'
+import type { Circumstances, Totals } from '../totals.ts'
+import { type Converted, convertDifference, type Mapping } from './convert.ts'
 
 export interface Measured {
   metric: Metric
@@ -17,6 +19,15 @@ export interface MeasureDeps {
   refuse?: Refuse | undefined
 }
 
+/** Whose value it is, and when and how it came. */
+export interface Occasion extends Pick<Circumstances, 'clock' | 'isProvisional'> {
+  device: string
+  /** Unix seconds. */
+  at: number
+  origin?: Origin | undefined
+  join?: Join
+}
+
 export const errorCodeText = (value: string | null): string => `${value} comes from an error code of the logger`
 
 /** The gateway signs the differences of such a total. It signs a meter's register as shown. */
@@ -28,22 +39,33 @@ export const isCounter = ({ metric, isTotal }: Mapping): boolean => Boolean(isTo
  */
 export function measure(
   { totals, refuse }: MeasureDeps,
-  { device, at }: { device: string; at: number },
+  { device, at, origin, ...circumstances }: Occasion,
   mapping: Mapping,
   { value, reason, isCode }: Converted,
 ): Measured[] {
-  const { metric, isTotal } = mapping
+  const { metric, isTotal, rollsOverAt } = mapping
   const record = (why: string) => refuse?.(device, `${metric}: ${why}`, at)
   if (value === null) record(reason ?? 'the sensor gave no value')
+  // if the device later sends totals again, the old one would count this amount twice
+  if (!isTotal && value !== null && (metric === 'rain' || metric === 'down'))
+    totals?.forget(device, { metric, before: at })
   if (!totals || !isCounter(mapping)) return [isCode ? { metric, value, isCode } : { metric, value }]
   const last = totals.last(device, metric)
-  const isError = isCode && !continues(Number(last), Number(value))
+  const rollover =
+    rollsOverAt === undefined
+      ? undefined
+      : { range: convertDifference(rollsOverAt, mapping), step: Number(convertDifference(1, mapping)) }
+  const source = origin && sourceOf(origin, mapping)
+  // a counter in a signed register goes on with -32768, which is also a code
+  const isError = isCode && ![0, Number(rollover?.range)].some(range => continues(Number(last) - range, Number(value)))
   if (isError) record(errorCodeText(value))
   const amount =
     value === null || isError
       ? totals.sensorFailed(device, metric, at)
-      : totals.since(device, metric, value, at, isTotal)
+      : totals.since(device, metric, value, at, isTotal, { ...circumstances, source, rollover })
   if (amount === null && value !== null && !isError && isTotal !== 'daily' && Number(value) < Number(last))
-    record(`the counter fell from ${last} to ${value}. Unless it was reset, the amount before that was a spike`)
+    record(
+      `the counter fell from ${last} to ${value}. It was reset or exchanged, or took a spike back. If it rolled over, check "rollsOverAt"`,
+    )
   return amount === undefined ? [] : [{ metric, value: amount }]
 }

@@ -18,7 +18,7 @@ export const messageSchema = z
     time: z.string().min(1).optional(),
     /** Of times without an offset. */
     zone: z.string().refine(isZone, 'UTC, an offset such as +03:00, or a name such as Africa/Nairobi').optional(),
-    dates: z.enum(['dmy', 'mdy']).optional(),
+    dates: z.enum(['dmy', 'mdy', 'ymd']).optional(),
     values: z
       .array(fieldSchema)
       .min(1)
@@ -49,6 +49,7 @@ const plainSchema = z
     unit: z.string(),
     /** The value is that of a counter. */
     isTotal: conversionFields.isTotal.optional(),
+    rollsOverAt: conversionFields.rollsOverAt,
     quality: z.unknown().optional(),
   })
   .superRefine(checkTotal)
@@ -80,14 +81,14 @@ export function readMessage(
     const names = own.values.map(({ field }) => `"${field}"`).join(', ')
     throw inputError('bad-reading', `the message has none of the fields ${names}: correct "message" in bridge.json`)
   }
-  const { at, metric, value, unit, isTotal, quality } = parseBody(plainSchema, json, 'bad-reading')
+  const { at, metric, value, unit, isTotal, rollsOverAt, quality } = parseBody(plainSchema, json, 'bad-reading')
   // Other fields are ignored, but without this one a counter would be signed as an amount.
   const [misspelt] = Object.entries(json ?? {}).find(([key, flag]) => flag && /^is[ _-]?total$/i.test(key)) ?? []
   if (misspelt && !isTotal && (metric === 'rain' || metric === 'down'))
     throw inputError('bad-reading', `unknown field "${misspelt}": write "isTotal"`)
   if (!rangeOf(metric) && !unitOf(metric, unit))
     throw verificationError('wrong-unit', unknownUnitText(metric, unit), { metric, unit })
-  const mapping = { metric, unit, isTotal, keepsDigits: true }
+  const mapping = { metric, unit, isTotal, rollsOverAt, keepsDigits: true }
   return { at, values: [{ mapping, converted: convertValue(value, mapping, quality) }] }
 }
 

@@ -1,10 +1,12 @@
 import type { Head } from '@nexus/evidence/stations/signed/batch'
 import { isOfSignature } from '@nexus/evidence/stations/signed/frames'
-import { inputError, NexusError } from '@nexus/kit/errors'
-import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Store } from '@nexus/runtime/sqlite'
+import { recordDropped } from '../clock/dropped.ts'
 import type { DeviceConfig } from '../config.ts'
+import { uplinkOrigin } from '../counters/source.ts'
 import { quoted } from '../intake/convert.ts'
 import { measure } from '../intake/measure.ts'
 import { convertFields } from '../intake/message.ts'
@@ -12,12 +14,14 @@ import type { Receiver } from '../receive.ts'
 import type { Spool } from '../spool.ts'
 import { type Refuse, recordingRefusal } from '../state/refusals.ts'
 import type { Totals } from '../totals.ts'
+import { countLate, loadBacklog, reportBacklog, saveBacklog } from './backlog.ts'
 import type { LorawanDevice } from './config.ts'
+import { dateUplink } from './dating.ts'
 import { countFields, reportFields } from './fields.ts'
 import type { Frames } from './frames.ts'
 import { followUplink, rememberLoss, rememberRefused, reportLoss } from './losses.ts'
 import { isRemembered, rememberUplink } from './repeats.ts'
-import { fieldOf, isOtherEvent, parseUplink, UNDATED, type Uplink } from './uplink.ts'
+import { FIRST_NETWORKS, fieldOf, isOtherEvent, MAX_LATE_SECONDS, parseUplink, UNDATED, type Uplink } from './uplink.ts'
 
 export interface UplinkDeps {
   take: Receiver
@@ -31,9 +35,6 @@ export interface UplinkDeps {
 
 /** So many frames wait only if one of those before them was lost. */
 const MANY_FRAMES = 50
-/** No LoRaWAN network is older. Radio gateways without a fix give 1970 or 1980, and old GPS receivers 1,024 weeks too few. */
-const FIRST_NETWORKS = Date.UTC(2015, 0) / 1_000
-const MAX_LATE_SECONDS = 30 * DAY
 const RECENT_READINGS = 50
 
 type Field = LorawanDevice['values'][number]
@@ -55,7 +56,7 @@ export function takeUplink(deps: UplinkDeps, json: unknown): Head | undefined {
   const { name, key, lorawan } = device
   return recordingRefusal(deps.refuse, name, () => {
     if (key) return takeFrame(deps, device, uplink.payload)
-    takeDecoded(deps, device, lorawan, uplink)
+    takeInOrder(deps, device, lorawan, uplink)
     return undefined
   })
 }
@@ -79,6 +80,44 @@ function takeFrame(
   }
   const isRepeated = isOfSignature(frame) && frame.readUInt32BE(1) <= head.sequence // it has not heard us
   return batch || isRepeated ? head : undefined
+}
+
+/** Takes an uplink at its true time, after those that have waited for it. */
+function takeInOrder(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDevice, received: Uplink): void {
+  const { store, spool } = deps
+  const { id, name } = device
+  const state = loadBacklog(store, name)
+  const head = spool.headOf(id)
+  const dropped: number[] = []
+  let refusal: NexusError | undefined
+  for (const { kind, uplink } of dateUplink(state, received, head.at)) {
+    const since = spool.headOf(id).at
+    let isTaken = kind !== 'undatable'
+    try {
+      if (isTaken) takeDecoded(deps, device, lorawan, uplink)
+      else if (amountsIn(lorawan, uplink).length > 0) rememberRefused(store, name, uplink)
+    } catch (error) {
+      // The state stays as it was, so a later attempt dates them all again. Repeats count once.
+      if (!(error instanceof NexusError) || error.exitCode === ExitCode.tryAgain || error.code.startsWith('store-'))
+        throw error
+      if (uplink.payload === received.payload) refusal = error
+      isTaken = false
+    }
+    countLate(state, { kind: isTaken || kind === 'live' ? kind : 'undatable', uplink }, since)
+    if (!isTaken) dropped.push(uplink.at)
+  }
+  store.atomically(() => {
+    saveBacklog(store, name, state)
+    recordDropped(
+      store,
+      id,
+      head.sequence,
+      dropped,
+      'uplinks had no usable time, or came after later readings had been sent',
+    )
+  })
+  reportBacklog(store, name, spool.headOf(id).at)
+  if (refusal) throw refusal
 }
 
 function takeDecoded(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDevice, uplink: Uplink): void {
@@ -108,13 +147,15 @@ function takeDecoded(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDev
     throw error
   }
   clearAlarm('uplink-time', name)
-  reportDevice(deps, device)
+  reportFields(store, name, values)
+  reportLoss(store, name, spool.headOf(id).at)
 }
 
 /** Raises or clears the alarms that outlast a restart. */
 export function reportDevice({ store, spool }: UplinkDeps, { id, name, lorawan }: DeviceConfig): void {
   if (!lorawan) return
   reportFields(store, name, lorawan.values)
+  reportBacklog(store, name, spool.headOf(id).at)
   reportLoss(store, name, spool.headOf(id).at)
 }
 
@@ -130,8 +171,10 @@ function sign(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDevice, up
   let { at } = uplink
   while (spool.readingsAt(id, at).length > 0) at++ // an amount needs a time of its own to count in a day
   if (lorawan.values.some(isAmount) && at > spool.headOf(id).at) markLoss(deps, device, lorawan, { ...uplink, at })
+  const join = { session: uplink.session, frame: uplink.counter }
+  const occasion = { device: name, at: uplink.at, origin: uplinkOrigin(lorawan.devEui), join }
   const measured = convertFields(uplink.decoded, lorawan.values).flatMap(({ mapping, converted }) =>
-    measure(deps, { device: name, at: uplink.at }, mapping, converted),
+    measure(deps, occasion, mapping, converted),
   )
   if (measured.length === 0) return
   take.takeMeasured(name, measured, at)

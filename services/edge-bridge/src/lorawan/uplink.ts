@@ -2,6 +2,16 @@ import { inputError } from '@nexus/kit/errors'
 import { z } from 'zod'
 
 export const UNDATED = 0
+/** No LoRaWAN network is older. Radio gateways without a fix give 1970 or 1980, and old GPS receivers 1,024 weeks too few. */
+export const FIRST_NETWORKS = Date.UTC(2015, 0) / 1_000
+export const MAX_LATE_SECONDS = 30 * 86_400
+
+/** When a radio gateway heard an uplink by its own clock, and when the network server got it, in unix seconds. */
+export interface Reception {
+  radio: string
+  radioAt: number
+  serverAt: number
+}
 
 /** One message of a device, as its network hands it on. */
 export interface Uplink {
@@ -9,6 +19,8 @@ export interface Uplink {
   devEui: string
   /** When the network received it, in unix seconds, or `UNDATED`. */
   at: number
+  /** Left out if the network does not tell both times. */
+  reception?: Reception | undefined
   /** The frame counter. It starts again when the device joins or restarts. */
   counter: number
   /** Another one after each join. */
@@ -46,7 +58,18 @@ const port = z.int().default(0)
 const session = z.string().default('')
 
 /** A radio gateway's time counts if it is so near to that of the network server. */
-const MAX_DRIFT_SECONDS = 60
+export const MAX_DRIFT_SECONDS = 60
+
+/** Of the radio gateways that have heard an uplink, one that was in time, or else the first. */
+function chooseReception(
+  all: readonly { radio: string; radioAt?: number | undefined; serverAt?: number | undefined }[],
+) {
+  const timed = all.flatMap(({ radio, radioAt, serverAt }): Reception[] =>
+    radioAt === undefined || serverAt === undefined ? [] : [{ radio, radioAt, serverAt }],
+  )
+  return timed.find(({ radioAt, serverAt }) => Math.abs(radioAt - serverAt) <= MAX_DRIFT_SECONDS) ?? timed[0]
+}
+const radioId = z.string().max(100).catch('')
 
 /** ChirpStack 4: an event `up` in JSON. Its `time` comes from a radio gateway, and `nsTime` from the server. */
 const chirpstackSchema = z
@@ -58,13 +81,18 @@ const chirpstackSchema = z
     fPort: port,
     data: bytes,
     object: z.unknown().optional(),
-    rxInfo: z.array(z.object({ nsTime: time })).default([]),
+    rxInfo: z.array(z.object({ gatewayId: radioId, gwTime: time, nsTime: time })).default([]),
   })
   .transform(({ time: radioAt = UNDATED, deviceInfo, devAddr, fCnt, fPort, data, object, rxInfo }): Uplink => {
     const [serverAt = radioAt] = rxInfo.flatMap(({ nsTime }) => nsTime ?? [])
     return {
       devEui: deviceInfo.devEui,
       at: Math.abs(radioAt - serverAt) <= MAX_DRIFT_SECONDS ? radioAt : serverAt,
+      reception:
+        chooseReception(rxInfo.map(one => ({ radio: one.gatewayId, radioAt: one.gwTime, serverAt: one.nsTime }))) ??
+        chooseReception(
+          rxInfo.map(one => ({ radio: one.gatewayId, radioAt: radioAt || undefined, serverAt: one.nsTime })),
+        ),
       counter: fCnt,
       session: devAddr,
       port: fPort,
@@ -86,6 +114,9 @@ const thingsStackSchema = z
       frm_payload: bytes,
       decoded_payload: z.unknown().optional(),
       received_at: time,
+      rx_metadata: z
+        .array(z.object({ gateway_ids: z.object({ gateway_id: radioId }).optional(), time, gps_time: time }))
+        .catch([]),
     }),
     simulated: z.boolean().default(false),
   })
@@ -93,6 +124,13 @@ const thingsStackSchema = z
     ({ end_device_ids, received_at, uplink_message, simulated }): Uplink => ({
       devEui: end_device_ids.dev_eui,
       at: uplink_message.received_at ?? received_at ?? UNDATED,
+      reception: chooseReception(
+        uplink_message.rx_metadata.map(one => ({
+          radio: one.gateway_ids?.gateway_id ?? '',
+          radioAt: one.gps_time ?? one.time,
+          serverAt: uplink_message.received_at ?? received_at,
+        })),
+      ),
       counter: uplink_message.f_cnt,
       session: `${end_device_ids.dev_addr} ${uplink_message.session_key_id}`,
       port: uplink_message.f_port,

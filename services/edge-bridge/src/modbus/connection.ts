@@ -1,26 +1,34 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import { setTimeout } from 'node:timers/promises'
 import { tryAgainError } from '@nexus/kit/errors'
 import { ModbusTCPClient, UserRequestError } from 'jsmodbus'
 import type { ModbusAddress } from './config.ts'
 
+export { inTurn } from './line.ts'
+
 /**
  * Works with a device over a connection of its own, so that a late answer to an earlier question can't be taken for a new one.
+ * @param signal closes the connection at once, and its reason is thrown
  * @throws NexusError `modbus-unreachable`, and what `work` throws
  */
 export async function withModbus<T>(
   { host, port, unit, timeoutMs }: ModbusAddress,
   work: (client: ModbusTCPClient) => Promise<T>,
+  signal?: AbortSignal,
 ): Promise<T> {
   const socket = connect({ host, port })
   const client = new ModbusTCPClient(socket, unit, timeoutMs)
   socket.on('error', () => {}) // `once` and the client tell it
-  try {
+  const interrupted = Promise.withResolvers<never>()
+  signal?.addEventListener('abort', () => interrupted.reject(signal.reason))
+  const run = async () => {
     await once(socket, 'connect', { signal: AbortSignal.timeout(timeoutMs) }).catch(cause => {
       throw tryAgainError('modbus-unreachable', `${host}:${port} does not answer`, { host, port }, cause)
     })
-    return await work(client)
+    return work(client)
+  }
+  try {
+    return await Promise.race([run(), interrupted.promise])
   } finally {
     socket.destroy()
   }
@@ -45,19 +53,4 @@ export function explainRefusal(error: unknown, asked: string): string {
   const code = error instanceof UserRequestError ? Number(error.response?.body?.code) : Number.NaN
   if (WRONG_REQUEST.includes(code)) return `it has no ${asked}: correct the configuration`
   return `${EXCEPTIONS[code] ?? `it refuses to read ${asked}`} (exception ${code})`
-}
-
-const lastTurns = new Map<string, Promise<unknown>>()
-/** A converter needs a moment to notice that a connection has ended. */
-const RELEASE_MS = 100
-
-/** Devices behind one converter share a serial line, and many converters take one connection only. So they are read in turn. */
-export function inTurn<T>({ host, port }: ModbusAddress, work: () => Promise<T>): Promise<T> {
-  const address = `${host.toLowerCase()}:${port}`
-  const before = lastTurns.get(address)
-  const turn = before ? before.then(() => setTimeout(RELEASE_MS)).then(work) : work()
-  const end = () => lastTurns.get(address) === ended && lastTurns.delete(address)
-  const ended: Promise<unknown> = turn.then(end, end)
-  lastTurns.set(address, ended)
-  return turn
 }

@@ -50,13 +50,14 @@ async function checkNodes(session: Session, { endpoint, nodes }: OpcuaConfig): P
     const { node, device, metric, history, everySeconds } = one
     const sample = samples[i]
     if (!sample) continue
-    const { value, problem } = liveReadingOf(sample, one, serverNow ?? now)
+    const { value, problem, isCode } = liveReadingOf(sample, one, serverNow ?? now)
     if (problem !== undefined) {
       findings.push(bad(CHECK, `${node}: ${problem}`, 'Check the name of the node, and its sensor.'))
       continue
     }
+    const shown = `${device}: ${metric} is ${value} ${metric === 'running' ? '' : METRICS[metric].unit}`.trim()
     findings.push(
-      good(CHECK, `${device}: ${metric} is ${value} ${metric === 'running' ? '' : METRICS[metric].unit}`.trim()),
+      isCode ? warning(CHECK, `${shown}, which may be an error code`, 'Check its sensor.') : good(CHECK, shown),
     )
     if (history === 'none') continue
     let count = 0

@@ -14,12 +14,33 @@ interface Situation {
   isBusy: boolean
 }
 
+/** The limits of an output, and what is left of them. A gateway serves it at `/outputs`. */
+export interface OutputState extends Pick<OutputConfig, 'name' | 'keys' | 'maxSeconds' | 'maxTimesADay' | 'until'> {
+  /** Of the last 24 hours. */
+  ordersLeft: number
+  isStopped: boolean
+  /** The gateway's time, in unix seconds. */
+  now: number
+  /** Why its relay cannot be reached. */
+  problem?: string | undefined
+}
+
+export const countOrdersLeft = ({ name, maxTimesADay }: OutputConfig, acts: Acts, now: number): number =>
+  Math.max(0, maxTimesADay - acts.acceptedSince(name, now - DAY))
+
+/** Reads the limit from the refusal `too-long`. Gateways of all releases name it in the same words. */
+export function findMaxSeconds(refusal: string): number | undefined {
+  const [, seconds] = / s are more than ([1-9]\d{0,3}) s$/.exec(refusal) ?? []
+  return seconds === undefined ? undefined : Number(seconds)
+}
+
 /** Why an order does not count here, if so. The gateway decides this alone, whoever signed the order. */
 export function objectionTo(
   order: Order,
-  { name, keys, maxSeconds, maxTimesADay, until }: OutputConfig,
+  config: OutputConfig,
   { acts, gateway, now, isStopped, isBusy }: Situation,
 ): { code: string; reason: string } | undefined {
+  const { keys, maxSeconds, maxTimesADay, until } = config
   const refuse = (code: string, reason: string) => ({ code, reason })
   if (!isOrderSigned(order, keys)) return refuse('forged', 'its signature is not valid for a key in the configuration')
   if (order.gateway !== gateway) return refuse('other-gateway', 'it is for another gateway')
@@ -29,7 +50,7 @@ export function objectionTo(
   if (order.expiresAt <= now) return refuse('expired', 'it has expired: check the clocks')
   if (order.expiresAt > now + DAY) return refuse('too-early', 'it expires in more than a day')
   if (order.seconds > maxSeconds) return refuse('too-long', `${order.seconds} s are more than ${maxSeconds} s`)
-  if (acts.acceptedSince(name, now - DAY) >= maxTimesADay)
+  if (countOrdersLeft(config, acts, now) === 0)
     return refuse('too-often', `there were ${maxTimesADay} orders in the last 24 hours`)
   return isBusy ? refuse('busy', 'another order is under way') : undefined
 }

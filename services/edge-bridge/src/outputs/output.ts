@@ -4,9 +4,10 @@ import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
 import type { ModbusTCPClient } from 'jsmodbus'
 import { withModbus } from '../modbus/connection.ts'
+import { inTurn, isReserved, releaseLine, reserveLine } from '../modbus/line.ts'
 import type { ActKind, Acts } from './acts.ts'
 import type { OutputConfig } from './config.ts'
-import { objectionTo } from './envelope.ts'
+import { countOrdersLeft, type OutputState, objectionTo } from './envelope.ts'
 import { isReleaseSigned, type Order, orderId, type Release } from './order.ts'
 
 export interface OutputDeps {
@@ -32,10 +33,22 @@ const ACTIVE_MS = 250
 const IDLE_MS = 1_000
 /** The same refusal is recorded once in this time, so that nobody can fill the disk with them. */
 const REPEATED_SECONDS = 60
+/** A relay that cannot be switched off keeps the line for so many attempts. Then the polls get their turns again. */
+const MAX_FAILURES = 3
+
+export const stoppedText = (name: string): string =>
+  `"${name}" is locked by its stop input, and obeys no order until somebody releases it`
 
 /** INV-DEV-10. */
-export function createOutput({ acts, clock, elapsedMs, gateway }: OutputDeps, config: OutputConfig): Output {
-  const { name } = config
+export function createOutput(
+  { acts, clock, elapsedMs, gateway }: OutputDeps,
+  config: OutputConfig,
+): Output & { state(): OutputState } {
+  const { name, modbus, keys, maxSeconds, maxTimesADay, until } = config
+  const user = `output ${name}`
+  let problem: string | undefined
+  let failures = 0
+  let hasInterrupted = false
   const now = () => Math.floor(clock.nowMs() / 1_000)
   let order: { id: Hex; seconds: number; endsAtMs?: number } | undefined
   let isOn = acts.last(name, 'on', 'off')?.act === 'on' // the gateway was killed meanwhile
@@ -66,22 +79,70 @@ export function createOutput({ acts, clock, elapsedMs, gateway }: OutputDeps, co
     }
   }
 
-  const step = async (): Promise<number> => {
+  const reserve = () => {
+    if (reserveLine(modbus, user)) hasInterrupted = true
+  }
+  const updateReservation = () => (order || (isOn && failures < MAX_FAILURES) ? reserve() : releaseLine(modbus, user))
+  const reportStop = () =>
+    isStopped
+      ? raiseAlarm({ code: 'output-stopped', subject: name, message: stoppedText(name) })
+      : clearAlarm('output-stopped', name)
+
+  const refresh = async () => {
+    const attempt = () => inTurn(modbus, signal => withModbus(modbus, set, signal), user)
     try {
-      await withModbus(config.modbus, set)
+      await attempt()
+    } catch (error) {
+      // The converter may still have been busy with the interrupted request.
+      if (!hasInterrupted) throw error
+      await attempt()
+    } finally {
+      hasInterrupted = false
+    }
+  }
+
+  const refreshOrFail = async () => {
+    try {
+      await refresh()
+      failures = 0
+      problem = undefined
       clearAlarm('output', name)
     } catch (error) {
+      if (isReserved(error)) return // another output is on
       const reason = (error as Error).message
+      failures++
+      problem = reason
       const failed = order
       order = undefined // any error means off, and nothing starts later by surprise
       raiseAlarm({ code: 'output', subject: name, message: `the output "${name}" cannot be switched: ${reason}` })
       if (failed) record('failed', reason, failed.id)
+    }
+  }
+
+  const step = async (): Promise<number> => {
+    updateReservation()
+    try {
+      await refreshOrFail()
+    } finally {
+      updateReservation()
+      reportStop()
     }
     return order || isOn ? ACTIVE_MS : IDLE_MS
   }
 
   return {
     step,
+    state: () => ({
+      name,
+      keys,
+      maxSeconds,
+      maxTimesADay,
+      until,
+      ordersLeft: countOrdersLeft(config, acts, now()),
+      isStopped,
+      now: now(),
+      problem,
+    }),
     take(wanted) {
       const id = orderId(wanted)
       const situation = { acts, gateway, now: now(), isStopped, isBusy: order !== undefined || isOn }
@@ -90,6 +151,7 @@ export function createOutput({ acts, clock, elapsedMs, gateway }: OutputDeps, co
       if (!objection) {
         record('accepted', JSON.stringify(wanted.reason), id)
         order = { id, seconds: wanted.seconds }
+        reserve()
         return
       }
       const { code, reason } = objection
@@ -105,10 +167,13 @@ export function createOutput({ acts, clock, elapsedMs, gateway }: OutputDeps, co
         throw verificationError('not-stopped', `"${name}" is not stopped, or was stopped again`, { output: name })
       record('released', 'released at the gateway', null)
       isStopped = false
+      reportStop()
     },
     async stop() {
       order = undefined
-      await step()
+      reserve()
+      await refreshOrFail().finally(() => releaseLine(modbus, user))
+      clearAlarm('output-stopped', name)
     },
   }
 }

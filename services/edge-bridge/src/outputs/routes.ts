@@ -1,11 +1,18 @@
 import { inputError } from '@nexus/kit/errors'
+import type { Finding } from '@nexus/runtime/finding'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import type { Acts } from './acts.ts'
-import { parseOrder, parseRelease } from './order.ts'
+import type { OutputState } from './envelope.ts'
+import { type Order, parseOrder, parseRelease } from './order.ts'
 import type { Output } from './output.ts'
 
 /** An output on site, or a warning: both take orders. */
-export type Ordered = Pick<Output, 'take' | 'release'>
+export type Ordered = Pick<Output, 'take' | 'release'> & {
+  /** Of an output. */
+  state?(): OutputState
+  /** Of a warning: checks, before a drill, whether its sirens would sound in earnest. @throws NexusError as `take` */
+  checkDrill?(order: Order): Promise<Finding[]>
+}
 
 /** Orders prove by signature who gives them, so anyone may bring them. */
 export function addOutputRoutes(
@@ -19,10 +26,13 @@ export function addOutputRoutes(
   }
   server.post('/orders', async request => {
     const order = parseOrder(request.body)
-    outputOf(order.output).take(order)
+    const output = outputOf(order.output)
+    const checks = order.reason.kind === 'drill' ? await output.checkDrill?.(order) : undefined
+    output.take(order)
     wake(order.output)
-    return { accepted: true }
+    return { accepted: true, checks }
   })
+  server.get('/outputs', async () => [...outputs.values()].flatMap(output => output.state?.() ?? []))
   server.post('/releases', async request => {
     const release = parseRelease(request.body)
     outputOf(release.output).release(release)

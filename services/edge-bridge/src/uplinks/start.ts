@@ -41,6 +41,9 @@ const HOUR_MS = 3_600_000
 /** For a receiver that only sticks reach. */
 const MAX_HOURS_UNCARRIED = 45 * 24
 const ROUNDS_OF_REST = 30
+const CONFIRM_MS = 3_000
+/** A receiver whose answers never agree must not use up a metered line. */
+const MAX_CONFIRMATIONS = 5
 
 /** One uplink for each receiver, in the order of the configuration. Nothing runs until its `send` is called. */
 export function createUplinks(deps: UplinksDeps & Pick<UplinkDeps, 'transport' | 'onAcknowledged'>): Uplink[] {
@@ -101,6 +104,7 @@ export function startUplinks(deps: UplinksDeps, { life, metrics, repeat, onDrift
     const uplink = uplinks[i]
     if (!uplink) return []
     const watch = watchSilence(receiver, elapsedMs)
+    let confirmations = 0
     measure(uplink.state())
     return repeat(`send to ${receiver.name}`, roundMs(config), async signal => {
       const { waiting } = uplink.state()
@@ -117,7 +121,10 @@ export function startUplinks(deps: UplinksDeps, { life, metrics, repeat, onDrift
         onDrift(pass.aheadSeconds)
         reportDrift(pass.aheadSeconds, receivers.length > 1 ? receiver.name : undefined)
       }
-      return pass?.hasMore ? 0 : undefined
+      if (pass?.hasMore) return 0
+      // a second contact must confirm the time that the first has told
+      const isHalfway = pass?.aheadSeconds !== undefined && !deps.time.isKnown() && ++confirmations <= MAX_CONFIRMATIONS
+      return isHalfway ? Math.min(CONFIRM_MS, roundMs(config)) : undefined
     })
   })
   return {

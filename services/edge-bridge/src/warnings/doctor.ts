@@ -1,6 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { systemClock } from '@nexus/runtime/clock'
 import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
+import { httpTransport } from '@nexus/runtime/transport'
+import { checkLimits } from './check-siren.ts'
 import { readWarning, type WarningConfig } from './config.ts'
 import { checkSigners } from './gauges.ts'
 import { readPeople } from './people.ts'
@@ -15,6 +17,14 @@ export async function checkWarnings(
   signers?: Parameters<typeof checkSigners>[0],
   clock = systemClock,
 ): Promise<Finding[]> {
+  const transport = httpTransport()
+  const asker = { transport, ownKey: signers?.ownKey, now: Math.floor(clock.nowMs() / 1_000) }
+  const checkFully = async (siren: WarningConfig['sirens'][number]) => {
+    const reached = await checkSiren(siren, stateOf)
+    if (reached.state !== 'good') return [reached]
+    const limits = await checkLimits(asker, siren)
+    return limits.some(({ state }) => state === 'good') ? limits : [reached, ...limits]
+  }
   const found = await Promise.all(
     files.map(async file => {
       try {
@@ -23,13 +33,14 @@ export async function checkWarnings(
           ...(signers ? checkSigners(signers, config) : []),
           ...checkPeople(config),
           ...(await checkTable(config, Math.floor(clock.nowMs() / 1_000))),
-          ...(await Promise.all(config.sirens.map(siren => checkSiren(siren, stateOf)))),
+          ...(await Promise.all(config.sirens.map(checkFully))).flat(),
         ]
       } catch (error) {
         return [bad('warning', (error as Error).message, 'See docs/how-to/warnings.md.')]
       }
     }),
   )
+  transport.close()
   return found.flat()
 }
 

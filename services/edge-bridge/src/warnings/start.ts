@@ -18,6 +18,7 @@ import type { Ordered } from '../outputs/routes.ts'
 import type { Receiver } from '../receive.ts'
 import type { Spool } from '../spool.ts'
 import { dueSendings, isOpen, lastWarning, reports, tidyUp, type Warning } from './book.ts'
+import { checkLimits, createStopWatch } from './check-siren.ts'
 import { readWarning, type WarningConfig } from './config.ts'
 import { checkSigners, fetchReadings, highGauges, requireGauges } from './gauges.ts'
 import { sendingsText, warningsHtml } from './page.ts'
@@ -57,6 +58,7 @@ interface Warnings {
 
 const LOOK_MS = 1_000
 const FETCH_MS = 10_000
+const STOP_WATCH_MS = 15_000
 const TIDY_SECONDS = 60
 
 /** Warns people within seconds of the readings. @throws NexusError `bad-config`, `no-secret` */
@@ -86,6 +88,9 @@ export function startWarnings(deps: Deps, files: readonly string[]): Warnings {
       repeat(`sirens ${config.name}`, LOOK_MS, async () => void (await siren())),
     ]
   })
+  const stopWatches = configs.flatMap(({ sirens }) => sirens.map(siren => createStopWatch(transport, siren)))
+  if (stopWatches.length > 0)
+    repeat('stop inputs', STOP_WATCH_MS, async () => void (await Promise.all(stopWatches.map(watch => watch()))))
   const onChange = () => {
     onStep()
     for (const loop of senders.flat()) loop.wake()
@@ -124,6 +129,12 @@ export function startWarnings(deps: Deps, files: readonly string[]): Warnings {
       requireOrder(order, [ownKey, ...keys, ...(order.reason.kind === 'draft' ? agents : [])], ownKey, now())
       warner.start(order.reason)
       onChange()
+    },
+    async checkDrill(order) {
+      const { keys, sirens } = warner.config
+      requireOrder(order, [ownKey, ...keys], ownKey, now())
+      const asker = { transport, ownKey, now: now(), isDrill: true }
+      return (await Promise.all(sirens.map(siren => checkLimits(asker, siren)))).flat()
     },
     release() {
       throw inputError('not-stopped', `"${warner.config.name}" is a warning, and has no stop button`)

@@ -1,4 +1,4 @@
-import type { DateOrder } from '../../../../oracles/shared/intake/dates.ts'
+import type { LoggerDates } from './timestamps.ts'
 
 /** One record of a logger. What is missing is NaN. */
 export interface Reading {
@@ -15,7 +15,7 @@ export interface Reading {
 export interface ReadSettings {
   /** Seconds that the clocks of the loggers are ahead of UTC. */
   offset: number
-  dates: DateOrder | null
+  dates: LoggerDates | null
   /** The station of a file that names none. */
   stationOf: (path: string) => string
   /** The column of rain of a station, if somebody named it. */

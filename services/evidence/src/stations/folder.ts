@@ -3,12 +3,12 @@ import { basename, extname, join, relative } from 'node:path'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { Refusal as TableRefusal } from '@nexus/kit/tables/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { DateOrder } from '../../../../oracles/shared/intake/dates.ts'
 import { plainName } from '../../../../oracles/shared/intake/dialect.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { readLoggerFile } from './logger-file.ts'
 import { type Records, Series } from './series.ts'
 import type { Station } from './tables.ts'
+import type { LoggerDates } from './timestamps.ts'
 
 export interface Gauge {
   id: string
@@ -31,7 +31,7 @@ export interface FolderSettings {
   /** Unix seconds: what is dated later is left out. */
   now: number
   offset: number
-  dates: DateOrder | null
+  dates: LoggerDates | null
 }
 
 const DATA = new Set(['.dat', '.csv', '.txt', '.tsv', '.xlsx', '.backup'])

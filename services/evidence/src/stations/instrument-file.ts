@@ -12,8 +12,9 @@ import {
   readingsIn,
   tipsIn,
 } from './instrument-readings.ts'
+import { findZoneAbbreviation } from './instrument-times.ts'
 import { statedUnit } from './instrument-units.ts'
-import { isZone } from './zones.ts'
+import { isZone, offsetOfAbbreviation } from './zones.ts'
 
 /** Enough to see whether a gauge works. For evidence, `nexus station import` asks. */
 const USUAL_TIP_MM = 0.2
@@ -36,7 +37,8 @@ export async function readInstrumentFile(
       named === undefined
         ? columnsOf(found).filter(({ metric }) => metric === 'rain' || (metric === 'battery' && hasVolts(found)))
         : [{ metric: 'rain', column: named, ...(isCount ? { isTotal: true } : {}) }]
-    const zone = found.zone !== null && isZone(found.zone) ? found.zone : offsetText(offset)
+    const stated = found.zone ?? offsetOfAbbreviation(findZoneAbbreviation(found) ?? '')
+    const zone = stated !== undefined && isZone(stated) ? stated : offsetText(offset)
     const { readings, badLines } = readingsIn(found, { values, zone, ...(dates ? { dates } : {}) })
     const isTotal = values.find(({ metric }) => metric === 'rain')?.isTotal !== undefined
     const records = Map.groupBy(readings, ({ at }) => at)

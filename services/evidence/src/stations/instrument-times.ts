@@ -4,14 +4,14 @@ import { plainName } from '@nexus/kit/tables/dialect'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { columnNamed, hasSeveralSensors, type InstrumentTable, partsOfDate } from './instrument.ts'
 import { withTime } from './long-table.ts'
-import { timestampReader } from './timestamps.ts'
-import { parseZone, type Zone } from './zones.ts'
+import { type LoggerDates, timestampReader } from './timestamps.ts'
+import { abbreviationIn, parseZone, type Zone } from './zones.ts'
 
 export interface TimeMap {
   /** Of date and time. Found by their names if left out. */
   time?: readonly string[] | undefined
   zone?: string | undefined
-  dates?: DateOrder | undefined
+  dates?: LoggerDates | undefined
 }
 
 export interface TimedRow {
@@ -34,7 +34,7 @@ export interface TimedRows {
   /** Seconds by which the logger's clock is ahead of UTC. */
   offset: number
   /** Null if the dates need none. */
-  dates: DateOrder | null
+  dates: LoggerDates | null
   hasTimeOfDay: boolean
   /** Each time states its offset, as 2026-12-15T13:30:00Z does. */
   hasOwnOffsets: boolean
@@ -43,7 +43,7 @@ export interface TimedRows {
 }
 
 const TIME_NAME = /^(?:timestamp|date|time\b|time_|datum|zeit|uhrzeit|fecha|data\b|hora|heure|[dt]$)/
-const TIME_OF_DAY = /^\d{1,2}:\d{2}(?::\d{2}(?:[.,]\d+)?)?(?: ?[ap](?:\.?m\.?)?)?$/i
+const TIME_OF_DAY = /^\d{1,2}:\d{2}(?::\d{2}(?:[.,]\d+)?)?(?:\s?[ap](?:\.?\s?m\.?)?)?$/i
 const WITH_OFFSET = /:\d{2}.*?(?:z|utc|gmt|[+-]\d{2}:?\d{2})$/i
 const HOUR = 3_600
 
@@ -54,9 +54,9 @@ const HOUR = 3_600
 export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.POSITIVE_INFINITY): TimedRows {
   const textOf = timeReader(table, map.time)
   const written = firstOfEachDay(table, textOf)
-  requireYearLast(written)
+  if (map.dates !== 'ymd') requireYearLast(written)
   const dated = written.map(row => ({ ...row, date: plainTime(row.date) }))
-  const dates = orderOf(dated, map.dates)
+  const dates = map.dates === 'ymd' ? map.dates : orderOf(dated, map.dates)
   const zone = parseZone(map.zone ?? table.zone ?? 'UTC')
   const toSeconds = zonedReader(zone, dates)
   const faults = (table.brokenLines ?? []).map(line => ({ line, reason: 'it has more cells than there are columns' }))
@@ -64,7 +64,7 @@ export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.
   let [hasTimeOfDay, hasOwnOffsets] = [false, true]
   for (const row of table.rows) {
     const { line, cells } = row
-    const date = plainTime(textOf(cells))
+    const date = plainTime(textOf(cells), dates)
     hasTimeOfDay ||= date.includes(':')
     hasOwnOffsets &&= WITH_OFFSET.test(date)
     const at = toSeconds(date, past.at(-1)?.at)
@@ -77,6 +77,12 @@ export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.
     faults.push({ line, reason: `${formatUtcSeconds(at)} does not fit the times around it` })
   const rows = (strays.size === 0 ? past : past.filter(row => !strays.has(row))).sort((a, b) => a.at - b.at)
   return { rows, faults, offset: zone(rows[0]?.at ?? 0), dates, hasTimeOfDay, hasOwnOffsets, future }
+}
+
+/** The abbreviation of a zone in the name of a time column, such as EAT in `Date-Time (EAT)`, unless the file states its zone in full. */
+export function findZoneAbbreviation({ columns, zone }: InstrumentTable): string | undefined {
+  if (zone !== null) return undefined
+  return columns.flatMap(name => (TIME_NAME.test(plainName(name)) ? (abbreviationIn(name) ?? []) : []))[0]
 }
 
 /** Further rows of a day say nothing new about the order of day, month and year. */
@@ -92,7 +98,7 @@ function firstOfEachDay({ rows }: InstrumentTable, textOf: (cells: readonly stri
   return found
 }
 
-function zonedReader(zone: Zone, dates: DateOrder | null): (text: string, after?: number) => number | null {
+function zonedReader(zone: Zone, dates: LoggerDates | null): (text: string, after?: number) => number | null {
   const read = timestampReader(0, dates)
   return (text, after) => {
     const local = read(text)
@@ -102,7 +108,7 @@ function zonedReader(zone: Zone, dates: DateOrder | null): (text: string, after?
 
 /** One time of day with its date, as a row would have it. Null if it cannot be read, or has no offset and there is no zone. */
 export function readTime(written: string, { zone, dates }: Omit<TimeMap, 'time'>, after?: number): number | null {
-  const text = plainTime(written)
+  const text = plainTime(written, dates)
   if (!text.includes(':') || (zone === undefined && !WITH_OFFSET.test(text))) return null
   if (dates === undefined && /^\d\d?[-/]\d/.test(text)) return null
   return zonedReader(parseZone(zone ?? 'UTC'), dates ?? null)(text, after)
@@ -187,7 +193,7 @@ function timeColumns({ columns, rows, sensors }: InstrumentTable): number[] {
 }
 
 /** As people and programs write it: 20261215001000, 261215 001000, 12/15/26 1:30 p and "As of 11:00 PM, Thu Jul 09 2020". */
-function plainTime(written: string): string {
+function plainTime(written: string, dates?: LoggerDates | null): string {
   const text = written
     .normalize('NFKC')
     .trim()
@@ -199,7 +205,7 @@ function plainTime(written: string): string {
     const [, date = '', hour, minute, second = '00'] = digits
     return `${date.padStart(8, '20')} ${hour}:${minute}:${second}`
   }
-  return text.replace(/^(\d{1,2}[-/.]\d{1,2}[-/.])(\d{2})(?= |$)/, '$120$2')
+  return dates === 'ymd' ? text : text.replace(/^(\d{1,2}[-/.]\d{1,2}[-/.])(\d{2})(?= |$)/, '$120$2')
 }
 
 /** In 26/12/14, 26/12/15 and 26/12/16 the last number is the day, and would be read as a year. */
@@ -207,7 +213,10 @@ function requireYearLast(rows: readonly { date: string }[]): void {
   const dates = [...new Set(rows.flatMap(({ date }) => /^\d\d[-/.]\d\d[-/.]\d\d(?= |$)/.exec(date)?.[0] ?? []))]
   const at = dates.findIndex((date, i) => date.slice(0, 6) === dates[i + 1]?.slice(0, 6))
   if (at >= 0)
-    throw inputError('which-dates', `${dates[at]} and ${dates[at + 1]} begin with the year: save it with four digits`)
+    throw inputError(
+      'which-dates',
+      `${dates[at]} and ${dates[at + 1]} begin with the year: add --dates ymd, or save it with four digits`,
+    )
 }
 
 function orderOf(cells: readonly { date: string; line: number }[], given?: DateOrder): DateOrder | null {

@@ -95,7 +95,7 @@ export function cellsOfColumn(
     (stated.kind === 'known' ? stated.unit.name : stated.kind === 'foreign' ? undefined : METRICS[metric].unit) ===
       unitIn(metric, text)?.name
   const faults: Fault[] = []
-  let before = Number.NaN
+  let [earlier, before] = [Number.NaN, Number.NaN]
   const numberIn = (text: string, i: number, line: number): string | null => {
     if (table.missing.includes(text) || !/\p{Nd}/u.test(text)) return null
     const [, digits = '', unit] = parts[i] ?? []
@@ -104,7 +104,8 @@ export function cellsOfColumn(
     if (number === null || missing.includes(Number(number))) return null
     const value = Number(number)
     if (metric === 'rain' && (value < 0 || (!isTotal && value >= MAX_AMOUNT))) return null
-    if (isErrorCode(number) && !continues(before, value)) return null
+    if (isErrorCode(number, metric) && !continues(before, value, earlier)) return null
+    earlier = before
     before = value
     return number
   }

@@ -5,11 +5,31 @@ const CODE =
   /^(?:-?(?:[679]999|9{5,}|999)(?:\.(?:0+|9+))?|-99(?:\.[09]+)?|-?3276[78]|65535|-?214748364[78]|4294967295|-777|-?8888)$/
 const NEAR_SHARE = 0.05
 
-export const isErrorCode = (number: string): boolean => CODE.test(number)
+/** The digits of codes, wherever a decoder has put the decimal point. */
+const SCALED_CODE = /^(?:65535|-?3276[78]|-9{4,}|4294967295|-?214748364[78])$/
+/** These are ordinary values of other metrics, such as 9.999 kW or -9.99 °C. */
+const SCALED_CODES_OF: { readonly [metric: string]: RegExp } = {
+  level: /^(?:9{4,}|-999)$/,
+  temperature: /^9{4,}$/,
+  battery: /^(?:9{4,}|-999)$/,
+}
 
-/** A counter or a river can pass a number that is also an error code. Then the value before was near it. */
-export const continues = (before: number, value: number): boolean =>
-  Math.abs(value - before) <= NEAR_SHARE * Math.abs(value)
+/** @param metric with it, a code that was scaled counts too, such as 65.535 */
+export function isErrorCode(number: string, metric?: string): boolean {
+  if (CODE.test(number)) return true
+  if (metric === undefined || !number.includes('.')) return false
+  const digits = number.replace(/0+$/, '').replace('.', '')
+  return SCALED_CODE.test(digits) || SCALED_CODES_OF[metric]?.test(digits) === true
+}
+
+/**
+ * A counter or a river can pass a number that is also an error code. Then the value before was near it, or on its way there.
+ * @param earlier the value before `before`
+ */
+export function continues(before: number, value: number, earlier = before): boolean {
+  const isNear = (expected: number) => Math.abs(value - expected) <= NEAR_SHARE * Math.abs(value)
+  return isNear(before) || isNear(2 * before - earlier)
+}
 
 const BAD_FLAG =
   /^(?:sensor[ _-]?)?(?:inv[aá]lid|not[ _-]?(?:valid|ok)|bad|err|fault|fail|missing|no[ _-]?(?:data|signal)|offline|suspect|uncertain|rejected|ung[uü]ltig|fehler)/i

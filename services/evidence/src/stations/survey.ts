@@ -1,13 +1,13 @@
 import { stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import type { DateOrder } from '../../../../oracles/shared/intake/dates.ts'
 import { plainName } from '../../../../oracles/shared/intake/dialect.ts'
 import { readIntactFile } from '../packs/intact-file.ts'
 import { refusalAsInputError } from '../packs/refusal.ts'
 import { readFolder } from './folder.ts'
 import { type LeftOutDay, type StationStatus, type StatusInput, statusOf } from './status.ts'
 import { readCovers, readStations, type Station } from './tables.ts'
+import type { LoggerDates } from './timestamps.ts'
 import { readVisits } from './visits.ts'
 
 export interface SurveySettings {
@@ -17,7 +17,7 @@ export interface SurveySettings {
   coversFile: string | null
   now: number
   offset: number
-  dates: DateOrder | null
+  dates: LoggerDates | null
   batteryLimit: number | null
   /** By ID in the register on chain; left out, nobody has asked the chain. */
   leftOut?: ReadonlyMap<string, LeftOutDay>

@@ -3,7 +3,12 @@ import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import { type DateOrder, readDate } from '../../../../oracles/shared/intake/dates.ts'
 
 const TIME =
-  /^(.*?)(?:[T ,]+(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,]\d+)?)?(?: ?([ap])\.?m\.?)?(?: ?(z|utc|gmt|[+-]\d{2}:?\d{2}))?)?$/i
+  /^(.*?)(?:[T ,]+(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,]\d+)?)?(?:\s?([ap])\.?\s?m\.?)?(?: ?(z|utc|gmt|[+-]\d{2}:?\d{2}))?)?$/i
+const SHORT_YEAR_FIRST = /^\d\d(?=[-/.]\d\d?[-/.]\d\d?$)/
+
+/** What comes first in a date. `ymd` is for years of two digits, as in 26/12/14. */
+export type LoggerDates = DateOrder | 'ymd'
+
 const OFFSET = /^([+-])(\d{2}):?(\d{2})$/
 
 /** Seconds that clocks are ahead of UTC, for `UTC` and `+03:00`. Loggers keep one offset all year. @throws NexusError `bad-zone` */
@@ -25,7 +30,7 @@ function offsetIn(text: string): number | null {
  * Reads times as loggers and spreadsheets write them, into unix seconds; null for anything else. A date alone is its midnight.
  * @param offset of times that do not state their own, in seconds
  */
-export function timestampReader(offset: number, order: DateOrder | null): (text: string) => number | null {
+export function timestampReader(offset: number, order: LoggerDates | null): (text: string) => number | null {
   // rows of a day follow each other
   let [lastDate, lastDay]: [string, number | null] = ['', null]
   return text => {
@@ -33,7 +38,7 @@ export function timestampReader(offset: number, order: DateOrder | null): (text:
     if (match === null) return null
     const [, date = '', hour = '0', minute = '0', second = '0', half, zone] = match
     if (date !== lastDate) {
-      const read = readDate(date, order)
+      const read = order === 'ymd' ? readDate(date.replace(SHORT_YEAR_FIRST, '20$&'), null) : readDate(date, order)
       ;[lastDate, lastDay] = [date, read?.kind === 'day' ? read.position : null]
     }
     const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half.toLowerCase() === 'p' ? 12 : 0)

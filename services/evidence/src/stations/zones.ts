@@ -32,6 +32,37 @@ export function isZone(text: string): boolean {
   }
 }
 
+/** Abbreviations that stand for one offset all year. Others, such as CST, IST or CET, have several meanings or a summer time. */
+const ABBREVIATIONS = new Map(
+  Object.entries({
+    '+00:00': 'UTC GMT UT',
+    '+01:00': 'WAT',
+    '+02:00': 'CAT SAST',
+    '+03:00': 'EAT MSK',
+    '+05:00': 'PKT',
+    '+05:45': 'NPT',
+    '+07:00': 'ICT WIB',
+    '+08:00': 'HKT SGT PHT MYT WITA AWST',
+    '+09:00': 'JST KST WIT',
+    '-03:00': 'BRT ART',
+    '-04:00': 'BOT',
+    '-05:00': 'COT PET',
+  }).flatMap(([offset, names]) => names.split(' ').map(name => [name, offset] as const)),
+)
+const IN_BRACKETS = /[([]([A-Z]{1,4}T(?:\/[A-Z]{1,4}T)?)[)\]]/
+const AMBIGUOUS = /^(?:[ACEMP][SD]T|[CEW]ES?T|MES?Z|[BI]ST|(?:A[CEK]|NZ)[SD]T)$/
+
+/** The offset that an abbreviation stands for, if there is only one. */
+export const offsetOfAbbreviation = (abbreviation: string): string | undefined => ABBREVIATIONS.get(abbreviation)
+
+/** Finds a zone's abbreviation in the name of a column. */
+export const abbreviationIn = (name: string): string | undefined =>
+  IN_BRACKETS.exec(name)?.[1] ??
+  name
+    .toUpperCase()
+    .split(/[^\p{L}]+/u)
+    .find(word => ABBREVIATIONS.has(word) || (AMBIGUOUS.test(word) && name.includes(word)))
+
 function namedZone(timeZone: string): Zone {
   const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
   const offsetAt = (at: number) => parseOffset(/GMT([+-]\d\d:\d\d)/.exec(format.format(at * 1_000))?.[1] ?? 'UTC')

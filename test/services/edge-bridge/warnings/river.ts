@@ -99,7 +99,7 @@ export async function openRiver(change: Partial<WarningConfig> = {}) {
   }
 
   return {
-    ...{ folder, receiver, clockFile, url, villageUrl, receiverKey, chiefKey, post, phones },
+    ...{ folder, receiver, clockFile, url, villageUrl, villageKey, receiverKey, chiefKey, post, phones },
     key: () => createPrivateKey(readFileSync(path.join(receiver, bridgeFiles.key))),
     now: () => now,
     pass(seconds: number) {
