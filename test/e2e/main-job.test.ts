@@ -21,7 +21,6 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { runLayout } from '@nexus/practice/local/layout'
 import { conserves, type Outcome } from '@nexus/practice/local/outcome'
 import { household, members } from '@nexus/practice/local/payments/lists'
-import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import type { Endpoints } from '@nexus/practice/local/stay-up'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
@@ -32,9 +31,11 @@ import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
 import { moneyOf, readReceipt } from '../../dapp/src/receipt/read.ts'
 import { payoutBehind } from '../../dapp/src/receipt/reason.ts'
-import { compileCache, WITHIN_MS } from '../support/process.ts'
-import { nexus, run, type Serving, serve } from './support/nexus.ts'
+import { nexus as runCommand } from '../support/nexus.ts'
+import { compileCache, until, WITHIN_MS } from '../support/process.ts'
+import { run, type Serving, serve } from './support/nexus.ts'
 
+const nexus = (...args: string[]) => runCommand(args)
 const auditor = path.resolve('standards/auditor/reconstruct.mjs')
 const usd = (amount: number) => `${BigInt(amount) * 1_000_000n}`
 
