@@ -180,9 +180,16 @@ export function openTail(store: Store, spool: Spool, key: KeyObject, counters?: 
       store.atomically(() => {
         // what is not later was sent before this machine forgot it
         const { sequence: sent } = spool.sentOf(device)
-        const drafts = rowsAfter(device, sent)
-          .filter(({ at }) => at > head.at)
-          .map(draftOf)
+        const rows = rowsAfter(device, sent)
+        const drafts = rows.filter(({ at }) => at > head.at).map(draftOf)
+        const undated = rows.flatMap(({ at, clock }) => (at <= head.at && clock !== null ? [at] : []))
+        recordDropped(
+          store,
+          device,
+          head.sequence,
+          undated,
+          'an unconfirmed clock dated them before what the receiver has',
+        )
         // its amount is since a reading that the history no longer has there
         const rain = drafts.findIndex(({ metric }) => metric === 'rain')
         if (rain < 0) counters?.forget(device)

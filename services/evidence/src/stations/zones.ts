@@ -61,7 +61,11 @@ export const abbreviationIn = (name: string): string | undefined =>
   name
     .toUpperCase()
     .split(/[^\p{L}]+/u)
-    .find(word => ABBREVIATIONS.has(word) || (AMBIGUOUS.test(word) && name.includes(word)))
+    .find(
+      word =>
+        ABBREVIATIONS.has(word) ||
+        (AMBIGUOUS.test(word) && (name.includes(word) || name.includes(`(${word.toLowerCase()})`))),
+    )
 
 function namedZone(timeZone: string): Zone {
   const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
