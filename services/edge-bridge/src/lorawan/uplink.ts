@@ -69,7 +69,7 @@ function chooseReception(
   )
   return timed.find(({ radioAt, serverAt }) => Math.abs(radioAt - serverAt) <= MAX_DRIFT_SECONDS) ?? timed[0]
 }
-const radioId = z.string().max(100).catch('')
+const radioId = z.string().max(100).catch('').default('')
 
 /** ChirpStack 4: an event `up` in JSON. Its `time` comes from a radio gateway, and `nsTime` from the server. */
 const chirpstackSchema = z
@@ -116,7 +116,8 @@ const thingsStackSchema = z
       received_at: time,
       rx_metadata: z
         .array(z.object({ gateway_ids: z.object({ gateway_id: radioId }).optional(), time, gps_time: time }))
-        .catch([]),
+        .catch([])
+        .default([]),
     }),
     simulated: z.boolean().default(false),
   })
