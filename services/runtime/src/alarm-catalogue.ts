@@ -36,6 +36,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Add an endpoint of another provider to `chain.rpcUrls`. If the offer is too low, raise `transactions.tipGweiPerGas` or `transactions.mostGweiPerGas`.',
     },
+    'endpoint-fault': {
+      when: 'For a minute, the endpoints have answered a transaction with a passing fault, such as a missing sequencer. It is offered again.',
+      remedy: "Look at the provider's status page. Add an endpoint of another provider to `chain.rpcUrls`.",
+      level: 'warn',
+    },
     'calls-not-sent': {
       when: 'Transactions have waited for an hour.',
       remedy:
@@ -323,6 +328,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Fill the wallet, or correct the numbers with `nexus fiat import`. Once `nexus fiat show` calls the orders returned, run `nexus fiat order`, which says who needs `--retry`, and `nexus fiat approve`.',
       level: 'warn',
+    },
+    'payments-held': {
+      when: "Stellar's platform does not take some payments, or their phone numbers have another person's verification value there. The others are paid.",
+      remedy:
+        'Record each named payment as unpaid in `decisions.csv`. Correct the person with `nexus fiat import`, and order the payment again.',
     },
     'run-waiting': {
       when: 'A payout run cannot go on: a list cannot be read or stored, or too few members have recomputed it. If it is not taken in time, it returns, and the money stays owed.',

@@ -14,13 +14,23 @@ import { codeOf, type Endpoint, watchHealth } from './endpoint-health.ts'
 import type { ReadCached } from './event-cache.ts'
 import { createEventReader, type EventReaderOptions, type ReaderTransport } from './event-reader.ts'
 import { createScanner, type Scanner } from './event-source.ts'
-import { isAnswer, isIndexing, isTimeOut, isTooFast, revertDataOf } from './failures.ts'
+import {
+  isAbsentBlock,
+  isAnswer,
+  isTimeOut,
+  isTooFast,
+  type PassingFault,
+  passingFaultOf,
+  revertDataOf,
+  wordsOf,
+} from './failures.ts'
 import { createCompletion, type EventFilter } from './late-events.ts'
 import { localFetch } from './local-fetch.ts'
 import { type Log, silentLog } from './log.ts'
 import { blocksOf, type LogProgress, type LogRange, newPace } from './logs.ts'
 import { shareReads } from './node/shared-reads.ts'
 import { paced } from './rate-limit.ts'
+import { MAX_LAG_BLOCKS, RETRY_PAUSES_MS } from './rpc/retry.ts'
 import { rpcHeaders } from './rpc-headers.ts'
 import { hostOf, keepSecret, scrubError } from './secrets.ts'
 
@@ -98,8 +108,8 @@ function sender(url: string, { timeoutMs, rpcHeadersFile }: EndpointsOptions): E
 const MOST_ATTEMPTS = 12
 /** Once an endpoint has taken a transaction, the others are waited for this long. They get it in any case. */
 const BROADCAST_GRACE_MS = 500
-/** The pauses before a node that is indexing is asked again. After them the caller gets an error that is worth a retry. */
-const INDEXING_PAUSES_MS = [250, 500, 1_000, 2_000]
+/** Their second parameter is the block whose state they read. */
+const STATE_READS = new Set(['eth_call', 'eth_getBalance', 'eth_getCode', 'eth_getTransactionCount'])
 
 /**
  * Failover between the RPC endpoints of one chain, as one transport. Each is asked for its chain before it is used, and again after a failure. One that fails,
@@ -121,7 +131,7 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
       checked: undefined,
       block: null,
       movedAtMs: clock.nowMs(),
-      complete: options.checksEvents ? createCompletion({ host, send }, onLate) : undefined,
+      complete: options.checksEvents ? createCompletion({ host, send, clock }, onLate) : undefined,
       failures: 0,
       restsUntilMs: 0,
       problem: null,
@@ -168,12 +178,25 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
     return askEach(call)
   }
 
+  /** The fault that is worth a wait here. Reads of events wait by themselves, and whoever sends a transaction offers it again. */
+  function faultToAwait({ method, params }: RpcCall, error: unknown): PassingFault | undefined {
+    if (method === 'eth_getLogs') return undefined
+    const fault = passingFaultOf(error, method)
+    if (method === 'eth_sendRawTransaction') return fault === 'indexing' ? fault : undefined
+    if (fault || !STATE_READS.has(method) || !isAbsentBlock(error)) return fault
+    // One node has just named this block as the head, and another lacks it.
+    const asked = Number((params as unknown[])[1])
+    const isNew = endpoints.some(({ block }) => asked <= Number(block) && asked > Number(block) - MAX_LAG_BLOCKS)
+    return isNew && /not found|unknown block/i.test(wordsOf(error)) ? 'behind' : undefined
+  }
+
   async function request(call: RpcCall): Promise<unknown> {
     for (let round = 1; ; round++) {
       try {
         return await (call.method === 'eth_sendRawTransaction' && endpoints.length > 1 ? broadcast : read)(call)
       } catch (error) {
-        const pauseMs = isIndexing(error) ? INDEXING_PAUSES_MS[round - 1] : undefined
+        const fault = faultToAwait(call, error)
+        const pauseMs = fault && RETRY_PAUSES_MS[fault][round - 1]
         if (pauseMs !== undefined) {
           await clock.sleep(pauseMs)
           continue
@@ -206,7 +229,8 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
         errors.push(error)
         // An endpoint that answers, be it with a refusal, works: another one may know more. But each must know its head.
         const isRefusal = isAnswer(error) || codeOf(error) === 'logs-refused'
-        if (!isRefusal || asksForHead({ method, params }) || isTooFast(error)) health.failed(endpoint, error)
+        const isDown = ['not-ready', 'no-backend'].includes(passingFaultOf(error) ?? '')
+        if (!isRefusal || isDown || asksForHead({ method, params }) || isTooFast(error)) health.failed(endpoint, error)
       }
     }
     throw mostTelling(errors)

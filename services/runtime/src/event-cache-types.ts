@@ -1,3 +1,4 @@
+import type { Clock } from './clock.ts'
 import type { Coverage } from './event-ranges.ts'
 import type { EventFilter, RpcEvent } from './late-events.ts'
 import type { Blocks, Pace } from './logs.ts'
@@ -21,6 +22,8 @@ export class StepTooLong extends Error {}
 
 /** One endpoint. */
 export interface EventSource {
+  /** For the pauses after a passing fault. */
+  clock?: Clock | undefined
   /** With its port. Part of each key: what one host said is never used for another. A new API key in the URL keeps the cache. */
   host: string
   pace: Pace

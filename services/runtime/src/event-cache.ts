@@ -2,7 +2,7 @@ import { type EventSource, type EventStore, REQUESTS_PER_SAVE, StepTooLong } fro
 import { eventsInMemory } from './event-memory.ts'
 import { type Anchor, type CachedEvents, type EventTable, gapsIn, inOrder } from './event-ranges.ts'
 import { batchScans, isLogsRefused } from './event-scans.ts'
-import { readAnchor } from './event-source.ts'
+import { readAnchor, readCachedAnchor } from './event-source.ts'
 import { causeOf } from './failures.ts'
 import { type EventFilter, keepsEventsFrom, type RpcEvent } from './late-events.ts'
 import { type Blocks, newPace } from './logs.ts'
@@ -67,7 +67,7 @@ export function openEventCache(source: EventSource, options: EventCacheOptions):
   async function verify(entry: CachedEvents): Promise<CachedEvents> {
     const { anchor } = entry
     if (!anchor) return entry
-    const now = await headers(`${anchor.number}`, () => header(anchor.number))
+    const now = await headers(`${anchor.number}`, () => readCachedAnchor(source, anchor.number))
     return now?.hash === anchor.hash ? entry : entry.clear()
   }
 

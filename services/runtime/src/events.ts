@@ -9,6 +9,7 @@ import type {
 } from 'viem'
 import { systemClock } from './clock.ts'
 import type { Pace } from './logs.ts'
+import { askInParts } from './rpc/filter-parts.ts'
 
 /** Any public client of viem, or an object with this one action of it. */
 export type EventClient = Pick<PublicClient, 'getContractEvents'>
@@ -32,10 +33,26 @@ export function readEvents<
   client: EventClient,
   parameters: GetContractEventsParameters<abi, eventName, strict, fromBlock, toBlock>,
 ): Promise<GetContractEventsReturnType<abi, eventName, strict, fromBlock, toBlock>> {
+  const ask = (changes: object) =>
+    client.getContractEvents<abi, eventName, strict, fromBlock, toBlock>({ ...parameters, ...changes } as never)
+  const { address, args } = parameters as { address?: unknown; args?: object } // whatever the event has
+  const names = Object.keys(args ?? {})
+  const lists = [address, ...Object.values(args ?? {})]
   return inPieces(client, parameters, range =>
-    client.getContractEvents<abi, eventName, strict, fromBlock, toBlock>({ ...parameters, ...range } as never),
+    hasOwnTransport(client)
+      ? ask(range)
+      : askInParts(lists, part => {
+          if (part === lists) return ask(range)
+          const [address, ...values] = part
+          const named = Array.isArray(args) ? values : Object.fromEntries(names.map((name, n) => [name, values[n]]))
+          return ask({ ...range, address, args: args && named })
+        }),
   )
 }
+
+/** Our own transports split ranges and long lists for each of their endpoints, below their cache. */
+const hasOwnTransport = ({ transport }: Partial<Pick<PublicClient, 'transport'>> & object): boolean =>
+  ['endpoints', 'events'].includes(transport?.type ?? '')
 
 interface Range {
   fromBlock?: BlockNumber | BlockTag | undefined
@@ -51,8 +68,7 @@ async function inPieces<L>(
   read: (range: Range) => Promise<L[]>,
 ): Promise<L[]> {
   const { transport, getBlockNumber } = client
-  // Our own transport splits ranges for each of its endpoints, below its cache.
-  if (!transport || !getBlockNumber || ['endpoints', 'events'].includes(transport.type)) return read({})
+  if (!transport || !getBlockNumber || hasOwnTransport(client)) return read({})
   if (typeof fromBlock !== 'bigint') return read({})
   const head = () => getBlockNumber({ cacheTime: 0 })
   const to = toBlock === 'latest' ? await head() : toBlock

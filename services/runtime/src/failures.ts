@@ -77,12 +77,68 @@ export const isTooFast = (error: unknown): boolean =>
 /** Whether the node cannot tell yet if it has a transaction. Geth says so while it builds its index, also after each start. */
 export const isIndexing = (error: unknown): boolean => /indexing (is )?(still )?in progress/i.test(wordsOf(error))
 
-/** Whether the endpoint answered that it will not serve this request, however slowly it is asked. */
-export const isRefusal = (error: unknown): boolean => isAnswer(error) && !isTooFast(error) && !isIndexing(error)
+/**
+ * The faults of an endpoint that pass by themselves.
+ * - busy: it wants fewer requests.
+ * - indexing: it cannot tell yet if it has a transaction.
+ * - behind: the node does not have the end of a range yet, although another one behind the same URL may have it.
+ * - not-ready: the node is syncing, or has no sequencer. It has done nothing with the request.
+ * - no-backend: a gateway has no node that works. One of them may have got the request.
+ * - interrupted: the request timed out or broke on its way. It may have been carried out, or may be too large.
+ */
+export type PassingFault = 'busy' | 'indexing' | 'behind' | 'not-ready' | 'no-backend' | 'interrupted'
+
+const BEHIND =
+  /beyond (the )?current head|block range is in the future|invalid block range params|could not get header for block/i
+/** Every large client answers so for a range above its head, and some give no reason. */
+const BARE_INVALID = /^invalid (\w+ ){0,2}params$/i
+/** Besu, Nethermind and Arbitrum's Nitro. */
+const NOT_READY = /sync is still in progress|node is syncing|not yet in sync|sequencer temporarily not available/i
+/** The OP Stack's proxyd, and Nitro's forwarder. */
+const NO_BACKEND = /no backends? (is|are|available)|any of the forwarding targets/i
+const NO_ANSWER =
+  /time[ds]? ?out|deadline|upstream|gateway|unavailable|connection|fetch|internal (server )?error|try again|please retry/i
+/** A node's words for a block or state that it does not have. */
+const ABSENT =
+  /\b(block|header|resource)\b.{0,70}(not (be )?found|not exist|not available)|unknown block|invalid block (tag|number)|out ?of ?range|prun(ed|ing)|archiv|histor|missing trie|state.* (un|not )available/i
+const INTERNAL_ERROR = -32_603
+const GATEWAY_STATUSES = new Set([408, 502, 503, 504])
+
+/** Whether words are those of a gateway whose node gave no answer. */
+export const saysNoAnswer = (words: string): boolean => NO_ANSWER.test(words) || NO_BACKEND.test(words)
+
+/**
+ * Says which passing fault an endpoint's answer is. Reads, the event cache and the sender all ask here.
+ * @param method of the request. Nodes also call a failed execution an internal error, but nothing can be wrong with a request for a block
+ * @returns undefined for every other answer, also an unknown one, and where there was no answer
+ */
+export function passingFaultOf(error: unknown, method?: string): PassingFault | undefined {
+  const status = statusOf(error)
+  if ((!isAnswer(error) && status === undefined) || revertDataOf(error) !== undefined) return undefined
+  const words = wordsOf(error)
+  if (isTooFast(error)) return 'busy'
+  if (isIndexing(error)) return 'indexing'
+  if (BEHIND.test(words) || (method === 'eth_getLogs' && BARE_INVALID.test(words))) return 'behind'
+  if (NOT_READY.test(words)) return 'not-ready'
+  if (NO_BACKEND.test(words)) return 'no-backend'
+  if (!isAnswer(error)) return GATEWAY_STATUSES.has(status ?? 0) ? 'interrupted' : undefined
+  if (ABSENT.test(words)) return undefined
+  const isInternal = method === 'eth_getBlockByNumber' && answerOf(error)?.code === INTERNAL_ERROR
+  return isInternal || NO_ANSWER.test(words) || GATEWAY_STATUSES.has(status ?? 0) ? 'interrupted' : undefined
+}
+
+/** Whether the endpoint answered that it will not serve this request, however slowly or often it is asked. */
+export const isRefusal = (error: unknown): boolean =>
+  isAnswer(error) && !isTooFast(error) && !isIndexing(error) && passingFaultOf(error) === undefined
+
+const isNullBlock = (error: unknown) => causeOf(error, (at): at is Error => at.name === 'BlockNotFoundError')
+
+/** Whether the node said expressly that it does not have a block. Only that is a reason to drop what was read from it. */
+export const isAbsentBlock = (error: unknown): boolean =>
+  isNullBlock(error) !== undefined || (isRefusal(error) && ABSENT.test(wordsOf(error)))
 
 /** Whether a request for a block failed because the node does not have it. Nodes answer with null, or refuse in their own words. */
-export const isMissingBlock = (error: unknown): boolean =>
-  isRefusal(error) || causeOf(error, (at): at is Error => at.name === 'BlockNotFoundError') !== undefined
+export const isMissingBlock = (error: unknown): boolean => isRefusal(error) || isNullBlock(error) !== undefined
 
 /** The endpoint's own words, which viem keeps in `details`; else what the failure is called. */
 export function wordsOf(error: unknown): string {
@@ -103,7 +159,11 @@ export function wordsOf(error: unknown): string {
 const isUnknown = (at: Error): at is UnknownRpcError => at instanceof UnknownRpcError
 
 const NO_ETHER =
-  /insufficient ?funds|insufficient (MaxFeePerGas for )?sender balance|enough funds|exceeds transaction sender account balance/i
+  /insufficient ?funds|insufficient (MaxFeePerGas for )?sender balance|enough funds|exceeds transaction sender account balance|up-?front cost.* exceeds/i
+
+/** Whether the account cannot pay for the gas and value of a transaction. */
+export const lacksEther = (error: unknown): boolean => NO_ETHER.test(wordsOf(error))
+
 const NO_DATA = /returned no data \("0x"\)/
 
 /**
@@ -115,8 +175,7 @@ export function explainFailure(error: unknown): unknown {
   if (known) return known
   if (revertDataOf(error) !== undefined) return error
   const words = wordsOf(error)
-  if (NO_ETHER.test(words))
-    return inputError('no-ether', `the account's balance is too low for this: ${words}`, {}, error)
+  if (lacksEther(error)) return inputError('no-ether', `the account's balance is too low for this: ${words}`, {}, error)
   const empty = causeOf(error, (at): at is Error => NO_DATA.test(at.message))
   if (empty) {
     const { contractAddress, functionName } = error as { contractAddress?: string; functionName?: string }

@@ -1,6 +1,7 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import { isRefusal, wordsOf } from './failures.ts'
 import type { Blocks } from './logs.ts'
+import { type Retrying, sendWithRetries } from './rpc/retry.ts'
 
 /** As nodes take it: nothing, or one of several, at each place. */
 export interface EventFilter {
@@ -15,9 +16,8 @@ export interface RpcEvent {
   logIndex: string
 }
 
-interface EventsCheck {
+interface EventsCheck extends Retrying {
   host: string
-  send(method: string, params: unknown): Promise<unknown>
 }
 
 /** Makes whole what one endpoint gave of some blocks. @throws NexusError `events-missing` when that cannot be done */
@@ -46,9 +46,10 @@ const min = (a: bigint, b: bigint) => (a < b ? a : b)
 const range = (from: bigint, to: bigint) => Array.from({ length: Number(to - from) + 1 }, (_, n) => from + BigInt(n))
 
 /** @throws NexusError `block-missing` when the node does not have the block */
-async function headerOf({ host, send }: EventsCheck, block: bigint): Promise<Header> {
+async function headerOf(check: EventsCheck, block: bigint): Promise<Header> {
+  const { host } = check
   let words = 'no such block'
-  const header = await send('eth_getBlockByNumber', [hex(block), false]).catch(error => {
+  const header = await sendWithRetries(check, 'eth_getBlockByNumber', [hex(block), false]).catch(error => {
     if (!isRefusal(error)) throw error
     words = wordsOf(error)
   })
@@ -99,8 +100,8 @@ async function withoutIdle({ send }: EventsCheck, blocks: readonly bigint[]): Pr
 }
 
 /** Whether an endpoint gives events of a block whose header says that it has some. */
-async function givesEvents({ send }: EventsCheck, { number }: Header): Promise<boolean> {
-  const events = (await send('eth_getLogs', [{ fromBlock: number, toBlock: number }])) as unknown[]
+async function givesEvents(check: EventsCheck, { number }: Header): Promise<boolean> {
+  const events = (await sendWithRetries(check, 'eth_getLogs', [{ fromBlock: number, toBlock: number }])) as unknown[]
   return events.length > 0
 }
 

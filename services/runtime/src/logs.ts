@@ -1,6 +1,7 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Clock } from './clock.ts'
-import { isAnswer, isTimeOut, isTooFast, statusOf, wordsOf } from './failures.ts'
+import { isAnswer, isTimeOut, isTooFast, passingFaultOf, statusOf, wordsOf } from './failures.ts'
+import { RETRY_PAUSES_MS } from './rpc/retry.ts'
 
 /** Blocks, both ends included. */
 export interface Blocks {
@@ -103,7 +104,7 @@ export async function readLogs<L>(blocks: Blocks, options: LogReaderOptions<L>):
   const work = async () => {
     for (let piece = take(); piece; piece = take()) {
       try {
-        const logs = await readPiece(piece, options)
+        const logs = await readPiece(piece, options, piece.to === blocks.to)
         if (!logs) {
           refused.push(piece)
           continue
@@ -125,13 +126,37 @@ export async function readLogs<L>(blocks: Blocks, options: LogReaderOptions<L>):
   return found.sort((a, b) => (a.from < b.from ? -1 : 1)).flatMap(({ logs }) => logs)
 }
 
-/** Makes one request. @returns undefined when the piece is too large for the endpoint; the pace is smaller then */
-export async function readPiece<L>(piece: Blocks, options: LogReaderOptions<L>): Promise<readonly L[] | undefined> {
+/**
+ * Makes one request, and repeats it after a passing fault.
+ * @param isLast whether the piece ends a read, so that it may end above a node's head
+ * @returns undefined when the piece is too large for the endpoint; the pace is smaller then
+ * @throws NexusError `logs-refused`, `endpoint-behind`
+ */
+export async function readPiece<L>(
+  piece: Blocks,
+  options: LogReaderOptions<L>,
+  isLast = false,
+): Promise<readonly L[] | undefined> {
   const { host, ask, clock, pace } = options
   for (let attempt = 1; ; attempt++) {
     try {
       return await ask(piece)
     } catch (error) {
+      // A refusal without a reason is about the size, once waiting has not helped.
+      const mayBeBehind = isLast && attempt <= RETRY_PAUSES_MS.behind.length
+      const found = passingFaultOf(error, mayBeBehind ? 'eth_getLogs' : undefined)
+      const fault = found === 'interrupted' && limitIn(wordsOf(error), piece) ? undefined : found
+      const pauseMs = fault && RETRY_PAUSES_MS[fault][attempt - 1]
+      if (pauseMs !== undefined) {
+        await clock.sleep(pauseMs)
+        continue
+      }
+      if (fault === 'behind') {
+        const message = `${host} does not have block ${piece.to} yet: ${wordsOf(error)}`
+        throw tryAgainError('endpoint-behind', message, { host, block: Number(piece.to) }, error)
+      }
+      // A request that is interrupted twice may be too large. No other fault has to do with its size.
+      if (fault && fault !== 'interrupted') throw error
       const verdict = await verdictOn(error, options)
       // A gateway may turn a very wide range down with a bare HTTP status.
       const isTooWide = verdict === 'refused' && USUAL_LIMITS.some(limit => limit < sizeOf(piece))
@@ -143,7 +168,7 @@ export async function readPiece<L>(piece: Blocks, options: LogReaderOptions<L>):
           { host, block: Number(piece.from) },
           error,
         )
-      if (verdict === 'too-fast' || attempt === 2) throw error
+      if (verdict === 'too-fast' || attempt >= 2) throw error
       await clock.sleep(100)
     }
   }
@@ -152,13 +177,22 @@ export async function readPiece<L>(piece: Blocks, options: LogReaderOptions<L>):
 /** Limits that many endpoints have. Halving from millions of blocks would take many requests, and end below them. */
 const USUAL_LIMITS = [100_000n, 10_000n]
 
+/** "up to a 10 block range", "a 2K block range" */
+const LIMIT_FIRST = /(\d[\d,]*)(k?)[ -]?(?:block|range)/i
+/** "maximum block range: 5000", but not "any block range with a cap of 10K logs" */
+const LIMIT_LAST = /range\D{0,20}?(?![\d,]+k? ?(?:logs|results|events))(\d[\d,]*)(k?)/i
+
+/** The limit of blocks that a refusal names, if the piece is above it. */
+function limitIn(words: string, piece: Blocks): bigint | undefined {
+  const [, digits = '0', thousands] = LIMIT_FIRST.exec(words) ?? LIMIT_LAST.exec(words) ?? []
+  const limit = BigInt(digits.replaceAll(',', '')) * (thousands ? 1_000n : 1n)
+  // Some endpoints name the range that was asked for, as the difference of its ends.
+  return limit > 0n && limit < sizeOf(piece) - 1n ? limit : undefined
+}
+
 function shrink(pace: Pace, piece: Blocks, words: string): undefined {
   const usual = pace.tries ? undefined : USUAL_LIMITS.find(limit => limit < sizeOf(piece))
-  // "up to a 10 block range", "maximum block range: 5000"
-  const [, named] = /(\d[\d,]*)[ -]?(?:block|range)/i.exec(words) ?? /range\D{0,20}?(\d[\d,]*)/i.exec(words) ?? []
-  const hint = named === undefined ? 0n : BigInt(named.replaceAll(',', ''))
-  // Some endpoints name the range that was asked for, as the difference of its ends.
-  const blocks = hint > 0n && hint < sizeOf(piece) - 1n ? hint : (usual ?? sizeOf(piece) / 2n)
+  const blocks = limitIn(words, piece) ?? usual ?? sizeOf(piece) / 2n
   if (blocks >= pace.blocks) return undefined
   const patience = pace.tries ? Math.min(pace.patience * 2, MOST_PATIENCE) : LEAST_PATIENCE
   Object.assign(pace, { blocks, answered: 0, patience, tries: false })
@@ -188,6 +222,7 @@ async function verdictOn(
   const words = wordsOf(error)
   if (isTooFast(error)) return 'too-fast'
   if (status === 401 || status === 403 || /method not found|does not exist/i.test(words)) return 'refused'
+  if (isAnswer(error) && passingFaultOf(error) === 'interrupted') return (await isThere()) ? 'too-much' : 'gone'
   if (isAnswer(error) || (error as Error).name === 'ResponseBodyTooLargeError') return 'too-much'
   const isOverloaded = isTimeOut(error) || (status !== undefined && OVERLOADED.has(status))
   if (isOverloaded && (await isThere())) return 'too-much'

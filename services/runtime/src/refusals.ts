@@ -1,5 +1,5 @@
 import { chainProfile } from './chain-profiles.ts'
-import { isAnswer, isIndexing, isTooFast, wordsOf } from './failures.ts'
+import { isAnswer, lacksEther, passingFaultOf, wordsOf } from './failures.ts'
 
 /** A call that no price and no waiting makes possible: as geth, Erigon, Nethermind, Besu, Reth, Base and Hardhat say it. */
 const NEVER =
@@ -7,7 +7,7 @@ const NEVER =
 
 /** The node wants a higher price than the transaction offers. */
 const TOO_CHEAP =
-  /(?<!replacement )transaction underpriced|fee ?too ?low|(less|lower) than (the )?(block )?(base ?fee|minimum)|tip needed|gas price (is )?below/i
+  /(?<!replacement )transaction underpriced|fee ?too ?low|(less|lower) than (the )?(block )?(base ?fee|minimum)|tip needed|gas price (is )?below|priority fee below minimum/i
 
 /** It may take the transaction later, or has it, or has no more use for it. */
 const PASSING =
@@ -22,15 +22,15 @@ export function finalRefusal(error: unknown): string | undefined {
 /** Whether a refusal is one of those that pass by themselves. Where nothing is known of it, it is none. */
 export const mayPass = (error: unknown): boolean =>
   !isAnswer(error) ||
-  isTooFast(error) ||
-  isIndexing(error) ||
+  passingFaultOf(error) !== undefined ||
+  lacksEther(error) ||
   isTooCheap(error) ||
   isOverInFlightLimit(error) ||
   PASSING.test(wordsOf(error))
 
-/** Geth lets an account with delegated code (EIP-7702) have one pending transaction. */
+/** Geth and Nethermind let an account with delegated code (EIP-7702) have one pending transaction. */
 export const isOverInFlightLimit = (error: unknown): boolean =>
-  /in-?flight transaction limit|delegated account|NotCurrentNonceForDelegation|DelegatorHasPendingTx/i.test(
+  /in-?flight transaction limit|delegated account|NotCurrentNonceForDelegation|DelegatorHasPendingTx|delegation (nonce gap|authority has pending)/i.test(
     wordsOf(error),
   )
 

@@ -16,6 +16,7 @@ import { createSettling } from './settling.ts'
 import { createSigning } from './signing.ts'
 import { watchStuckTransactions } from './stuck-transactions.ts'
 import { broadcast } from './transactions/broadcast.ts'
+import { watchEndpointFaults } from './transactions/endpoint-faults.ts'
 
 export type { SenderDeps, SenderStep }
 
@@ -57,6 +58,7 @@ export function createSender(deps: SenderDeps): Sender {
   const atLimit = new Set<Hex>()
   calls.correctTimes?.(clock.nowMs())
   const stuck = watchStuckTransactions(deps)
+  const faults = watchEndpointFaults(deps)
 
   const { settle, transactionCount } = createSettling(deps)
 
@@ -68,6 +70,7 @@ export function createSender(deps: SenderDeps): Sender {
     offeredAtMs.set(hash, clock.nowMs())
     if (!offeredAtBlock.has(hash)) offeredAtBlock.set(hash, head.number)
     const delivery = await broadcast(client, attempt.raw)
+    faults.note(key, delivery)
     if (delivery.kind === 'accepted') {
       calls.markSent(hash, clock.nowMs())
       log.info({ call: key, txHash: hash, nonce }, 'transaction sent')
@@ -81,6 +84,7 @@ export function createSender(deps: SenderDeps): Sender {
       else {
         if (isTooCheap(error)) tooCheap.add(hash)
         if (delivery.kind === 'refused' && !mayPass(error)) refused.set(hash, wordsOf(error))
+        else refused.delete(hash)
         await makeWay(attempt, explainFailure(error))
         log.warn({ call: key, txHash: hash, ...errorFields(error) }, 'transaction not taken, will offer again')
       }
@@ -108,7 +112,7 @@ export function createSender(deps: SenderDeps): Sender {
     const refusal = latest.sentAtMs === null ? refused.get(latest.hash) : undefined
     if ((isLate || isTooLow) && refusal !== undefined) return setAside(call.key, refusal)
     const blocks = head.number - (offeredAtBlock.get(latest.hash) ?? head.number)
-    const isStuck = isTooLow || (isLate && blocks >= BLOCKS_WITHOUT)
+    const isStuck = isTooLow || (isLate && blocks >= BLOCKS_WITHOUT && !faults.isOutage(call.key))
     if (isStuck) stuck.note(call)
     const mayBump = isStuck && (!atLimit.has(latest.hash) || funds.isLacking())
     if (offered !== undefined && now - offered < config.rebroadcastMs && !mayBump) return
@@ -212,6 +216,7 @@ export function createSender(deps: SenderDeps): Sender {
         throw error
       } finally {
         stuck.report()
+        faults.report()
       }
     },
   }

@@ -116,7 +116,7 @@ describe('endpoints of a chain', () => {
   it('goes on after an endpoint has once refused to say which chain it serves', async () => {
     const { chain, answer } = chainOf([])
     chain.height = 7
-    let refusals = 1
+    let refusals = 2 // the first is tried again
     const endpoint = await start(async (method, params) => {
       if (method === 'eth_chainId' && refusals-- > 0) throw Object.assign(new Error('internal error'), { code: -32603 })
       return answer(method, params)

@@ -2,6 +2,7 @@ import { explainFailure, isOverQuota, isRefusal, isTooFast, revertDataOf } from 
 import { finalRefusal, isTooCheap, mayPass } from '@nexus/runtime/refusals'
 import { expect } from 'chai'
 import { createPublicClient, custom, RpcRequestError, zeroHash } from 'viem'
+import { classifyDelivery } from '../../../services/runtime/src/transactions/broadcast.ts'
 import { readReceipt } from '../../../services/runtime/src/transactions/outcome.ts'
 
 /** As an endpoint's answer comes to a service. */
@@ -45,6 +46,27 @@ describe('what nodes say of transactions that they do not take', () => {
     expect(mayPass(answer('tx fee (1.50 ether) exceeds the configured cap (1.00 ether)'))).to.equal(false)
     expect(mayPass(answer('unknown error'))).to.equal(false)
     expect(mayPass(new Error('socket hang up'))).to.equal(true)
+  })
+
+  it('leaves open whether a transaction arrived only where it may have been forwarded', () => {
+    const kinds = {
+      'no backend is currently healthy to serve traffic': 'unclear',
+      'failed to publish transaction to any of the forwarding targets': 'unclear',
+      'Request timeout on the free plan, please upgrade to paid plan': 'unclear',
+      'please retry transaction': 'unclear',
+      'sequencer temporarily not available': 'refused',
+      'Initial sync is still in progress': 'refused',
+      'Plugin has marked the transaction as invalid': 'refused',
+    }
+    for (const [words, kind] of Object.entries(kinds))
+      expect(classifyDelivery(answer(words)).kind, words).to.equal(kind)
+    expect(mayPass(answer('Plugin has marked the transaction as invalid'))).to.equal(false)
+  })
+
+  it("knows Besu's words for too small a balance", () => {
+    const error = answer('Upfront cost exceeds account balance')
+    expect(explainFailure(error)).to.include({ code: 'no-ether' })
+    expect(mayPass(error)).to.equal(true)
   })
 
   it('asks for a higher price, but not for one above another transaction of the same nonce', () => {

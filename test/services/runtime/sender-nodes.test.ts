@@ -64,6 +64,47 @@ describe('transactions on nodes that differ', () => {
     await one.step()
   }
 
+  for (const [words, code] of [
+    ['sequencer temporarily not available', -32_000],
+    ['failed to publish transaction to any of the forwarding targets', -32_000],
+    ['please retry transaction', -32_000],
+    ['no backend is currently healthy to serve traffic', -32_011],
+    ['Initial sync is still in progress', -32_008],
+    ['delegation authority has pending transaction', -32_000],
+  ] as const)
+    it(`offers a transaction again, and names the endpoint in an alarm, after: ${words}`, async () => {
+      const one = sender()
+      endpoint.answers.set('eth_sendRawTransaction', () => refusing(words, code))
+      one.submit(call('a'))
+      for (let pass = 0; pass < 3; pass++) {
+        await one.step()
+        time.pass(61_000)
+      }
+      expect(one.get('a')?.state).to.equal('sent')
+      expect(listAlarms().map(({ code }) => code)).to.deep.equal(['endpoint-fault'])
+      expect(listAlarms()[0]?.message).to.contain(new URL(endpoint.url).host).and.contain(words)
+      endpoint.answers.clear()
+      await one.step()
+      await mined(one)
+      expect(one.get('a')).to.include({ success: true })
+      expect(listAlarms()).to.deep.equal([])
+    })
+
+  it("raises the tip until it reaches reth's lowest", async () => {
+    const one = sender()
+    let lowest: bigint | undefined
+    endpoint.answers.set('eth_sendRawTransaction', ([raw]) => {
+      const { maxPriorityFeePerGas: tip = 0n } = parseTransaction(raw as Hex)
+      lowest ??= (tip * 3n) / 2n + 1n
+      const words = `transaction priority fee below minimum required priority fee ${lowest}`
+      return tip < lowest ? refusing(words, -32_003) : undefined
+    })
+    one.submit(call('a'))
+    for (let pass = 0; pass < 8; pass++) await one.step()
+    await mined(one)
+    expect(one.get('a')).to.include({ success: true })
+  })
+
   it('signs again, with the same nonce, when the L1 fee of Arbitrum has outgrown the gas', async () => {
     const chainId = 42_161
     const arbitrum = await simulatedChain(1, chainId)

@@ -5,7 +5,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import type { Network } from '@nexus/governance/contracts'
 import { askForLogs } from '@nexus/runtime/ask-for-logs'
-import { isMissingBlock, isTimeOut, isTooFast } from '@nexus/runtime/failures'
+import { isAbsentBlock, isTimeOut, isTooFast } from '@nexus/runtime/failures'
 import type { Blocks } from '@nexus/runtime/logs'
 import { type Address, type Client, createClient, type Hash, type Hex, type PublicClient, stringify } from 'viem'
 import { getBlock, getBlockNumber, getCode, getContractEvents, getTransaction, readContract } from 'viem/actions'
@@ -83,7 +83,7 @@ export function openChain(base: Client, manifest: Manifest, splitsRanges: boolea
     hasBlock: ({ number, hash }) =>
       client.getBlock({ blockNumber: number }).then(
         block => block.hash === hash,
-        error => (isMissingBlock(error) ? false : Promise.reject(error)),
+        error => (isAbsentBlock(error) ? false : Promise.reject(error)),
       ),
   }
 }

@@ -2,7 +2,7 @@ import type { ReadCached } from '../event-cache.ts'
 import type { EventSource } from '../event-cache-types.ts'
 import { type Anchor, type EventTable, gapsIn, isCovered, packBlocks } from '../event-ranges.ts'
 import { isLogsRefused } from '../event-scans.ts'
-import { readAnchor, type Scanner } from '../event-source.ts'
+import { readAnchor, readCachedAnchor, type Scanner } from '../event-source.ts'
 import { causeOf } from '../failures.ts'
 import { type EventFilter, matches, type RpcEvent } from '../late-events.ts'
 import { type Blocks, REQUESTS_AT_ONCE } from '../logs.ts'
@@ -39,7 +39,7 @@ interface View {
   /** The contracts and tokens of which any index lists an event. */
   emitters: Set<string>
   /** Asks each question once. */
-  once: Pick<EventSource, 'host' | 'send'>
+  once: Pick<EventSource, 'host' | 'send' | 'clock'>
 }
 
 /** To trust one more index, a reader scans up to so many more ranges. */
@@ -78,7 +78,7 @@ export function createIndexedReader(source: Scanner, options: IndexedReaderOptio
     const asked: EventFilter = isShared ? { address: contracts } : filter
     let entry = await table(JSON.stringify(['ranges', source.host, asked.address, asked.topics]).toLowerCase())
     if (entry.anchor && entry.anchor.hash !== view.final.hash)
-      if ((await readAnchor(view.once, entry.anchor.number))?.hash !== entry.anchor.hash) entry = entry.clear()
+      if ((await readCachedAnchor(view.once, entry.anchor.number))?.hash !== entry.anchor.hash) entry = entry.clear()
     const kept = entry.find(filter, blocks)
     const before = kept ? entry : { anchor: null, ranges: [] }
     const missing = needed.filter(block => gapsIn(before, { from: BigInt(block), to: BigInt(block) }).length > 0)
@@ -219,10 +219,12 @@ async function checkIndexes(
   const answers = new Map<string, unknown>()
   const once: View['once'] = {
     host: source.host,
+    clock: source.clock,
     async send(method, params) {
       const key = JSON.stringify([method, params])
-      if (!answers.has(key)) answers.set(key, await source.send(method, params))
-      return answers.get(key)
+      const answer = answers.get(key) ?? (await source.send(method, params)) // a missing block may yet come
+      answers.set(key, answer)
+      return answer
     },
   }
   const indexes: CheckedIndex[] = []

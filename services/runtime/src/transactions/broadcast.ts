@@ -1,6 +1,6 @@
 /** What an endpoint's answer to a transaction means. Everything that sends asks here. */
 import type { Hex, PublicClient } from 'viem'
-import { isAnswer, revertDataOf, wordsOf } from '../failures.ts'
+import { isAnswer, lacksEther, passingFaultOf, revertDataOf, saysNoAnswer, wordsOf } from '../failures.ts'
 import { finalRefusal, isOverInFlightLimit, isTooCheap } from '../refusals.ts'
 
 export type Delivery =
@@ -14,12 +14,10 @@ export type Delivery =
 
 const KNOWN = /already ?(known|imported|exists|in (the )?(mem|tx)?pool)|\bknown transaction/i
 const NONCE_USED = /nonce[ _]?(is )?too[ _]?low|nonce.*already|old ?nonce/i
-/** A gateway's words for a node behind it that gave no answer. */
-const NO_ANSWER =
-  /time[ds]? ?out|deadline|upstream|gateway|unavailable|connection|fetch|internal (server )?error|try again/i
 
 /** Whether a wallet's error leaves open that the transaction was sent. */
-export const mayHaveArrived = (words: string): boolean => [KNOWN, NONCE_USED, NO_ANSWER].some(one => one.test(words))
+export const mayHaveArrived = (words: string): boolean =>
+  KNOWN.test(words) || NONCE_USED.test(words) || saysNoAnswer(words)
 
 export function classifyDelivery(error: unknown): Delivery {
   if (!isAnswer(error)) return { kind: 'unclear', error }
@@ -28,7 +26,8 @@ export function classifyDelivery(error: unknown): Delivery {
   if (KNOWN.test(words)) return { kind: 'accepted' }
   if (NONCE_USED.test(words)) return { kind: 'nonce-used', error }
   const hasReason = finalRefusal(error) !== undefined || isTooCheap(error) || isOverInFlightLimit(error)
-  return { kind: !hasReason && NO_ANSWER.test(words) ? 'unclear' : 'refused', error }
+  const mayBeForwarded = saysNoAnswer(words) || (passingFaultOf(error) === 'interrupted' && !lacksEther(error))
+  return { kind: !hasReason && mayBeForwarded ? 'unclear' : 'refused', error }
 }
 
 /** Offers a signed transaction. It never throws, and is safe to repeat. */

@@ -1,7 +1,7 @@
 /** Sends one transaction for a user who waits, in Node or in a browser. Services queue theirs in `sender.ts`. */
 import { inputError } from '@nexus/kit/errors'
 import { formatTransactionRequest, type Hex, keccak256, type LocalAccount, type TransactionReceipt, toHex } from 'viem'
-import { causeOf, explainFailure, isRefusal } from '../failures.ts'
+import { causeOf, explainFailure, isRefusal, lacksEther } from '../failures.ts'
 import { broadcast, classifyDelivery, type Delivery } from './broadcast.ts'
 import { awaitBlock, checkEntry, type FinalOutcome, type FollowDeps, followEntry, readTransaction } from './follow.ts'
 import type { JournalEntry } from './journal.ts'
@@ -103,7 +103,7 @@ async function sendSigned(
 
 const hasCode = (error: unknown, ...codes: number[]) =>
   causeOf(error, (at): at is Error => 'code' in at && codes.includes(Number(at.code))) !== undefined
-/** EIP-1193 and EIP-1474. */
+/** EIP-1193 and EIP-1474. Besu also uses -32004 for too small a balance. */
 const USER_REJECTED = 4001
 const NO_SUCH_METHOD = [-32601, -32004]
 
@@ -122,7 +122,7 @@ async function askWallet(deps: SendDeps, entry: JournalEntry, request: Transacti
   await record(deps, entry)
   try {
     const hash = await ask('eth_sendTransaction').catch(error =>
-      hasCode(error, ...NO_SUCH_METHOD) ? ask('wallet_sendTransaction') : Promise.reject(error),
+      hasCode(error, ...NO_SUCH_METHOD) && !lacksEther(error) ? ask('wallet_sendTransaction') : Promise.reject(error),
     )
     entry.hashes = [hash]
   } catch (error) {
