@@ -4,6 +4,7 @@ import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { isAnswer, isMissingBlock } from '@nexus/runtime/failures'
 import { readFeeData } from '@nexus/runtime/fees'
 import { readL1Fee } from '@nexus/runtime/l1-fee'
+import { countsParentBlocks } from '@nexus/runtime/rpc/block-numbers'
 import { type Address, formatGwei, type Hex, hexToBytes, type PublicClient, size } from 'viem'
 import { isComplete } from './carry-out.ts'
 import type { Plan } from './plan.ts'
@@ -212,9 +213,14 @@ async function checkDraws({ client, draws }: RequirementsOptions): Promise<Findi
       { name: 'BLS12-381', found: has ? 'yes' : 'no', ...(has ? {} : { problem }) },
     ]
   }
+  const chainId = await readChain(() => client.getChainId())
   // No chain is that slow. On a development chain, `nexus clock` mines the blocks that a draw waits for.
-  if (draws.blockSeconds >= HOUR && isDevelopmentChain(await readChain(() => client.getChainId())))
-    return [{ name: 'blocks', found }]
+  if (draws.blockSeconds >= HOUR && isDevelopmentChain(chainId)) return [{ name: 'blocks', found }]
+  // There, contracts count one chain's blocks, and the history of hashes (EIP-2935) has the other's.
+  if (await readChain(() => countsParentBlocks(client, chainId))) {
+    const problem = `this chain's contracts count the blocks of its parent chain, so arbiters cannot be drawn by blocks: set "draws" to "time" in the parameters`
+    return [{ name: 'blocks', found, problem }]
+  }
   const isRegular = seconds > draws.blockSeconds * 0.75 && seconds < draws.blockSeconds * 1.5
   const problem = `arbiters are to be drawn by blocks of ${draws.blockSeconds} s: set "draws" to "time" in the parameters, or "blockTime" to what the chain has`
   return [{ name: 'blocks', found, ...(isRegular ? {} : { problem }) }]

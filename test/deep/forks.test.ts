@@ -4,6 +4,7 @@ import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { expect } from 'chai'
 import { createPublicClient, erc20Abi, http, toHex } from 'viem'
 import { startFaultyEndpoint } from '../../services/practice/src/sandbox/faulty-endpoint.ts'
+import { ARBITRUM, asArbitrum } from '../support/arbitrum.ts'
 import { openNetworkFolder, person, seats } from '../support/growing-network.ts'
 import { type Hardfork, hardforks, openHardfork } from '../support/hardfork-chain.ts'
 import { reserveNodePorts } from '../support/node-ports.ts'
@@ -20,9 +21,12 @@ describe('a network under the rules of a fork', () => {
     for (const stop of stops.splice(0).reverse()) await stop()
   })
 
-  async function start(hardfork: Hardfork, systems: string) {
-    const { request, close } = await openHardfork(hardfork, new Date(day(0)))
-    const endpoint = await startFaultyEndpoint((method, params) => request(method, ...params))
+  async function start(hardfork: Hardfork | 'arbitrum', systems: string) {
+    const { request, close } = await (hardfork === 'arbitrum'
+      ? openHardfork('osaka', new Date(day(0)), ARBITRUM)
+      : openHardfork(hardfork, new Date(day(0))))
+    const answer = (method: string, params: unknown[]) => request(method, ...params)
+    const endpoint = await startFaultyEndpoint(hardfork === 'arbitrum' ? asArbitrum(answer) : answer)
     const client = createPublicClient({ transport: http(endpoint.url), cacheTime: 0 })
     const moveTo = async (seconds: number) => void (await request('evm_mine', seconds))
     const folder = await openNetworkFolder({ url: endpoint.url, client, moveTo })
@@ -58,7 +62,14 @@ describe('a network under the rules of a fork', () => {
       await applyAsPlanned()
     })
 
-  for (const hardfork of hardforks)
+  it("draws no arbiters by blocks on Arbitrum, whose contracts count Ethereum's", async () => {
+    const { read, edit, apply } = await start('arbitrum', 'all')
+    edit({ rules: { ...read('network.json').rules, draws: 'blocks' } })
+    const problem = await apply().then(String, String)
+    expect(problem).to.contain('count the blocks of its parent chain')
+  })
+
+  for (const hardfork of [...hardforks, 'arbitrum'] as const)
     it(`pays a season under ${hardfork}`, async () => {
       const { at, read, write, edit, run, request, client, moveTo, port, applyAsPlanned } = await start(hardfork, 'all')
       writeFileSync(at('rain.csv'), 'date,rain\n2027-01-31,0.0\n')

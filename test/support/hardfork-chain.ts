@@ -11,11 +11,16 @@ export type Hardfork = (typeof hardforks)[number]
 /** 21,000, and 120 bytes of state at 1,530 (EIP-8037). */
 const NEW_ACCOUNT_TRANSFER_GAS = 204_600
 
-export async function openHardfork(hardfork: Hardfork, initialDate = new Date()): Promise<SimulatedChain> {
+export async function openHardfork(
+  hardfork: Hardfork,
+  initialDate = new Date(),
+  chainId = 31_337,
+): Promise<SimulatedChain> {
   const isAmsterdam = hardfork === 'amsterdam'
   const chain = {
     type: 'edr-simulated' as const,
     hardfork,
+    chainId,
     initialDate,
     accounts: [],
     blockGasLimit: 60_000_000,

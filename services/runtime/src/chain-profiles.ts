@@ -27,6 +27,8 @@ export interface ChainProfile {
   }
   /** How a transaction pays for its data on Ethereum: on top of its gas, as the GasPriceOracle says; as part of its gas; or not at all. */
   l1Fee: 'oracle' | 'in-gas' | 'none'
+  /** A contract's `block.number` is Ethereum's, and not the number that the chain's blocks and events have. */
+  countsParentBlocks?: true
   /** Nodes refuse a lower tip. */
   minTipGwei: number
   /** The default of the highest gas price that a service or a deployment pays. */
@@ -61,7 +63,7 @@ const opStack: Family = {
   maxFeeGwei: 50,
   gasPayerMaxFeeGwei: 2,
 }
-const arbitrum: Family = { ...opStack, l1Fee: 'in-gas' }
+const arbitrum: Family = { ...opStack, l1Fee: 'in-gas', countsParentBlocks: true }
 /** Celo runs the OP Stack with an L1 fee of zero, and a floor under the base fee instead. */
 const celo: Family = {
   nativeCurrency: { name: 'CELO', symbol: 'CELO', decimals: 18 },
@@ -109,6 +111,11 @@ export const chainProfiles: readonly ChainProfile[] = [
 /** Undefined for any other chain, local ones included. */
 export const chainProfile = (chainId: number | undefined): ChainProfile | undefined =>
   chainProfiles.find(({ id }) => id === chainId)
+
+const DEVELOPMENT_CHAINS = new Set([31_337, 1_337])
+
+/** Such a chain usually makes a block only for a transaction. */
+export const isDevelopmentChain = (chainId: number): boolean => DEVELOPMENT_CHAINS.has(chainId)
 
 /** Ether on a chain without a profile. */
 export const nativeCurrencyOf = (chainId: number | undefined): NativeCurrency =>

@@ -1,5 +1,6 @@
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { createPublicClient, type Hex, type PublicClient, type Transport } from 'viem'
+import { isDevelopmentChain } from './chain-profiles.ts'
 import type { ChainConfig } from './config.ts'
 import { createEndpoints, type Endpoints, type EndpointsOptions } from './endpoints.ts'
 import { readWithOwnScan } from './event-index/catch-up.ts'
@@ -8,6 +9,7 @@ import type { Log } from './log.ts'
 import { nodeFolder } from './node/environment.ts'
 
 export { revertDataOf } from './failures.ts'
+export { isDevelopmentChain }
 
 /** The chain as services use it: a client that goes to the next endpoint when one fails. */
 export interface Chain {
@@ -45,11 +47,7 @@ export function connectChain(config: ChainConfig, transport?: Transport, options
   return { client: client as PublicClient, config, ...(endpoints ? { endpoints } : {}) } // no chain definition: only its id matters here
 }
 
-const DEVELOPMENT_CHAINS = new Set([31_337, 1_337])
 const STILL_MS = 300_000
-
-/** Such a chain usually makes a block only for a transaction. */
-export const isDevelopmentChain = (chainId: number): boolean => DEVELOPMENT_CHAINS.has(chainId)
 
 export const maxStillMsOf = ({ maxStillMs, chainId }: ChainConfig): number =>
   maxStillMs ?? (isDevelopmentChain(chainId) ? Number.POSITIVE_INFINITY : STILL_MS)

@@ -5,7 +5,8 @@ import { fromHex, type Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
 import { type Chain, readChain } from '@nexus/runtime/chain'
-import { readEvents } from '@nexus/runtime/events'
+import { queues } from '@nexus/runtime/queues'
+import { readFeedEvents } from '../onchain/feed-events.ts'
 
 /** Null: the published bytes are no feed specification. Anyone can publish any bytes. @throws NexusError retryable */
 export type ReadFeed = (feedId: Hex) => Promise<FeedSpec | null>
@@ -32,27 +33,28 @@ export function publishedFeeds(chain: Chain, coverPools: Hex): ReadFeed {
 }
 
 /** The same for a terms store that is found in another way. */
-export function storedFeeds({ client }: Chain, findStore: () => Promise<Hex>): ReadFeed {
+export function storedFeeds({ client, config }: Chain, findStore: () => Promise<Hex>): ReadFeed {
   const cache = new Map<Hex, FeedSpec | null>()
+  const inTurn = queues()
   let termsStore: Hex | undefined
+  const firstBlock = BigInt('fromBlock' in config ? Number(config.fromBlock) : 0) // each service that reads feeds has this setting
+  /** All feeds before this block are in the cache, on a chain where they are searched for. */
+  let fromBlock = firstBlock
 
-  /** Feeds are often published together, so it keeps all that the block has. */
-  async function readBlockOf(feedId: Hex): Promise<void> {
+  /** Feeds are often published together, so it keeps all that it comes across. */
+  async function readBlocksOf(feedId: Hex): Promise<void> {
+    if (cache.has(feedId)) return
     termsStore ??= await findStore()
     const store = { address: termsStore, abi: termsStoreAbi }
     const block = await client.readContract({ ...store, functionName: 'feedPublishedIn', args: [feedId] })
-    const events = await readEvents(client, {
-      ...store,
-      eventName: 'FeedPublished',
-      fromBlock: block,
-      toBlock: block,
-      strict: true,
-    })
+    const search = { client, chainId: config.chainId, termsStore, fromBlock, wantsOthers: true }
+    const events = await readFeedEvents(search, feedId, block)
     for (const { args } of events) cache.set(args.feedId, parseFeed(args.feedId, args.specification))
+    fromBlock = (cache.has(feedId) && events.at(-1)?.blockNumber) || firstBlock
   }
 
   return async feedId => {
-    if (!cache.has(feedId)) await readChain(() => readBlockOf(feedId))
+    if (!cache.has(feedId)) await inTurn('', () => readChain(() => readBlocksOf(feedId)))
     const spec = cache.get(feedId)
     if (spec === undefined)
       throw tryAgainError('feed-unavailable', `the endpoint does not give the event that published feed ${feedId}`)

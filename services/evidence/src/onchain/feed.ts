@@ -4,8 +4,8 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { fromHex } from '@nexus/kit/canonical'
 import { NexusError, verificationError } from '@nexus/kit/errors'
 import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
-import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
+import { readFeedEvents } from './feed-events.ts'
 
 export interface PublishedFeed {
   feedId: Hex
@@ -24,15 +24,9 @@ export async function publishedFeed({ client, manifest }: Readable, feedId: Hex)
     client.readContract({ ...store, functionName: 'feedPublishedIn', args: [feedId] }),
   )
   if ('refusal' in block) return null
+  const { chainId, termsStore, deployedAtBlock } = manifest
   const [event] = await reading(() =>
-    readEvents(client, {
-      ...store,
-      eventName: 'FeedPublished',
-      args: { feedId },
-      fromBlock: block.value,
-      toBlock: block.value,
-      strict: true,
-    }),
+    readFeedEvents({ client, chainId, termsStore, fromBlock: BigInt(deployedAtBlock) }, feedId, block.value),
   )
   if (!event) return null
   const { specification } = event.args

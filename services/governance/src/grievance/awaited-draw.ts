@@ -1,6 +1,7 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { parentNumberOf } from '@nexus/runtime/rpc/block-numbers'
 import type { Address } from 'viem'
 import { caseStanding } from './case.ts'
 import { awaitedRound } from './hearing.ts'
@@ -25,7 +26,7 @@ export async function findMissingRound(
   if (!awaited)
     throw tryAgainError(
       'draw-not-ready',
-      `the arbiters are drawn after block ${drawBlock}, and the chain is at block ${head.number}: try again later. On a local chain, move the time with \`nexus clock\``,
+      `the arbiters are drawn after block ${drawBlock}, and the chain is at block ${parentNumberOf(head) ?? head.number}: try again later. On a local chain, move the time with \`nexus clock\``,
       { block: `${drawBlock}` },
     )
   // a draw by time has a time in place of its block
