@@ -80,7 +80,7 @@ describe('payments by a Stellar Disbursement Platform', () => {
         },
       )
       const ids = Array.from({ length: 5_000 }, (_, n) => `N${`${n}`.padStart(19, '0')}`)
-      const rows = ids.map(id => `+254712345610,1,35.00,1,${id}\r\n`)
+      const rows = ids.map((id, n) => `+254712${1_000 + n}10,${n},35.00,${n},${id}\r\n`)
       const file = Buffer.from(`phone,id,amount,verification,paymentID\r\n${rows.join('')}`)
       for (let tries = 0; tries < 3; tries++) await counterpart.give('payments-1.csv', file).catch(() => {})
       const [ours] = platform.disbursements

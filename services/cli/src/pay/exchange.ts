@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { ExitCode, inputError } from '@nexus/kit/errors'
+import { describeHeldPayments } from '@nexus/payments/formats/counterpart'
 import { moneyText } from '@nexus/payments/formats/currency'
 import { CLOSED_FILE, ledgerHistory } from '@nexus/payments/store/history'
 import { requireJournal } from '@nexus/payments/store/journal/payments'
@@ -46,6 +47,7 @@ export async function exchangeFiles(
       ...unclear.map(({ file, problem }) => `${path.join(folder, 'in', file)}: ${problem}`),
       ...(done.skipped ?? []).map(({ file, problem }) => `${file} at the bank: ${problem}`),
       ...(done.withheld ?? []).map(file => `${file}: ${CLOSED_FILE}`),
+      describeHeldPayments(done.held) ?? false,
       waiting.length > 0 && `${count(waiting.length, 'file')} for a later day: run this again then`,
       received.length > 0 && 'Next: nexus pay results FILES',
       unclear.length > 0 && `Run this again for ${count(unclear.length, 'file')} without a clear answer`,

@@ -4,7 +4,6 @@ import { Refusal } from '@nexus/kit/tables/refusal'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import { type Ask, unclear } from '../../src/formats/counterpart.ts'
-import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
 
 /** The largest page that the platform gives. */
 export const PAGE = 100
@@ -28,21 +27,33 @@ interface Disbursement {
   name: string
 }
 /** By our ID of the payment. */
-type Found = Map<string, { amount: string; status: string }>
+type Found = Map<string, { amount: string; status: string; disbursement: string }>
 
 /**
- * The payments of a disbursement, as far as the platform knows them.
- * @param file ours, from which the disbursement was made
+ * The payments of the disbursements of one file, as far as the platform knows them.
+ * @param name the file's ID, with which the name of each begins
+ * @param ids of the file's payments
  */
 export async function readPayments(
   ask: Ask,
-  disbursement: Disbursement,
-  file: Uint8Array,
-): Promise<{ found: Found; isWhole: boolean }> {
-  const ids = (sentRows(file) ?? []).map(cell => cell('paymentid'))
-  const found = (await readExport(ask, disbursement)) ?? (await readPages(ask, disbursement, ids))
-  return { found, isWhole: ids.every(id => found.has(id)) }
+  name: string,
+  disbursements: readonly Disbursement[],
+  ids: readonly string[],
+): Promise<Found> {
+  return (await readExport(ask, name, disbursements)) ?? readPages(ask, name, disbursements, ids)
 }
+
+/** One page of the payments whose ID or disbursement's name has a text. */
+export async function searchPayments(ask: Ask, text: string, more = '&page=1') {
+  const answer = await ask('GET', `/payments?q=${encodeURIComponent(text)}&page_limit=${PAGE}${more}`)
+  const read = page.safeParse(jsonOf(answer))
+  if (answer.status !== 200 || !read.success) throw unclear('payments', answer.status)
+  return { payments: read.data.data ?? [], total: read.data.pagination.total }
+}
+
+/** The statuses that a payment of ours has in any disbursement. */
+export const readStatuses = async (ask: Ask, id: string): Promise<string[]> =>
+  (await searchPayments(ask, id)).payments.filter(one => one.external_payment_id === id).map(({ status }) => status)
 
 /** Some columns of a table, or null if it lacks one. */
 function readColumns(bytes: Uint8Array, names: readonly string[]): string[][] | null {
@@ -56,14 +67,17 @@ function readColumns(bytes: Uint8Array, names: readonly string[]): string[][] | 
 }
 
 /** All payments in one request. @returns null if there is no export, as for an API key without `read:exports` */
-async function readExport(ask: Ask, { id, name }: Disbursement): Promise<Found | null> {
+async function readExport(ask: Ask, name: string, disbursements: readonly Disbursement[]): Promise<Found | null> {
   try {
     const { status, bytes } = await ask('GET', `/exports/payments?q=${encodeURIComponent(name)}`)
     const rows = status === 200 && readColumns(bytes, ['Disbursement.ID', 'ExternalPaymentID', 'Amount', 'Status'])
     if (!rows) return null
     const found: Found = new Map()
-    for (const [disbursement, payment, amount = '', status = ''] of rows)
-      if (disbursement === id && payment) found.set(payment, { amount, status })
+    const names = new Map(disbursements.map(one => [one.id, one.name]))
+    for (const [id = '', payment, amount = '', status = ''] of rows) {
+      const disbursement = names.get(id)
+      if (disbursement && payment) found.set(payment, { amount, status, disbursement })
+    }
     return found
   } catch (error) {
     if (error instanceof Refusal || (error instanceof NexusError && error.code !== 'rate-limited')) return null
@@ -75,15 +89,20 @@ async function readExport(ask: Ask, { id, name }: Disbursement): Promise<Found |
  * The platform sorts only by time, and the payments of a disbursement have the same. So its pages overlap and leave rows out. We read them in other
  * orders while that finds more than one row a request, and then ask for the rest by ID.
  */
-async function readPages(ask: Ask, { name }: Disbursement, ids: readonly string[]): Promise<Found> {
+async function readPages(
+  ask: Ask,
+  name: string,
+  disbursements: readonly Disbursement[],
+  ids: readonly string[],
+): Promise<Found> {
   const found: Found = new Map()
-  const search = async (text: string, more = '') => {
-    const answer = await ask('GET', `/payments?q=${encodeURIComponent(text)}&page_limit=${PAGE}${more}`)
-    const read = page.safeParse(jsonOf(answer))
-    if (answer.status !== 200 || !read.success) throw unclear('payments', answer.status)
-    for (const { external_payment_id: id, disbursement, ...payment } of read.data.data ?? [])
-      if (id !== undefined && disbursement?.name === name) found.set(id, payment)
-    return read.data.pagination.total
+  const names = new Set(disbursements.map(one => one.name))
+  const search = async (text: string, more?: string) => {
+    const { payments, total } = await searchPayments(ask, text, more)
+    for (const { external_payment_id: id, disbursement, ...payment } of payments)
+      if (id !== undefined && disbursement && names.has(disbursement.name))
+        found.set(id, { ...payment, disbursement: disbursement.name })
+    return total
   }
   let total = 1
   for (const order of ['created_at&direction=asc', 'updated_at&direction=asc', 'updated_at&direction=desc']) {
@@ -92,6 +111,6 @@ async function readPages(ask: Ask, { name }: Disbursement, ids: readonly string[
       total = await search(name, `&page=${number}&sort=${order}`)
     if (Math.min(total - found.size, found.size - before) <= total / PAGE) break
   }
-  for (const id of ids) if (found.size < total && !found.has(id)) await search(id, '&page=1')
+  for (const id of ids) if (found.size < total && !found.has(id)) await search(id)
   return found
 }

@@ -6,7 +6,8 @@ export const stellar: Provider<StellarSettings> = {
   settings: stellarSchema,
   templateForm: { columns: ['paymentid', 'phone', 'amount', 'verification'], paid: 'success' },
   paysOneAsset: true,
-  payouts: ({ ask, settings, clock }) => stellarPlatform(ask, settings, clock),
+  takesNumberOnce: true,
+  payouts: ({ ask, settings, clock }, memory) => stellarPlatform(ask, settings, clock, undefined, memory),
   withholds: 'file',
   followsWithheld: true,
 }

@@ -21,7 +21,7 @@ import { openScreening } from '../people/sanctions/screening.ts'
 import { mayStart } from '../policies/premiums/buy.ts'
 import { ledgerHistory } from '../store/history.ts'
 import { requireFirstAccount } from '../store/onchain/former-accounts.ts'
-import { orderOfPayment } from '../store/orders.ts'
+import { orderOfPayment, withReturnedOrders } from '../store/orders.ts'
 import { railView } from '../store/transfers.ts'
 import { voucherRail } from '../transfers/cash/rail.ts'
 import { openDelivery } from '../transfers/rail/delivery.ts'
@@ -75,7 +75,7 @@ export function openParts(
   const { rail, history, witness } = openRail({ keep }, config, stores, template)
   const screening = template.screening === undefined ? undefined : keep('screening', openScreening(template.screening))
   const screen = screening && createScreen(store, screening, () => clock.nowMs())
-  const delivery = keep('delivery', openDelivery(config.payments, log, undefined, history))
+  const delivery = keep('delivery', openDelivery(config.payments, log, undefined, withReturnedOrders(history, store)))
   const signing = { client: chain.client, chainId, contract: fiatOrders }
   const guard =
     witness &&

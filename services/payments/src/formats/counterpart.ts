@@ -14,6 +14,12 @@ export interface Skipped {
   problem: string
 }
 
+/** A payment that was left out of what the provider got, and why. The problem names nobody. */
+export interface HeldPayment {
+  payment: string
+  problem: string
+}
+
 /** A bank or provider at the other end of a connection. Every method is safe to repeat. */
 export interface Counterpart {
   /** Hands a file over, unless it is there already. @returns why it is refused, or null if the counterpart has it */
@@ -26,6 +32,8 @@ export interface Counterpart {
   knows?(payment: string): Promise<boolean>
   /** What the last look for answers left there. */
   skipped?(): Skipped[]
+  /** The held payments that `give` and `answers` have come across since it was last called. */
+  takeHeld?(): HeldPayment[]
   /** Reports can change under their old names, and must be fetched again. */
   rewrites?: true
   /** The balance of the account; null if the counterpart does not say. */
@@ -67,6 +75,18 @@ export const unclear = (what: string, status: number): NexusError =>
   tryAgainError('bank-unclear', `the bank answered ${status} when asked for ${what}: nothing is known, ask again`, {
     status,
   })
+
+const MAX_NAMED = 20
+
+/** Names held payments by their problems. @returns null if there are none */
+export function describeHeldPayments(held: readonly HeldPayment[] = []): string | null {
+  if (held.length === 0) return null
+  const groups = [...Map.groupBy(held, ({ problem }) => problem)].map(([problem, group]) => {
+    const named = group.slice(0, MAX_NAMED).map(({ payment }) => payment)
+    return `${problem}: ${named.join(', ')}${group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : ''}`
+  })
+  return `${held.length === 1 ? '1 payment is' : `${held.length} payments are`} held, because ${groups.join('; ')}`
+}
 
 /** The ID by which a bank knows a file again: that of the message, or a hash of a spreadsheet. */
 export function fileIdOf(bytes: Uint8Array): string {

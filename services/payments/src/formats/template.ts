@@ -31,6 +31,7 @@ const column = z.union([
       'currency',
       'purpose',
       'person',
+      'verification',
       'cell',
       'voucher',
     ]),

@@ -62,6 +62,7 @@ export async function sharePayees({ store, vault }: PayoutDeps, provider: string
       sanctions: { checks: [], decisions: entry.sanctions?.decisions ?? [] },
       birthDate,
       nationality,
+      ...(entry.verification && { verification: entry.verification }),
     })
   }
 }

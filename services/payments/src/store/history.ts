@@ -16,6 +16,8 @@ export interface History {
   replacedBy(id: string): string[]
   /** The IDs that its next retries get, in any copy of the ledger. Empty if its ID does not come from a list. */
   retryIds(id: string): string[]
+  /** Whether the money of its order has gone back on chain, so that it may have been paid in another way. */
+  isReturned?(id: string): boolean
   /** The currency in which it was approved. */
   currency?(id: string): string | undefined
 }
@@ -75,7 +77,7 @@ export const paymentIdsIn = (text: string): Set<string> =>
 export const isClosedFile = (history: History, file: string | Uint8Array): boolean =>
   paymentIdsIn(typeof file === 'string' ? file : Buffer.from(file).toString('latin1'))
     .values()
-    .some(history.isClosed)
+    .some(id => history.isClosed(id) || history.isReturned?.(id))
 
 const NOT_OF_PROVIDER: readonly Word[] = ['unknown', 'found paid', 'found unpaid']
 /** Whether the provider has answered for a payment of a file, and so has it. */

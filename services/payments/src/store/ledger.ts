@@ -59,6 +59,7 @@ export interface Payment {
   /** As in `Person`; empty if the list has none. */
   birthDate?: string
   nationality?: string
+  verification?: string
   phone?: string
   language?: string
   /** The furthest that was said of it: see `verdict.ts`. */

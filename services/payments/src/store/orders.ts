@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Order } from '../formats/orders/order.ts'
+import type { History } from './history.ts'
 import { ORDER_RECIPIENT } from './tables/shillings.ts'
 
 export type OrderState = 'open' | 'sent' | 'paid' | 'returned'
@@ -72,6 +73,11 @@ export const orderOfPayment = (store: Store, payment: string): KnownOrder | unde
   const row = store.get<Row>('SELECT * FROM fiat_orders WHERE payment_id = ?', payment)
   return row && toOrder(row)
 }
+/** A bridge's history of payments. A file can wait so long that its orders are returned without a word of the provider. */
+export const withReturnedOrders = (history: History, store: Store): History => ({
+  ...history,
+  isReturned: id => orderOfPayment(store, id)?.state === 'returned',
+})
 /** Oldest first. @param where SQL */
 export const findOrders = (store: Store, where: string, ...values: (string | number)[]): KnownOrder[] =>
   store.all<Row>(`SELECT * FROM fiat_orders WHERE ${where} ORDER BY rowid`, ...values).map(toOrder)

@@ -104,6 +104,7 @@ function findRecords(store: Store, payments: readonly Payment[]): Map<string, Re
 function cells(one: ImportRow, payment: Payment, records: Records): string[] {
   const { id, row, person, name, destination, bank, amount, state, reason, replaces } = payment
   const { town, country, birthDate = '', nationality = '', phone = '', language = '' } = payment
+  const more = { ...records, ...(payment.verification && { verification: payment.verification }) }
   const answers = (records['payment_answers'] ?? []).map(({ said, day, receipt }) =>
     [said, day, receipt].filter(Boolean).join(' '),
   )
@@ -132,6 +133,6 @@ function cells(one: ImportRow, payment: Payment, records: Records): string[] {
     nationality,
     phone,
     language,
-    Object.keys(records).length > 0 ? JSON.stringify(records) : '',
+    Object.keys(more).length > 0 ? JSON.stringify(more) : '',
   ]
 }

@@ -47,7 +47,7 @@ export interface ImportRequest extends PeopleRead {
 const ROWS_AT_ONCE = 500
 
 /** What the ledger keeps of a person besides the ID and the number. */
-const DETAILS = ['name', 'town', 'country', 'phone', 'language', 'birthDate', 'nationality'] as const
+const DETAILS = ['name', 'town', 'country', 'phone', 'language', 'birthDate', 'nationality', 'verification'] as const
 
 export interface Imported {
   /** Null if there is nobody to pay. */

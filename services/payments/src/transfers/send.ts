@@ -191,6 +191,7 @@ export function fileText({ file, currency }: TableTemplate, purpose: string, pay
     currency: () => currency,
     purpose: () => purpose,
     person: ({ person }) => person,
+    verification: ({ verification, person }) => verification || person,
   }
   const cells = (payment: Payment) =>
     file.columns.map(column => ('text' in column ? column.text : values[column.value](payment)))

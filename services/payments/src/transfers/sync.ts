@@ -2,7 +2,7 @@ import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
-import type { AnswerFile, Balance, Counterpart } from '../formats/counterpart.ts'
+import { type AnswerFile, type Balance, type Counterpart, describeHeldPayments } from '../formats/counterpart.ts'
 import {
   beginHandover,
   fetchedAnswers,
@@ -114,8 +114,20 @@ function openRun(store: Store, options: SyncOptions, transport: Transport): Run 
     notes: ledgerNotes(store, name, () => current.number),
     history: ledgerHistory(store),
     isPaid: id => store.get("SELECT id FROM payments WHERE id = ? AND state = 'paid'", id) !== undefined,
+    *openFiles() {
+      const reports = new Set(fetchedAnswers(store, name).map(one => one.name))
+      for (const handover of handoversIn(store, name))
+        if (!isDone(handover.fileId, reports)) yield Buffer.from(fileOf(handover).text)
+    },
   })
   const files = new Map<number, ProviderFile[]>()
+  function fileOf({ import: number, file }: Handover): ProviderFile {
+    const all = files.get(number) ?? providerFiles(store, number)
+    files.set(number, all)
+    const found = all.find(one => one.name === file)
+    if (!found) throw new Error(`import ${number} has no file ${file}`)
+    return found
+  }
   return {
     store,
     options,
@@ -123,13 +135,7 @@ function openRun(store: Store, options: SyncOptions, transport: Transport): Run 
     counterpart,
     current,
     now: clock,
-    fileOf({ import: number, file }) {
-      const all = files.get(number) ?? providerFiles(store, number)
-      files.set(number, all)
-      const found = all.find(one => one.name === file)
-      if (!found) throw new Error(`import ${number} has no file ${file}`)
-      return found
-    },
+    fileOf,
     answered: new Set(),
     done: {
       sent: [],
@@ -176,6 +182,8 @@ async function sync(run: Run): Promise<Synced> {
     .map(one => ({ number: one, states: countStates(store, one), reasons: reasonsIn(store, one) }))
   for (const one of numbers) if (isFileRejected(store, one)) done.problems.push(`import ${one}: ${FILE_REJECTED}`)
   done.problems.push(...[...numbers].flatMap(one => describeHeld(store, one) ?? []))
+  const held = describeHeldPayments(counterpart.takeHeld?.())
+  if (held) done.problems.push(held)
   done.others = unboundImports(store, connection).filter(one => !numbers.has(one))
   done.problems = [...new Set(done.problems)]
   if (done.problems.some(namesRepeatedPayment) || listPaidTwice(store).some(pair => !paidTwice.has(pair)))

@@ -108,9 +108,20 @@ async function prepare(folder: string, kind: Kind, orders: number): Promise<void
   writeFileSync(path.join(folder, 'token'), 'key', { mode: 0o600 })
   const world = openWorld(folder, templateOf(kind))
   const payees: Hex[] = []
-  for (const fault of FAULTS[kind]) {
-    const to = kind === 'bank' ? iban(`1${`${fault}`.padStart(2, '0')}`) : `+2547123450${`${fault}`.padStart(2, '0')}`
-    const person = { person: `P${fault}`, name: `Household ${fault}`, to, bank: '', town: '', country: '' }
+  // A file for Stellar has each phone once, so there each person gets two orders.
+  const people = FAULTS[kind].length * (kind === 'stellar' ? Math.ceil(orders / 6) : 1)
+  for (let n = 0; n < people; n++) {
+    const fault = faultOf(kind, n)
+    const ending = `${fault}`.padStart(2, '0')
+    const to = kind === 'bank' ? iban(`1${ending}`) : `+254712${3_450 + Math.floor(n / FAULTS[kind].length)}${ending}`
+    const person = {
+      person: `P${kind === 'stellar' ? n : fault}`,
+      name: `Household ${fault}`,
+      to,
+      bank: '',
+      town: '',
+      country: '',
+    }
     payees.push(await world.vault.add({ ...person, consent: 'form', by: 'officer', at: '2026-03-02' }))
   }
   const about =

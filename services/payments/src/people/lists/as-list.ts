@@ -36,6 +36,7 @@ export function importAsList(store: Store, number: number): string {
     language: one => one.language,
     'date of birth': one => one.birthDate,
     nationality: one => one.nationality,
+    ...(eachPayment(store, number).some(one => one.verification) && { verification: one => one.verification }),
   }
   const rows = eachPayment(store, number).map(payment => Object.values(cells).map(cell => cell(payment) ?? ''))
   return csvText([Object.keys(cells), ...rows])

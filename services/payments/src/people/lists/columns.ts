@@ -36,6 +36,7 @@ const NAMES = {
   nationality: 'nationality, citizenship, nationalité, nacionalidad, الجنسية',
   nationalId: `national id, national id no, national id number, nat id, id number, id no, id card, id card no, id card number, nin, nida, nrc,
     kitambulisho, namba ya kitambulisho, nambari ya kitambulisho, cni, numéro cni, cédula, dni, رقم الهوية, الهوية, الرقم الوطني`,
+  verification: 'verification, verification value',
   status:
     'status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, الحالة, ሁኔታ',
   eligible: 'eligible, is eligible, éligible, elegible, مؤهل',

@@ -4,7 +4,7 @@ import { headerCandidates } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
 import { findCurrencies } from '../../formats/currency-signs.ts'
 import { withoutDirection, wordSet } from '../../formats/letters.ts'
-import { isBank, type Template } from '../../formats/template.ts'
+import { isBank, type Template, usesValue } from '../../formats/template.ts'
 import { COLUMNS, type Column, columnsOf, headerKey, readFallbackHeader, readHeader } from './columns.ts'
 
 /** The header of each column that the officer has chosen. An empty one says that the list has no such column. */
@@ -94,6 +94,7 @@ function placeColumns(
   if (places.name.some(place => !isPartOfName(plain[place]?.split(/[/-]/).at(-1) ?? '')))
     for (const part of NAME_PARTS) if (mapping[part] === undefined) places[part] = []
   if (!isBank(template)) for (const column of ['bic', 'town', 'clearing'] as const) places[column] = []
+  if (isBank(template) || !usesValue(template, 'verification')) places.verification = []
   const fallbacks = plain.map(readFallbackHeader)
   function fallBack(...wanted: Column[]): void {
     for (const column of wanted.filter(one => places[one].length === 0 && mapping[one] === undefined)) {

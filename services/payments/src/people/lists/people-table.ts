@@ -62,6 +62,7 @@ const NUMBERS: ReadonlySet<Column> = new Set([
   'bank',
   'clearing',
   'birthDate',
+  'verification',
 ])
 
 /** The rows of a sheet by their columns. @throws Refusal */

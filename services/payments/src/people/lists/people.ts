@@ -46,6 +46,8 @@ export interface Person extends Contact {
   nationality?: string
   /** As `readNationalId` spells it. */
   nationalId?: string
+  /** By which she proves to the provider who she is, such as a PIN. Left out, her ID serves. */
+  verification?: string
   /** In the currency's smallest unit. */
   amount: bigint
 }
@@ -214,6 +216,9 @@ function rowReader(
       }
     const missing = required.find(column => cell(column) === '' || isPlaceholder(cell(column)))
     if (missing) return { kind: 'missing field', column: missing, problem: `the ${wordOf(missing)} is missing` }
+    const [verification] = cells('verification')
+    if (verification !== undefined && (verification === '' || isPlaceholder(verification)))
+      return { kind: 'missing field', column: 'verification', problem: 'the verification value is missing' }
     const [person, name] = [cell('person'), cell('name')]
     const lost = hasLostLetters(name) ? 'name' : hasLostLetters(person) ? 'person' : null
     if (lost) {
@@ -238,6 +243,7 @@ function rowReader(
     // One object after the other in one form takes half the memory of one that is put together from several.
     const one: Person = { row, person: id, name, bank, amount, to: destination.to }
     if (paysCash(template)) one.bank = plainText(cell('place'))
+    if (verification) one.verification = verification
     if ('name' in destination) Object.assign(one, destination)
     return Object.assign(
       one,

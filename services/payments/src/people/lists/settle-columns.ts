@@ -24,6 +24,7 @@ export const usedColumns = (template: Template): Column[] => [
     'excluded',
     ...(isBank(template) ? (['bic', 'clearing', 'town'] as const) : []),
     ...(!isBank(template) && usesValue(template, 'network') ? (['network'] as const) : []),
+    ...(!isBank(template) && usesValue(template, 'verification') ? (['verification'] as const) : []),
     'phone',
     'place',
     'language',

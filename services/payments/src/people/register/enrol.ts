@@ -132,6 +132,7 @@ function toEntry(listed: Person, { consent, by, now }: Enrolment): Omit<VaultEnt
     'listedName',
     'nationalId',
     'place',
+    'verification',
   ] as const) {
     const value = listed[detail]
     if (value) entry[detail] = value

@@ -56,11 +56,14 @@ export function nextEntry(
   own: readonly KeptEntry[],
   entry: Omit<VaultEntry, 'salt'>,
 ): { payee: Hex; changed?: VaultEntry } {
-  const found = own.findLast(one => contentOf(one) === contentOf(entry))
+  // The value is in the provider's file, which must never change. So another value makes another payee, and a list without one keeps hers.
+  const same = own.filter(one => contentOf(one) === contentOf(entry))
+  const verification = entry.verification ?? same.at(-1)?.verification
+  const found = same.findLast(one => one.verification === verification)
   const nameCheck = found?.nameCheck && { nameCheck: found.nameCheck }
   const sanctions = found?.sanctions && { sanctions: found.sanctions }
   const salt = found?.salt ?? (readVoucherAccount(entry.to) ? NO_SALT : toHex(randomBytes(32)))
-  const whole = { ...entry, ...nameCheck, ...sanctions, salt }
+  const whole = { ...entry, ...(verification && { verification }), ...nameCheck, ...sanctions, salt }
   const last = own.at(-1)
   if (last?.saleRate) whole.saleRate ??= last.saleRate
   if (last?.listedId) whole.listedId ??= last.listedId

@@ -11,6 +11,8 @@ export interface Payee {
   bank: string
   town: string
   country: string
+  /** By which she proves to the provider who she is. Left out, her ID serves. */
+  verification?: string
 }
 
 export interface VaultEntry extends Payee {

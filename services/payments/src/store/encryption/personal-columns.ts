@@ -12,6 +12,7 @@ export const personalColumns: Record<string, readonly string[]> = {
     'nationality',
     'phone',
     'language',
+    'verification',
   ],
   payment_answers: ['reason', 'receipt'],
   name_checks: ['name', 'destination', 'bank', 'found'],

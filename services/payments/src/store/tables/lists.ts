@@ -5,3 +5,6 @@ export const listsMigration = `
   ALTER TABLE payments ADD COLUMN nationality TEXT NOT NULL DEFAULT '';
   ALTER TABLE payments ADD COLUMN phone TEXT NOT NULL DEFAULT '';
   ALTER TABLE payments ADD COLUMN language TEXT NOT NULL DEFAULT ''`
+
+/** The value by which a person proves to a provider who she is, if her list has a column for it. */
+export const verificationMigration = "ALTER TABLE payments ADD COLUMN verification TEXT NOT NULL DEFAULT ''"

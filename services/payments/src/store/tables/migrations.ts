@@ -3,6 +3,7 @@ import { accountsMigration } from './accounts.ts'
 import { sharedBookMigration } from './book.ts'
 import { farmerTextsMigration, orderNewsMigration, searchMigration } from './farmer.ts'
 import { groupSalesMigration } from './groups.ts'
+import { verificationMigration } from './lists.ts'
 import { offersMigration } from './offers.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from './payees.ts'
 import { draftedRunsMigration, leftOutMigration } from './payouts.ts'
@@ -34,4 +35,5 @@ export const bookMigrations: readonly string[] = [
   replicaMigration,
   outcomesMigration,
   leftOutMigration,
+  verificationMigration,
 ]

@@ -7,7 +7,14 @@ import { milliseconds, readConfig, resolveFrom, resolveTls, tlsSchema, url } fro
 import { requirePrivate } from '@nexus/runtime/private-file'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { asker, type Balance, type Counterpart, type Skipped } from '../../formats/counterpart.ts'
+import {
+  asker,
+  type Balance,
+  type Counterpart,
+  fileIdOf,
+  type HeldPayment,
+  type Skipped,
+} from '../../formats/counterpart.ts'
 import { checkName, NAME_TIMEOUT_MS, type NameCheck, type Named, UNKNOWN_NAME } from '../../formats/name-check.ts'
 import { watchmanSchema } from '../../people/sanctions/watchman.ts'
 import { yenteSchema } from '../../people/sanctions/yente.ts'
@@ -19,6 +26,7 @@ import { fileServer } from './file-server.ts'
 import type { Account, Memory } from './provider.ts'
 import { connectionProvider, providerFields } from './provider-kind.ts'
 import { sftpFolders, sftpSchema } from './sftp.ts'
+import { isDone } from './status-report.ts'
 
 const AGAIN_MS = 15 * 60_000
 /** So long, an answer is fetched again from a bank that rewrites them. */
@@ -92,6 +100,8 @@ export interface Exchanged {
   skipped?: Skipped[]
   /** Files with payments that were refused or decided, if there are any. They never leave again, and are moved out of `in/`. */
   withheld?: string[]
+  /** Payments that the provider did not get with the others of their files, if there are any. */
+  held?: HeldPayment[]
   /** Files of waves whose day has not come. They stay in `in/`. */
   waiting: string[]
   /** The balance of the account after that, if the bank says so. */
@@ -133,6 +143,11 @@ export function openLink(
     notes: folderNotes(folder),
     history,
     reportFiles: () => namesIn(outgoing).map(name => path.join(outgoing, name)),
+    *openFiles() {
+      const reports = new Set(namesIn(outgoing))
+      for (const name of namesIn(incoming)) yield readFileSync(path.join(incoming, name))
+      for (const bytes of takenFiles()) if (!isDone(fileIdOf(bytes), reports)) yield bytes
+    },
   })
   const move = async (name: string, target: string) => {
     await mkdir(target, { recursive: true, mode: 0o700 })
@@ -199,6 +214,8 @@ export function openLink(
       }
       const skipped = counterpart.skipped?.() ?? []
       if (skipped.length > 0) done.skipped = skipped
+      const held = counterpart.takeHeld?.() ?? []
+      if (held.length > 0) done.held = held
       done.balance = await counterpart.balance()
       return done
     },

@@ -29,6 +29,8 @@ export interface Memory {
   isPaid?: ((id: string) => boolean) | undefined
   /** The paths of earlier reports, if a folder keeps them. */
   reportFiles?: () => readonly string[]
+  /** Our files that the provider may have, and whose payments may not all have ended. */
+  openFiles?: () => Iterable<Uint8Array>
 }
 
 export interface PlannedPayment {
@@ -60,6 +62,8 @@ export interface Provider<Settings = unknown> {
   templateForm?: { columns: readonly string[]; paid: string }
   /** It pays one asset, usually dollars, in every country. */
   paysOneAsset?: true
+  /** It refuses a file that has a phone number or account twice. */
+  takesNumberOnce?: true
 
   payouts(account: Account<Settings>, memory: Memory): Counterpart
   /**

@@ -26,6 +26,7 @@ const WATCHED_MS = 30 * 86_400_000
  * Writes what a provider says of the payments of a file, if it is new. A refusal counts twice only if the provider repeats it when it is asked again later,
  * so there is a second report then. The names tell when each was written.
  * @param known names of all reports that exist
+ * @param isPartial whether the file has further payments, of which the provider says nothing
  * @returns null if there is nothing to say yet. A name with `done` says that nobody has to ask again
  */
 export function statusReport(
@@ -33,6 +34,7 @@ export function statusReport(
   outcomes: readonly Outcome[],
   known: ReadonlySet<string>,
   now: number,
+  isPartial = false,
 ): AnswerFile | null {
   const rows = outcomes
     .map(({ id, amount, status, reason = '', receipt = '', date = '' }) => [id, amount, status, reason, receipt, date])
@@ -43,7 +45,7 @@ export function statusReport(
     return other === version ? [Number(minute) * MINUTE] : []
   })
   const isRefused = outcomes.some(({ end }) => end === 'refused')
-  const isOver = outcomes.every(({ end }) => end !== 'open')
+  const isOver = !isPartial && outcomes.every(({ end }) => end !== 'open')
   const first = Math.min(...times)
   const isDone = isOver && (!isRefused || first + WATCHED_MS <= now)
   if (times.length > 0 && !isDone && !(isRefused && times.length === 1 && first + CONFIRMED_AFTER_MS <= now))

@@ -1,4 +1,6 @@
+import { setAlarm } from '@nexus/runtime/alarms'
 import { errorFields, type Log } from '@nexus/runtime/log'
+import { describeHeldPayments } from '../../formats/counterpart.ts'
 import { moneyText } from '../../formats/currency.ts'
 import { CLOSED_FILE, type History } from '../../store/history.ts'
 import { type Link, openLink, readConnection } from '../connections/connection.ts'
@@ -26,7 +28,8 @@ export function openDelivery(
   return {
     async exchange() {
       try {
-        const { sent, received, refused, unclear, skipped = [], withheld = [], balance } = await link.exchange()
+        const { sent, received, refused, unclear, skipped = [], withheld = [], held, balance } = await link.exchange()
+        if (held || unclear.length === 0) setAlarm({ account: folder }, 'payments-held', describeHeldPayments(held))
         left = balance ? moneyText(balance.units, balance.currency) : undefined
         if (sent.length + received.length > 0)
           log.info({ sent, received: received.length, balance: left }, 'files exchanged')

@@ -10,6 +10,7 @@ import { readPayee } from '../../formats/iso20022/payee.ts'
 import { isBank, paysPhones, paysVouchers, type Template } from '../../formats/template.ts'
 import type { Payee } from '../../people/vault/types.ts'
 import { importOf, type Payment } from '../../store/ledger.ts'
+import { templateProvider } from '../connections/provider-kind.ts'
 import { transfersText } from '../iso20022/transfers.ts'
 import { fileText } from '../send.ts'
 import { type Exchange, lastPart, type ProviderAnswers, providerAnswers } from './provider-answers.ts'
@@ -56,18 +57,19 @@ export function fileRail(store: Store, exchange: Exchange, keep?: (payments: Ass
   const { template, folder } = exchange
   const answers = providerAnswers(store, exchange)
   const maxPayments = isBank(template) ? template.maxPayments : template.file.maxRows
+  const takesNumberOnce = templateProvider(template)?.takesNumberOnce
 
   /** New payments get a file, by its number, before it exists. So the same file is written again after a stop. */
   const assign = (transfers: readonly Transfer[]) =>
     store.atomically(() => {
       const fresh = transfers.filter(({ id }) => !store.get('SELECT id FROM payments WHERE id = ?', id))
-      const first = lastPart(store) + 1
-      const assigned = fresh.map(({ id, payee, amount }, place) => ({
-        id,
-        amount,
-        country: isBank(template) ? payee.to.slice(0, 2) : '',
-        part: first + Math.floor(place / maxPayments),
-      }))
+      let part = lastPart(store)
+      const assigned = (takesNumberOnce ? separateRepeats(fresh) : [fresh]).flatMap(group =>
+        group.map(({ id, payee, amount }, place) => {
+          if (place % maxPayments === 0) part++
+          return { id, amount, country: isBank(template) ? payee.to.slice(0, 2) : '', part }
+        }),
+      )
       if (keep) keep(assigned)
       else for (const payment of assigned) answers.expect(payment)
     })
@@ -126,6 +128,18 @@ export function fileRail(store: Store, exchange: Exchange, keep?: (payments: Ass
       }
     },
   }
+}
+
+/** Groups without a number twice: the first payment to each number, then each second one, and so on. Two payments are never merged. */
+function separateRepeats(transfers: readonly Transfer[]): Transfer[][] {
+  const counts = new Map<string, number>()
+  const groups = Map.groupBy(transfers, ({ payee: { to }, isHeld }) => {
+    if (isHeld) return 0 // its file never leaves
+    const count = counts.get(to) ?? 0
+    counts.set(to, count + 1)
+    return count
+  })
+  return [...groups.values()]
 }
 
 function readDestination({ name, to, bank, town, country }: Payee, template: Template) {
