@@ -56,9 +56,10 @@ export function nextEntry(
   own: readonly KeptEntry[],
   entry: Omit<VaultEntry, 'salt'>,
 ): { payee: Hex; changed?: VaultEntry } {
+  const insured = entry.isHeir ? undefined : own.findLast(({ isHeir }) => !isHeir)
   // The value is in the provider's file, which must never change. So another value makes another payee, and a list without one keeps hers.
   const same = own.filter(one => contentOf(one) === contentOf(entry))
-  const verification = entry.verification ?? same.at(-1)?.verification
+  const verification = entry.verification ?? (entry.isHeir ? same.at(-1) : insured)?.verification
   const found = same.findLast(one => one.verification === verification)
   const nameCheck = found?.nameCheck && { nameCheck: found.nameCheck }
   const sanctions = found?.sanctions && { sanctions: found.sanctions }
@@ -69,7 +70,6 @@ export function nextEntry(
   if (last?.listedId) whole.listedId ??= last.listedId
   if (last?.soldAt) whole.soldAt ??= last.soldAt
   if (last?.isExcluded) whole.isExcluded = true
-  const insured = entry.isHeir ? undefined : own.findLast(({ isHeir }) => !isHeir)
   if (insured?.nationalId) whole.nationalId ??= insured.nationalId
   if (insured?.place) whole.place ??= insured.place
   if (found?.listedName) whole.listedName ??= found.listedName
