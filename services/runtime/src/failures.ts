@@ -104,6 +104,9 @@ const ABSENT =
 const INTERNAL_ERROR = -32_603
 const GATEWAY_STATUSES = new Set([408, 502, 503, 504])
 
+/** In place of a method: the request for the last events of a read, which may end above a node's head. */
+export const END_OF_RANGE = 'end of a range'
+
 /** Whether words are those of a gateway whose node gave no answer. */
 export const saysNoAnswer = (words: string): boolean => NO_ANSWER.test(words) || NO_BACKEND.test(words)
 
@@ -118,7 +121,7 @@ export function passingFaultOf(error: unknown, method?: string): PassingFault | 
   const words = wordsOf(error)
   if (isTooFast(error)) return 'busy'
   if (isIndexing(error)) return 'indexing'
-  if (BEHIND.test(words) || (method === 'eth_getLogs' && BARE_INVALID.test(words))) return 'behind'
+  if (BEHIND.test(words) || (method === END_OF_RANGE && BARE_INVALID.test(words))) return 'behind'
   if (NOT_READY.test(words)) return 'not-ready'
   if (NO_BACKEND.test(words)) return 'no-backend'
   if (!isAnswer(error)) return GATEWAY_STATUSES.has(status ?? 0) ? 'interrupted' : undefined

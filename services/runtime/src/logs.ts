@@ -1,6 +1,6 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Clock } from './clock.ts'
-import { isAnswer, isTimeOut, isTooFast, passingFaultOf, statusOf, wordsOf } from './failures.ts'
+import { END_OF_RANGE, isAnswer, isTimeOut, isTooFast, passingFaultOf, statusOf, wordsOf } from './failures.ts'
 import { RETRY_PAUSES_MS } from './rpc/retry.ts'
 
 /** Blocks, both ends included. */
@@ -144,7 +144,7 @@ export async function readPiece<L>(
     } catch (error) {
       // A refusal without a reason is about the size, once waiting has not helped.
       const mayBeBehind = isLast && attempt <= RETRY_PAUSES_MS.behind.length
-      const found = passingFaultOf(error, mayBeBehind ? 'eth_getLogs' : undefined)
+      const found = passingFaultOf(error, mayBeBehind ? END_OF_RANGE : undefined)
       const fault = found === 'interrupted' && limitIn(wordsOf(error), piece) ? undefined : found
       const pauseMs = fault && RETRY_PAUSES_MS[fault][attempt - 1]
       if (pauseMs !== undefined) {

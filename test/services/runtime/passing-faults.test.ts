@@ -132,7 +132,7 @@ describe('passing faults of an endpoint', () => {
     const world = await start(80_000)
     const { send } = world.chain
     world.chain.send = (method, params) => {
-      const [first] = params as [Asked & string]
+      const [first] = params as [Asked]
       if (world.nowMs >= 1_000) return send(method, params)
       if (method === 'eth_getBlockByNumber' && Number(first) === 80_000) return Promise.resolve(null)
       const toBlock = method === 'eth_getLogs' && toHex(Math.min(Number(first.toBlock), 79_999))

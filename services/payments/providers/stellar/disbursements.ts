@@ -3,7 +3,6 @@ import { tryAgainError } from '@nexus/kit/errors'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import { type Ask, fileIdOf, unclear } from '../../src/formats/counterpart.ts'
-import type { StellarSettings } from './counterpart.ts'
 import { type Fault, type Row, readRefusal } from './instructions.ts'
 import { PAGE } from './payments.ts'
 
@@ -27,6 +26,14 @@ export interface Refused {
   faults?: Map<Row, Fault>
 }
 
+/** What each disbursement takes from the connection file. */
+interface Settings {
+  assetId: string
+  currency?: string | undefined
+  walletId: string
+  verification: string
+}
+
 export interface Upload {
   name: string
   bytes: Uint8Array
@@ -44,7 +51,7 @@ function explain(what: string, status: number): Refused {
   return { problem: `the platform refuses ${what} (${status}): look at it there` }
 }
 
-export function openDisbursements(ask: Ask, { assetId, currency: declared, walletId, verification }: StellarSettings) {
+export function openDisbursements(ask: Ask, { assetId, currency: declared, walletId, verification }: Settings) {
   /** All whose names have a text. Names are unique, so pages in their order do not overlap. */
   async function search(text: string): Promise<Map<string, Disbursement>> {
     const found = new Map<string, Disbursement>()
