@@ -575,6 +575,7 @@ export type NexusErrorCode =
   | 'unknown-observation'
   | 'unknown-param'
   | 'unknown-payee'
+  | 'unknown-payer'
   | 'unknown-project'
   | 'unknown-provider'
   | 'unknown-schema'

@@ -64,7 +64,10 @@ function openTransport(client: Client, manifest: Manifest): Transport {
       const to = toBlock === 'latest' ? String(await ask({ method: 'eth_blockNumber' })) : toBlock
       const blocks = { from: BigInt(fromBlock) || 1n, to: BigInt(to) } // block 0 has no events, and not every node has it
       if (blocks.from > blocks.to) return []
-      return reader ? read(filter, blocks) : askForLogs(send, filter, blocks).catch(() => read(filter, blocks))
+      // Only the reader compares the events of payout runs with their contract's state.
+      const isOfRuns = `${filter.address}`.toLowerCase() === manifest.payoutRuns?.toLowerCase()
+      if (reader || isOfRuns) return read(filter, blocks)
+      return askForLogs(send, filter, blocks).catch(() => read(filter, blocks))
     }
     const config = { ...client.transport, type: 'events' }
     return () => ({ config, request: request as EIP1193RequestFn, value }) // the endpoint's answers have the methods' types

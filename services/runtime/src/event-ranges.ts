@@ -28,6 +28,20 @@ export interface CachedEvents extends Coverage {
 
 export type EventTable = (key: string) => Promise<CachedEvents>
 
+/** Notes which entries of a table are used, so that those with a contract's events can be dropped. Each key names its contracts. */
+export function withForgetting(open: EventTable): { table: EventTable; forget(address: string): Promise<void> } {
+  const keys = new Set<string>()
+  return {
+    table(key) {
+      keys.add(key)
+      return open(key)
+    },
+    async forget(address) {
+      for (const key of keys) if (key.includes(address.toLowerCase())) (await open(key)).clear()
+    },
+  }
+}
+
 /** The parts of some blocks that no range has. */
 export function gapsIn({ ranges }: Coverage, { from, to }: Blocks): Blocks[] {
   const gaps: Blocks[] = []

@@ -3,13 +3,13 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { createPublicClient, createTransport, type EIP1193RequestFn, type PublicClient, type Transport } from 'viem'
 import { type EventCacheOptions, type EventSource, openEventCache, type ReadCached } from './event-cache.ts'
-import { checkedAgainstState } from './event-index/completeness.ts'
+import { checkedAgainstState, withConfirmedRuns } from './event-index/completeness.ts'
 import type { EventIndex } from './event-index/format.ts'
 import type { Hints, IndexUse } from './event-index/hints.ts'
 import { createIndexedReader } from './event-index/read.ts'
 import { scopeOf } from './event-index/scope.ts'
 import { eventsInMemory } from './event-memory.ts'
-import { inOrder } from './event-ranges.ts'
+import { inOrder, withForgetting } from './event-ranges.ts'
 import { createScanner, type ScannerOptions } from './event-source.ts'
 import type { EventFilter } from './late-events.ts'
 import { type Blocks, blocksOf, type LogRange, sizeOf } from './logs.ts'
@@ -43,7 +43,8 @@ export function createEventReader(
   endpoint: Pick<EventSource, 'host' | 'send'>,
   options: EventReaderOptions,
 ): ReadCached {
-  const { manifest, hints, ownScan, isNarrow, isUncached, table = eventsInMemory(options.store) } = options
+  const { manifest, hints, ownScan, isNarrow, isUncached } = options
+  const { table, forget } = withForgetting(options.table ?? eventsInMemory(options.store))
   const source = createScanner(endpoint, options)
   const { pace } = source
   const scope = manifest && scopeOf(manifest)
@@ -97,7 +98,15 @@ export function createEventReader(
     return inOrder([...before, ...indexed.events, ...after])
   }
   const openFullScan = () => createEventReader(endpoint, { ...options, table, hints: undefined })
-  return hints && manifest ? checkedAgainstState({ send: endpoint.send, manifest, hints, read, openFullScan }) : read
+  if (!manifest) return read
+  const { host, send } = endpoint
+  return withConfirmedRuns(manifest, {
+    host,
+    send,
+    forget,
+    read: hints ? checkedAgainstState({ send, manifest, hints, read, openFullScan }) : read,
+    scan: (filter, blocks) => scan(wide ?? narrow, filter, blocks),
+  })
 }
 
 const min = (a: bigint, b: bigint) => (a < b ? a : b)

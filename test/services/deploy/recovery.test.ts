@@ -10,6 +10,7 @@ import { ensureDeployed, ensureSingletonFactory, mined, type Wiring } from '@nex
 import { expect } from 'chai'
 import {
   type Address,
+  createPublicClient,
   createWalletClient,
   encodeFunctionData,
   getAddress,
@@ -19,6 +20,7 @@ import {
   type PublicClient,
   pad,
   slice,
+  toEventSelector,
   toHex,
   zeroAddress,
   zeroHash,
@@ -141,6 +143,21 @@ describe("an officer's recoverable Safe, with only an AccessManager beside it", 
     const context = { chain: world({ deployedAtBlock }), account: safe }
     const plans = await Promise.all(duties.map(({ action }) => planDeclared(context, cancelRecovery, action.input)))
     expect(plans.map(({ calls }) => calls[0]?.address)).to.have.members([timelock, second])
+  })
+
+  it("lists a pending recovery that an operator's index leaves out", async () => {
+    const indexed = createPublicClient({
+      transport: () => ({
+        ...http(node.url)({}),
+        async request(call: { method: string }) {
+          const answer: unknown = await node.client.request(call as never) // any method
+          const scheduled = toEventSelector('CallScheduled(bytes32,uint256,address,uint256,bytes,bytes32,uint256)')
+          return (Array.isArray(answer) ? answer.filter(log => log.topics?.[0] !== scheduled) : answer) as never
+        },
+        value: { hints: {}, fullScan: http(node.url) },
+      }),
+    })
+    expect(await listRecoveries({ ...world(), client: indexed } as never, safe)).to.have.length(2) // it reads no more
   })
 
   it('names other modules and guards, and opts out of all timelocks at once', async () => {

@@ -12,6 +12,7 @@ import {
   encodeFunctionData,
   type Hex,
   keccak256,
+  type PublicClient,
   pad,
   parseAbi,
   stringToHex,
@@ -88,10 +89,15 @@ export async function findTimelock(chain: Readable, safe: Address): Promise<Safe
   return undefined
 }
 
-/** Reads a timelock's events. Returns undefined if they do not reach back to its constructor. */
+/**
+ * Reads a timelock's events, never through an operator's index: a timelock cannot list its operations, so no state would show that one
+ * is left out. Returns undefined if the events do not reach back to its constructor.
+ */
 export async function readTimelockEvents({ client, manifest }: Readable, address: Address) {
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const events = await readEvents(client, { address, abi: recoveryAbi, fromBlock, strict: true })
+  const { withFullScan } = await import('@nexus/runtime/event-reader') // keeps the reader out of a page's first download
+  const scanning = withFullScan(client as PublicClient) // any other client is returned as it is
+  const events = await readEvents(scanning, { address, abi: recoveryAbi, fromBlock, strict: true })
   return events.some(one => one.eventName === 'MinDelayChange' && one.args.oldDuration === 0n) ? events : undefined
 }
 

@@ -1,7 +1,10 @@
 import type { Manifest } from '@nexus/chain/manifest'
+import type { Address } from 'viem'
 import type { EventSource, ReadCached } from '../event-cache.ts'
 import { matches, type RpcEvent } from '../late-events.ts'
+import { alternatives } from './format.ts'
 import type { Hints } from './hints.ts'
+import type { RunReaders } from './run-state.ts'
 
 interface Readers extends Pick<EventSource, 'send'> {
   manifest: Manifest
@@ -49,5 +52,20 @@ export function checkedAgainstState(readers: Readers): ReadCached {
       return scan(filter, blocks)
     }
     return events
+  }
+}
+
+/** Has the history of payout runs compared with their contract's state, whether it comes from an index, the cache or the endpoint. */
+export function withConfirmedRuns(manifest: Manifest, readers: RunReaders): ReadCached {
+  const generations = [...(manifest.earlier ?? []), manifest]
+  return async (filter, blocks) => {
+    const [address, other] = alternatives(filter.address)
+    const start = generations.findLast(
+      ({ payoutRuns }) => address && payoutRuns?.toLowerCase() === address,
+    )?.deployedAtBlock
+    const isHistory = start !== undefined && blocks.from <= Math.max(1, start) && filter.topics?.length === 1
+    if (!isHistory || other) return readers.read(filter, blocks)
+    const { readConfirmedRuns } = await import('./run-state.ts')
+    return readConfirmedRuns(readers, { ...filter, address: address as Address }, blocks) // it is the manifest's
   }
 }

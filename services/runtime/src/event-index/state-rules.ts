@@ -7,26 +7,18 @@ import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Manifest } from '@nexus/chain/manifest'
 import { ANCHOR_EVENT_FLAGS } from '@nexus/chain/states'
-import {
-  type Abi,
-  type Address,
-  createClient,
-  custom,
-  type Hex,
-  parseEventLogs,
-  type RpcLog,
-  slice,
-  toEventSelector,
-  zeroAddress,
-} from 'viem'
+import { type Abi, type Address, createClient, custom, type Hex, slice, toEventSelector, zeroAddress } from 'viem'
 import type { EventSource, ReadCached } from '../event-cache.ts'
 import type { EventFilter, RpcEvent } from '../late-events.ts'
 import type { Call } from '../multicall-batches.ts'
 import { readCalls } from '../read-calls.ts'
 import { alternatives } from './format.ts'
+import { findContradictedRun, RUN_STEPS } from './run-state.ts'
 
 /** One contract, at the block that was the newest when it was opened. Read its state first: nodes soon drop that of older blocks. */
 interface Contract {
+  address: Address
+  readState<T>(calls: readonly Call[]): Promise<T[]>
   call<T>(functionName: string, args: readonly (readonly unknown[])[]): Promise<T[]>
   /** @param subjects values of the first indexed argument; none means all */
   find(names: readonly string[], subjects?: readonly string[]): Promise<readonly RpcEvent[]>
@@ -54,40 +46,6 @@ const counted = (event: string, counter: string): Pick<Rule, 'events' | 'isCompl
 
 const SALES = ['CoverBought', 'CoverCancelled']
 const BUDGETS = ['BudgetOpened', 'CoverBudgetOpened']
-const RUN_STEPS = ['RunOpened', 'RunTaken', 'LinesReturned', 'RunAnswered', 'RunAbandoned', 'RunChanged']
-/** Values of the contract's `RunState`. */
-const RUN_STATE = { none: 0, taken: 2 }
-
-interface RunProgress {
-  state: number
-  paidAssets: bigint
-  returnedAssets: bigint
-  isAbandoned: boolean
-}
-
-/** Returns are added up, because the totals of a later step would hide one that was left out. */
-function explainsRun(steps: readonly RpcEvent[], progress: RunProgress): boolean {
-  const logs = steps as unknown as RpcLog[] // `RpcEvent` names only some of a log's fields
-  const events = parseEventLogs({ abi: payoutRunsAbi, logs })
-  let [assets, paid, returned] = [0n, 0n, 0n]
-  for (const { eventName, args } of events) {
-    if (eventName === 'RunOpened') assets = args.run.assets
-    if (eventName === 'RunChanged') paid = args.paidAssets
-    if (eventName === 'LinesReturned') returned += args.lines.total
-    if (eventName === 'RunAbandoned') returned += args.assets
-    if (eventName === 'RunAnswered' && args.verdict.returnedAssets > returned)
-      returned = args.verdict.returnedAssets < assets ? args.verdict.returnedAssets : assets
-  }
-  const has = (name: string) => events.some(({ eventName }) => eventName === name)
-  return (
-    has('RunOpened') === (progress.state !== RUN_STATE.none) &&
-    has('RunTaken') === (progress.state === RUN_STATE.taken) &&
-    has('RunAbandoned') === progress.isAbandoned &&
-    paid === progress.paidAssets &&
-    returned === progress.returnedAssets
-  )
-}
-
 const topicsOf = (abi: Abi, names: readonly string[]): string[] =>
   abi.flatMap(item => (item.type === 'event' && names.includes(item.name) ? toEventSelector(item) : []))
 
@@ -175,16 +133,9 @@ const RULES: readonly Rule[] = [
       // Nothing counts the runs themselves, so these are the named ones, or those that have any step.
       const known =
         subjects.length > 0 ? subjects : (await (await open()).find(RUN_STEPS)).map(({ topics }) => topics[1])
-      const steps = new Map(known.map(runId => [runId, [] as RpcEvent[]]))
-      if (steps.size === 0) return true
-      const { call, find } = await open()
-      const runs = await call<RunProgress>(
-        'progressOf',
-        [...steps.keys()].map(runId => [runId]),
-      )
-      for (const event of await find(RUN_STEPS, subjects)) steps.get(event.topics[1])?.push(event)
-      const lists = [...steps.values()]
-      return runs.every((progress, n) => explainsRun(lists[n] ?? [], progress))
+      if (known.length === 0) return true
+      const contract = await open()
+      return !(await findContradictedRun(contract, known, () => contract.find(RUN_STEPS, subjects)))
     },
   },
 ]
@@ -213,11 +164,11 @@ export function listStateChecks(
   async function open(address: Address, abi: Abi, onFound: (events: readonly RpcEvent[]) => void): Promise<Contract> {
     const transport = custom({ request: ({ method, params }) => send(method, params) }, { retryCount: 0 })
     const to = BigInt(String(await send('eth_blockNumber', [])))
+    const readState: Contract['readState'] = calls => readCalls(createClient({ transport }), calls, to)
     return {
-      call(functionName, lists) {
-        const calls = lists.map((args): Call => ({ address, abi, functionName, args }))
-        return readCalls(createClient({ transport }), calls, to)
-      },
+      address,
+      readState,
+      call: (functionName, lists) => readState(lists.map((args): Call => ({ address, abi, functionName, args }))),
       async find(names, subjects = []) {
         const topics = [topicsOf(abi, names), ...(subjects.length > 0 ? [subjects] : [])]
         const events = await read({ address, topics }, { from, to })
