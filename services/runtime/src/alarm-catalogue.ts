@@ -335,6 +335,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
         "Start the members that are down, and check this member's `members` and its access to the provider. Ask the provider about the named payments. Add the ID of a line that it never got, or of its run, to the `unpaidFile` of each member.",
       level: 'warn',
     },
+    'provider-account-unproven': {
+      when: "A verdict calls a line paid that a member of the payment committee does not find at pawaPay. The member does not dispute it, because nothing shows that its token is of the provider's account.",
+      remedy:
+        "Act within the challenge window. Ask the provider for its account's name, and set it as `companyName` in the member's connection file. If the alarm names another account, ask for a new token. Then restart the member.",
+    },
     'run-refused': {
       when: 'The bridge has given a whole run back. Ends when its officers open another.',
       remedy: 'Order again. If the run was wrong, find out first who made and signed it.',

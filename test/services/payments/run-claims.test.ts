@@ -9,6 +9,7 @@ import { buildReturns } from '../../../services/cover/src/runs/formats.ts'
 import { readLine, readProgress } from '../../../services/cover/src/runs/one-line.ts'
 import { isMarked } from '../../../services/cover/src/runs/rule.ts'
 import { linesRootOf } from '../../../services/cover/src/runs/run.ts'
+import { payoutIdOf } from '../../../services/payments/providers/pawapay/payout-id.ts'
 import { openSight } from '../../../services/payments/src/bridge/confirm.ts'
 import { memberMigrations } from '../../../services/payments/src/bridge/member.ts'
 import { readFindings, refuteVerdict, surveyRun } from '../../../services/payments/src/bridge/runs/findings.ts'
@@ -136,6 +137,66 @@ describe("what officers can order after a provider's return (long)", function ()
     sight.close()
     store.close()
     expect(found).to.deep.equal(['open,open', 'open,returned', 'open,open'])
+  })
+
+  it("has a line that pawaPay does not find disputed only once the account is known to be the provider's", async () => {
+    const [view, record] = [await requireRuns(w.network), await w.lastRun()]
+    const [own, other] = [await servePawaPay('secret'), await servePawaPay('secret')]
+    writeFileSync(w.file('token'), 'secret', { mode: 0o600 })
+    const store = openStore(w.file('doubter.db'), memberMigrations)
+    const pack = await draftVerdict(view, record, { findingOf: () => 'paid', nowSeconds: 0, lastSequence: 0 })
+    async function refute(url: string, pawapay: object, lookUp: string[] = []) {
+      writeFileSync(w.file('account.json'), JSON.stringify({ url, tokenFile: 'token', pawapay }))
+      const payments = { template: 'pawapay', folder: w.file('doubter'), connection: w.file('account.json') }
+      const sight = openSight(store, { address: record.run.provider, payments }, silentLog)
+      await sight.lookUp(lookUp)
+      const observe = (numbers: readonly number[]) =>
+        observeLines({ store, readUnpaid: () => new Set(), applyDecision() {} }, { view, record, sight }, numbers)
+      let alarm = ''
+      const verdict = { pack, codes: Uint8Array.of(1, 1) }
+      const onDoubt = (doubt: string) => {
+        alarm = `alarm: ${doubt}`
+      }
+      const reason = await refuteVerdict({ view, record, nowSeconds: 0, observe }, verdict, () => 'open', onDoubt)
+      sight.close()
+      return reason ?? alarm
+    }
+    const recipient = { type: 'MMO', accountDetails: { phoneNumber: '254712345030', provider: 'MPESA_KEN' } }
+    await fetch(`${own.url}/v2/payouts`, {
+      method: 'POST',
+      headers: { authorization: 'Bearer secret', 'content-type': 'application/json' },
+      body: JSON.stringify({ payoutId: payoutIdOf('EARLIER'), amount: '500', currency: 'KES', recipient }),
+    })
+    const found = [
+      await refute(own.url, {}),
+      await refute(own.url, { companyName: 'Kitui Mutual' }),
+      await refute(own.url, { companyName: 'demo' }),
+      await refute(own.url, {}, ['EARLIER']),
+      await refute(own.url, {}),
+      await refute(other.url, {}),
+    ]
+    await Promise.all([own.close(), other.close()])
+    store.close()
+    expect(found[0]).to.match(/^alarm: line 0 is not found.*"companyName": "Demo"/)
+    expect(found[1]).to.match(/^alarm: .*pins "Kitui Mutual"/)
+    expect(found.slice(2, 5)).to.deep.equal(Array(3).fill('the provider has not paid line 0'))
+    expect(found[5], 'after a change of the token').to.match(/^alarm/)
+  })
+
+  it('has a verdict disputed that calls a refused line paid, or whose total is not that of its lines', async () => {
+    const [view, record] = [await requireRuns(w.network), await w.lastRun()]
+    const pack = await draftVerdict(view, record, { findingOf: () => 'paid', nowSeconds: 0, lastSequence: 0 })
+    function refute(answer: 'paid' | 'refused', returnedAssets = pack.verdict.returnedAssets) {
+      const stated = { pack: { ...pack, verdict: { ...pack.verdict, returnedAssets } }, codes: Uint8Array.of(1, 1) }
+      return refuteVerdict(
+        { view, record, nowSeconds: 0, observe: async () => () => ({ answer }) },
+        stated,
+        () => 'open',
+      )
+    }
+    expect(await refute('paid')).to.equal(undefined)
+    expect(await refute('refused')).to.equal('the provider has not paid line 0')
+    expect(await refute('paid', '1')).to.equal('its returned assets are not those of its lines')
   })
 
   it('has members repeat a pending verdict that an emptier one could outdate', async () => {

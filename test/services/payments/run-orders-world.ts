@@ -92,7 +92,7 @@ export async function startRunOrders(owners: readonly string[]) {
   async function judge(
     { runId, run }: { runId: Hex; run: Run },
     findingOf: (number: number) => LineState,
-    { isPublished = true } = {},
+    { isPublished = true, beforeFinal = async (_pack: ReturnType<typeof sealPack>) => {} } = {},
   ) {
     const { verdict, list } = await buildVerdict(await requireRuns(network), runId, findingOf)
     if (isPublished) await lists.publish(list)
@@ -101,15 +101,16 @@ export async function startRunOrders(owners: readonly string[]) {
     const pack = sealPack(window, [fromHex(verdictLeaf(runId, verdict))])
     const anchor = await signAnchorCall(network, pack.reportOf(await readCommitteeVersion(network)))
     await send(anchor, anchor.functionName, anchor.args)
+    await beforeFinal(pack)
     await skipToFinality(client, { manifest, aepId: pack.aepId })
     await send(runs, 'answer', [run, verdict, pack.prove(0)])
   }
 
-  async function fiat(line: string) {
+  async function fiat(line: string, rpcUrl = node.url) {
     const keyOf = (n: number) => toHex(testAccount(n).getHdKey().privateKey ?? '')
     const env = { HOME: programme.folder, OFFICER: keyOf(1), MANAGER: keyOf(2) }
     const own = /^(recover|unpaid|apply)/.test(line) ? '' : ' --vault payees --vault-key payees.key'
-    const args = `fiat ${line} --rpc ${node.url} --manifest manifest.json${own}`.split(' ')
+    const args = `fiat ${line} --rpc ${rpcUrl} --manifest manifest.json${own}`.split(' ')
     const { stdout, stderr } = await nexus(args, { cwd: programme.folder, env })
     return stdout + stderr
   }

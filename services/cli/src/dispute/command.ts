@@ -11,13 +11,13 @@ import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { withMeasured } from '../shared/value-text.ts'
 import { hearingSteps } from './hearing.ts'
 import { planCommitteeHold, planHold, planOpen } from './open.ts'
 import { disputedPackArgument, EXAMPLE_PACK, packArgument } from './options.ts'
 import { planWithReason, publicReasonOptions } from './reason.ts'
 import { planRuling } from './rule.ts'
 import { planSettle } from './settle.ts'
+import { withSubject } from './subject.ts'
 import { disputeRows, hearableRows, objectionRows, payoutRows } from './words.ts'
 
 const show = query({
@@ -31,7 +31,7 @@ const show = query({
     const objection = dispute.wasDisputed ? await readObjection(network, aepId) : undefined
     const payout = dispute.state === 'disputed' ? await readSignedPayout(network, aepId) : undefined
     return {
-      ...(await withMeasured(network, dispute)),
+      ...(await withSubject(network, dispute)),
       ...(payout && { payout: messageText(payout) }),
       ...(objection && { untrustedObjection: objection }),
       ...(quote && { hearable: { until: quote.possibleUntil } }),

@@ -4,18 +4,17 @@ import { prepareDispute, prepareHold } from '@nexus/governance/disputes/open'
 import type { Hex } from 'viem'
 import { reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
-import { withMeasured } from '../shared/value-text.ts'
 import type { Deps, Plan } from '../shared/write.ts'
-import { costText, valueRow } from './words.ts'
+import { withSubject } from './subject.ts'
+import { costText, subjectRows } from './words.ts'
 
 /** @throws NexusError `no-such-evidence`, `not-disputable`, `not-held` */
 export async function planOpen(deps: Deps, aepId: Hex, reasonHash: Hex): Promise<Plan> {
   const { calls, dispute } = await prepareDispute(deps, aepId, reasonHash)
-  const { state, finalAt, from, to, cost } = dispute
+  const { state, finalAt, cost } = dispute
   const text = rows('Dispute evidence', [
     ['pack', aepId],
-    valueRow(await withMeasured(deps.network, dispute)),
-    ['window', `${from} to ${to}`],
+    ...subjectRows(await withSubject(deps.network, dispute)),
     ['bond', costText(dispute)],
     ['effect', 'payouts wait for a ruling, or until the time for one is over, unless their pool pays during a dispute'],
     ['possible', `until ${finalAt}`],

@@ -7,7 +7,7 @@ import type { Address, Hex } from 'viem'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
-import { withMeasured } from '../shared/value-text.ts'
+import { withSubject } from './subject.ts'
 import { disputeRows } from './words.ts'
 
 const FAULT: Row = [
@@ -49,7 +49,7 @@ export async function planRuling(
   const finding = toFinding({ isVoid, isFault })
   const { calls, dispute } = await reading(() => prepareFinding(network, { aepId, finding, reasonHash }))
   const [title, name] = headings[finding]
-  const lines: Row[] = dispute ? disputeRows(await withMeasured(network, dispute)) : [['pack', aepId]]
+  const lines: Row[] = dispute ? disputeRows(await withSubject(network, dispute)) : [['pack', aepId]]
   return { title, calls, effects: { aepId, ruling: name, reasonHash }, rows: isFault ? [...lines, FAULT] : lines }
 }
 

@@ -3,6 +3,7 @@ import type { DisputeView } from '@nexus/governance/disputes/view'
 import type { HearingView } from '@nexus/governance/grievance/hearing'
 import { printable } from '@nexus/kit/printable'
 import type { Row } from '../shared/output.ts'
+import { type Subject, verdictRows } from './subject.ts'
 
 const ends: Record<DisputeView['state'], string> = {
   none: 'unknown',
@@ -25,19 +26,19 @@ export const costText = ({ cost }: DisputeView): string =>
     ? `${amountText(cost.bondAssets, cost.asset)}, returned if the evidence is ruled void or proved false`
     : 'nothing, but only holders of the role DISPUTER can dispute without a bond'
 
-type Measured = DisputeView & { measured?: string }
-
-export const valueRow = ({ value, measured }: Measured): Row => [
+export const valueRow = ({ value, measured }: Subject): Row => [
   'value',
   measured === undefined ? `${value}, scaled by the decimals of the feed` : printable(measured),
 ]
 
-export function disputeRows(found: Measured): Row[] {
-  const { feedId, from, to, state, finalAt, canBeDisputed, disputer, cost, holdAssets } = found
+export const subjectRows = (found: Subject): Row[] =>
+  found.verdict ? verdictRows(found.verdict) : [valueRow(found), ['window', `${found.from} to ${found.to}`]]
+
+export function disputeRows(found: Subject): Row[] {
+  const { feedId, state, finalAt, canBeDisputed, disputer, cost, holdAssets } = found
   return [
     ['feed', feedId],
-    valueRow(found),
-    ['window', `${from} to ${to}`],
+    ...subjectRows(found),
     ['state', stateText(found)],
     ...(canBeDisputed ? ([['dispute by', finalAt] as const, ['costs', costText(found)] as const] satisfies Row[]) : []),
     ...(state === 'disputed' && !found.isStillHeld

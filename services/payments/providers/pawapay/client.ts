@@ -9,6 +9,8 @@ import { requestSigner, signingSchema } from './signing.ts'
 export const pawapaySchema = z.strictObject({
   /** Whose wallet pays, as ISO 3166 with three letters, such as `KEN`, if the account has several. */
   country: z.string().length(3).optional(),
+  /** The account's name at pawaPay. A member of the committee pins it, to know that its token is of the provider's account. */
+  companyName: z.string().trim().min(1).optional(),
   signing: signingSchema.optional(),
   /** Where pawaPay posts the link to a statement. By default, the account's callback for deposits. */
   statementCallbackUrl: z.url({ protocol: /^https$/ }).optional(),

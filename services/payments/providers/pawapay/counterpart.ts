@@ -16,6 +16,7 @@ import {
 } from '../../src/transfers/connections/status-report.ts'
 import type { PawapaySettings } from './client.ts'
 import { type Row, rowsOf, wallets } from './messages.ts'
+import { createAccountCheck } from './own-account.ts'
 import { findPayout, forEachRow, requestPayout } from './payouts.ts'
 import { findWallet, type PhoneCompany, readActiveConf, WALLET_PROBLEMS } from './phone-companies.ts'
 import { type Attempts, loadProgress, type Progress, saveProgress } from './progress.ts'
@@ -42,10 +43,11 @@ const inOurTime = (created: string, lagMs = 0): string =>
  */
 export function pawaPay(
   ask: Ask,
-  { country }: PawapaySettings,
+  { country, companyName }: PawapaySettings,
   clock: () => number = Date.now,
-  { notes, history, isPaid }: Memory = { notes: memoryNotes(), history: NO_HISTORY },
+  { notes, history, isPaid, reportClock = clock }: Memory = { notes: memoryNotes(), history: NO_HISTORY },
 ): Counterpart {
+  const account = createAccountCheck(ask, notes, companyName)
   const paid = new Map<string, Outcome>()
   const askedAt = new Map<string, number>()
   const isPast = (at: number) => clock() - at >= CONFIRMED_AFTER_MS
@@ -131,7 +133,7 @@ export function pawaPay(
       const id = row.paymentid
       const before = paid.get(id)
       if (before) return void outcomes.push(before)
-      const payout = await findPayout(ask, id)
+      const payout = await account.findPayout(id)
       // We never saw this payout accepted, so a failure does not show that a request on its way would be ignored.
       const isEarly = ENDS[payout?.status ?? ''] === 'refused' && mayStillArrive(progress?.open[id])
       if (!payout || isEarly) return void missing.push(row)
@@ -164,7 +166,8 @@ export function pawaPay(
   }
 
   return {
-    knows: async payment => (await findPayout(ask, payment)) !== null,
+    knows: async payment => (await account.findPayout(payment)) !== null,
+    findAccountDoubt: account.findAccountDoubt,
     async problemOf({ to, bank }) {
       const found = await findWallet(ask, companies, { phone: to.replace('+', ''), network: bank })
       return typeof found === 'string' ? WALLET_PROBLEMS[found] : null
@@ -212,11 +215,12 @@ export function pawaPay(
       let unanswered: NexusError | undefined
       for (const bytes of taken()) {
         const file = fileIdOf(bytes)
-        const now = clock()
+        const now = reportClock()
         if (isDone(file, reports) || now - (askedAt.get(file) ?? 0) < PAUSE_MS) continue
         const rows = rowsOf(bytes)?.filter(({ paymentid }) => !isPaid?.(paymentid))
         if (!rows?.length) continue
-        const outcomes = await outcomesOf(file, rows, isPast(firstReportAt(file, reports) ?? now)).catch(error => {
+        const isOld = now - (firstReportAt(file, reports) ?? now) >= CONFIRMED_AFTER_MS
+        const outcomes = await outcomesOf(file, rows, isOld).catch(error => {
           if (!(error instanceof NexusError)) throw error
           unanswered ??= error
         })

@@ -25,6 +25,7 @@ const company = z.object({
   currencies: z.array(z.object({ currency: z.string(), operationTypes: z.record(z.string(), operation) })).default([]),
 })
 const configured = z.object({
+  companyName: z.string().nullish(),
   signatureConfiguration: z.object({ signedRequestsOnly: z.boolean() }).optional(),
   countries: z.array(z.object({ country: z.string(), providers: z.array(company) })),
 })
@@ -36,11 +37,11 @@ export async function readActiveConf(ask: Ask, type: OperationType) {
   const answer = await ask('GET', `/v2/active-conf?operationType=${type}`)
   const read = configured.safeParse(jsonOf(answer))
   if (answer.status !== 200 || !read.success) throw answerError('its phone companies and limits', answer)
-  const { countries, signatureConfiguration } = read.data
+  const { companyName, countries, signatureConfiguration } = read.data
   const companies: PhoneCompany[] = countries.flatMap(({ country, providers }) =>
     providers.map(one => ({ ...one, country })),
   )
-  return { companies, needsSignatures: signatureConfiguration?.signedRequestsOnly ?? false }
+  return { companyName, companies, needsSignatures: signatureConfiguration?.signedRequestsOnly ?? false }
 }
 
 export const operationOf = ({ currencies }: PhoneCompany, type: OperationType, currency: string) =>

@@ -52,6 +52,7 @@ export function stellarPlatform(
   { assetId, currency: declared, walletId, tenant, verification }: StellarSettings,
   clock: () => number = Date.now,
   sleep: (ms: number) => Promise<void> = setTimeout,
+  reportClock: () => number = clock,
 ): Counterpart {
   const headers = tenant === undefined ? {} : { 'SDP-Tenant-Name': tenant }
   /** A request that gets 429 has not reached the platform's handler, so each kind can be repeated. */
@@ -110,7 +111,7 @@ export function stellarPlatform(
       const end = ENDS[one.status] ?? 'open'
       return { id, ...one, end: end === 'paid' && !isWhole ? 'open' : end }
     })
-    return statusReport(name, outcomes, known, clock())
+    return statusReport(name, outcomes, known, reportClock())
   }
 
   /** A key need not be allowed to list assets. Then the draft of the disbursement names its asset. */

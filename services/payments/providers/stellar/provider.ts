@@ -6,7 +6,7 @@ export const stellar: Provider<StellarSettings> = {
   settings: stellarSchema,
   templateForm: { columns: ['paymentid', 'phone', 'amount', 'verification'], paid: 'success' },
   paysOneAsset: true,
-  payouts: ({ ask, settings, clock }) => stellarPlatform(ask, settings, clock),
+  payouts: ({ ask, settings, clock }, { reportClock }) => stellarPlatform(ask, settings, clock, undefined, reportClock),
   withholds: 'file',
   followsWithheld: true,
 }

@@ -14,6 +14,6 @@ export const token: Provider<TokenSettings> = {
   accountName: ({ payer, chainId }) => `${payer.toLowerCase()} on chain ${chainId}`,
   templateForm: { columns: ['paymentid', 'account', 'amount'], paid: 'paid' },
   paysOneAsset: true,
-  payouts: ({ ask, settings, clock }) => tokenPayments(ask, settings, clock),
+  payouts: ({ ask, settings, clock }, { reportClock = clock }) => tokenPayments(ask, settings, reportClock),
   withholds: 'file',
 }

@@ -131,6 +131,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       if (passedAtMs === 0) await requireChainId(chain)
       const head = await headOf(chain)
       if (isDevelopmentChain(chainId)) noteChainTime(store, head.timestamp, clock.nowMs())
+      parts.reportClock.see(head.timestamp)
       const finalBlock = await orders.sync(head, final =>
         reopenLostCalls({ chain, store: own, calls, log }, contracts, final),
       )

@@ -22,18 +22,25 @@ export interface Sight {
   fetch(payments: readonly { id: string; amount: bigint; currency: Hex }[]): Promise<void>
   /** Whether the provider has each payment. Empty if it has no way to say so. */
   lookUp(ids: readonly string[]): Promise<Map<string, boolean | 'unclear'>>
+  /** Why this member's access may be to another account than the provider's, or null. */
+  findAccountDoubt?(): Promise<string | null>
   close(): void
 }
 
 /** After so many failed requests in a row, the provider counts as down. */
 const MAX_FAILURES = 32
 
-export function openSight(store: Store, { address, payments }: MemberConfig['providers'][number], log: Log): Sight {
+export function openSight(
+  store: Store,
+  { address, payments }: MemberConfig['providers'][number],
+  log: Log,
+  reportClock?: () => number,
+): Sight {
   const { folder } = payments
   const template = readTemplate(payments.template)
   const openAnswers = paysVouchers(template) ? voucherRail : providerAnswers
   const answers = openAnswers(store, { template, purpose: 'checked', folder })
-  const delivery = openDelivery(payments, log)
+  const delivery = openDelivery(payments, log, undefined, undefined, reportClock)
   return {
     address,
     answers,
@@ -63,6 +70,10 @@ export function openSight(store: Store, { address, payments }: MemberConfig['pro
       })
       return known
     },
+    findAccountDoubt: async () =>
+      delivery
+        .findAccountDoubt?.()
+        .catch(error => `the provider does not name the account: ${errorFields(error).error}`) ?? null,
     close: delivery.close,
   }
 }

@@ -40,6 +40,7 @@ import { openDatabase } from './database.ts'
 import { isRetiredSequence, retireForgottenSequences } from './journal/member.ts'
 import { createBook } from './legacy/follow.ts'
 import { createDecisionInbox } from './payees/member-decisions.ts'
+import { createReportClock } from './report-clock.ts'
 import { followRuns } from './runs/events.ts'
 import { startMemberLoops } from './runs/member-loops.ts'
 import {
@@ -142,9 +143,10 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
     const chain = connectChain(config.chain, undefined, { log, signal: life.signal })
     await requireChainId(chain)
     const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
+    const reportClock = createReportClock(chainId)
     const sights = new Map(
       config.providers.flatMap(one => {
-        const sight = keep('delivery', openSight(store, one, log))
+        const sight = keep('delivery', openSight(store, one, log, reportClock.nowMs))
         return [one.address, ...(one.formerAccounts ?? [])].map(address => [address, sight] as const)
       }),
     )
@@ -164,6 +166,7 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       await registry.sync()
       const head = await headOf(chain)
       chainSeconds = head.timestamp
+      reportClock.see(chainSeconds)
       if (retireForgottenSequences(store, chainSeconds, config.databaseUrl !== undefined))
         log.warn({}, 'the database is from a backup, so this member confirms payments again in a day')
       await book.sync(head)

@@ -30,6 +30,7 @@ import { reportDecisions } from './alarms.ts'
 import { bookRail } from './book/rail.ts'
 import { guardBook } from './payees/bridge.ts'
 import { openWitness } from './payees/witness.ts'
+import { createReportClock } from './report-clock.ts'
 import { createScreen } from './screen.ts'
 import { openStores, type Stores } from './stores.ts'
 
@@ -75,7 +76,8 @@ export function openParts(
   const { rail, history, witness } = openRail({ keep }, config, stores, template)
   const screening = template.screening === undefined ? undefined : keep('screening', openScreening(template.screening))
   const screen = screening && createScreen(store, screening, () => clock.nowMs())
-  const delivery = keep('delivery', openDelivery(config.payments, log, undefined, history))
+  const reportClock = createReportClock(chainId)
+  const delivery = keep('delivery', openDelivery(config.payments, log, undefined, history, reportClock.nowMs))
   const signing = { client: chain.client, chainId, contract: fiatOrders }
   const guard =
     witness &&
@@ -131,6 +133,7 @@ export function openParts(
     witness,
     screen,
     delivery,
+    reportClock,
     guard,
     sender,
     submit,

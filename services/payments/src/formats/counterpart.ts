@@ -24,6 +24,8 @@ export interface Counterpart {
   answers(known: ReadonlySet<string>, taken: () => Iterable<Uint8Array>): AsyncIterable<AnswerFile>
   /** Whether it has ever accepted a payment, if it can say so expressly. @throws NexusError if the answer is not clear */
   knows?(payment: string): Promise<boolean>
+  /** Why the account may not be the provider's, or null if it is. Only of one that answers any account's token. @throws NexusError */
+  findAccountDoubt?(): Promise<string | null>
   /** What the last look for answers left there. */
   skipped?(): Skipped[]
   /** Reports can change under their old names, and must be fetched again. */

@@ -19,6 +19,8 @@ export interface Observation {
   isFoundUnpaid?: boolean
   /** The provider has called it paid at some time. */
   wasPaid?: boolean
+  /** Why `missing` may only mean that the member looks into another account. */
+  accountDoubt?: string
 }
 
 export interface Inquiry {
@@ -123,12 +125,14 @@ export async function surveyRun(
 
 /**
  * @param vouchedOf the states in the pending verdicts that this member trusts, which others must repeat
+ * @param onDoubt hears why a line that is not found refutes nothing
  * @returns why a verdict of others is false. What this member cannot see is no reason
  */
 export async function refuteVerdict(
   inquiry: Inquiry,
   one: Pick<PendingVerdict, 'codes' | 'pack'>,
   vouchedOf: (number: number) => LineState,
+  onDoubt?: (doubt: string) => void,
 ): Promise<string | undefined> {
   const { view, record, observe } = inquiry
   if (!one.codes) return 'its list is invalid'
@@ -148,11 +152,14 @@ export async function refuteVerdict(
     return !(statedOf(number) === 'returned' && mayReturn)
   })
   const observationOf = await observe(numbers)
+  let doubt: string | undefined
   for (const number of numbers) {
-    const { answer, wasPaid } = observationOf(number)
+    const { answer, wasPaid, accountDoubt } = observationOf(number)
     if (statedOf(number) === 'returned' && answer === 'paid') return `the provider has paid line ${number}`
-    if (statedOf(number) === 'paid' && !wasPaid && (answer === 'refused' || answer === 'missing'))
-      return `the provider has not paid line ${number}`
+    if (statedOf(number) !== 'paid' || wasPaid || (answer !== 'refused' && answer !== 'missing')) continue
+    if (accountDoubt === undefined) return `the provider has not paid line ${number}`
+    doubt ??= `line ${number} is not found, but ${accountDoubt}`
   }
+  if (doubt) onDoubt?.(doubt)
   return undefined
 }

@@ -73,6 +73,8 @@ export async function observeLines(
     await sight.fetch(asked.filter(({ id }) => (known.get(id) ?? true) === true))
     sight.answers.refresh()
   }
+  const isAnyMissing = known.values().some(isKnown => isKnown === false)
+  const accountDoubt = isAnyMissing ? await sight.findAccountDoubt?.() : null
   const unpaid = readUnpaid()
   const observations = new Map<number, Observation>()
   for await (const lines of pageLines(view, record, numbers))
@@ -82,6 +84,7 @@ export async function observeLines(
       if (row) applyDecision(row.order_id, id)
       const observation = toAnswer(store, sight, id, known.get(id))
       if (unpaid.has(runId) || (row && unpaid.has(row.order_id))) observation.isFoundUnpaid = true
+      if (accountDoubt && observation.answer === 'missing') observation.accountDoubt = accountDoubt
       observations.set(number, observation)
     }
   return number => observations.get(number) ?? { answer: 'unknown' }

@@ -42,7 +42,8 @@ async function readNode(lists: ListSource, hash: Hex, length: number): Promise<C
   return bytes?.length === length && sha256Of(bytes) === hash ? new Cursor(bytes).skip(1) : undefined
 }
 
-async function readPack(lists: ListSource, { aepId, feedId, sequence, from, to }: Anchor) {
+/** @returns undefined if no store has the pack's nodes */
+export async function readPack(lists: ListSource, { aepId, feedId, sequence, from, to }: Omit<Anchor, 'blockNumber'>) {
   const root = await readNode(lists, aepId, NODE_BYTES)
   const leaf = root && (await readNode(lists, root.hash(), LEAF_BYTES))
   if (!leaf) return undefined

@@ -140,6 +140,15 @@ export function serveRuns(
 
   const describeUnconfirmed = ({ runId }: FollowedRun) => `the committee has not confirmed the run ${runId}`
 
+  /** When the provider can repeat its refusals of a run's lines, in unix seconds. Undefined unless the run waits only for that. */
+  function findRefusalDeadline(record: FollowedRun): number | undefined {
+    const tally = tallies.get(record)
+    if (!tally || tally.unanswered > 0 || tally.openCount === tally.paid.length) return undefined
+    if (listRefused(deps).has(record.runId)) return undefined // confirmed, so their return is due
+    const atMs = parts.delivery.confirmsAt?.() ?? 0
+    return atMs > parts.reportClock.nowMs() ? Math.ceil(atMs / 1_000) : undefined
+  }
+
   /** After the last day for sending, only people or a deadline move what the provider has left. */
   function describePending(record: FollowedRun): string[] {
     const about = `the run ${record.runId}`
@@ -148,6 +157,7 @@ export function serveRuns(
     const tally = tallies.get(record)
     if (!tally) return [`${about} is not read`]
     const unpaid = tally.openCount - tally.paid.length
+    if (findRefusalDeadline(record) !== undefined) return []
     if (unpaid > 0 && canSend) return [`${about} has lines that are neither paid nor returned (${unpaid})`]
     return verdicts.isAnchored(record, tally) ? [] : [describeUnconfirmed(record)]
   }
@@ -162,7 +172,10 @@ export function serveRuns(
       return {
         pending,
         unanchored: open.map(describeUnconfirmed).filter(work => pending.includes(work)),
-        deadlines: open.filter(hasOpenLines).flatMap(({ run }) => [run.sendBy, run.answerBy]),
+        deadlines: [
+          ...open.filter(hasOpenLines).flatMap(({ run }) => [run.sendBy, run.answerBy]),
+          ...open.flatMap(record => findRefusalDeadline(record) ?? []),
+        ],
       }
     },
     see(head: Head, finalBlock: bigint): void {

@@ -64,6 +64,8 @@ interface Case extends Survey, Inquiry {
   pending: PendingVerdict[]
   /** The final verdicts that this member would apply. */
   applicable: PendingVerdict[]
+  /** Why this member can neither confirm nor dispute a verdict of others. */
+  doubts: string[]
 }
 
 /** Ten minutes with the default `pollMs`: a sixth of the shortest challenge window. */
@@ -75,6 +77,7 @@ const MAX_NAMED = 5
 export function createWatch(deps: WatchDeps) {
   const { config, store, runs, registry, account, sights, review, transport, submit, enqueue, log } = deps
   const setAlarms = createAlarmGroup('lines-undecided')
+  const setDoubts = createAlarmGroup('provider-account-unproven')
   /** Runs that need nothing until an event, an anchor or a reversal. */
   const settled = new WeakSet<FollowedRun>()
   /** For each run with work, how many looks have found it undone. */
@@ -120,9 +123,11 @@ export function createWatch(deps: WatchDeps) {
     const { pending, unread } = await readPending(view, record, registry)
     for (const aepId of unread) suspects.unread.add(aepId)
     const vouchedOf = mergeVouched(pending, deps.hasSigned)
+    const doubts: string[] = []
     for (const one of pending.filter(({ aepId }) => !deps.hasSigned(aepId))) {
       const isWrong = objection?.kind === 'wrong' && one.pack.verdict.paidAssets !== '0'
-      const reason = isWrong ? objection.reason : await refuteVerdict(inquiry, one, vouchedOf)
+      const onDoubt = (doubt: string) => doubts.push(`this member does not dispute the verdict ${one.aepId}: ${doubt}`)
+      const reason = isWrong ? objection.reason : await refuteVerdict(inquiry, one, vouchedOf, onDoubt)
       if (reason) suspects.refuted.set(one.aepId, `it is a verdict on the run ${record.runId}, and ${reason}`)
     }
     const survey = await surveyRun(inquiry, pending, new Set(refused))
@@ -131,7 +136,7 @@ export function createWatch(deps: WatchDeps) {
       survey.isDue &&= survey.findings.size > 0
     }
     // A false verdict that has become final counts, and only the next one can correct it.
-    return { ...inquiry, ...survey, record, pending, applicable: pending.filter(({ state }) => isFinal(state)) }
+    return { ...inquiry, ...survey, record, pending, doubts, applicable: pending.filter(({ state }) => isFinal(state)) }
   }
 
   async function ask({ view, record, findings, pending }: Case, committee: Configuration) {
@@ -223,11 +228,15 @@ export function createWatch(deps: WatchDeps) {
     runs.list(provider).filter(record => isMarked(record.run) && record.taken && !isReturnedWhole(record))
 
   return {
-    close: () => setAlarms([]),
+    close() {
+      setAlarms([])
+      setDoubts([])
+    },
     /** One look at every run. A run that fails holds up no other. */
     async look(): Promise<Suspects> {
       const suspects: Suspects = { refuted: new Map(), unread: new Set() }
       const alarms: { subject: string; message: string }[] = []
+      const doubted: typeof alarms = []
       const nowSeconds = await enqueue(deps.readChain)
       for (const [provider, sight] of sights) {
         if (listWatched(provider).length === 0) continue
@@ -242,12 +251,16 @@ export function createWatch(deps: WatchDeps) {
           if (settled.has(record) && !refused.has(runId) && listUnapplied(view, record, registry).length === 0) continue
           const subject = { view, record, sight, nowSeconds }
           const problem = await enqueue(() => examine(subject, refused.get(runId) ?? [], suspects))
-            .then(act)
+            .then(one => {
+              if (one.doubts[0]) doubted.push({ subject: runId, message: one.doubts[0] })
+              return act(one)
+            })
             .catch(error => errorFields(error).error)
           if (problem) alarms.push({ subject: runId, message: `the run ${runId} waits: ${problem}` })
         }
       }
       setAlarms(alarms)
+      setDoubts(doubted)
       return suspects
     },
   }

@@ -19,6 +19,7 @@ import { fileServer } from './file-server.ts'
 import type { Account, Memory } from './provider.ts'
 import { connectionProvider, providerFields } from './provider-kind.ts'
 import { sftpFolders, sftpSchema } from './sftp.ts'
+import { findConfirmationTime } from './status-report.ts'
 
 const AGAIN_MS = 15 * 60_000
 /** So long, an answer is fetched again from a bank that rewrites them. */
@@ -107,6 +108,9 @@ export interface Link {
   problemOf(payee: Named): Promise<string | null | undefined>
   /** As `Counterpart.knows`. */
   knows?: Counterpart['knows']
+  findAccountDoubt?: Counterpart['findAccountDoubt']
+  /** When the refusals in the newest status report can be confirmed, in milliseconds. Null without such a report. */
+  confirmsAt?(): number | null
   balance(): Promise<Balance | null>
   close(): void
 }
@@ -115,6 +119,7 @@ export interface Link {
  * Takes files from `in/` of a folder to a bank, and puts its answers into `out/`. A file is sent only if the bank says that it does not have it. So after a
  * time-out, which says nothing, the bank is asked first.
  * @param history of the ledger that wrote the files, if it is here
+ * @param reportClock as `Memory.reportClock`
  */
 export function openLink(
   connection: Connection,
@@ -122,6 +127,7 @@ export function openLink(
   transport: Transport = httpTransport(connection.tls),
   clock: () => number = Date.now,
   history: History = NO_HISTORY,
+  reportClock?: () => number,
 ): Link {
   const provider = connectionProvider(connection)
   const [incoming, taken, outgoing] = ['in', 'sent', 'out'].map(name => path.join(folder, name)) as [
@@ -132,6 +138,7 @@ export function openLink(
   const counterpart = openCounterpart(connection, transport, clock, {
     notes: folderNotes(folder),
     history,
+    reportClock,
     reportFiles: () => namesIn(outgoing).map(name => path.join(outgoing, name)),
   })
   const move = async (name: string, target: string) => {
@@ -214,6 +221,8 @@ export function openLink(
       return result === 'none' ? 'the account belongs to somebody with another name' : null
     },
     knows: counterpart.knows,
+    findAccountDoubt: counterpart.findAccountDoubt,
+    confirmsAt: () => findConfirmationTime(namesIn(outgoing)),
     balance: () => counterpart.balance(),
     close: () => transport.close(),
   }

@@ -29,6 +29,8 @@ export interface Memory {
   isPaid?: ((id: string) => boolean) | undefined
   /** The paths of earlier reports, if a folder keeps them. */
   reportFiles?: () => readonly string[]
+  /** Dates status reports in place of the account's clock. On a development chain it follows the chain, whose time can jump. */
+  reportClock?: (() => number) | undefined
 }
 
 export interface PlannedPayment {

@@ -67,3 +67,10 @@ export function firstReportAt(file: string, known: ReadonlySet<string>): number 
   return minutes.length === 0 ? null : Math.min(...minutes) * MINUTE
 }
 export const isDone = (file: string, known: ReadonlySet<string>): boolean => known.has(`${file}-done.csv`)
+
+/** When a second report can confirm the newest one, or null if there is no report. @param known names of all reports that exist */
+export function findConfirmationTime(known: Iterable<string>): number | null {
+  let minute = 0
+  for (const name of known) minute = Math.max(minute, Number(/-(\d+)-[\da-f]{8}\.csv$/.exec(name)?.[1] ?? 0))
+  return minute === 0 ? null : minute * MINUTE + CONFIRMED_AFTER_MS
+}

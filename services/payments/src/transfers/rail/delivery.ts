@@ -9,6 +9,8 @@ export interface Delivery {
   /** The balance of the account, as the bank said last; undefined if it does not say. */
   balance(): string | undefined
   knows?: Link['knows']
+  findAccountDoubt?: Link['findAccountDoubt']
+  confirmsAt?: Link['confirmsAt']
   close(): void
 }
 
@@ -18,9 +20,10 @@ export function openDelivery(
   log: Log,
   clock?: () => number,
   history?: History,
+  reportClock?: () => number,
 ): Delivery {
   if (connection === undefined) return { exchange: async () => 0, balance: () => undefined, close() {} }
-  const link = openLink(readConnection(connection), folder, undefined, clock, history)
+  const link = openLink(readConnection(connection), folder, undefined, clock, history, reportClock)
   let left: string | undefined
   const named = new Set<string>()
   return {
@@ -46,6 +49,8 @@ export function openDelivery(
     },
     balance: () => left,
     knows: link.knows,
+    findAccountDoubt: link.findAccountDoubt,
+    confirmsAt: link.confirmsAt,
     close: () => link.close(),
   }
 }
