@@ -80,16 +80,21 @@ export function trimDraft<Draft extends Awaited<ReturnType<typeof draftNetworkFi
 /**
  * Any two owners act for the admin. An officer signs with all of its own keys, and the admin can stand in for one of them.
  * @param officers the keys of each
+ * @param options `hasAdmin: false` leaves the admin out. Any one of an officer's keys then signs for her, so a second key is a spare
  */
-export function draftSafes(owners: readonly Address[], officers: readonly (readonly Address[])[]) {
+export function draftSafes(
+  owners: readonly Address[],
+  officers: readonly (readonly Address[])[],
+  { hasAdmin = true } = {},
+) {
   const draft = (name: string, first: Owners) => ({ address: predictSafe(name, first), ...first })
   const admin = draft('admin', { owners, threshold: 2 })
   const others = officers.map((keys, n) => {
     const name = `officer-${n + 1}`
-    return [
-      name,
-      { ...draft(name, { owners: [...keys, admin.address], threshold: keys.length }), recoverable: true },
-    ] as const
+    const first = hasAdmin
+      ? { owners: [...keys, admin.address], threshold: keys.length }
+      : { owners: keys, threshold: 1 }
+    return [name, { ...draft(name, first), recoverable: true }] as const
   })
   return { admin, ...Object.fromEntries(others) }
 }

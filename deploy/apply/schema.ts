@@ -120,6 +120,17 @@ const firstGenerationSchema = z.strictObject({
     .required({ challengeWindow: true })
     .describe('Fixed by the apply that deploys their contracts. The oracle needs the three amounts'),
   operators: operatorsSchema.default([]).describe('The oracle needs them'),
+  bondPayers: z
+    .array(account)
+    .optional()
+    .describe(
+      "Further accounts that may pay a member's bond, such as a partner's treasury. A payer can end the committee",
+    ),
+  committeeNumber: z
+    .int()
+    .positive()
+    .optional()
+    .describe('Gives the next committee another ID, if a stranger has posted one of its bonds. Default: its version'),
   keeper: z.strictObject({ signer }).optional().describe('Without operators, {} adds a node with a keeper'),
   desk: z.strictObject({ signer }).optional(),
   revokedKeys: z

@@ -50,7 +50,7 @@ export function ProposedCommittees({ decisionId, member, changed }: ProposedProp
 function Proposed(props: { committee: ProposedCommittee; isOnDecision: boolean; changed: () => void }) {
   const { say, locale } = useStakingWords()
   const { committee, isOnDecision, changed } = props
-  const { members, quorum, readyAt, isTooLate, committeeId } = committee
+  const { members, payers, quorum, readyAt, isTooLate, committeeId } = committee
   const decision = committee.decision.id
   const missing = members.filter(({ needsBond }) => needsBond).length
   const [start, deadline] = [formats.moment(locale, committee.activeFrom), formats.moment(locale, committee.executeBy)]
@@ -76,6 +76,14 @@ function Proposed(props: { committee: ProposedCommittee; isOnDecision: boolean; 
                 {say(needsBond ? 'proposed.missing' : 'proposed.posted')}
               </Badge>
             )}
+            {payers
+              .filter(one => one.operator === operator)
+              .map(({ payer, isKnown }) => (
+                <span key={payer}>
+                  {isKnown ? say('proposed.payer') : <Badge tone="warm">{say('proposed.stranger')}</Badge>}{' '}
+                  <Who address={payer} />
+                </span>
+              ))}
             <ActionButton
               action={postBond}
               given={{ decision, operator }}

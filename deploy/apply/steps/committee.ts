@@ -4,6 +4,8 @@ import { committeeOf, type Registration } from '@nexus/evidence/relayer/operator
 import { leastQuorum } from '@nexus/kit/report'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { bondStates } from '@nexus/staking/committee/committees'
+import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
+import { listBondPayers } from '@nexus/staking/operator-bonds/payers'
 import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { toJson } from '../folder.ts'
 import { type Item, planFile, type Step, wait, warning } from '../step.ts'
@@ -14,7 +16,7 @@ const BOND_GAS = 200_000n
 const COMMITTEE_FILE = 'committee.json'
 
 /**
- * The committee of the file. Its number is the version that it will have, so its bonds are found again after any interruption.
+ * The committee of the file. Its number is the version that it will have, unless the file sets one, so its bonds are found again after any interruption.
  * @returns undefined while a contract or a key is missing
  */
 export async function readWantedCommittee(world: World) {
@@ -22,7 +24,7 @@ export async function readWantedCommittee(world: World) {
   const members: Registration[] = [...own.flatMap(one => one.registration ?? []), ...partners.map(({ card }) => card)]
   if (contracts || members.length === 0 || members.length < file.operators.length) return undefined
   members.sort((a, b) => (a.operator < b.operator ? -1 : 1))
-  const args = committeeOf(members, (latest?.version ?? 0) + 1)
+  const args = committeeOf(members, file.committeeNumber ?? (latest?.version ?? 0) + 1)
   const isAnnounced = `${args[0]}` === `${latest?.operators}` && `${args[1]}` === `${latest?.pqKeyHashes}`
   return { members, args, isAnnounced, id: await readCommitteeId(world, args) }
 }
@@ -51,6 +53,24 @@ export async function listUnbonded(world: World, wanted: Wanted) {
     ),
   )
   return members.filter((_, n) => bondStates[bonds[n]?.state ?? 0] !== 'posted')
+}
+
+/** Names the payer of each bond that is posted for the wanted committee. `refusals` hold its announcement up. */
+export async function checkPayers(world: World, wanted: Wanted): Promise<{ paid: string[]; refusals: Item[] }> {
+  const { file, manifest, otherAdmins } = world
+  if (!wanted || wanted.isAnnounced || world.bondAssets === 0n) return { paid: [], refusals: [] }
+  const { bonds } = await readBondLedger(world)
+  const accepted = [file.admin, ...otherAdmins, manifest.governance?.safe, ...(file.bondPayers ?? [])]
+  const payers = listBondPayers(bonds, { committeeId: wanted.id, operators: wanted.args[0] }, accepted)
+  const nameOf = (address: string) => listMembers(world).find(({ operator }) => operator === address)?.name ?? address
+  const refusals = payers
+    .filter(({ isKnown }) => !isKnown)
+    .map(({ operator, payer }) =>
+      wait(
+        `the new committee is not announced: the bond of ${nameOf(operator)} was paid by ${payer}, who could end the committee by giving notice. If you trust that account, add it to "bondPayers". Otherwise set "committeeNumber": ${wanted.args[3] + 1n}, and all bonds are posted anew`,
+      ),
+    )
+  return { paid: payers.map(({ operator, payer }) => `the bond of ${nameOf(operator)} paid by ${payer}`), refusals }
 }
 
 export const planCommittee: Step = async world => [...listFaults(world), ...(await planSuccessor(world))]
@@ -87,6 +107,8 @@ async function planSuccessor(world: World): Promise<Item[]> {
   }
   if (!wanted && !world.hasNode) return [wait("the new committee needs keys: apply on the node's machine first")]
   if (world.awaitsPowers) return [wait(`the new committee waits until ${world.file.admin} has the powers`)]
+  const { paid, refusals } = await checkPayers(world, wanted)
+  if (refusals.length > 0) return [...planNoAnnouncement(world), ...refusals]
   const unbonded = await listUnbonded(world, wanted)
   const barred = unbonded.filter(({ isOurs, isSlashed }) => isOurs && isSlashed)
   if (barred.length > 0)
@@ -98,7 +120,7 @@ async function planSuccessor(world: World): Promise<Item[]> {
     ]
   const theirs = unbonded.filter(({ isOurs }) => !isOurs)
   const bond = amountText(bondAssets, asset)
-  const number = (latest?.version ?? 0) + 1
+  const number = wanted?.args[3] ?? (latest?.version ?? 0) + 1
   // A posted bond is locked for a month. So ours come last.
   if (theirs.length > 0)
     return [
@@ -113,7 +135,7 @@ async function planSuccessor(world: World): Promise<Item[]> {
         `then apply again. It posts your bonds for the new committee, ${amountText(bondAssets * BigInt(unbonded.length - theirs.length), asset)} in all, and announces it`,
       ),
     ]
-  return [...planPosts(world, wanted, unbonded), ...(await planAnnouncement(world, wanted))]
+  return [...planPosts(world, wanted, unbonded), ...(await planAnnouncement(world, wanted, paid))]
 }
 
 /** Has the admin post the bonds of these members. */
@@ -139,7 +161,7 @@ export function planPosts(world: World, wanted: Wanted, unbonded: ReturnType<typ
   )
 }
 
-async function planAnnouncement(world: World, wanted: Wanted): Promise<Item[]> {
+async function planAnnouncement(world: World, wanted: Wanted, paid: readonly string[]): Promise<Item[]> {
   const { file, folder, inForce, latest, own, partners } = world
   const size = file.operators.length
   const staying = [...own.map(one => one.registration?.operator), ...partners.map(({ card }) => card.operator)]
@@ -149,6 +171,7 @@ async function planAnnouncement(world: World, wanted: Wanted): Promise<Item[]> {
     `announce a committee of ${size} operators, of whom ${leastQuorum(size)} must sign`,
     ...joiners.map(({ card }) => `with ${card.operator} at ${card.url}, which calls itself "${card.organisation}"`),
     ...leavers.map(one => `without ${Object.entries(folder.lock.keys).find(([, key]) => key === one)?.[0] ?? one}`),
+    ...paid.map(text => `with ${text}`),
   ]
   const { items, startsAt } = await planAnnouncementCalls(world, {
     text: parts.join(', '),

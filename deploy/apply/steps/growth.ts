@@ -19,7 +19,7 @@ import { deployPlan, type Item, planDecision, planFile, type Step, wait, warning
 import { toParameters } from '../systems.ts'
 import type { World } from '../world.ts'
 import { encodeFirstAnnouncement } from './announcement.ts'
-import { listUnbonded, planPosts, readWantedCommittee } from './committee.ts'
+import { checkPayers, listUnbonded, planPosts, readWantedCommittee } from './committee.ts'
 import { describeOracleRules } from './contracts.ts'
 
 const TOPIC = 'growth'
@@ -102,13 +102,14 @@ export const planGrowthRoles: Step = async world => {
 
 async function readFirstCommittee(proposed: World, growth: PendingGrowth) {
   const wanted = (await isDeployed(proposed, growth)) ? await readWantedCommittee(proposed) : undefined
-  return { wanted, unbonded: await listUnbonded(proposed, wanted) }
+  return { wanted, unbonded: await listUnbonded(proposed, wanted), ...(await checkPayers(proposed, wanted)) }
 }
 
 /** The bonds come before the vote, because the announcement fails without them, and so would the seats' simulation of it. */
 export const planGrowthBonds: Step = async ({ growth, proposed }) => {
   if (!growth || !proposed) return []
-  const { wanted, unbonded } = await readFirstCommittee(proposed, growth)
+  const { wanted, unbonded, refusals } = await readFirstCommittee(proposed, growth)
+  if (refusals.length > 0) return refusals
   if (!proposed.hasNode && proposed.own.some(one => !one.registration))
     return [wait("the first committee needs keys: apply on the node's machine first")]
   if (unbonded.length === 0) return []
@@ -129,8 +130,8 @@ export const planGrowthDecision: Step = async world => {
   const notes = [...foreseeOperators(world, growth).notes, ...listLaterDecisions(world, growth)]
   const calls = await listGrowthCalls(world, growth)
   if (proposed) {
-    const { wanted, unbonded } = await readFirstCommittee(proposed, growth)
-    if (!wanted || unbonded.length > 0)
+    const { wanted, unbonded, refusals } = await readFirstCommittee(proposed, growth)
+    if (!wanted || unbonded.length > 0 || refusals.length > 0)
       return [...removals, wait(`once the operators have keys and bonds, the seats decide to ${text}`), ...notes]
     calls.push(encodeFirstAnnouncement(proposed, wanted.args))
   }

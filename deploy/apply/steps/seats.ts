@@ -8,7 +8,7 @@ import { reviewSafe } from '../../network/take-over.ts'
 import { badNetwork } from '../network-file.ts'
 import { type Item, planDecision, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
-import { listUnbonded, readWantedCommittee } from './committee.ts'
+import { checkPayers, listUnbonded, readWantedCommittee } from './committee.ts'
 import { planEverydayCalls } from './everyday-calls.ts'
 import { hasGivenPowers, planHandOverCalls } from './hand-over.ts'
 import { listOfficerWaits } from './officers.ts'
@@ -56,6 +56,7 @@ export const planSeats: Step = async world => {
     world.successor ||
     newest.awaitedCards?.length ||
     (!wanted && !world.hasNode && file.operators.length > 0) ||
+    (await checkPayers(newest, wanted)).refusals.length > 0 ||
     (await listUnbonded(newest, wanted)).some(({ isOurs, isSlashed }) => !isOurs || isSlashed)
   )
     return [

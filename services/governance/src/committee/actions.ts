@@ -1,7 +1,7 @@
 /** The steps to the next committee: a seat proposes it, its members bond, and anybody announces it. */
 
 import { type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
-import { addressesField, hashField, reasonField, timeField } from '@nexus/actions/fields'
+import { addressesField, hashField, optionalField, reasonField, timeField } from '@nexus/actions/fields'
 import { refusal, tooEarly } from '@nexus/actions/message'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { say } from '@nexus/staking/operator-bonds/messages'
@@ -71,11 +71,17 @@ export const announceCommittee = defineAction({
   about: say('announceAbout'),
   who: say('anyone'),
   done: say('announceDone'),
-  fields: { decision: hashField(say('decisionField')) },
+  fields: { decision: hashField(say('decisionField')), payers: optionalField(addressesField(say('payersField'))) },
   async plan(context, input) {
-    const { decision, state, members, readyAt, activeFrom } = await requireProposed(context, input.decision)
+    const { decision, state, members, payers, readyAt, activeFrom } = await requireProposed(context, input.decision)
     const count = members.filter(({ needsBond }) => needsBond).length
     if (count > 0) throw tooEarly('bonds-missing', say('bondsMissing', { count }))
+    const stranger = payers.find(one => !one.isKnown && !input.payers?.some(payer => isAddressEqual(payer, one.payer)))
+    if (stranger) {
+      const { operator, payer } = stranger
+      const named = { operator: { account: operator }, payer: { account: payer } }
+      throw refusal('unknown-payer', say('unknownPayer', named), { operator, payer })
+    }
     if (state !== 'ready')
       throw tooEarly('not-ready', readyAt ? say('notBefore', { time: { at: readyAt } }) : say('notPassed'))
     const call = moduleCall(context.chain, 'execute', 'execute', [

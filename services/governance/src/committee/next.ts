@@ -11,6 +11,7 @@ import { readLies } from '@nexus/staking/operator-bonds/signers'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import type { Call } from '../call.ts'
 import type { Network } from '../contracts.ts'
+import { readProposedPayers } from './payers.ts'
 import { readStartLimits, type StartLimits } from './start.ts'
 
 /** An account whose post-quantum key is known: from an earlier committee, or from its card. */
@@ -98,12 +99,18 @@ export function checkNextCommittee({ candidates, limits }: CommitteeChoices, nex
 
 /**
  * Its number is its version, as with `nexus deploy apply`. So if a decision fails, its bonds serve another one for the same members.
+ * It takes a higher number if a stranger has posted one of those bonds.
  * @throws Refusal, as `checkNextCommittee`
  */
 export async function planNextCommittee(network: Network, next: NextCommittee): Promise<Call> {
   const choices = await readCommitteeChoices(network, next.cards)
-  const [operators, keys, quorum, number] = committeeOf(checkNextCommittee(choices, next), choices.version)
+  const members = checkNextCommittee(choices, next)
   const { operatorBonds, registry } = network.manifest
+  const ledger = await readBondLedger(network)
+  let committee = committeeOf(members, choices.version)
+  while ((await readProposedPayers(network, ledger, committee)).some(({ isKnown }) => !isKnown))
+    committee = committeeOf(members, Number(committee[3]) + 1)
+  const [operators, keys, quorum, number] = committee
   const data = operatorBonds
     ? encodeFunctionData({
         abi: evidenceBondsAbi,

@@ -3,6 +3,7 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import type { BondLedger } from '@nexus/staking/operator-bonds/ledger'
+import type { BondPayer } from '@nexus/staking/operator-bonds/payers'
 import { readBondTerms, readCommitteeId } from '@nexus/staking/operator-bonds/terms'
 import { type Address, decodeFunctionData, type Hex, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
@@ -10,6 +11,7 @@ import { classNames } from '../class-table.ts'
 import { governanceOf, type Network } from '../contracts.ts'
 import { stateNames } from '../decision.ts'
 import { type Opened, readOpened, ruleOf } from '../decisions.ts'
+import { readProposedPayers } from './payers.ts'
 import { readNoticeSeconds } from './start.ts'
 
 /** Times are unix seconds. */
@@ -19,6 +21,8 @@ export interface ProposedCommittee {
   /** Null on a network without bonds. */
   committeeId: Hex | null
   members: { operator: Address; needsBond: boolean }[]
+  /** Of the bonds that are posted. */
+  payers: BondPayer[]
   quorum: number
   activeFrom: number
   /** Null until the decision has passed. */
@@ -78,7 +82,13 @@ export async function listProposedCommittees(
       needsBond: Boolean(terms?.bondAssets) && !hasBond(operator),
     }))
     const isTooLate = Math.max(now, readyAt ?? now + rule.delaySeconds) > executeBy
-    return [{ decision, state, committeeId, members, quorum, activeFrom, readyAt, executeBy, isTooLate }]
+    const payers = await readProposedPayers(network, { bonds: own.length > 0 ? bonds : [] }, [
+      operators,
+      keys,
+      quorum,
+      number,
+    ])
+    return [{ decision, state, committeeId, members, payers, quorum, activeFrom, readyAt, executeBy, isTooLate }]
   })
   return (await Promise.all(found)).flat()
 }

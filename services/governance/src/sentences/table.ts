@@ -14,6 +14,7 @@ import { COMMONS_SETTINGS } from '../name-arguments.ts'
 import { readRoundTerms } from '../rail/actions/rounds.ts'
 import { listRails } from '../rail/list.ts'
 import { findRecovery } from '../rail/recovery.ts'
+import { announceCommittee } from './committee.ts'
 import { addedConditions, removedConditions } from './constitution.ts'
 import { feedValueText, findSigners, periodText } from './evidence.ts'
 import type { CallContext, Draft } from './fill.ts'
@@ -196,7 +197,7 @@ const table: Readonly<Record<string, Entries>> = {
   EvidenceHearings: { ...rulings, overrule: 'overrule', overruleAll: 'overruleAll' },
   DisputeBond: { dispute: 'dispute', hold: 'extendDispute' },
   OperatorBonds: {
-    announce: 'committee',
+    announce: announceCommittee,
     async declareCulpable(context) {
       const signers = await findSigners(context.network, context.arg('aepId'))
       return signers && withBond(context, 'culpable', { operators: signers.join(', ') })

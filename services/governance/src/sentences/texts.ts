@@ -69,6 +69,10 @@ export const callSentences = {
   overruleAll:
     'overrule all waiting findings of arbiters against committee {configVersion}: its operators keep their bonds, and the readings stay void',
   committee: 'let any {quorum} of these operators sign evidence from {activeFrom}: {operators}',
+  committeePaid:
+    'let any {quorum} of these operators sign evidence from {activeFrom}: {operators}. Bonds were paid as follows: {payers}',
+  committeeStranger:
+    'let any {quorum} of these operators sign evidence from {activeFrom}: {operators}. Bonds were paid as follows: {payers}. Warning: unknown accounts have paid bonds, and each could end the committee by giving notice: {strangers}',
   culpable:
     'take the bond of {assets} from each operator who signed the reading {reading}: {operators}; this closes their committee, so measuring stops until the next one starts',
   liftHold: 'lift the hold of {operator} on the evidence of committee {configVersion}; that operator keeps its bond',

@@ -48,6 +48,9 @@ export const say = defineMessages('staking', {
   announceDone: 'The committee is announced.',
   announceCall: 'Carry out the decision that lets the new committee take over on {start}.',
   bondsMissing: 'Not all members have bonded yet. Bonds missing: {count}.',
+  payersField: 'Further payers of bonds that the seats accept',
+  unknownPayer:
+    'The bond of {operator} was paid by {payer}, an unknown account that could end the committee by giving notice. Accept this payer, or propose the committee again.',
   notBefore: 'This is possible from {time} on.',
   notPassed: 'The seats have not passed this decision yet.',
   announceTask: 'Announce the next committee: its decision has passed, and all bonds are posted.',
