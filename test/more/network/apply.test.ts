@@ -351,6 +351,18 @@ describe('plan and apply', () => {
     expect(await serveSite(root, local).catch(error => error.code)).to.equal('publishes-keys')
   })
 
+  it("leaves the admin out of the officers' Safes if asked, and says so if not", async () => {
+    const init = (name: string, more = '') =>
+      run(
+        `deploy init ${name}/network.json --organisation Mutual --token test --site ${site.url} --owners ${[1, 2, 3].map(person)} --officer ${person(4)} --officer ${person(5)}${more}`,
+      )
+    for (const name of ['shared', 'alone']) mkdirSync(at(name))
+    expect(await init('shared')).to.match(/can sign alone for "officer-1" and "officer-2".*--officers-alone/)
+    expect(await init('alone', ' --officers-alone')).to.include("The admin owns no officer's Safe")
+    expect(read('alone/network.json').safes['officer-2']).to.deep.include({ owners: [person(5)], threshold: 1 })
+    for (const name of ['shared', 'alone']) rmSync(at(name), { recursive: true })
+  })
+
   it("waits for a partner's own bond, retires the leaver, and gets the first bonds back", async () => {
     const join = `node join ${site.url} --organisation University --url https://127.0.0.1:7520 --public-url http://127.0.0.1:7510 --dir partner --json`
     const { operator } = JSON.parse(await run(join))
@@ -367,7 +379,16 @@ describe('plan and apply', () => {
     edit({ operators: operators.with(0, { card: 'partner/relayer/card.json' }) })
     await run(`deploy mint ${person(1)} --amount 10000nxUSD --yes`, 1)
     await run(`${command} --yes`, 1)
+    expect((await plan()).warnings.join(), 'a partner may pay from any wallet').to.include(`was paid by ${person(1)}`)
+    edit({ bondPayers: [] })
+    const refused = await plan()
+    expect(refused.waits.join()).to.include(`not announced: the bond of "University" was paid by ${person(1)}`)
+    expect(refused.changes.join()).not.to.match(/post|announce/)
+    edit({ committeeNumber: 3 })
+    expect((await plan()).waits.join(), 'another ID has no bond yet').to.include('--number 3')
+    edit({ committeeNumber: undefined, bondPayers: [person(1)] })
     const { changes, waits } = await plan()
+    expect(changes.join()).to.include(`with the bond of "University" paid by ${person(1)}`)
     expect(changes.filter(text => text.startsWith('post a second bond of 10000 nxUSD'))).to.have.length(3)
     expect(waits.join()).to.include('the first bonds return 60 days later, at about 2027-04-04')
     await apply()
@@ -472,6 +493,9 @@ describe('plan and apply', () => {
       decisions.push(id)
     }
     await passDays(8)
+    expect(await run(`nvm show --decision ${decisions[0]}`))
+      .to.include(`${admin.address} → ${accountAt('node/operator-5')}`)
+      .and.not.include('unknown accounts')
     for (const id of decisions) await run(`nvm execute --decision ${id} --yes`)
     await passDays(8)
     await apply()

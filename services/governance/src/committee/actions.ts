@@ -6,6 +6,7 @@ import { refusal, tooEarly } from '@nexus/actions/message'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { say } from '@nexus/staking/operator-bonds/messages'
 import { operatorField } from '@nexus/staking/operator-bonds/operator-field'
+import type { BondPayer } from '@nexus/staking/operator-bonds/payers'
 import { planBondPost } from '@nexus/staking/operator-bonds/post'
 import { type Hex, isAddressEqual } from 'viem'
 import { moduleCall } from '../nvm/module.ts'
@@ -65,6 +66,9 @@ export const postBond = defineAction({
   },
 })
 
+const describePayer = ({ operator, payer }: BondPayer) =>
+  say('unknownPayer', { operator: { account: operator }, payer: { account: payer } })
+
 export const announceCommittee = defineAction({
   name: 'staking.announce',
   title: say('announceTitle'),
@@ -76,12 +80,10 @@ export const announceCommittee = defineAction({
     const { decision, state, members, payers, readyAt, activeFrom } = await requireProposed(context, input.decision)
     const count = members.filter(({ needsBond }) => needsBond).length
     if (count > 0) throw tooEarly('bonds-missing', say('bondsMissing', { count }))
-    const stranger = payers.find(one => !one.isKnown && !input.payers?.some(payer => isAddressEqual(payer, one.payer)))
-    if (stranger) {
-      const { operator, payer } = stranger
-      const named = { operator: { account: operator }, payer: { account: payer } }
-      throw refusal('unknown-payer', say('unknownPayer', named), { operator, payer })
-    }
+    const unknown = payers.filter(one => !one.isKnown && !input.payers?.some(payer => isAddressEqual(payer, one.payer)))
+    const stranger = unknown.find(({ isNewMember }) => !isNewMember)
+    if (stranger)
+      throw refusal('unknown-payer', describePayer(stranger), { operator: stranger.operator, payer: stranger.payer })
     if (state !== 'ready')
       throw tooEarly('not-ready', readyAt ? say('notBefore', { time: { at: readyAt } }) : say('notPassed'))
     const call = moduleCall(context.chain, 'execute', 'execute', [
@@ -89,6 +91,10 @@ export const announceCommittee = defineAction({
       decision.proposal.calls,
       decision.contextHash,
     ])
-    return { calls: [actionCall(say('announceCall', { start: { at: activeFrom } }), call)], effects: { activeFrom } }
+    return {
+      calls: [actionCall(say('announceCall', { start: { at: activeFrom } }), call)],
+      effects: { activeFrom },
+      ...(unknown.length > 0 && { warnings: unknown.map(describePayer) }),
+    }
   },
 })

@@ -108,7 +108,7 @@ export async function planNextCommittee(network: Network, next: NextCommittee): 
   const { operatorBonds, registry } = network.manifest
   const ledger = await readBondLedger(network)
   let committee = committeeOf(members, choices.version)
-  while ((await readProposedPayers(network, ledger, committee)).some(({ isKnown }) => !isKnown))
+  while ((await readProposedPayers(network, ledger, committee)).some(one => !one.isKnown && !one.isNewMember))
     committee = committeeOf(members, Number(committee[3]) + 1)
   const [operators, keys, quorum, number] = committee
   const data = operatorBonds

@@ -9,6 +9,8 @@ export interface BondPayer {
   operator: Address
   payer: Address
   isKnown: boolean
+  /** No announced committee has had this member, so its own wallet cannot be told from a stranger's. */
+  isNewMember: boolean
 }
 
 /**
@@ -24,8 +26,10 @@ export function listBondPayers(
   const sponsors = operators.map(one => bonds.findLast(bond => isOf(bond, one) && bond.version !== undefined)?.payer)
   const known = new Set([...operators, ...sponsors, ...accepted].map(account => account?.toLowerCase()))
   const posted = bonds.filter(bond => bond.committeeId === committeeId && bond.state === 'posted')
-  return operators.flatMap(operator => {
+  return operators.flatMap((operator, n) => {
     const payer = posted.find(bond => isOf(bond, operator))?.payer
-    return payer ? [{ operator, payer, isKnown: known.has(payer.toLowerCase()) }] : []
+    return payer
+      ? [{ operator, payer, isKnown: known.has(payer.toLowerCase()), isNewMember: sponsors[n] === undefined }]
+      : []
   })
 }
