@@ -49,7 +49,11 @@ export function readPayeeTable(folder: Folder, name: string): { payees: Househol
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     throw refuse(
-      error.code === 'no-column' ? COLUMNS : error.message.replace(/name the right one with .*/, 'rename one'),
+      error.code === 'no-column'
+        ? COLUMNS
+        : error.message
+            .replace(/name the right one with .*/, 'rename one')
+            .replace(/, or add --ignore-column "[^"]*"/g, ''),
     )
   }
 }

@@ -2,6 +2,7 @@
 
 import { generationOf } from '@nexus/chain/generations'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import type { SmsLanguage } from '@nexus/kit/sms-languages'
 import { bridgeSchema } from '@nexus/payments/formats/config/bridge'
 import { describeCountry } from '@nexus/payments/formats/country'
 import { listKey } from '@nexus/payments/payouts/list-store/protocol'
@@ -31,6 +32,14 @@ export function findVault({ folder, file, fileName, deps }: World) {
 export function findListKey(world: World): Hex | undefined {
   const keyFile = world.folder.at(names.node, BRIDGE.name, findVault(world).keyFile)
   return world.folder.has(keyFile) ? listKey({ recipientKey: recipientKeys(keyFile) }).address : undefined
+}
+
+/** That of the country. Earlier releases had no Portuguese, and a bridge that they set up goes on in English. */
+export function chooseLanguage({ folder }: Pick<World, 'folder'>, country: string | undefined): SmsLanguage {
+  const language = country ? describeCountry(country).language : 'en'
+  if (language !== 'pt') return language
+  const present: { premiums?: { sms?: { language?: string } } } = readPresent(folder, BRIDGE)
+  return present.premiums && (present.premiums.sms?.language ?? 'en') === 'en' ? 'en' : language
 }
 
 /** A buyer is paid at the rate of her purchase, so the bridge accepts the highest. */
@@ -91,7 +100,7 @@ export function describePayments(
   })
 
   const { premiums, purpose, rate, country } = payments
-  const language = premiums?.sms.language ?? (country ? describeCountry(country).language : 'en')
+  const language = premiums?.sms.language ?? chooseLanguage(world, country)
   const bridge = createService(file, BRIDGE, {
     account: { keystoreFile: operatorFiles.keystore, passphraseFile: operatorFiles.passphrase },
     formerAccounts,

@@ -73,24 +73,26 @@ export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Res
   const residents: Resident[] = []
   const lines = { account: new Map<string, number>(), person: new Map<string, number>() }
   const checkDuplicate = createDuplicateCheck(options)
-  openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns }, options).readRows(({ cell, line }) => {
-    const account = accountOf(cell('account'), line)
-    const person = plainPerson(cell('person'), line)
-    for (const [what, value] of [
-      ['account', account],
-      ['person', person],
-    ] as const) {
-      const before = lines[what].get(value)
-      if (before !== undefined)
-        throw new Refusal(
-          `duplicate-${what}`,
-          `line ${line}: the ${what} is also on line ${before}. A person counts once, with one account: remove one of the rows`,
-          { line },
-        )
-      lines[what].set(value, line)
-    }
-    checkDuplicate({ person, line })
-    residents.push({ account, person })
-  })
+  openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns, statuses: 'refuse' }, options).readRows(
+    ({ cell, line }) => {
+      const account = accountOf(cell('account'), line)
+      const person = plainPerson(cell('person'), line)
+      for (const [what, value] of [
+        ['account', account],
+        ['person', person],
+      ] as const) {
+        const before = lines[what].get(value)
+        if (before !== undefined)
+          throw new Refusal(
+            `duplicate-${what}`,
+            `line ${line}: the ${what} is also on line ${before}. A person counts once, with one account: remove one of the rows`,
+            { line },
+          )
+        lines[what].set(value, line)
+      }
+      checkDuplicate({ person, line })
+      residents.push({ account, person })
+    },
+  )
   return residents
 }

@@ -1,11 +1,12 @@
 /** The languages in which people get text messages. */
-export type SmsLanguage = 'en' | 'fr' | 'es' | 'sw' | 'ar' | 'am'
+export type SmsLanguage = 'en' | 'fr' | 'es' | 'pt' | 'sw' | 'ar' | 'am'
 
 /** As spreadsheets name them, in small letters. */
 const names: Readonly<Record<SmsLanguage, readonly string[]>> = {
-  en: ['en', 'eng', 'english', 'anglais', 'inglés', 'ingles', 'kiingereza', 'الإنجليزية', 'እንግሊዝኛ'],
+  en: ['en', 'eng', 'english', 'anglais', 'inglés', 'inglês', 'ingles', 'kiingereza', 'الإنجليزية', 'እንግሊዝኛ'],
   fr: ['fr', 'fra', 'french', 'français', 'francais', 'francés', 'frances', 'kifaransa', 'الفرنسية'],
   es: ['es', 'spa', 'spanish', 'español', 'espanol', 'espagnol'],
+  pt: ['pt', 'por', 'portuguese', 'português', 'portugues', 'portugués', 'portugais', 'kireno'],
   sw: ['sw', 'swa', 'swahili', 'kiswahili'],
   ar: ['ar', 'ara', 'arabic', 'arabe', 'árabe', 'kiarabu', 'العربية'],
   am: ['am', 'amh', 'amharic', 'amharique', 'አማርኛ'],

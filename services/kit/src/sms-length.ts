@@ -28,3 +28,9 @@ export function preferGsm(text: string): string {
     .join('')
   return smsLength(plain).max === MAX_GSM ? plain : text
 }
+
+/** How many SMS a gateway bills for a message. Each segment of a joined one gives up seven characters of GSM, or three others. */
+export function countSegments(text: string): number {
+  const { length, max } = smsLength(text)
+  return length <= max ? 1 : Math.ceil(length / (max === MAX_GSM ? MAX_GSM - 7 : MAX_UCS2 - 3))
+}

@@ -184,6 +184,7 @@ export type NexusErrorCode =
   | 'escaped-key'
   | 'event-index-invalid'
   | 'events-missing'
+  | 'excluded-person'
   | 'exists'
   | 'facility-full'
   | 'fallback'

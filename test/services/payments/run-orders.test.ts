@@ -13,7 +13,7 @@ import { recordsOf } from '../../../services/cover/src/runs/list.ts'
 import { withLedger } from '../../../services/lib/src/payments/ledger.ts'
 import { planDenial } from '../../../services/payments/src/bridge/recovery.ts'
 import { findingText } from '../../../services/payments/src/formats/finding.ts'
-import { recipientIdOf } from '../../../services/payments/src/formats/orders/order.ts'
+import { currencyHex, recipientIdOf } from '../../../services/payments/src/formats/orders/order.ts'
 import { readTemplate } from '../../../services/payments/src/formats/template.ts'
 import { planApproval } from '../../../services/payments/src/payouts/approve-orders.ts'
 import { draftPayouts, type PayoutRequest } from '../../../services/payments/src/payouts/draft.ts'
@@ -173,6 +173,32 @@ describe('the officers of a payout run', () => {
     expect(() => readOrderFile('f', JSON.parse(orderFileText(file).replace('"350000"', '"35000"')))).to.throw(
       'was changed',
     )
+  })
+
+  it("refuse a file with a payee whom the approver's vault does not know, in an order or in a line", async () => {
+    const file = await sign({ rateWad: parseEther('120') })
+    const [{ order: single } = expect.fail()] = file.orders
+    const [line = expect.fail()] = recordsOf(LINES, (await draft()).listed?.list ?? expect.fail())
+    const approve = (unknown: string, changes = {}) => {
+      const vault = { get: (payee: string) => (payee === unknown ? null : {}) }
+      return planApproval(w.network, { name: 'f', file: { ...file, ...changes }, approver: w.terms.approver, vault })
+    }
+    expect((await approve('nobody')).calls).to.have.length(2)
+    expect(await failure(approve(single.payee, { run: undefined }))).to.equal('unknown-payee')
+    expect(await failure(approve(line.payee, { orders: [] }))).to.equal('unknown-payee')
+  })
+
+  it('refuse a file with two tokens, currencies or providers', async () => {
+    const drafted = await draft({ rateWad: parseEther('120') })
+    const { chainId, contract } = await sign()
+    const review = (change: object) => {
+      const orders = drafted.orders.map(one => ({ ...one, order: { ...one.order, ...change } }))
+      return reviewOrderFile(w, { chainId, contract, orders, listed: drafted.listed }, now()).then(() => '', String)
+    }
+    expect(await review({})).to.equal('')
+    expect(await review({ asset: w.terms.approver })).to.contain('one token and one currency')
+    expect(await review({ currency: currencyHex('UGX') })).to.contain('one token and one currency')
+    expect(await review({ provider: w.terms.approver })).to.contain('one provider')
   })
 
   it('sign nothing that the book no longer shows, or that too few operators have stored', async () => {
@@ -347,6 +373,10 @@ describe('the officers of a payout run', () => {
     expect(await onChain()).to.deep.equal(['hal 100'])
     expect(shillings(await draft(cash))).to.deep.equal([])
     await w.pay()
+    await w.addBuyer('ida', `CASH-${'A'.repeat(64)}-2-10000KES-2030-01-01`)
+    const { account } = await createListGroup(w.network, w.vault, w.terms, [{ person: 'ida', amount: 1n }])
+    await mintTokens(w.client, { manifest: w.manifest, to: account, assets: 1_000_000n })
+    expect(await failure(draft(cash)), 'an order that ends before its voucher').to.equal('voucher-outlasts-order')
   })
 
   it('pay a list and an own account by the same commands (deep)', async () => {

@@ -19,7 +19,6 @@ import {
 import { readEntries } from '@nexus/cover/terms/distribution/read-entries'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
-import { printWarning } from '@nexus/kit/tables/list'
 import { openPlainTable } from '@nexus/kit/tables/table-file'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
@@ -30,6 +29,7 @@ import { parseJson, readBytes, requireAbsent, sizeOf } from '../shared/files.ts'
 import { manifestOf, type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
+import { ignoreColumnOption, settleWarnings } from '../shared/people-list.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { sentText } from '../shared/transact.ts'
@@ -58,19 +58,26 @@ const create = action({
     sheet: optional('name', 'sheet of the workbook, if several have households'),
     accountColumn: optional('name', 'column of the accounts, if it has an unusual name'),
     weightColumn: optional('name', 'column of the weights, if it has an unusual name'),
+    ...ignoreColumnOption,
     equal: flag('give every household the same; no weights are read'),
     public: flag('do not hide the accounts; the same table then always gives the same list'),
     json: flag('print one JSON document'),
     ...networkOptions,
   },
   async run(options) {
-    const { input, out, proofs, accountColumn, weightColumn } = options
+    const { input, out, proofs, accountColumn, weightColumn, ignoreColumn } = options
     const claimsEndAt = parseUtcSeconds(options.claimsEnd)
     const asset = assetAddress(options)
     for (const file of [out, proofs]) if (file) await requireAbsent(file)
-    const choice = { account: accountColumn, weight: weightColumn, sheet: options.sheet, equal: options.equal === true }
+    const choice = {
+      account: accountColumn,
+      weight: weightColumn,
+      sheet: options.sheet,
+      ignoreColumn,
+      equal: options.equal === true,
+    }
     const { entries, totalWeight, fiat, warnings } = await readTableFile(input, choice, options.public === true)
-    warnings.forEach(printWarning)
+    await settleWarnings(warnings)
     const made = createList(asset, claimsEndAt, entries)
     const at = options.rpc ? await locate(await openNetwork(options), made.terms) : null
     await writeLines(out, listLines({ ...made, fiat }))

@@ -1,5 +1,5 @@
 /** Whom the orders pay, by the approver's own copy of the vault. */
-import { csvLines, csvText } from '@nexus/kit/csv'
+import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
 import { countNames, type NameResult } from '@nexus/payments/formats/name-check'
@@ -49,8 +49,8 @@ export function* peopleTable(orders: Iterable<DraftOrder>, vault: OpenVault): Ge
   yield csvText([['ID', 'Name', 'Number', 'Amount', 'Currency', 'Changed', 'Order']])
   const rows: string[][] = []
   for (const { person, name, to, amount, currency, change, orderId } of eachPerson(orders, vault)) {
-    if (rows.length === ROWS_AT_ONCE) yield csvLines(rows.splice(0))
+    if (rows.length === ROWS_AT_ONCE) yield spreadsheetLines(rows.splice(0))
     rows.push([person, name, to, unscaleDecimal(amount, currencyDecimals(currency)), currency, change, orderId])
   }
-  yield csvLines(rows)
+  yield spreadsheetLines(rows)
 }

@@ -20,7 +20,7 @@ export function reportSale(
   { paidBy: payer, dryRun = false, json }: { paidBy?: string | undefined; dryRun?: boolean; json?: boolean },
   columns: string | false = false,
 ): void {
-  const { rows, counts, currency, missing } = result
+  const { rows, counts, currency, missing, smsCount } = result
   const sales = rows.flatMap(({ row, outcome, sumAmount }) => ('sale' in outcome ? { row, ...outcome, sumAmount } : []))
   const problems = rows.flatMap(({ row, outcome }) => ('problem' in outcome ? { row, problem: outcome.problem } : []))
   const warnings = sales.flatMap(({ row, warning }) => (warning ? { row, problem: warning } : []))
@@ -37,6 +37,7 @@ export function reportSale(
     sales,
     problems,
     dryRun,
+    ...(smsCount ? { smsCount } : {}),
     ...(payer && { corrected, missing }),
   }
   emit(json === true, document, () =>
@@ -59,6 +60,7 @@ export function reportSale(
       ...rowLines(warnings, 'note'),
       unknown > 0 && `${people(unknown)} not enrolled for lack of an answer: repeat the command`,
       dryRun && started > 0 && exposureText(result),
+      Boolean(smsCount) && `Their confirmations take ${smsCount} SMS, as gateways bill them`,
       dryRun ? 'Nothing was written' : started > 0 && 'Next: nexus fiat sales',
     ),
   )

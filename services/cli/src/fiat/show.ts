@@ -1,4 +1,4 @@
-import { csvLines, csvText } from '@nexus/kit/csv'
+import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { countConfirmed, readConfirmedSequence } from '@nexus/payments/desk/escrow'
@@ -60,9 +60,10 @@ export async function show(options: LookOptions & VaultOptions & { out?: string;
       states[one.state] = (states[one.state] ?? 0) + 1
       if (one.isLate) late++
       if (one.isClaimed) givenBack++
-      if (options.out && rows.push(toRow(known.person, one)) === ROWS_AT_ONCE) table.push(csvLines(rows.splice(0)))
+      if (options.out && rows.push(toRow(known.person, one)) === ROWS_AT_ONCE)
+        table.push(spreadsheetLines(rows.splice(0)))
     }
-    if (rows.length > 0) table.push(csvLines(rows))
+    if (rows.length > 0) table.push(spreadsheetLines(rows))
     // Only the bridge's book knows which orders a confirmation names before it is final.
     const { ledger: _, ...ofVault } = options
     const confirmed =

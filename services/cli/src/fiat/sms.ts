@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { csvText } from '@nexus/kit/csv'
+import { markedCsvLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
 import { readOrderNews, writeOrderTexts } from '@nexus/payments/payouts/texts'
@@ -91,4 +91,4 @@ export async function sendSms(options: SmsOptions): Promise<void> {
 
 /** Without the plus, which spreadsheets take for a formula. */
 const tableOf = (messages: readonly Sms[]): string =>
-  csvText([['Phone', 'Message'], ...messages.map(({ phone, text }) => [phone.slice(1), text])])
+  markedCsvLines([['Phone', 'Message'], ...messages.map(({ phone, text }) => [phone.slice(1), text])])

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { csvLines, csvText } from '@nexus/kit/csv'
+import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
 import { sumImport } from '@nexus/payments/payouts/review/listing'
@@ -119,7 +119,7 @@ function* tableLines(store: Store, found: ImportRow): Generator<string> {
   const amount = `Amount (${found.currency})`
   yield csvText([['Payment', 'Row', 'ID', amount, 'State', 'Reason', 'Replaces', 'Receipt', 'Day', 'Fee']])
   for (const { answers: _, ...entry } of eachEntry(store, found))
-    yield csvLines([Object.values(entry).map(value => `${value ?? ''}`)])
+    yield spreadsheetLines([Object.values(entry).map(value => `${value ?? ''}`)])
 }
 
 /** One JSON document, whose last field is `payments`. */

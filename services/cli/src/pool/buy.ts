@@ -9,6 +9,7 @@ import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import type { ListOptions } from '@nexus/kit/tables/list'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareGroupPurchase, preparePurchase } from '@nexus/lib/purchase'
@@ -16,6 +17,7 @@ import type { Address, Hex } from 'viem'
 import { openList } from '../distribution/claims.ts'
 import { readBytes } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
+import { readAsking } from '../shared/people-list.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints } from './hints.ts'
 import { findingWarnings, measurementAdvice } from './measurement-text.ts'
@@ -34,6 +36,7 @@ interface Purchase {
   members?: string | undefined
   onlyMissing?: boolean | undefined
   sheet?: string | undefined
+  ignoreColumn?: readonly string[] | undefined
   beyondBonds?: boolean | undefined
 }
 
@@ -89,12 +92,12 @@ async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list,
 async function forMembers(
   deps: Deps,
   poolId: Hex,
-  { offer, amount, list, sheet, onlyMissing, beyondBonds }: Purchase,
+  { offer, amount, list, sheet, ignoreColumn, onlyMissing, beyondBonds }: Purchase,
   file: string,
 ) {
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
   const asset = await assetOfPool(deps.network, poolId)
-  const members = await readMembersFile(file, asset, amount, sheet, coverIdOf(poolId, offer))
+  const members = await readMembersFile(file, asset, amount, { sheet, ignoreColumn }, coverIdOf(poolId, offer))
   const parameters = { ...sending(deps), poolId, offer, members, onlyMissing, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
   const { missing, insured, partlyInsured, overInsured, unlisted } = prepared.standing
@@ -144,13 +147,13 @@ async function readMembersFile(
   file: string,
   asset: Asset,
   each: string | undefined,
-  sheet: string | undefined,
+  options: ListOptions,
   coverId: Hex,
 ) {
   const eachAssets = each === undefined ? undefined : parseAmount(each, asset)
   const bytes = await readBytes(file, MAX_TABLE_BYTES)
   try {
-    return readMembers(bytes, asset, eachAssets, { sheet })
+    return await readAsking(onWarning => readMembers(bytes, asset, eachAssets, { ...options, onWarning }))
   } catch (error) {
     if (error instanceof Refusal && error.code === ONLY_PHONES)
       throw inputError('no-column', `${file}: ${error.message}:\n  ${sellByPhoneCommand(coverId)}`, { file })

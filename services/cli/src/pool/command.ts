@@ -7,6 +7,7 @@ import { planDeposit as planEarlierDeposit, planWithdraw } from '../legacy/pool/
 import { action, build, group } from '../shared/define.ts'
 import { flag, optional, orBridge, orName, repeated, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
+import { ignoreColumnOption } from '../shared/people-list.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress, poolOf } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -169,6 +170,7 @@ export const poolCommands = {
         'with --members: buy only what each member lacks of its sum, so that a table can be repeated or corrected',
       ),
       sheet: optional('name', 'sheet of the workbook, if several have members'),
+      ...ignoreColumnOption,
       beyondBonds,
     },
     plan: (input, deps) => planBuy(deps, input.pool, input),

@@ -1,6 +1,6 @@
 import { lettersPage, lettersTable, listLetters, parseSite } from '@nexus/funding/residents/letters'
 import { planReplacement, readLetterUsers, readRoll, requireEntry } from '@nexus/funding/residents/roll'
-import { csvLines } from '@nexus/kit/csv'
+import { spreadsheetLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { flag, optional, optionalList, required } from '../shared/fields.ts'
 import { readDocument, requireAbsent } from '../shared/files.ts'
@@ -114,7 +114,7 @@ export const accounts = query({
     return { accounts: linked, withoutAccount: residents.length - linked.length }
   },
   text: result =>
-    csvLines([
+    spreadsheetLines([
       ['person', 'account', 'letters replaced', 'earlier accounts'],
       ...result.accounts.map(one => [one.person, one.account, `${one.replacements}`, one.earlierAccounts.join(' ')]),
     ]).trimEnd(),

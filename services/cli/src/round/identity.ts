@@ -16,6 +16,7 @@ import { readBytes } from '../shared/files.ts'
 import { lastRun } from '../shared/last-run.ts'
 import { openNetwork } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
+import { ignoreColumnOption, readAsking } from '../shared/people-list.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -103,8 +104,10 @@ async function parseResidents(
 ): Promise<Resident[]> {
   const { account, person, list } = input
   try {
-    if (list !== undefined && account === undefined && person === undefined)
-      return readResidents(await readBytes(list), input)
+    if (list !== undefined && account === undefined && person === undefined) {
+      const bytes = await readBytes(list)
+      return await readAsking(onWarning => readResidents(bytes, { onWarning, ...input }))
+    }
     if (list === undefined && account !== undefined && person !== undefined)
       return [{ account: parseAddress(account).toLowerCase() as Address, person: plainPerson(person) }]
   } catch (error) {
@@ -123,6 +126,7 @@ export const attest = transaction({
     list: optional('file', 'Table of residents instead, as CSV or .xlsx, with columns such as "account" and "person"'),
     revokeUnlisted: flag('Revoke your attestations that the list lacks, in all your identity checks'),
     sheet: optional('name', 'Sheet of the workbook, if several have residents'),
+    ...ignoreColumnOption,
     accountColumn: optional('name', 'Name of the column of accounts, if it is called something else'),
     personColumn: optional('name', 'Name of the column of persons, if it is called something else'),
     score: optional(

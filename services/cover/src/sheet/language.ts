@@ -2,12 +2,16 @@ import { ar } from './words/ar.ts'
 import { en, type SheetWords } from './words/en.ts'
 import { es } from './words/es.ts'
 import { fr } from './words/fr.ts'
+import { pt } from './words/pt.ts'
 import { sw } from './words/sw.ts'
 
+/** Those of the pages and of a term sheet's document. */
 export const LANGUAGES = ['en', 'es', 'fr', 'sw', 'ar'] as const
-export type Language = (typeof LANGUAGES)[number]
+/** Texts to phones are in Portuguese too. */
+export const PHONE_LANGUAGES = [...LANGUAGES, 'pt'] as const
+export type Language = (typeof PHONE_LANGUAGES)[number]
 
-export const WORDS: Readonly<Record<Language, SheetWords>> = { en, es, fr, sw, ar }
+export const WORDS: Readonly<Record<Language, SheetWords>> = { en, es, fr, sw, ar, pt }
 
 export const sentence = (
   language: Language,
@@ -23,7 +27,7 @@ export const periodsText = (language: Language, calendar: string): string =>
 
 /** With every digit, and without groups, so that a year stays a year. */
 export const numberText = (language: Language, decimal: string): string =>
-  language === 'es' || language === 'fr' ? decimal.replace('.', ',') : decimal
+  ['es', 'fr', 'pt'].includes(language) ? decimal.replace('.', ',') : decimal
 
 const INTL_UNITS = ['minute', 'hour', 'day', 'week', 'month', 'year']
 

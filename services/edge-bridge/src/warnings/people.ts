@@ -21,6 +21,8 @@ const PHONE = [
   'mobile phone',
   'msisdn',
   'telephone',
+  'telefone',
+  'telemóvel',
   'tel',
 ]
 const LANGUAGE = ['language', 'preferred language', 'lang']
@@ -28,7 +30,14 @@ const COLUMNS = {
   phone: { names: PHONE, isLeftmost: true, ifMissing: 'no column of phone numbers: call it "phone" in the header' },
   language: { names: LANGUAGE, isLeftmost: true },
 }
-const LIST = { noun: 'people', maxRows: Number.POSITIVE_INFINITY, mayBeEmpty: true, columns: COLUMNS }
+/** A status only gives a note: a refused list would leave everybody without a warning. */
+const LIST = {
+  noun: 'people',
+  maxRows: Number.POSITIVE_INFINITY,
+  mayBeEmpty: true,
+  columns: COLUMNS,
+  statuses: 'warn',
+} as const
 
 /**
  * A wrong phone keeps nobody else from being warned.

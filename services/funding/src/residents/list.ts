@@ -52,7 +52,11 @@ function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], op
   const residents: ListedResident[] = []
   const lines = new Map<string, number>()
   const checkDuplicate = createDuplicateCheck(options)
-  const { header, readRows } = openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns }, options)
+  const { header, readRows } = openList(
+    bytes,
+    { noun: 'residents', maxRows: MAX_RESIDENTS, columns, statuses: 'refuse' },
+    options,
+  )
   readRows(({ cell, line }) => {
     const person = plainPerson(cell('person'), line)
     if (/^(grand |sub)?total\b/.test(person))

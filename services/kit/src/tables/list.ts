@@ -3,6 +3,7 @@ import { type Columns, findColumns, type ListHeader, requireColumns } from './he
 import type { Visit } from './records.ts'
 import { Refusal } from './refusal.ts'
 import { chooseSheet, type ListWarning } from './sheets.ts'
+import { createStatusCheck } from './statuses.ts'
 import { type Table, textTable } from './table.ts'
 
 /** So many bad rows come with their reason; the others with their line. */
@@ -13,7 +14,9 @@ const MAX_BAD_ROWS = 1_000
 export interface ListOptions {
   /** The sheet of a workbook, if several have a list. */
   sheet?: string | undefined
-  /** Gets further sheets and hidden rows. The default is `printWarning`. */
+  /** The headers of columns that look like a status, and mean something else. */
+  ignoreColumn?: readonly string[] | undefined
+  /** Gets further sheets, hidden rows and unknown statuses. The default is `printWarning`. */
   onWarning?: ((warning: ListWarning) => void) | undefined
 }
 
@@ -22,6 +25,12 @@ export interface RowLimit {
   noun: string
   maxRows: number
   mayBeEmpty?: boolean
+}
+
+export interface ListSpec<Column extends string> extends RowLimit {
+  columns: Columns<Column>
+  /** What a row gets whose person has died, has left or was refused. Left out, statuses are not read. */
+  statuses?: 'refuse' | 'warn'
 }
 
 export interface ListRow<Column> {
@@ -46,8 +55,8 @@ export const hasExtraCells = (fields: readonly string[], { names }: ListHeader):
  */
 export function openList<Column extends string>(
   source: Uint8Array | Table,
-  spec: RowLimit & { columns: Columns<Column> },
-  { sheet, onWarning = printWarning }: ListOptions = {},
+  spec: ListSpec<Column>,
+  { sheet, ignoreColumn, onWarning = printWarning }: ListOptions = {},
 ) {
   const findHeader = (text: string) => findColumns(text, spec.columns)
   const chosen =
@@ -67,9 +76,14 @@ export function openList<Column extends string>(
   function readRows(read: (row: ListRow<Column>) => void): void {
     const bad: BadRow[] = []
     const hidden: number[] = []
+    const excluded: number[] = []
+    const check = spec.statuses && createStatusCheck(header.names, [...header.places.values()], ignoreColumn)
     eachRow(row => {
       if (chosen.hiddenRows.has(row.line)) hidden.push(row.line)
       try {
+        const found = check?.findExclusion(row.fields, row.line)
+        if (found && spec.statuses === 'refuse') throw refuseStatus(row.line, found)
+        if (found) excluded.push(row.line)
         read(row)
       } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal
@@ -78,6 +92,14 @@ export function openList<Column extends string>(
     })
     refuseBadRows(bad)
     for (const warning of chosen.warnings) onWarning(warning)
+    if (excluded.length > 0) {
+      const message = `these rows say that their person has died, has left or was refused, and count like the others: ${formatLines(excluded)}`
+      onWarning({ code: 'unknown-status', message })
+    }
+    for (const { column, lines } of check?.listDoubts() ?? []) {
+      const message = `"${column}" has an unknown status in these rows, which count like the others: ${formatLines(lines)}`
+      onWarning({ code: 'unknown-status', message })
+    }
     if (hidden.length === 0) return
     const message = `hidden rows count like the others: ${formatLines(hidden)}. Show them, and delete those that do not belong to the list`
     onWarning({ code: 'hidden-rows', message })
@@ -98,6 +120,13 @@ export function visitRows(table: Table, header: ListHeader, limit: RowLimit, vis
   })
   if (count === 0 && !mayBeEmpty) throw new Refusal('no-rows', `there are no ${noun} below the header`)
 }
+
+const refuseStatus = (line: number, { column, text }: { column: string; text: string }): Refusal =>
+  new Refusal(
+    'excluded-person',
+    `line ${line}: "${column}" says "${text}": remove the row. If the column means something else, delete it, or add --ignore-column "${column}"`,
+    { line },
+  )
 
 interface BadRow {
   line: number

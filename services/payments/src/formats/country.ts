@@ -34,6 +34,7 @@ const SHARED: Readonly<Record<string, string>> = {
 const LANGUAGES: readonly (readonly [SmsLanguage, string])[] = [
   ['fr', 'BF BI BJ BL CD CF CG CI CM DJ FR GA GF GN GP HT KM LU MC MF MG ML MQ NC NE PF PM RE SN TD TG WF YT'],
   ['es', 'AR BO CL CO CR CU DO EC ES GQ GT HN MX NI PA PE PR PY SV UY VE'],
+  ['pt', 'AO BR CV GW MZ PT ST TL'],
   ['ar', 'AE BH DZ EG EH IQ JO KW LB LY MA MR OM PS QA SA SD SY TN YE'],
   ['sw', 'TZ'],
   ['am', 'ET'],

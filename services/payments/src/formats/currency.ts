@@ -36,6 +36,7 @@ export function readUnits(text: string, currency: string, mark: DecimalMark): bi
   // Normalising would make a footnote's ² a digit.
   const { number: bare, codes } = splitAmount(
     latinDigits(text.replace(/[^\p{No}]+/gu, part => part.normalize('NFKC'))).trim(),
+    currency,
   )
   const number = codes.length === 0 || codes.includes(currency) ? plainNumber(bare, mark) : null
   if (number === null) return 'no-number'

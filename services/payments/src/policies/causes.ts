@@ -12,6 +12,7 @@ const OF_PROVIDER: Partial<Record<FailureCause, Reason>> = {
 }
 
 const OF_SELLER: readonly (readonly [RegExp, Reason])[] = [
+  [/^the pool has no capital/, 'no-capital'],
   [/sold out|budget is empty/, 'sold-out'],
   [/^the sale (has|is|closes) |^sales are paused|^all sales have ended/, 'sale-closed'],
   [/^the payment arrived after/, 'paid-late'],

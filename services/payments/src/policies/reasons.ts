@@ -14,6 +14,7 @@ export const reasonTexts = {
   'paid-late': 'her payment came too late',
   'sale-closed': 'the offer is not on sale',
   'sold-out': 'the offer is sold out',
+  'no-capital': 'the pool has no capital',
   'not-bought': 'the seller could not buy her cover',
   cancelled: 'an officer cancelled the sale',
   replaced: 'a corrected sale replaced this one',

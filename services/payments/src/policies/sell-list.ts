@@ -120,6 +120,8 @@ export interface ListResult {
   priceAmount: bigint
   /** The price of prepaid sales that were replaced, which their payer no longer owes. */
   creditAmount: bigint
+  /** In a preview: the SMS that will confirm the sales. */
+  smsCount?: number
   /** Of the new sales, if they all have the same. */
   rate: string | undefined
   counts: Record<Action, number>
@@ -148,7 +150,7 @@ export function sumRows(rows: SoldRow[], currency: string, missing: string[] = [
     refused: 0,
     unknown: 0,
   }
-  const sums = { sumAmount: 0n, priceAmount: 0n, creditAmount: 0n }
+  const sums = { sumAmount: 0n, priceAmount: 0n, creditAmount: 0n, smsCount: 0 }
   const rates = new Set<string | undefined>()
   for (const { action, outcome } of rows) {
     counts[action]++
@@ -156,6 +158,7 @@ export function sumRows(rows: SoldRow[], currency: string, missing: string[] = [
     sums.sumAmount += outcome.addedAmount ?? 0n
     sums.priceAmount += outcome.priceAmount
     sums.creditAmount += outcome.creditAmount ?? 0n
+    sums.smsCount += outcome.smsCount ?? 0
     rates.add(outcome.rate)
   }
   return { currency, rows, missing, ...sums, rate: rates.size === 1 ? [...rates][0] : undefined, counts }

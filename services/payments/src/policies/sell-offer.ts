@@ -10,6 +10,7 @@ import { inTurns } from '../formats/name-check.ts'
 import { readInboxes } from '../store/onchain/contract.ts'
 import { type Admitted, admit } from './admission.ts'
 import { isCancellable, revokeSales } from './cancel.ts'
+import { createLetterCount } from './farmer/foresee-letter.ts'
 import { fillGaps, keepConfirmation, keepCorrection, keepSale } from './keep.ts'
 import { findStatedLimit, findUsualSum, whyTooLarge } from './large-sums.ts'
 import { type NewSale, type Plan, planRow, type Row } from './plan.ts'
@@ -211,6 +212,14 @@ export async function sellOffer(
   const outcomes = deps.store.atomically(() =>
     rows.map(one => ('kind' in one ? one : commit(deps, one, sold, catalogue))),
   )
+  if (request.isTrial && drafted.length > 0) {
+    const countSms = createLetterCount(deps, recent, sold.rate)
+    for (const [n, outcome] of outcomes.entries()) {
+      const one = rows[n]
+      if (outcome.kind === 'started' && one && 'draft' in one && one.draft)
+        outcome.smsCount = countSms({ ...one.draft, policy: outcome.policy ?? '' }, one.row.buyer.language)
+    }
+  }
   // The provider knows a deposit that the book had lost, so the chain may know her leaf. `completePolicies` repeats this.
   if (group && !request.isTrial && drafted.some(({ draft }) => draft?.state === 'unclear'))
     await recoverBatches(deps, cover).catch(error =>

@@ -1,4 +1,4 @@
-import { csvLines, csvText } from '@nexus/kit/csv'
+import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Row, Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../formats/currency.ts'
@@ -49,7 +49,7 @@ export function* exportRows(store: Store, person?: string): Generator<string> {
     )
     for (const page of inPages(payments)) {
       const records = findRecords(store, page)
-      for (const payment of page) yield csvLines([cells(one, payment, records.get(payment.id) ?? {})])
+      for (const payment of page) yield spreadsheetLines([cells(one, payment, records.get(payment.id) ?? {})])
     }
   }
 }

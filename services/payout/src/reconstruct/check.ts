@@ -94,6 +94,7 @@ function openPoolSettlement(
     settlement: () => describeSettlement(facts),
     totals: () => readTotals(facts),
     refund: () => explainRefund(facts),
+    unmeasured: async () => (await (await outcomes())?.unmeasured()) ?? [],
     steps: () => poolStepsWith(evidence.steps, facts, transaction, outcomes),
     asset: async () => (await facts.pool()).terms.asset,
     async evidence() {

@@ -47,6 +47,8 @@ export interface PaidCover {
   readings: readonly PaidReading[]
   /** Only if premiums went back: why, and how much, in an English sentence. */
   refundExplanation?: string
+  /** Only if there are any: the phases, from 0, that were never measured. */
+  unmeasuredParts?: number[]
 }
 
 /** What a settlement decided for all holders together. It moves no money: each holder collects a share. */
@@ -88,6 +90,7 @@ export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | '
   /** Of a pool's cover, for all holders together. */
   totals?(): Promise<{ sumInsuredAssets: bigint; payoutAssets: bigint }>
   refund?(): Promise<string | null>
+  unmeasured?(): Promise<number[]>
   evidence(): Promise<readonly (ChainFacts & { part?: BasketPart | undefined })[]>
 }
 
@@ -128,6 +131,7 @@ async function describeCover(
     .then(all => Promise.all(all.map(facts => describeReading(facts, asset, evidence))))
     .catch(nullIfFailed)
   const refundExplanation = await cover.refund?.().catch(nullIfFailed)
+  const unmeasuredParts = (await cover.unmeasured?.().catch(nullIfFailed)) ?? []
   return {
     coverId,
     contract,
@@ -138,6 +142,7 @@ async function describeCover(
     settlement: await cover.settlement().catch(nullIfFailed),
     readings: readings ?? [],
     ...(refundExplanation && { refundExplanation }),
+    ...(unmeasuredParts.length > 0 && { unmeasuredParts }),
   }
 }
 

@@ -98,6 +98,14 @@ const laterNotes = ({ readings, verdict }: PaidCover): string[] =>
     return `Pack ${aepId} ${when}: see \`nexus dispute show\`.`
   })
 
+/** Such as "phases 2 and 3 were never measured". Every step can hold although a phase paid nothing for want of evidence. */
+function describeUnmeasured({ coverId, unmeasuredParts = [] }: PaidCover, isOneOfSeveral: boolean): string[] {
+  if (unmeasuredParts.length === 0) return []
+  const numbers = new Intl.ListFormat('en-GB').format(unmeasuredParts.map(part => `${part + 1}`))
+  const [phases, were] = unmeasuredParts.length > 1 ? ['phases', 'were'] : ['phase', 'was']
+  return [`${phases} ${numbers}${isOneOfSeveral ? ` of cover ${coverId}` : ''} ${were} never measured`]
+}
+
 /** For people: each policy, each step, what was derived and, where it differs, both. */
 export function renderReconstruction(
   { payoutTx, chainId, ok, steps, byProof }: Reconstruction,
@@ -114,7 +122,9 @@ export function renderReconstruction(
       ...linesOf(steps.filter(step => step.policyId === policyId)),
     ]),
     '',
-    verdict,
+    [verdict, ...(payout?.covers ?? []).flatMap((cover, _, all) => describeUnmeasured(cover, all.length > 1))].join(
+      '; ',
+    ),
     ...new Set(payout?.covers.flatMap(laterNotes)),
     ...(byProof && steps.some(step => !step.ok)
       ? ['A wrong proof file also causes this. To rule that out, check again with --scan.']

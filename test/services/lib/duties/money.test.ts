@@ -1,7 +1,7 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
 import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
-import { buyCover, collect, deposit, openPool, settleCover } from '@nexus/lib/actions'
+import { buyCover, collect, openPool, settleCover } from '@nexus/lib/actions'
 import { anchorReading, deployNexus, getTokenBalance, mintTokens } from '@nexus/lib/testing'
 import {
   currencyHex,
@@ -94,9 +94,15 @@ describe('the duties of holders, officers and providers (long)', () => {
       complaintBond: 100n * USD,
       offers,
     }
-    const { poolId, coverIds } = await openPool(clientFor(keeper), { manifest, pool, allowUnmeasured: true })
+    const { coverIds } = await openPool(clientFor(keeper), { manifest, pool, allowUnmeasured: true })
     coverId = coverIds[0] ?? '0x'
-    await deposit(clientFor(investor), { manifest, poolId, assets: 4_000n * USD })
+    const unfunded = await dutiesOf(keeper)
+    expect(unfunded.map(({ kind, deadline }) => [kind, deadline])).to.deep.equal([
+      ['holder.fundPool', seconds('2018-01-01')],
+    ])
+    const planned = await planDuty(chain(), investor.address, unfunded[0] ?? expect.fail(), { amount: '4000 nxUSD' })
+    for (const call of planned.calls) await world.rpc.send(investor, call)
+    expect(await dutiesOf(keeper), 'once the pool has capital').to.deep.equal([])
     await world.clock.moveTo(seconds('2018-01-02'))
     inbox = await world.rpc.client.readContract({
       ...orders(),

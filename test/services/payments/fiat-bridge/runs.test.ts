@@ -111,6 +111,23 @@ describe('a payout run, through a running bridge and committee', () => {
       expect(run.timesSent()).to.deep.equal([0, 0])
     })
 
+    it('goes back whole if the provider does not take its token', async () => {
+      const { accepts } = w.config
+      await w.stopBridge()
+      w.config.accepts = accepts.map(one => ({ ...one, asset: w.at.address }))
+      try {
+        await w.startBridge()
+        const run = await w.draft(1)
+        await run.open()
+        await eventually('the return', async () => (await run.totals()).returned === 1 || undefined)
+        expect(findRefusal(w.store(), run.runId)).to.equal('this provider does not take that token')
+        expect(run.timesSent()).to.deep.equal([0])
+      } finally {
+        await w.stopBridge()
+        w.config.accepts = accepts
+      }
+    })
+
     it('waits for a missing list, and holds up no other run (deep)', async () => {
       const [unpublished, other] = [await w.draft(1), await w.draft(1)]
       await unpublished.open({ isPublished: false })

@@ -432,7 +432,7 @@ describe('what a farmer is told', () => {
         expect(own).to.have.length(2)
         for (const text of own) {
           expect(text).to.match(/^2[, ]000 KES /)
-          expect(smsLength(text).max, text).to.equal(n < 4 ? 160 : 70)
+          expect(smsLength(text).max, text).to.equal(/ar|am/.test(`${smsLanguages[n]}`) ? 70 : 160)
         }
       }
       // Ethiopia's year 2016 began on that day.

@@ -68,7 +68,7 @@ export function openFarmers(databaseUrl?: string, sold = KENYA) {
     }) as Programme // all that the pages read
   const payouts = { openVault: () => vault, hasAccount: false, connect: () => expect.fail('a page asked the chain') }
   const desk = openDesk(store, { ...defaultSettings(), readProgramme, payouts })
-  const outside: { delivery: Delivery; prompt: PinPrompt | null } = { delivery: 'sent', prompt: null }
+  const outside: { delivery: Delivery; prompt: PinPrompt | null; pages?: string } = { delivery: 'sent', prompt: null }
   let today = ''
   let count = 0
 
@@ -221,7 +221,15 @@ export function openFarmers(databaseUrl?: string, sold = KENYA) {
     }
     const provider = { pinPrompt: async () => outside.prompt }
     const onError = (error: unknown) => expect.fail(`${error}`)
-    const deps = { store, vault, provider, onError, sms: SMS, lateMs: 3_600_000, nowMs: Date.now() }
+    const deps = {
+      store,
+      vault,
+      provider,
+      onError,
+      sms: { ...SMS, pages: outside.pages },
+      lateMs: 3_600_000,
+      nowMs: Date.now(),
+    }
     for (const queue of [queueSaleNews, queueApplicationNews, queueResultNews, queueOrderNews]) await queue(deps)
     await sendQueued(deps, deliver, false)
     await sendAll(store, complaints.messages(), deliver, false)

@@ -4,6 +4,8 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { formula } from '@nexus/cover/terms/formula'
 import { accounts } from '@nexus/practice/local/accounts'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
@@ -50,6 +52,16 @@ function modelPools(raw: Hex) {
     sale: state.sale,
     untrustedDocument: { name: 'Maize', place: { name: coverId === EAST ? 'East' : 'West' } },
     pool: { poolId: zeroHash, readAt: 0, asset: { address: zeroAddress, symbol: 'USD', decimals: 6 } },
+    parts: [
+      {
+        fallbacks: [],
+        windowStartsAt: 20_000,
+        windowEndsAt: 30_000,
+        formula: formula('up', 0, [{ x: 90n, below: 0n, at: WAD, above: WAD }]),
+      },
+    ],
+    basket: null,
+    maxPayoutWad: WAD,
     premiumPpm: 100_000,
     subsidy: { bps: 5_000 },
     capacityAssets: 10n ** 15n,

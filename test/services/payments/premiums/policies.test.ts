@@ -210,7 +210,7 @@ describe('a policy', () => {
     const problems = ['held shared-phone', 'held shared-phone', 'refused bad-number', 'refused no-offer']
     const preview = await office.sell(rows, { isTrial: true })
     expect(actions(preview)).to.deep.equal(['new', 'new', ...problems])
-    expect(preview).to.include({ sumAmount: 600_000n, priceAmount: 30_000n, rate: '125' })
+    expect(preview).to.include({ sumAmount: 600_000n, priceAmount: 30_000n, rate: '125', smsCount: 4 })
     expect([
       sumPolicies(office.store),
       findApplications(office.store, '1 = 1'),

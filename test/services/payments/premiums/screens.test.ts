@@ -3,6 +3,7 @@ import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { formula } from '@nexus/cover/terms/formula'
 import { smsLanguages } from '@nexus/kit/sms-languages'
+import { preferGsm } from '@nexus/kit/sms-length'
 import { expect } from 'chai'
 import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
 import { describeResult, describeTriggers } from '../../../../services/payments/src/policies/sms/cover.ts'
@@ -24,7 +25,7 @@ describe('the screens of a basic phone', () => {
       const pages = paginate(text, say('more'))
       for (const page of [...pages, say('busy'), say('noOffers')])
         expect(page.length).to.be.at.most(/ar|am/.test(language) ? 70 : 160)
-      expect(pages.map(page => page.split('\n')[0]).join(' ')).to.equal(text)
+      expect(pages.map(page => page.split('\n')[0]).join(' ')).to.equal(language === 'pt' ? preferGsm(text) : text)
     })
 
   it('keep an amount and a phone number whole', () => {
@@ -147,7 +148,8 @@ describe('the screens of a basic phone', () => {
   })
 
   it('name an index as the web pages do', () => {
-    for (const [language, names] of Object.entries<object>(read('services/cover/src/wording/index-words.json')))
+    const { pt: _onlyForPhones, ...ofPages } = read('services/cover/src/wording/index-words.json')
+    for (const [language, names] of Object.entries<object>(ofPages))
       expect(read(`dapp/src/words/${language}.json`)).to.include(names)
   })
 })

@@ -272,7 +272,9 @@ describe('a pool with a basket, a sponsor and premium shares', () => {
     // 48.6 % of 1,000,000,001, and five sevenths of the holders' refund of 10,500,000
     expect(actuals(found, 'transfer')).to.deep.equal([{ to: holder.address, assets: '493500000' }])
     const { describe } = await checkByUrl({ tx: tx.paid, rpcUrl: world.url, packs: packSource(empty), manifest })
-    expect(renderReconstruction(found, await describe(manifest))).to.match(/25\s?% of the holders' premium goes back/)
+    expect(renderReconstruction(found, await describe(manifest)))
+      .to.match(/25\s?% of the holders' premium goes back/)
+      .and.match(/\nevery step holds; phase 3 was never measured$/)
   })
 
   it('divides the premium between holders, sponsor, shares and depositors, and says so', async () => {

@@ -1,7 +1,7 @@
 /** What holders of covers and capital do. */
 
 import { actionCall, defineAction } from '@nexus/actions/action'
-import { addressField, hashField, optionalField, textField } from '@nexus/actions/fields'
+import { addressField, amountField, hashField, optionalField, textField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { toSender } from '@nexus/actions/sender'
@@ -10,6 +10,8 @@ import { batchesOf } from '../distribution/calls.ts'
 import { planHouseholdPayouts } from '../distribution/claims.ts'
 import { planFacilityCollection, planOrder } from '../facilities/invest.ts'
 import { planCollection } from '../pools/collect.ts'
+import { planDeposit } from '../pools/deposit.ts'
+import { describePool } from '../pools/describe-pool.ts'
 import { parsePoolId } from '../pools/ids.ts'
 import { say } from './messages.ts'
 
@@ -31,6 +33,29 @@ export const collectFromPool = defineAction({
   async plan({ chain, account }, { pool, owner = account }) {
     const collection = await planCollection(chain, owner, { poolId: parsePoolId(pool), capitalOnly: false })
     return { calls: describeCollection(collection, owner) }
+  },
+})
+
+export const depositCapital = defineAction({
+  name: 'holder.deposit',
+  title: say('deposit'),
+  about: say('depositAbout'),
+  who: say('depositor'),
+  done: say('deposited'),
+  fields: {
+    pool: hashField(say('pool')),
+    amount: amountField(
+      say('amount'),
+      async (chain, { pool = '' }) => (await describePool(chain, parsePoolId(pool))).asset,
+    ),
+  },
+  async plan(context, { pool, amount: assets }) {
+    const { calls, asset } = await planDeposit(toSender(context), {
+      poolId: parsePoolId(pool),
+      assets,
+      layer: 'junior',
+    })
+    return { calls: calls.map(call => actionCall(say('depositCall', { amount: amountValue(assets, asset) }), call)) }
   },
 })
 

@@ -1,4 +1,4 @@
-/** Money that waits for a holder, and the deadlines at which it would go elsewhere. */
+/** Money that waits for a holder, the deadlines at which it would go elsewhere, and a manager's pool that lacks capital. */
 
 import { assetAt, isListedAsset } from '@nexus/actions/asset'
 import { type Duty, type DutyArea, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
@@ -7,19 +7,20 @@ import { nameValue } from '@nexus/actions/names'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, getContractAddress, type Hex } from 'viem'
+import { type Address, getContractAddress, type Hex, toHex } from 'viem'
 import { readClaimWindow } from '../distribution/claim-window.ts'
 import { moneyOf } from '../distribution/read.ts'
 import { countWaiting } from '../facilities/invest.ts'
 import { describeFacility, facilitiesContract, hasFacilities, readHolding } from '../facilities/read.ts'
 import { readReceivedTokens } from '../pools/holdings.ts'
 import { coverIdOf, coverPoolsOf, isCoverId, poolIdOf } from '../pools/read.ts'
-import { collectFromFacility, collectFromPool, payHouseholds, stopStandingOrder } from './declared.ts'
+import { collectFromFacility, collectFromPool, depositCapital, payHouseholds, stopStandingOrder } from './declared.ts'
 import { say } from './messages.ts'
 
 const collect: DutyKind = { name: 'holder.collect', role: 'holder', action: collectFromPool }
 const collectCapital: DutyKind = { name: 'holder.collectFromFacility', role: 'holder', action: collectFromFacility }
 const checkOrder: DutyKind = { name: 'holder.checkOrder', role: 'holder', action: stopStandingOrder }
+const fund: DutyKind = { name: 'holder.fundPool', role: 'holder', action: depositCapital }
 const pay: DutyKind = { name: 'holder.payHouseholds', role: 'holder', action: payHouseholds, hasOwnForm: true }
 
 const sum = (amounts: readonly bigint[]) => amounts.reduce((total, assets) => total + assets, 0n)
@@ -152,6 +153,36 @@ async function listFacilitiesOf({ chain: { client, manifest }, account }: DutyCo
   return [...new Set(deposits.map(({ args }) => args.facility))]
 }
 
+/** Anyone can name any manager, so only pools that the account has accepted count. */
+async function findUnfundedPools({ chain, account, now, readItem }: DutyContext): Promise<Duty[]> {
+  const pools = coverPoolsOf(chain.manifest)
+  const accepted = await readEvents(chain.client, {
+    ...pools,
+    eventName: 'PoolAccepted',
+    args: { manager: account },
+    fromBlock: BigInt(chain.manifest.deployedAtBlock),
+    strict: true,
+  })
+  const found = accepted.map(async ({ args }): Promise<Duty[]> => {
+    const pool = await chain.client.readContract({ ...pools, functionName: 'poolOf', args: [args.poolId] })
+    if (now >= pool.startsAt || pool.juniorAssets + pool.seniorAssets > 0n) return []
+    const poolId = toHex(args.poolId, { size: 32 })
+    const name = await readItem(`the name of pool ${poolId}`, async () =>
+      (await import('./cover-name.ts')).readCoverName(chain, coverIdOf(poolId, 0)),
+    )
+    return [
+      toDuty(fund, poolId, {
+        task: say('fundTask', { pool: nameValue(name, poolId) }),
+        ifSilent: say('fundSilent'),
+        deadline: pool.startsAt,
+        page: `#/pool/${poolId}`,
+        input: { pool: poolId },
+      }),
+    ]
+  })
+  return (await Promise.all(found)).flat()
+}
+
 async function findDuties(context: DutyContext): Promise<Duty[]> {
   const { chain, account, readItem } = context
   const hasPools = chain.manifest.contracts?.['CoverPools'] !== undefined
@@ -161,6 +192,7 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
     readItem('lists of households', () => listOwnDistributions(context)),
   ])
   const found = await Promise.all([
+    readItem('pools without capital', async () => (hasPools ? findUnfundedPools(context) : [])),
     ...[...Map.groupBy(ids, poolIdOf)].map(([poolId, own]) =>
       readItem(`pool ${poolId}`, () => findInPool(context, poolId, own)),
     ),
@@ -170,6 +202,6 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
   return found.flatMap(duties => duties ?? [])
 }
 
-const kinds = [collect, collectCapital, checkOrder, pay]
+const kinds = [collect, collectCapital, checkOrder, fund, pay]
 
 export const holderArea: DutyArea = { title: say('title'), kinds, actions: kinds.map(kind => kind.action), findDuties }

@@ -75,7 +75,7 @@ export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, 
 
 function openMembers(bytes: Uint8Array, options: ListOptions) {
   try {
-    return openList(bytes, { ...LIMIT, columns: COLUMNS }, options)
+    return openList(bytes, { ...LIMIT, columns: COLUMNS, statuses: 'refuse' }, options)
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== 'no-column') throw error
     openList(bytes, { ...LIMIT, columns: PHONE_COLUMNS }, options) // without phones, it refuses in the same words

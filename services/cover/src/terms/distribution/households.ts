@@ -61,7 +61,7 @@ export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice 
     account: { names: COLUMNS.account, chosen: choice.account, ifMissing: NO_ACCOUNTS },
     weight: choice.equal ? { names: [] } : { names: COLUMNS.weight, chosen: choice.weight, ifMissing: NO_WEIGHTS },
   }
-  const list = openList(source, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns }, choice)
+  const list = openList(source, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns, statuses: 'refuse' }, choice)
   if (!choice.equal && choice.weight === undefined) requireOneWeight(list.header)
   let count = 0
   // The decimal mark depends only on the shapes of the numbers, so the first cell of each shape is enough.

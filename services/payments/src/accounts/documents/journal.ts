@@ -1,5 +1,5 @@
 /** A general ledger takes the month's totals, as from any subledger. An auditor follows them in the list of entries. */
-import { csvLines, csvText } from '@nexus/kit/csv'
+import { csvLines, csvText, spreadsheetLines } from '@nexus/kit/csv'
 import type { Store } from '@nexus/runtime/sqlite'
 import { lastDay } from '../../store/calendar.ts'
 import { decimalWriter } from '../amounts.ts'
@@ -68,7 +68,7 @@ export async function* entriesCsv(store: Store, { month, currency }: MonthSummar
   ])
   const mask = receiptMasker(store)
   for await (const entries of monthEntries(store, month))
-    yield csvLines(
+    yield spreadsheetLines(
       entries
         .map(positive)
         .map(one => [

@@ -1,5 +1,5 @@
 /** The bordereaux as tables. A bigint is an amount, and null an unknown one. */
-import { csvLines, csvText } from '@nexus/kit/csv'
+import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { knownName } from '../../people/register/identity.ts'
 import { decimalWriter } from '../amounts.ts'
@@ -107,7 +107,9 @@ export async function* bordereauCsv(
   const decimal = decimalWriter(deps.currency)
   yield csvText([columns])
   for await (const page of pages)
-    yield csvLines(rows(deps, page).map(cells => cells.map(cell => (typeof cell === 'string' ? cell : decimal(cell)))))
+    yield spreadsheetLines(
+      rows(deps, page).map(cells => cells.map(cell => (typeof cell === 'string' ? cell : decimal(cell)))),
+    )
 }
 
 /** Both bordereaux. Unlike a CSV file, a workbook keeps a receipt of many digits as text. */

@@ -27,13 +27,17 @@ const columns = {
   place: column(knownHeaders('place')),
   birthDate: column(knownHeaders('birthDate')),
   sex: column(['sex', 'gender', 'sexe', 'genre', 'sexo', 'género', 'jinsia', 'الجنس']),
-  age: column(['age', 'edad', 'umri', 'العمر']),
+  age: column(['age', 'edad', 'idade', 'umri', 'العمر']),
   cooperative: column(['cooperative', 'cooperativa']),
 }
 
-const isFemale = wordSet('f, female, woman, w, femme, féminin, mujer, femenino, mwanamke, kike, ke, أنثى, ሴት')
-const isMale = wordSet('m, male, man, h, homme, masculin, hombre, masculino, mwanaume, mwanamume, kiume, me, ذكر, ወንድ')
-const isOther = wordSet('x, other, diverse, autre, otro')
+const isFemale = wordSet(
+  'f, female, woman, w, femme, féminin, mujer, femenino, mulher, feminino, mwanamke, kike, ke, أنثى, ሴት',
+)
+const isMale = wordSet(
+  'm, male, man, h, homme, masculin, hombre, homem, masculino, mwanaume, mwanamume, kiume, me, ذكر, ወንድ',
+)
+const isOther = wordSet('x, other, diverse, autre, otro, outro')
 const readSex = (text: string): string =>
   isFemale(text) ? 'female' : isMale(text) ? 'male' : isOther(text) ? 'other' : NOT_STATED
 

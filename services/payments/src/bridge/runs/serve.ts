@@ -6,8 +6,11 @@ import type { Head } from '@nexus/runtime/chain'
 import type { Frame } from '@nexus/runtime/frame'
 import type { Metrics } from '@nexus/runtime/metrics'
 import type { Hex } from 'viem'
+import { linePaymentId } from '../../formats/orders/order.ts'
 import { openBridgeLists } from '../../payouts/list-store/client.ts'
+import { heardOf } from '../../store/heard.ts'
 import { isFormerAccount } from '../../store/onchain/former-accounts.ts'
+import { verdictOf } from '../../store/verdict.ts'
 import type { Admission, WaitCause } from '../admission.ts'
 import type { Shortfall } from '../bonds.ts'
 import type { Parts } from '../parts.ts'
@@ -144,7 +147,12 @@ export function serveRuns(
   function findRefusalDeadline(record: FollowedRun): number | undefined {
     const tally = tallies.get(record)
     if (!tally || tally.unanswered > 0 || tally.openCount === tally.paid.length) return undefined
-    if (listRefused(deps).has(record.runId)) return undefined // confirmed, so their return is due
+    const refused =
+      listRefused(deps)
+        .get(record.runId)
+        ?.filter(line => tally.stateOf(line) === 'open') ?? []
+    const isConfirmed = (line: number) => verdictOf(heardOf(store, linePaymentId(record.runId, line))) === 'unpaid'
+    if (refused.some(isConfirmed)) return undefined // its return is due
     const atMs = parts.delivery.confirmsAt?.() ?? 0
     return atMs > parts.reportClock.nowMs() ? Math.ceil(atMs / 1_000) : undefined
   }

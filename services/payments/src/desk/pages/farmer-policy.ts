@@ -88,7 +88,11 @@ function readingCell({ reading, words: { en } }: OfferPhase): Content {
 
 function readings({ standing: { statement } }: PolicyFile): Content {
   if (!statement) return quiet('Unknown: the bridge has not read this offer yet.')
-  const rows = statement.lines.map(line => ({ ...lineWords(ENGLISH, statement, line), phase: line.phase }))
+  const rows = statement.lines.map(line => ({
+    ...lineWords(ENGLISH, statement, line),
+    phase: line.phase,
+    isUnmeasured: line.isUnmeasured,
+  }))
   return table<(typeof rows)[number]>(
     'Readings',
     [
@@ -97,7 +101,12 @@ function readings({ standing: { statement } }: PolicyFile): Content {
         kind: 'lead',
         cell: ({ phase, name }) => [text(name), small(phase ? periodText(ENGLISH, phase) : '')],
       },
-      { title: 'Reading', kind: 'wide', cell: ({ phase }) => (phase ? readingCell(phase) : '') },
+      {
+        title: 'Reading',
+        kind: 'wide',
+        cell: ({ phase, isUnmeasured }) =>
+          isUnmeasured ? badge('Never measured', 'warm') : phase ? readingCell(phase) : '',
+      },
       { title: 'Trigger', kind: 'wide', cell: ({ rule }) => capital(rule) },
       { title: 'Due', kind: 'side', cell: ({ amount }) => amount },
     ],

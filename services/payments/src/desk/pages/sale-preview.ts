@@ -142,6 +142,7 @@ export function salePreview(visit: Visit, list: MemberList, read: SaleList, resu
       ['To sell', html`${people(changes.length)} <small>${countsText(result)}</small>`],
       ['Sum insured', moneyText(sumAmount, currency)],
       [payer ? 'The cooperative pays' : 'They pay', moneyText(priceAmount, currency)],
+      Boolean(result.smsCount) && ['SMS to confirm', `${result.smsCount}`],
       creditAmount > 0n && ['No longer owed', moneyText(creditAmount, currency)],
     ),
     when(sumAmount, () => note(`${exposureText(result)}.`)),

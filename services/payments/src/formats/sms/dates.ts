@@ -6,6 +6,7 @@ const LOCALES: Readonly<Record<SmsLanguage, string>> = {
   en: 'en-GB',
   fr: 'fr',
   es: 'es',
+  pt: 'pt-BR', // in pt-PT, a short month is a number
   sw: 'sw',
   ar: 'ar-u-ca-gregory-nu-latn',
   am: 'am-u-ca-ethiopic',

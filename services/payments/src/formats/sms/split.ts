@@ -1,12 +1,9 @@
-import { preferGsm, smsLength } from '@nexus/kit/sms-length'
+import { countSegments, preferGsm } from '@nexus/kit/sms-length'
 
-/** A basic phone may lose a longer message. Each joined SMS gives up seven characters of GSM, or three others. */
+/** A basic phone may lose a longer message. */
 const MAX_SEGMENTS = 4
 
-function fits(text: string): boolean {
-  const { length, max } = smsLength(preferGsm(text))
-  return length <= MAX_SEGMENTS * (max === 160 ? 153 : 67)
-}
+const fits = (text: string): boolean => countSegments(preferGsm(text)) <= MAX_SEGMENTS
 
 /** Where a sentence that fills a message is broken: between the rows of a table, or else between words. */
 const BREAKS = [/(?<=[,;،፣]) /, / /]

@@ -25,6 +25,12 @@ const texts = {
     paid: '{money} llegaron. Si no los tiene, avise: {link}',
     returned: '{money} no llegaron. Siguen siendo suyos. Revise con nosotros su cuenta o celular: {link}',
   },
+  pt: {
+    sent: '{money} a caminho para si. Veja o motivo: {link}',
+    late: '{money} em atraso. Chegaram? Veja aqui: {link}',
+    paid: '{money} chegaram. Se nada recebeu, diga aqui: {link}',
+    returned: '{money} ficaram por entregar. Continuam seus. Confirme connosco o seu contacto: {link}',
+  },
   sw: {
     sent: '{money} ziko njiani kwako. Ona kwa nini unazipata: {link}',
     late: '{money} zimechelewa. Je, zimefika? Angalia hapa: {link}',
@@ -64,6 +70,12 @@ const signed = {
     late: '{payer}: {money} llegan tarde. Si no los recibe, llame a {ask}. {link}',
     paid: '{payer} ya le ha pagado {money}. Si no los tiene, llame a {ask}. {link}',
     returned: '{payer}: {money} no llegaron. Siguen siendo suyos. Llame a {ask}. {link}',
+  },
+  pt: {
+    sent: '{payer} envia-lhe {money}. Ninguém precisa do seu PIN. Perguntas: {ask}. {link}',
+    late: '{payer}: {money} em atraso. Se nada chegar, ligue {ask}. {link}',
+    paid: '{payer} pagou-lhe {money}. Se nada recebeu, ligue {ask}. {link}',
+    returned: '{payer}: {money} ficaram por entregar. Continuam seus. Ligue {ask}. {link}',
   },
   sw: {
     sent: '{payer} inakutumia {money}. Hakuna anayehitaji PIN yako. Maswali: {ask}. {link}',
@@ -115,6 +127,6 @@ export function smsText(language: SmsLanguage, event: SmsEvent, money: string, l
   )
 }
 
-/** In French and Spanish, `4,500` can be four and a half. A space groups the digits there, and a comma is the decimal mark. */
+/** In French, Spanish and Portuguese, `4,500` can be four and a half. A space groups the digits there, and a comma is the decimal mark. */
 export const localMoney = (language: SmsLanguage, money: string): string =>
-  language === 'fr' || language === 'es' ? money.replace(/,(?=\d{3}(?!\d))/g, ' ').replace(/\.(?=\d)/, ',') : money
+  ['fr', 'es', 'pt'].includes(language) ? money.replace(/,(?=\d{3}(?!\d))/g, ' ').replace(/\.(?=\d)/, ',') : money

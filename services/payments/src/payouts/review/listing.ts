@@ -1,4 +1,4 @@
-import { csvLines, csvText } from '@nexus/kit/csv'
+import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals, moneyText } from '../../formats/currency.ts'
@@ -175,7 +175,7 @@ export function listingTable(store: Store, number: number, view?: View): string 
   const rows = listImport(store, number, view).map(({ row, name, to, amount, change, payment }) => {
     const changes = [change, ...(view?.typed.get(row) ?? [])].filter(Boolean).join('; ')
     const cells = [`${row}`, name, to, unscaleDecimal(BigInt(amount), decimals), changes]
-    return csvLines([view ? [...cells, showId(payment.person, view)] : cells])
+    return spreadsheetLines([view ? [...cells, showId(payment.person, view)] : cells])
   })
   const header = ['Row', 'Name', 'Number', `Amount (${currency})`, 'Changed']
   return [csvText([view ? [...header, 'ID'] : header]), ...rows].join('')

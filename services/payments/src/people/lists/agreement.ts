@@ -69,7 +69,7 @@ export function requireCodesAgree(text: string, header: Header, template: Templa
 
 /** @throws Refusal `other-currency` */
 export function requireAmountAgrees(text: string, where: string, template: Template, line: number): void {
-  const { codes } = splitAmount(text)
+  const { codes } = splitAmount(text, template.currency)
   if (contradicts(codes, template.currency)) throw otherCurrency(where, codes, template, line)
 }
 
@@ -89,7 +89,7 @@ export function cellChecker(
   return (column, text, row) => {
     const own = column === 'currency' ? template.currency : country
     if (own === null || agreeing[column].has(text)) return null
-    const codes = column === 'currency' ? readCurrency(text) : readCountry(text)
+    const codes = column === 'currency' ? readCurrency(text, own) : readCountry(text)
     if (codes.length === 0) return `the ${column} is unknown: write its code, such as ${own}`
     if (codes.includes(own)) {
       agreeing[column].add(text)

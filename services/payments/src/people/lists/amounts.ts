@@ -25,7 +25,7 @@ export function amountReader(
   const decimals = currencyDecimals(currency)
   const max = maxAmount === undefined ? null : scaleDecimal(maxAmount, decimals)
   const cells = [...lines]
-    .map(([text, line]) => ({ value: splitAmount(text).number, line }))
+    .map(([text, line]) => ({ value: splitAmount(text, currency).number, line }))
     .filter(({ value }) => /^[\d.,' ]+$/.test(value))
   // 4,500 can only be 4500 in a currency without thousandths.
   const hasOnlyGroups = decimals < 3 && cells.every(({ value }) => /^([\d' ]+|\d{1,3}(,\d{3})+)$/.test(value))
@@ -37,7 +37,7 @@ export function amountReader(
     if (amount === 'too-exact')
       return `the amount has more than ${decimals} decimals, which ${currency} does not have: round it`
     // One mistyped 45,00 must not turn each 4,500 into 4.50.
-    if (given === undefined && decimals < 3 && thousands.test(splitAmount(text).number))
+    if (given === undefined && decimals < 3 && thousands.test(splitAmount(text, currency).number))
       return `"${mark}" can mark thousands here, and marks decimals in other rows: write the amount without it`
     return amount > 0n ? amount : 'the amount must be above zero'
   }

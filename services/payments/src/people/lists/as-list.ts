@@ -1,4 +1,4 @@
-import { csvText } from '@nexus/kit/csv'
+import { markedCsvLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../../formats/currency.ts'
@@ -38,5 +38,5 @@ export function importAsList(store: Store, number: number): string {
     nationality: one => one.nationality,
   }
   const rows = eachPayment(store, number).map(payment => Object.values(cells).map(cell => cell(payment) ?? ''))
-  return csvText([Object.keys(cells), ...rows])
+  return markedCsvLines([Object.keys(cells), ...rows])
 }

@@ -1,3 +1,4 @@
+import { STATUS_HEADERS } from '@nexus/kit/tables/status-words'
 import { findCurrencies } from '../../formats/currency-signs.ts'
 import { plainWords, wordSet } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
@@ -18,11 +19,12 @@ const NAMES = {
     الاسم, اسم, الاسم الكامل, الاسم الثلاثي, الاسم الرباعي, اسم المستفيد`,
   givenName: 'first name, given name, prénom, prénoms, primer nombre, الاسم الأول',
   middleName: 'middle name, postnom, segundo nombre, اسم الأب',
-  familyName: 'last name, family name, surname, nom de famille, apellido, apellidos, اسم العائلة, اللقب',
+  familyName:
+    'last name, family name, surname, nom de famille, apellido, apellidos, apelido, sobrenome, اسم العائلة, اللقب',
   amount: 'amount, payment, payout, amount to be paid, montant, monto, importe, المبلغ, مبلغ',
   multiplier: 'payment amount multiplier',
   currency:
-    'currency, currency code, ccy, payment currency, amount currency, devise, monnaie, moneda, divisa, العملة, عملة, sarafu, ምንዛሬ',
+    'currency, currency code, ccy, payment currency, amount currency, devise, monnaie, moneda, divisa, moeda, العملة, عملة, sarafu, ምንዛሬ',
   bic: 'bic, swift, bic code, swift code, bic/swift, swift/bic, code bic, código bic',
   clearing: 'bank code, sort code, branch code, routing number, clearing number, ifsc, bsb',
   town: 'town, city, ville, ciudad, المدينة',
@@ -30,16 +32,14 @@ const NAMES = {
     القرية, الموقع`,
   country: 'country, country code, country name, pays, code pays, país, código de país, البلد, الدولة',
   language: 'language, preferred language, lang, langue, idioma, اللغة',
-  network: 'network, mobile network, phone company, operator, mobile operator, opérateur, réseau, operador, الشبكة',
+  network:
+    'network, mobile network, phone company, operator, mobile operator, opérateur, réseau, operador, operadora, rede móvel, الشبكة',
   birthDate: `date of birth, dob, birth date, birthday, year of birth, birth year, date de naissance, date naissance, fecha de nacimiento,
     fecha nacimiento, تاريخ الميلاد, تاريخ الولادة`,
   nationality: 'nationality, citizenship, nationalité, nacionalidad, الجنسية',
   nationalId: `national id, national id no, national id number, nat id, id number, id no, id card, id card no, id card number, nin, nida, nrc,
     kitambulisho, namba ya kitambulisho, nambari ya kitambulisho, cni, numéro cni, cédula, dni, رقم الهوية, الهوية, الرقم الوطني`,
-  status:
-    'status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, الحالة, ሁኔታ',
-  eligible: 'eligible, is eligible, éligible, elegible, مؤهل',
-  excluded: 'excluded, exclude, deceased, withdrawn, exclu, excluido, مستبعد',
+  ...STATUS_HEADERS,
 } as const
 export type Column = keyof typeof NAMES
 export const COLUMNS = Object.keys(NAMES) as Column[] // the keys of a literal
@@ -55,26 +55,34 @@ const FALLBACK_NAMES: Partial<Record<Column, string>> = {
   person: `member no, membership no, membership number, farmer id, farmer no, farmer number, farmer code, registration number, matricule,
     n° matricule, n° adhérent, n° d'adhérent, code adhérent, n° membre, n° de membre, code membre, n° producteur, code producteur, n° socio,
     n° de socio, código de socio, código socio, n° de afiliado, código de productor, namba ya mwanachama, nambari ya mwanachama,
-    namba ya uanachama, namba ya mkulima, رقم العضو, رقم العضوية, رقم المزارع, መለያ, መለያ ቁጥር, የአባል ቁጥር, የአባልነት ቁጥር`,
+    código, código do membro, código de membro, n° de membro, n° do membro, n° membro, n° de sócio, n° de associado, código do produtor,
+    n° de produtor, código do beneficiário, código do agregado, identificação, namba ya uanachama, namba ya mkulima, رقم العضو, رقم العضوية, رقم المزارع, መለያ, መለያ ቁጥር, የአባል ቁጥር, የአባልነት ቁጥር`,
   name: `prénoms et nom, prénoms et noms, prénom nom, prénoms nom, nom prénom, nom prénoms, noms prénoms, nom de l'adhérent, apellidos y nombres,
-    apellidos y nombre, apellido y nombre, الاسم واللقب, الاسم والنسب, ስም, ሙሉ ስም, የአባል ስም, የአባሉ ስም, የአርሶ አደሩ ስም`,
-  givenName: 'jina la kwanza, የመጀመሪያ ስም',
-  middleName: 'jina la kati',
-  familyName: 'jina la mwisho, jina la ukoo, የአባት ስም',
+    apellidos y nombre, apellido y nombre, nome, nomes, nome completo, nome e apelido, nome do membro, nome do produtor,
+    nome do beneficiário, nome do agricultor, nome do segurado, الاسم واللقب, الاسم والنسب, ስም, ሙሉ ስም, የአባል ስም, የአባሉ ስም, የአርሶ አደሩ ስም`,
+  givenName: 'primeiro nome, nome próprio, jina la kwanza, የመጀመሪያ ስም',
+  middleName: 'nome do meio, jina la kati',
+  familyName: 'último nome, jina la mwisho, jina la ukoo, የአባት ስም',
   phone: `n° tél, n° de tél, n° téléphone, n° de téléphone, n° portable, n° de portable, tél portable, téléphone portable, téléphone mobile,
-    n° de teléfono, n° celular, n° de celular, teléfono móvil, teléfono celular, simu ya mkononi, رقم المحمول, ስልክ, ስልክ ቁጥር, የስልክ ቁጥር, ሞባይል`,
-  account: 'n° compte, n° de compte, n° de cuenta, akaunti, namba ya akaunti, nambari ya akaunti, የሂሳብ ቁጥር, የሒሳብ ቁጥር',
-  amount: 'kiasi, kiasi cha malipo, malipo, መጠን, የገንዘብ መጠን, ክፍያ',
-  place: `commune, communauté rurale, arrondissement, quartier, municipio, distrito, comuna, vereda, lugar, kijiji, kata, wilaya, eneo, mahali,
+    n° de teléfono, n° celular, n° de celular, teléfono móvil, teléfono celular,
+    telefone, n° de telefone, n° telefone, telemóvel, n° de telemóvel, n° telemóvel, contacto telefónico, simu ya mkononi, رقم المحمول, ስልክ, ስልክ ቁጥር, የስልክ ቁጥር, ሞባይል`,
+  account:
+    'n° compte, n° de compte, n° de cuenta, conta, n° de conta, n° da conta, conta bancária, nib, akaunti, namba ya akaunti, nambari ya akaunti, የሂሳብ ቁጥር, የሒሳብ ቁጥር',
+  bank: 'código do banco',
+  amount:
+    'valor, montante, quantia, valor a pagar, valor do pagamento, kiasi, kiasi cha malipo, malipo, መጠን, የገንዘብ መጠን, ክፍያ',
+  place: `commune, communauté rurale, arrondissement, quartier, municipio, distrito, comuna, vereda, lugar,
+    localidade, aldeia, povoação, povoado, comunidade, bairro, posto administrativo, kijiji, kata, wilaya, eneo, mahali,
     البلدية, المنطقة, المديرية, ቀበሌ, ወረዳ, መንደር, ቦታ`,
-  language: 'lugha, ቋንቋ',
-  birthDate: 'né le, née le, tarehe ya kuzaliwa, የትውልድ ቀን',
-  nationality: 'uraia, ዜግነት',
+  language: 'língua, lugha, ቋንቋ',
+  birthDate: 'né le, née le, data de nascimento, tarehe ya kuzaliwa, የትውልድ ቀን',
+  nationality: 'nacionalidade, uraia, ዜግነት',
   nationalId: `n° cni, n° de cni, cin, n° cin, cnib, n° cnib, nni, carte d'identité, n° carte d'identité, n° pièce d'identité, n° de cédula,
-    n° dni, documento de identidad, curp, الرقم القومي, رقم البطاقة الوطنية, መታወቂያ ቁጥር, የመታወቂያ ቁጥር, ብሔራዊ መታወቂያ`,
+    n° dni, documento de identidad, curp, bi, n° de bi, n° do bi, n° bi, bilhete de identidade, cpf,
+    الرقم القومي, رقم البطاقة الوطنية, መታወቂያ ቁጥር, የመታወቂያ ቁጥር, ብሔራዊ መታወቂያ`,
 }
 
-const fallbackKey = (header: string): string => headerKey(plainWords(header).replace(/^(n|no|nro|num) /, 'numero '))
+const fallbackKey = (header: string): string => headerKey(plainWords(header).replace(/^(n|no|nr|nro|num) /, 'numero '))
 
 /** The column that a header names in one of the less usual ways. */
 export function readFallbackHeader(header: string): Column | undefined {

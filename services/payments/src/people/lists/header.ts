@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Dialect } from '@nexus/kit/tables/dialect'
 import { headerCandidates } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
-import { findCurrencies } from '../../formats/currency-signs.ts'
+import { findCurrencies, withCurrencyCode } from '../../formats/currency-signs.ts'
 import { withoutDirection, wordSet } from '../../formats/letters.ts'
 import { isBank, type Template } from '../../formats/template.ts'
 import { COLUMNS, type Column, columnsOf, headerKey, readFallbackHeader, readHeader } from './columns.ts'
@@ -58,7 +58,7 @@ export function findHeader(text: string, template: Template, choices: HeaderChoi
 }
 
 /** `Nom` is a whole name, or the family name beside `Prénom`. */
-const isPartOfName = wordSet('name, nom, nombre, nombres, الاسم')
+const isPartOfName = wordSet('name, nom, nombre, nombres, nome, nomes, الاسم')
 export const NAME_PARTS = ['givenName', 'middleName', 'familyName'] as const
 
 function placeColumns(
@@ -74,7 +74,8 @@ function placeColumns(
   const isForm = isOdk || plain.includes('_uuid') || plain.includes('_submission_time')
   // In a form, `phonenumber` is the SIM card of the enumerator's device, and ODK's `Status` is about decryption.
   const isDevice = (name: string) => (isForm && /^(.*[/-])?phonenumber$/.test(name)) || (isOdk && name === 'Status')
-  const meanings = plain.map(name => readHeader(isDevice(name) ? '' : name, isOdk ? /[/-]/ : /\//))
+  const coded = plain.map(name => withCurrencyCode(name, template.currency))
+  const meanings = coded.map(name => readHeader(isDevice(name) ? '' : name, isOdk ? /[/-]/ : /\//))
   const required = columnsOf(template).filter(column => column !== 'amount' || amount === undefined)
   // A list with the usual names is taken by them: "Household name" beside "Name" is then just another column.
   const isUsual = !isForm && required.every(column => meanings.some(({ named }) => named.includes(column)))
@@ -94,7 +95,7 @@ function placeColumns(
   if (places.name.some(place => !isPartOfName(plain[place]?.split(/[/-]/).at(-1) ?? '')))
     for (const part of NAME_PARTS) if (mapping[part] === undefined) places[part] = []
   if (!isBank(template)) for (const column of ['bic', 'town', 'clearing'] as const) places[column] = []
-  const fallbacks = plain.map(readFallbackHeader)
+  const fallbacks = coded.map(readFallbackHeader)
   function fallBack(...wanted: Column[]): void {
     for (const column of wanted.filter(one => places[one].length === 0 && mapping[one] === undefined)) {
       const found = fallbacks.flatMap((one, place) => (one === column ? place : []))

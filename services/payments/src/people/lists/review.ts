@@ -1,8 +1,9 @@
 import type { ListWarning } from '@nexus/kit/tables/sheets'
+import { isAboutRelative, isExclusion, isHeld, isNo, isYes } from '@nexus/kit/tables/status-words'
 import { plainWords, wordSet } from '../../formats/letters.ts'
 import { headerKey } from './columns.ts'
 import type { Header } from './header.ts'
-import { findUsualStatus, isDepartureRemark, isOrdinaryStatus, readDeparture } from './status.ts'
+import { findUsualStatus, isOrdinaryStatus, readDeparture } from './status.ts'
 
 /*
  * The programs that collect lists export rejected rows too:
@@ -11,20 +12,12 @@ import { findUsualStatus, isDepartureRemark, isOrdinaryStatus, readDeparture } f
  * - 121 has `status`, and pays those who are `included` (`RegistrationStatusEnum` in global-121/121-platform).
  */
 const isPassed = wordSet(
-  ', approved, validation_status_approved, edited, received, approuvé, approuvée, aprobado, aprobada, موافق عليه, تمت الموافقة, معتمد, مقبول',
-)
-/** These hold a row, even if all rows have them. */
-const isHeld = wordSet(
-  'rejected, not approved, on hold, has issues, hasIssues, declined, paused, suspended, deleted, ineligible, not eligible, excluded, cancelled, canceled',
-  'rejeté, rejetée, refusé, refusée, non approuvé, suspendu, inéligible, non éligible, rechazado, rechazada, no aprobado, en espera, suspendido',
-  'no elegible, مرفوض, غير موافق عليه, معلق, موقوف, imekataliwa, amekataliwa, amesimamishwa, ውድቅ, የታገደ',
+  ', approved, validation_status_approved, edited, received, approuvé, approuvée, aprobado, aprobada, aprovado, aprovada, موافق عليه, تمت الموافقة, معتمد, مقبول',
 )
 const is121Status = wordSet(
   'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded, duplicate',
 )
 
-const isYes = wordSet('yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, ndiyo, ndio, نعم, አዎ')
-const isNo = wordSet('no, n, false, 0, non, faux, falso, hapana, لا, አይ, አይደለም')
 /** Not a consent to photos or to another interview. */
 const isConsent = (header: string): boolean =>
   /consent|موافقه/.test(header) &&
@@ -33,9 +26,13 @@ const isConsent = (header: string): boolean =>
 
 export const isRemarks = wordSet(
   'remark, remarks, comment, comments, note, notes, maoni, observations, observaciones, ملاحظات',
-  'observation, obs, remarque, remarques, commentaire, commentaires, observación, comentario, comentarios, nota, notas, maelezo',
+  'observation, obs, remarque, remarques, commentaire, commentaires, observación, comentario, comentarios, nota, notas, observação, observações, maelezo',
   'ملاحظة, الملاحظات, تعليق, አስተያየት, ማስታወሻ, ምርመራ',
 )
+
+const OTHER_MEANING = '. If the column means something else, delete it, or add --column status='
+/** Statuses repeat, and names do not. */
+const MAX_KNOWN = 1_000
 
 export interface Review {
   /** Why a row's review or status keeps it from being paid, or null. */
@@ -80,19 +77,21 @@ export function reviewReader(header: Header, list = ''): Review {
       })
   }
   const understood = checks.map(({ place }) => place)
-  const isHarmless = (text: string) => !isDepartureRemark(text)
-  for (const [place, name] of names.entries())
-    if (isRemarks(name) && mapping.status !== '') checks.push({ place, where: 'the list', passes: isHarmless })
+  // A column of any other name is a status where it has a word for death, departure or refusal.
+  const read = new Set([...understood, ...Object.values(places).flat()])
+  const isHarmless = (text: string) => !isExclusion(text.trim())
+  const others = [...names.keys()].filter(place => !read.has(place) && !isAboutRelative(names[place] ?? ''))
+  if (mapping.status !== '') for (const place of others) checks.push({ place, where: 'the list', passes: isHarmless })
   const verdicts = checks.map(({ place, where, passes }) => {
     const known = new Map<string, string | null>()
     return (fields: readonly string[]) => {
       const text = fields[place] ?? ''
-      if (!known.has(text))
-        known.set(
-          text,
-          passes(text) ? null : explain(text, where, names[place] ?? '', !is121 && places.status.includes(place)),
-        )
-      return known.get(text) ?? null
+      let problem = known.get(text)
+      if (problem !== undefined) return problem
+      problem = passes(text) ? null : explain(text, where, names[place] ?? '', !is121 && places.status.includes(place))
+      if (problem && others.includes(place) && !isRemarks(names[place] ?? '')) problem += OTHER_MEANING
+      if (known.size < MAX_KNOWN) known.set(text, problem)
+      return problem
     }
   })
   const review = (fields: readonly string[]) =>

@@ -3,6 +3,7 @@ import { type ChosenSheet, chooseSheet, type SheetOptions } from '@nexus/kit/tab
 import { tableText } from '@nexus/kit/tables/table-text'
 import { windowsEncodings } from '@nexus/kit/tables/windows'
 import { readCurrency } from '../../formats/currency-signs.ts'
+import { isOwnSign } from '../../formats/own-currency.ts'
 import type { Template } from '../../formats/template.ts'
 import { findHeader, type Header, type HeaderChoices } from './header.ts'
 import { Question } from './question.ts'
@@ -21,7 +22,7 @@ export const readSheet = (bytes: Uint8Array, template: Template, choices: SheetC
     sheet: choices.sheet,
     asksForSheet: true,
     decode: content => readText(content, choices.encoding),
-    isUnit: text => readCurrency(text).length > 0,
+    isUnit: text => readCurrency(text).length > 0 || isOwnSign(text, template.currency, true),
   })
 
 function readText(bytes: Uint8Array, encoding: string | undefined): string {

@@ -38,6 +38,6 @@ export function warnOfUnread(
     ? ''
     : '. No names were found, so nobody is checked by name: if a column has them, call it "name"'
   const hasRemarks = header.mapping.status !== '' && [...unread].some(place => isRemarks(names[place] ?? ''))
-  const exception = hasRemarks ? '. Remarks are only checked for a death or a withdrawal' : ''
+  const exception = hasRemarks ? '. Remarks are only checked for a death, a withdrawal or a refusal' : ''
   return [{ code: 'unread-column', message: `${subject} not read${exception}${advice}` }]
 }

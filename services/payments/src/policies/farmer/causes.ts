@@ -19,6 +19,7 @@ export const saleCauses: Readonly<Record<Reason, Cause>> = {
   'paid-late': ['whyLate', 'doRetry'],
   'sale-closed': ['whyClosed', 'doNextSale'],
   'sold-out': ['whySoldOut', 'doNextSale'],
+  'no-capital': ['whyNoCapital', 'doNextSale'],
   'not-bought': ['whyOurs', 'doRetry'],
   cancelled: ['whyCancelled', 'doRetry'],
   replaced: ['whyCancelled', 'doCall'],

@@ -15,9 +15,9 @@ import type { OfferRecord } from '../offers/records.ts'
 import { findPolicies, type Policy } from '../policies.ts'
 import type { Sale } from '../premiums/sale-types.ts'
 import { policySales } from '../premiums/sales.ts'
-import { payoutAmount } from '../shillings/amounts.ts'
 import { readStatement } from '../statement/from-book.ts'
-import { phaseSentences, sumSentence } from '../statement/words.ts'
+import { phaseAmounts, phaseSentences, sumSentence } from '../statement/words.ts'
+import { chooseForm, confirmationSentences, coverLink } from './long-letters.ts'
 import { findReceiptCode } from './payouts.ts'
 import { manualPinText, standingSentences, standingText } from './sentence.ts'
 import {
@@ -68,26 +68,12 @@ export function receiptText({ store }: Book, voice: Voice, orderId: Hex): string
 const withQuestions = (voice: Voice, ask: string, sentences: string[]): string[] =>
   sentences.some(one => one.includes(ask)) ? sentences : [...sentences, voice.say('questions', { ask })]
 
-/** Of a first purchase or a top-up. The triggers come late, so that only they run over into a second message. */
+/** Of a first purchase or a top-up. */
 export function confirmationLetter(writer: Writer, policy: Policy, sale: Sale, offer: OfferRecord): Letter | null {
-  const { ask, pages } = writer.sms
-  const { payer, paidAmount, sumAmount, totalAmount, currency } = sale
   const insured = insuredFact(policy, offer, policySales(writer.store, policy.number))
   const { statement } = readStatement(writer, policy, writer.nowMs)
-  const isInPercent = offer.phases.some(({ terms }) => !terms)
-  const isBelowSum = policy.rate !== null && payoutAmount(policy.sumAmount, offer.maxPayoutWad) < policy.sumAmount
-  return write(writer, policy, (voice, from) => [
-    `${from}:`,
-    payer ? voice.say('prepaid', { payer }) : voice.say('youPaid', { money: voice.money(paidAmount, currency) }),
-    (totalAmount ?? 0n) > sumAmount ? voice.say('toppedUp', { money: voice.money(sumAmount, currency) }) : '',
-    ...standingSentences(voice, { ...policy, facts: [insured] }, ask),
-    voice.say('decides'),
-    offer.hasOneSigner ? voice.say('oneSigner') : '',
-    isBelowSum && isInPercent ? voice.say('percentOf', { sum: voice.money(policy.sumAmount, currency) }) : '',
-    isBelowSum && !isInPercent && statement ? sumSentence(voice, statement) : '',
-    ...(statement ? phaseSentences(voice, statement) : []),
-    `${voice.say('questions', { ask })}${pages ? `. ${pages}/#/cover/${offer.cover}` : ''}`,
-  ])
+  const confirmed = { policy, sale, offer, insured, statement }
+  return write(writer, policy, (voice, from) => confirmationSentences(voice, from, writer.sms, confirmed))
 }
 
 export const manualPinLetter = (writer: Writer, policy: Policy, sale: Sale, prompt: PinPrompt): Letter | null =>
@@ -138,19 +124,30 @@ export function applicationLetter(writer: Writer, application: Application): Let
 
 /** Her money first, then the readings that decided it. */
 export function resultLetter(writer: Writer, policy: Policy, isCorrection = false): Letter | null {
-  const { ask } = writer.sms
+  const { ask, pages } = writer.sms
   const standing = readStanding(writer, policy, writer.nowMs)
   const { statement } = standing
-  return write(writer, policy, (voice, from) =>
-    withQuestions(voice, ask, [
-      ...standingSentences(voice, standing, ask),
-      isCorrection ? voice.say('correction') : '',
-      heirText(writer, voice, policy.person),
-      `${from}: ${policy.name}.`,
-      statement ? sumSentence(voice, statement) : '',
-      ...(statement ? phaseSentences(voice, statement, ({ reading }) => reading !== null) : []),
-    ]),
-  )
+  return write(writer, policy, (voice, from) => {
+    const compose = (details: readonly string[]) =>
+      withQuestions(voice, ask, [
+        ...standingSentences(voice, standing, ask),
+        isCorrection ? voice.say('correction') : '',
+        heirText(writer, voice, policy.person),
+        `${from}: ${policy.name}.`,
+        ...details,
+      ])
+    if (!statement) return compose([])
+    const sum = sumSentence(voice, statement)
+    const whole = compose([sum, ...phaseSentences(voice, statement, ({ reading }) => reading !== null)])
+    if (!pages || statement.lines.filter(({ phase }) => phase).length < 2) return whole
+    const amounts = phaseAmounts(voice, statement)
+    const unmeasured = phaseAmounts(voice, { ...statement, lines: statement.lines.filter(one => one.isUnmeasured) })
+    const forms = [[sum, ...amounts], amounts, unmeasured].map(details => [
+      ...compose(details),
+      coverLink(pages, policy.cover),
+    ])
+    return chooseForm(voice, from, [whole, ...forms])
+  })
 }
 
 export type OrderNews = 'paid' | 'returned' | 'unconfirmed'

@@ -17,7 +17,7 @@ import type { Buyer } from './sales-request.ts'
 
 /** Only in a list of members: in a list of payments, a sum insured is not what is paid. */
 const SUM_INSURED =
-  /^(?:(?:sum|amount|value)(?:insured|assured|covered)|insured(?:sum|amount|value)|cover(?:age)?(?:amount|sum)|(?:somme|montant|capital)assuree?|(?:suma|monto)asegurad[ao]|capitalasegurado|valorasegurado|valeurassuree|capitalgaranti|(?:kiasicha|thamaniya)bima|مبلغالتامين|المبلغالمومن(?:عليه)?|የ(?:መድን|ኢንሹራንስ)(?:ሽፋን)?መጠን)(?:in|en)?$/
+  /^(?:(?:sum|amount|value)(?:insured|assured|covered)|insured(?:sum|amount|value)|cover(?:age)?(?:amount|sum)|(?:somme|montant|capital)assuree?|(?:suma|monto)asegurad[ao]|capitalasegurado|valorasegurado|(?:capital|valor|montante|soma|importancia)segur(?:ad)?[oa]|valeurassuree|capitalgaranti|(?:kiasicha|thamaniya)bima|مبلغالتامين|المبلغالمومن(?:عليه)?|የ(?:መድን|ኢንሹራንስ)(?:ሽፋን)?መጠን)(?:in|en)?$/
 /** Without a currency, these can name a product or a year. */
 const COVER = /^(?:cover(?:age)?|si|couverture|cobertura)(?:in|en)?$/
 /** No further header may count: a list that was sold without IDs would get others. The officer can choose one. */
@@ -29,7 +29,8 @@ function isSumInsured(header: string): boolean {
   return SUM_INSURED.test(headerKey(bare)) || (codes.length > 0 && COVER.test(headerKey(rest)))
 }
 
-const isAmount = (header: string): boolean => /^(kiasi|መጠን)$/.test(headerKey(findCurrencies(header).rest))
+const isAmount = (header: string): boolean =>
+  /^(valor|montante|kiasi|መጠን)$/.test(headerKey(findCurrencies(header).rest))
 
 /** The header that seems to have the members' IDs. Only the officer can choose it. */
 export const suggestIdHeader = (headers: readonly string[]): string | undefined =>

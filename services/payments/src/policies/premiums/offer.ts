@@ -148,6 +148,8 @@ export function whyNotBuy({ sale, suspension, pausedUntil, pool, subsidy }: Offe
   if (sale === 'suspended') return `the sale is suspended (${suspension})`
   if (pool.isManagerSeller && !isAddressEqual(pool.manager, account)) return "only the pool's manager can buy the offer"
   if (subsidy?.seller && !isAddressEqual(subsidy.seller, account)) return 'the sponsor has named another seller'
+  if (sale === 'sold-out' && pool.capitalAssets === 0n)
+    return 'the pool has no capital: nobody deposited before it started, so open a new pool'
   if (sale === 'sold-out') return subsidy?.budgetAssets === 0n ? "the sponsor's budget is empty" : SOLD_OUT
   return null
 }

@@ -67,6 +67,8 @@ export type Started =
       change?: 'top-up' | 'replaced' | 'details' | 'number' | 'undo'
       /** The price of a prepaid sale that this one replaces. */
       creditAmount?: bigint
+      /** In a preview: how many SMS the gateway will bill for its confirmation. */
+      smsCount?: number
       /** Why a known sale has ended. */
       cause?: Reason
       warning?: string

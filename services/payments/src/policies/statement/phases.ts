@@ -3,7 +3,7 @@ import type { CoverDescription, CoverReading } from '@nexus/cover/onchain/pools/
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { findTable } from '@nexus/cover/sheet/feed-words'
-import { LANGUAGES } from '@nexus/cover/sheet/language'
+import { PHONE_LANGUAGES } from '@nexus/cover/sheet/language'
 import { describeWorking } from '@nexus/cover/sheet/statement'
 import { mostPayoutWad } from '@nexus/cover/terms/most'
 import { findStretch } from '@nexus/cover/terms/recorded-index'
@@ -71,7 +71,7 @@ export function openPhase({ name, part, basket, reading }: Phase, workings: Work
   function words(voice: Voice): PhaseWords {
     const value = valueText(voice)
     const inPercent = ruleText(voice, rule, undefined, MAX_PHONE_STEPS)
-    const language = LANGUAGES.find(one => one === voice.language)
+    const language = PHONE_LANGUAGES.find(one => one === voice.language)
     const told = feed && working && language && describeWorking(feed.params, working, language, MAX_SPANS)
     const measured = told ? `${told.days} ${told.index}` : value && voice.say('measured', { value })
     return {
@@ -127,3 +127,24 @@ export function toStatedOffer(cover: CoverDescription, workings: Workings, unitO
     soldAssets: cover.sumInsuredAssets,
   }
 }
+
+/** An offer before any sale or reading. */
+export const toUnsoldOffer = (
+  offer: Pick<CoverDescription, 'parts' | 'basket' | 'untrustedDocument' | 'pool'>,
+  unitOf: UnitFinder,
+): StatedOffer => ({
+  assetDecimals: offer.pool.asset.decimals,
+  assetSymbol: offer.pool.asset.symbol,
+  phases: offer.parts.map((part, n) =>
+    toOfferPhase(
+      { name: namePhase(offer.untrustedDocument, n), part, basket: offer.basket, reading: null },
+      new Map(),
+      unitOf,
+    ),
+  ),
+  outcome: 'open',
+  payoutWad: 0n,
+  refundAssets: 0n,
+  compensationAssets: 0n,
+  soldAssets: 0n,
+})

@@ -44,6 +44,8 @@ export interface StatementLine {
   phase: OfferPhase | undefined
   /** Null while the phase is not measured or not settled. */
   amount: bigint | null
+  /** The cover is closed, and this phase got no evidence. */
+  isUnmeasured?: true
 }
 
 /** Amounts are in the currency's smallest unit. */
@@ -94,7 +96,8 @@ function listLines({ phases, outcome }: StatedOffer, dues: Dues): StatementLine[
     const phase = number === null ? undefined : phases[number]
     const reading = phase?.reading
     const isDecided = until > from || outcome !== 'open' || (reading?.isFinal && reading.payoutWad === 0n)
-    return { kind, phase, amount: isDecided ? until - from : null }
+    const isUnmeasured = phase !== undefined && !reading && outcome !== 'open' && until === from
+    return { kind, phase, amount: isDecided ? until - from : null, ...(isUnmeasured && { isUnmeasured }) }
   })
   const added = outcome === 'open' ? 0n : dues.dueAmount - (dues.lines.at(-1)?.until ?? 0n)
   return added > 0n ? [...lines, { kind: 'added', phase: undefined, amount: added }] : lines

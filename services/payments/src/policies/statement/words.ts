@@ -1,6 +1,8 @@
 /** A statement in her language: as sentences for a phone, and as rows for a page or a terminal. It also runs in browsers. */
+
+import type { SmsLanguage } from '@nexus/kit/sms-languages'
 import type { Voice } from '../../formats/sms/phrases.ts'
-import { factSentences } from '../farmer/sentence.ts'
+import { factSentences, periodText } from '../farmer/sentence.ts'
 import type { OfferPhase, PhaseTerms } from '../offers/records.ts'
 import { MAX_PHONE_STEPS, type OwnSum, ruleText } from './rule.ts'
 import type { Statement, StatementLine } from './statement.ts'
@@ -9,27 +11,38 @@ import type { Statement, StatementLine } from './statement.ts'
 export const ownSum = ({ rate, sumAmount, currency }: OwnSum & Pick<Statement, 'rate'>): OwnSum | undefined =>
   rate === null ? undefined : { sumAmount, currency }
 
+/** The book's record of an offer lacks the languages that came after it was read. */
+const inLanguage = <T>(texts: Record<SmsLanguage, T>, { language }: Voice): T => texts[language] ?? texts.en
+
 /** Gives one sentence with a phase's index, dates and rule. */
 export const termsText = (voice: Voice, { headings, rule }: PhaseTerms, own?: OwnSum, maxSteps?: number): string =>
-  `${headings[voice.language]}: ${ruleText(voice, rule, own, maxSteps)}.`
+  `${inLanguage(headings, voice)}: ${ruleText(voice, rule, own, maxSteps)}.`
 
 /** Gives each phase's rule and final index. Her amount for it follows, unless that is her whole payout. */
 export function phaseSentences(voice: Voice, statement: Statement, isShown = (_: OfferPhase) => true): string[] {
   const { lines, currency } = statement
   const own = ownSum(statement)
-  return lines.flatMap(({ phase, amount }) => {
-    if (!phase || !isShown(phase)) return []
-    const { trigger, measured } = phase.words[voice.language]
-    const hasAmount = own && amount !== null && lines.length > 1
+  return lines.flatMap(({ phase, amount, isUnmeasured }) => {
+    if (!phase || !(isUnmeasured || isShown(phase))) return []
+    const { trigger, measured } = inLanguage(phase.words, voice)
+    const hasAmount = own && amount !== null && lines.length > 1 && !isUnmeasured
     const terms = phase.terms && { ...phase.terms, headings: phase.terms.shortHeadings ?? phase.terms.headings }
     const sentences = [
       terms ? termsText(voice, terms, own, MAX_PHONE_STEPS) : trigger,
-      measured,
+      isUnmeasured ? voice.say('neverMeasured') : measured,
       hasAmount && voice.say('phaseAmount', { money: voice.money(amount, currency) }),
     ]
     return sentences.filter(Boolean).join(' ')
   })
 }
+
+/** Gives the dates and her amount of each decided phase, without its rule. */
+export const phaseAmounts = (voice: Voice, { lines, rate, currency }: Statement): string[] =>
+  lines.flatMap(({ phase, amount, isUnmeasured }) => {
+    if (!phase) return []
+    if (isUnmeasured) return `${periodText(voice, phase)}: ${voice.say('unmeasured')}.`
+    return amount === null || rate === null ? [] : `${periodText(voice, phase)}: ${voice.money(amount, currency)}.`
+  })
 
 export const sumSentence = ({ say, money }: Voice, { rate, sumAmount, currency }: Statement): string =>
   rate === null ? '' : `${say('sumInsured')}: ${money(sumAmount, currency)}.`
@@ -46,7 +59,7 @@ export function lineWords(voice: Voice, statement: Statement, { kind, phase, amo
       rule: '',
       amount: money,
     }
-  const { name, value, rule } = phase.words[voice.language]
+  const { name, value, rule } = inLanguage(phase.words, voice)
   return {
     name,
     index: value,
@@ -65,7 +78,7 @@ export interface StatementRow {
 function lineRow(voice: Voice, statement: Statement, line: StatementLine): StatementRow {
   const { name, index, rule, amount } = lineWords(voice, statement, line)
   const notes = [
-    index && voice.say('measured', { value: index }),
+    line.isUnmeasured ? voice.say('neverMeasured') : index && voice.say('measured', { value: index }),
     rule && `${rule.charAt(0).toUpperCase()}${rule.slice(1)}.`,
     amount ? '' : voice.say('notFinal'),
   ]

@@ -1,7 +1,7 @@
 /** What the office hands on so that an escrow can reimburse the provider. */
 
 import { canonicalJson } from '@nexus/kit/canonical'
-import { csvText } from '@nexus/kit/csv'
+import { markedCsvLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -18,7 +18,7 @@ import { retryImports } from './retries.ts'
 
 /** The table for `nexus fiat import`: each household with its voucher as the account. */
 export const payeesTable = (store: Store, number: number): string =>
-  csvText([
+  markedCsvLines([
     ['id', 'account', 'amount', 'currency'],
     ...requireLists(store, number).flatMap(({ id, list }) =>
       listPayments(store, id).flatMap(({ person, amount, state }, index) =>

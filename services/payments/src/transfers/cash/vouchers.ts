@@ -19,6 +19,7 @@ const TEXTS: Readonly<Record<string, string>> = {
   en: 'Cash at {cell} once announced, until {day}. Keep the code secret. Not paid? {ask}',
   fr: "Espèces à {cell} après l'annonce, jusqu'au {day}. Gardez le code secret. Pas payé? {ask}",
   es: 'Efectivo en {cell} tras el aviso, hasta el {day}. No comparta la clave. ¿Sin pago? {ask}',
+  pt: 'Dinheiro em {cell} depois do aviso, até {day}. Guarde a senha em segredo. Sem pagamento? {ask}',
   sw: 'Pesa {cell} baada ya tangazo, hadi {day}. Tunza msimbo kwa siri. Hujalipwa? {ask}',
   ar: 'نقدًا في {cell} بعد الإعلان، حتى {day}. احفظ الرمز سرًا. لم تستلم؟ {ask}',
 }

@@ -35,7 +35,7 @@ export function doubtFinder(store: Store, reply: Reply, statusOf: (text: string)
     return to === phone || !to?.startsWith('+') // an erased number contradicts nothing
   }
   const isOtherCurrency = (text: string): boolean => {
-    const codes = text === '' || text === currency ? [] : readCurrency(text)
+    const codes = text === '' || text === currency ? [] : readCurrency(text, currency)
     return codes.length > 0 && !codes.includes(currency)
   }
   const signIn = (row: ReplyRow, target: Target) =>

@@ -26,6 +26,8 @@ export interface Outcomes<F extends ChainFacts> {
   terms(): Promise<Comparison>
   steps(shared: SharedSteps<F>): Promise<NamedStep[]>
   packs(): Promise<CountedPack<F>[]>
+  /** The parts, from 0, whose premium went back because no evidence counted for them. */
+  unmeasured(): Promise<number[]>
 }
 
 /** @throws NexusError if the cover's terms or events cannot be read */
@@ -87,6 +89,13 @@ export async function readOutcomes<F extends ChainFacts>(facts: PoolChainFacts<F
 
   return {
     packs: async () => [...(await newPacks()).values()].flat(),
+    async unmeasured() {
+      const closing = stated.find(({ isClosed, refundWad }) => isClosed && refundWad > 0n)
+      if (!closing) return []
+      if (!cover.isBasket) return stated.some(({ readings }) => readings.length > 0) ? [] : [0]
+      const { parts } = await deriver.outcome(closing)
+      return parts.flatMap((results, index) => (results.at(-1)?.counted ? [] : index))
+    },
     async terms() {
       const products = cover.parts.flatMap(part => [part, ...part.fallbacks])
       return {

@@ -23,6 +23,7 @@ const NOTICES: ReadonlySet<string> = new Set([
   'complaint.follow',
   'complaint.followHearing',
   'holder.checkOrder',
+  'holder.fundPool',
   'round.check',
   'round.object',
   'round.rejected',

@@ -10,7 +10,7 @@ export const deadlines: Deadlines = {
   'CoverPools._sell': { duties: ['rail.payees'] },
   'CoverPools._update': { harmless: 'Deposits stop changing hands, and stay with their holder.' },
   'CoverPools.cancel': { harmless: 'A holder who stays silent keeps the cover that she bought.' },
-  'CoverPools.deposit': OWN_CHOICE,
+  'CoverPools.deposit': { duties: ['holder.fundPool'] },
   'CoverPools.end': RECORDS,
   'CoverPools.withdrawSubsidy': { harmless: 'An unspent subsidy waits for its sponsor without end.' },
 

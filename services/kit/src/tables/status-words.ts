@@ -1,0 +1,105 @@
+/** The words with which lists of people say that somebody is active, has died, has left or was refused. */
+import { smsLanguages } from '../sms-languages.ts'
+import { isPlaceholder, plainWords, wordSet } from './words.ts'
+
+/** Headers of the columns that say whether a person counts. Commas separate them. */
+export const STATUS_HEADERS = {
+  status: `status, registration status, approval status, member status, membership status, farmer status, hali, statut, estado, situação,
+    situação do membro, estado do membro, الحالة, ሁኔታ`,
+  eligible: 'eligible, is eligible, éligible, elegible, elegível, مؤهل',
+  excluded: 'excluded, exclude, deceased, withdrawn, exclu, excluido, falecido, مستبعد',
+} as const
+
+export const isActive = wordSet(
+  'active, alive, living, current, member, active member, valid, verified, validated, confirmed, approved, accepted, registered, enrolled, included',
+  'selected, eligible, insured, new, renewed, renewal, ok, yes, y, true, hai, ndiyo, ndio, actif, vivant, vivante, validé, approuvé, approuvée, oui',
+  'activo, activa, vivo, viva, vigente, aprobado, aprobada, sí',
+  'ativo, ativa, aprovado, aprovada, válido, válida, validado, inscrito, inscrita, registado, registrado, elegível, membro, sim',
+  'نشط, فعال, مقبول, معتمد, نعم, ንቁ, አባል, በሕይወት, በህይወት, አዎ',
+)
+/** "Status" also heads columns about marriage or residence. */
+const isUnrelated = wordSet(
+  'married, single, widow, widower, widowed, divorced, separated, refugee, idp, displaced, returnee, host, host community, resident',
+  'marié, mariée, célibataire, veuf, veuve, divorcé, divorcée, réfugié, réfugiée, déplacé, déplacée, casado, casada, soltero, soltera, viudo, viuda',
+  'divorciado, divorciada, solteiro, solteira, viúvo, viúva, deslocado, deslocada, refugiado, refugiada, متزوج, متزوجة, أعزب, عزباء, أرمل, أرملة, مطلق, مطلقة, نازح, نازحة, لاجئ, لاجئة, ያገባ, ያገባች, ያላገባ, ያላገባች',
+)
+
+/** The words are as `plainWords` spells them. Those of other languages than English are model-translated. */
+const DECEASED =
+  /^((he|she|il|elle|member|membre|ele|ela|membro|is|has|est|ha|ja|esta) )*(deceased|dead|died|passed (away|on)|marehemu|a(me|li)(fariki|aga dunia|kufa)( dunia)?|decede( ?e)?|deces|dcd|morte?|defunte?|fallecid[oa]( a)?|fallecio|murio|muert[oa]|difunt[oa]|falecid[oa]( a)?|faleceu|falecimento|morreu|mort[oa]|obito|defunt[oa]|متوف(ي|يه|اه)|توف(ي|يت|ت)|وفاه|ሟች)( |$)/
+/** Amharic has its verb last. */
+const DECEASED_LAST = /(^| )(ሞቷል|ሞታለች|ሞተዋል|የ?ሞተች?|አርፏል|አርፋለች|አርፈዋል)$/
+const WITHDRAWN =
+  /^(withdrawn|withdrew|resigned|exited|expelled|inactive|not active|dormant|left$|a(me|li)ji(ondoa|toa)|inactif|radiee?|(a )?demission(naire|nee?)?|inactiv[oa]|renuncio|dad[oa] de baja|inativ[oa]|nao ac?tiv[oa]|desistiu|desistente|saiu|renunciou|expuls[oa]|desligad[oa]|منسحبه?|مستقيله?|የለቀቀች?|ለቋል|ለቃለች)( |$)/
+
+const DATE_NUMBER = /^(\d*|በ?\d+(st|nd|rd|th|er)?)$/
+const DATE_WORDS = `in, on, since, last, this, year, month, sept, le, en, depuis, au, de, d, l, ce, cette, an, année, mois, dernier, dernière,
+  el, del, desde, este, año, mes, pasado, em, no, na, do, dia, ano, passado, tarehe, mnamo, tangu, mwezi, mwaka, wa, huu, jana, uliopita, في, يوم, بتاريخ, منذ, شهر, عام, سنة,
+  العام, الشهر, الماضي, ቀን, ወር, ዓመት, ዓ, ም, ባለፈው`
+/** Arabic countries and Ethiopia's calendar have their own names of months. */
+const MONTH_LOCALES = [...smsLanguages, 'ar-SY', 'ar-MA', 'ar-DZ', 'am-u-ca-ethiopic']
+
+function listMonthNames(locale: string): string[] {
+  return (['long', 'short'] as const).flatMap(month => {
+    const { format } = new Intl.DateTimeFormat(locale, { month, timeZone: 'UTC' })
+    return Array.from({ length: 12 }, (_, n) => format(Date.UTC(2027, n, 20)))
+  })
+}
+
+let dateWords: Set<string> | undefined
+/** Also true of an empty text. In Amharic, በ before a month means "in". */
+function isDate(words: string): boolean {
+  dateWords ??= new Set(plainWords([DATE_WORDS, ...MONTH_LOCALES.flatMap(listMonthNames)].join()).split(' '))
+  return words.split(' ').every(word => DATE_NUMBER.test(word) || dateWords?.has(word.replace(/^በ/, '')))
+}
+
+/** Reads "Deceased" and "died in May", but not "husband died". */
+export function readDeparture(text: string): 'deceased' | 'withdrawn' | undefined {
+  const words = plainWords(text)
+  if (DECEASED.test(words) || (DECEASED_LAST.test(words) && isDate(words.replace(DECEASED_LAST, '')))) return 'deceased'
+  return WITHDRAWN.test(words) ? 'withdrawn' : undefined
+}
+
+/** "Deceased husband" is about somebody else, so in a remark only a date may follow. */
+export function isDepartureRemark(text: string): boolean {
+  const departure = readDeparture(text)
+  if (!departure) return false
+  const words = plainWords(text)
+  if (departure === 'withdrawn') return words.replace(WITHDRAWN, '') === ''
+  return isDate(words.replace(DECEASED, '').replace(DECEASED_LAST, ''))
+}
+
+export const isOrdinaryStatus = (text: string): boolean =>
+  text.trim() === '' || isPlaceholder(text.trim()) || isActive(text) || isUnrelated(text)
+
+export const isYes = wordSet(
+  'yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, sim, verdadeiro, ndiyo, ndio, نعم, አዎ',
+)
+export const isNo = wordSet('no, n, false, 0, non, faux, falso, não, hapana, لا, አይ, አይደለም')
+
+const isRefusal = wordSet(
+  'rejected, refused, not approved, declined, suspended, ineligible, not eligible, excluded',
+  'rejeté, rejetée, refusé, refusée, non approuvé, suspendu, inéligible, non éligible, rechazado, rechazada, no aprobado, suspendido, no elegible',
+  'rejeitado, rejeitada, recusado, recusada, reprovado, reprovada, indeferido, indeferida, não aprovado, não aprovada, suspenso, suspensa',
+  'inelegível, não elegível, excluído, excluída, مرفوض, غير موافق عليه, موقوف, imekataliwa, amekataliwa, amesimamishwa, ውድቅ, የታገደ',
+)
+const isPutOff = wordSet(
+  'on hold, has issues, hasIssues, paused, deleted, cancelled, canceled, en espera, em espera, cancelado, cancelada, معلق',
+)
+/** These hold a row, even if all rows have them. */
+export const isHeld = (text: string): boolean => isRefusal(text) || isPutOff(text)
+
+const MAX_STATUS_LENGTH = 80
+
+/** Whether a cell says that its person has died, has left or was refused, whatever its header is. */
+export const isExclusion = (text: string): boolean =>
+  text.length <= MAX_STATUS_LENGTH &&
+  !/^(0x\w*|[\d\s.,+-]*)$/.test(text) &&
+  (isRefusal(text) || isDepartureRemark(text))
+
+const isRelative = wordSet(
+  'spouse, husband, wife, father, mother, parent, parents, child, children, kin, conjoint, époux, épouse, père, mère, cónyuge, padre, madre',
+  'cônjuge, marido, esposo, esposa, pai, mãe, baba, mama, mume, mke, الأب, الأم, الزوج, الزوجة',
+)
+/** "Deceased" under "Father" is not about the listed person. */
+export const isAboutRelative = (header: string): boolean => plainWords(header).split(' ').some(isRelative)

@@ -1,0 +1,37 @@
+/** Compares the words of cells and headers, however people spell them. */
+
+/** Marks of the writing direction, which come with text that was copied from Arabic. */
+const DIRECTION = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g
+const SEPARATORS: Readonly<Record<string, string>> = { '٫': '.', '٬': "'", '،': ',', '．': '.', '，': ',' }
+
+export const withoutDirection = (text: string): string => text.replace(DIRECTION, '')
+
+/** Writes Arabic, Persian and full-width digits and their separators as 0 to 9, `.` and `'`. */
+export const latinDigits = (text: string): string =>
+  /^[ -~]*$/.test(text)
+    ? text
+    : withoutDirection(text)
+        .replace(/[٠-٩۰-۹０-９]/g, digit => `${digit.charCodeAt(0) % 16}`)
+        .replace(/(?<=\d)[٫٬،．，](?=\d)/g, mark => SEPARATORS[mark] ?? mark)
+        .trim()
+
+/** Makes words comparable: small letters without accents, vowel marks or signs, and one blank between words. */
+export const plainWords = (text: string): string =>
+  latinDigits(text)
+    .normalize('NFKD')
+    .replace(/[\p{M}ـ]/gu, '')
+    .replaceAll('ة', 'ه')
+    .replaceAll('ى', 'ي')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]+/gu, ' ')
+    .trim()
+
+/** Looks a text up in lists of words, which commas separate. */
+export function wordSet(...lists: string[]): (text: string) => boolean {
+  const words = new Set(lists.flatMap(list => list.split(',')).map(plainWords))
+  return text => words.has(plainWords(text))
+}
+
+/** What spreadsheets and scripts write where they have no value. `Nan` and `Na` are names. */
+export const isPlaceholder = (text: string): boolean =>
+  /^(#\S+[!?]|#N\/[AD]|[Nn]\/[Aa]|NaN|nan|null|NULL|undefined|-+)$/.test(text)

@@ -1,0 +1,176 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { PassThrough } from 'node:stream'
+import { readMembers } from '@nexus/cover/onchain/pools/members-table'
+import { readHouseholds } from '@nexus/cover/terms/distribution/households'
+import { readResidents } from '@nexus/funding/residents'
+import { readRegisterList } from '@nexus/funding/residents/list'
+import { csvLines, csvText } from '@nexus/kit/csv'
+import type { ListOptions } from '@nexus/kit/tables/list'
+import { expect } from 'chai'
+import { chooseLanguage } from '../../../deploy/apply/payments/services.ts'
+import { settleWarnings } from '../../../services/cli/src/shared/people-list.ts'
+import { readUnits } from '../../../services/payments/src/formats/currency.ts'
+import { nexus } from '../../support/nexus.ts'
+
+const bytes = (...rows: string[]) => new TextEncoder().encode(rows.join('\n'))
+const account = (n: number) => `0x${`${n}`.repeat(40)}`
+
+describe('an insurer in Mozambique', () => {
+  let root: string
+  beforeEach(() => {
+    root = mkdtempSync(path.join(tmpdir(), 'nexus-country-'))
+  })
+  afterEach(() => rmSync(root, { recursive: true }))
+
+  async function run(line: string, ...rows: string[]) {
+    if (rows.length > 0) writeFileSync(path.join(root, 'list.csv'), bytes(...rows))
+    const { status, stdout, stderr } = await nexus(line.split(' '), { cwd: root, env: { HOME: root, USER: 'olive' } })
+    return { status, said: stdout + stderr }
+  }
+  const IMPORT = 'pay import list.csv --provider mobile-money --country MZ --currency MZN --by Olive'
+
+  it('imports a Portuguese list with local signs, and holds the dead and the refused', async () => {
+    const { said } = await run(
+      `${IMPORT} --balance 9000MT`,
+      'Código;Nome;Telefone;Valor (MT);Situação;Observações;Decisão;Pai',
+      '1;Ana Cossa;841234501;1500 MT;activo;;;falecido',
+      '2;Bento Sitoe;841234502;2.500,50 meticais;Ativa;marido faleceu;;',
+      '3;Carla Tembe;841234503;100;falecida;;;',
+      '4;Dino Macie;841234504;100;activo;faleceu em março de 2026;;',
+      '5;Elsa Bila;841234505;100;activo;;rejeitado;',
+      '6;Fina Chauque;841234506;100;desistiu;;;',
+    )
+    expect(said).to.contain('2 people').and.contain('4,000.50 MZN')
+    expect(readFileSync(path.join(root, 'list-problems.csv'), 'utf8').replaceAll('"', '')).to.match(
+      /\n4,.*Situação says deceased.*\s+5,.*Observações says deceased.*\s+6,.*Decisão is rejeitado.*\s+7,.*Situação says withdrawn/,
+    )
+  })
+
+  it('exports no formula, whichever delimiter a spreadsheet takes', async () => {
+    await run(IMPORT, 'id,name,phone,amount', '7;=1+1;,Ana Cossa,841234501,1500')
+    await run('pay show 1 --out shown.csv')
+    const hostile = ['=1', 'a;=1', 'a; +1', 'a;"@x"', 'a\n-1+x', 'a\t=1', ';;=1']
+    const texts = [
+      readFileSync(path.join(root, 'shown.csv'), 'utf8'),
+      csvText([['-1', '+x'], ...hostile.map(text => ['x', text])]),
+    ]
+    expect(texts[0]).to.contain("7;'=1+1;")
+    for (const text of texts)
+      expect(
+        text
+          .slice(1)
+          .split(/[,;\t\r\n]/)
+          .filter(cell => /^[ "]*[=+@-]/.test(cell)),
+      ).to.deep.equal([])
+    expect(csvLines([['7;=1+1;', '-5']]), 'a file for a program').to.equal('7;=1+1;,-5\r\n')
+  })
+
+  it('makes no list of households with the dead, unless the column means something else', async () => {
+    const create = `distribution create --input list.csv --claims-end 2029-01-01T00:00:00Z --asset ${account(9)} --out list.json`
+    const rows = ['active', 'deceased', 'rejected'].map((status, n) => `${account(n + 1)},1,${status}`)
+    const refused = await run(create, 'account,weight,status', ...rows)
+    expect(refused.status).to.equal(2)
+    expect(JSON.parse(refused.said).message).to.match(
+      /line 3: "status" says "deceased".*line 4: "status" says "rejected".*--ignore-column "status"/s,
+    )
+    expect((await run(`${create} --ignore-column Status`)).said).to.contain('3 households')
+  })
+
+  it('texts in Portuguese, unless its bridge was set up in English', () => {
+    const folder = { at: (...names: string[]) => path.join(root, ...names), has: () => false }
+    const choose = (country: string) => chooseLanguage({ folder } as never, country) // it reads no more
+    expect(['MZ', 'AO', 'KE'].map(choose)).to.deep.equal(['pt', 'pt', 'en'])
+    mkdirSync(path.join(root, 'node'))
+    folder.at = () => path.join(root, 'node/bridge.json')
+    folder.has = () => true
+    for (const language of ['en', 'pt']) {
+      writeFileSync(folder.at(), JSON.stringify({ premiums: { sms: { language } } }))
+      expect(choose('MZ')).to.equal(language)
+    }
+  })
+})
+
+describe("the signs of a list's own currency", () => {
+  it('are read, and no other', () => {
+    const usual =
+      'MZN 1500 MT|MZN MTn 1500|MZN 1500 meticais|ZMW K1500|ZMW ZK 1,500|MWK MK1500|BDT Tk 1500|BDT ৳1500|BDT 1500 taka|AOA 1500 Kz|AOA 1500 kwanzas|ZAR R1500|ZAR 1500 rand|BRL R$ 1500|PEN S/. 1500|GHS GH¢1500|IDR Rp1500|MGA 1500 Ar|GMD D1500|THB ฿1500'
+    for (const one of usual.split('|')) expect(readUnits(one.slice(4), one.slice(0, 3), '.'), one).to.equal(150_000n)
+    for (const one of [
+      'ZMW 32K',
+      'ZMW 32 k',
+      'MMK 32K',
+      'LSL 32M',
+      'MZN 32K',
+      'KES 1500 MT',
+      'MZN 1500 Kz',
+      'MZN 2 mil',
+      'MZN (15 MT)',
+    ])
+      expect(readUnits(one.slice(4), one.slice(0, 3), '.'), one).to.equal('no-number')
+  })
+
+  it('are read for every currency, as its country prints them', () => {
+    for (const currency of Intl.supportedValuesOf('currency'))
+      for (const currencyDisplay of ['symbol', 'narrowSymbol', 'name'] as const) {
+        const parts = new Intl.NumberFormat(`en-${currency.slice(0, 2)}`, {
+          style: 'currency',
+          currency,
+          currencyDisplay,
+        }).formatToParts(7)
+        const sign = `${parts.find(({ type }) => type === 'currency')?.value}`
+        // The names of withdrawn currencies have their years.
+        if (!/[\d(-]/.test(sign))
+          expect(readUnits(`${sign} 7`, currency, '.'), `${currency} ${sign}`).to.equal(readUnits('7', currency, '.'))
+      }
+  })
+})
+
+describe('the statuses of a list with accounts', () => {
+  const readers: Record<string, (list: Uint8Array, options: ListOptions) => unknown[]> = {
+    households: readHouseholds,
+    members: (list, options) => readMembers(list, { symbol: 'USD', decimals: 6 }, undefined, options),
+    residents: readResidents,
+    register: (list, options) => readRegisterList(list, options).residents,
+  }
+  const list = (header: string, first: string, second: string) =>
+    bytes(`account,amount,person,${header}`, `${account(1)},1,1,${first}`, `${account(2)},1,2,${second}`)
+
+  for (const [name, read] of Object.entries(readers))
+    it(`are read for ${name}`, () => {
+      const warnings: string[] = []
+      const options: ListOptions = { onWarning: ({ message }) => warnings.push(message) }
+      for (const [header = '', ...cells] of [
+        ['Situação', 'activo', 'falecido'],
+        ['status', '', 'on hold'],
+        ['Eligible', 'yes', 'no'],
+        ['deceased', 'no', 'yes'],
+        ['Anything', 'fine', 'died in May'],
+      ]) {
+        const table = list(header, `${cells[0]}`, `${cells[1]}`)
+        expect(() => read(table, options), header).to.throw(`line 3: "${header}" says`)
+        expect(read(table, { ...options, ignoreColumn: [header] })).to.have.length(2)
+      }
+      expect(read(list('Father', 'alive', 'deceased'), options)).to.have.length(2)
+      expect(read(list('status', 'married', 'transferred'), options)).to.have.length(2)
+      expect(warnings).to.deep.equal(['"status" has an unknown status in these rows, which count like the others: 3'])
+    })
+
+  it('are a question in a terminal, if a word is unknown', async () => {
+    function answer(text: string) {
+      const input = Object.assign(new PassThrough(), { isTTY: true })
+      const asked = settleWarnings(
+        [{ code: 'unknown-status', message: 'row 3' }],
+        input as never,
+        new PassThrough() as never,
+      ) // streams
+      input.write(`${text}\n`)
+      return asked.then(
+        () => 'goes on',
+        ({ code }) => code,
+      )
+    }
+    expect([await answer('yes'), await answer('no')]).to.deep.equal(['goes on', 'unknown-status'])
+  })
+})
