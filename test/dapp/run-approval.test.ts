@@ -1,7 +1,7 @@
 import { serveWebApplication } from '@nexus/practice/local/web-application'
 import { silentLog as log } from '@nexus/runtime/log'
 import { expect } from 'chai'
-import { parseEther, toHex } from 'viem'
+import { parseEther, sha256, toHex } from 'viem'
 import { draftPayouts } from '../../services/payments/src/payouts/draft.ts'
 import { orderFileText } from '../../services/payments/src/payouts/order-file.ts'
 import { signDraft } from '../../services/payments/src/payouts/sign-files.ts'
@@ -79,5 +79,18 @@ describe('a payout run on the page for staff', () => {
     await page.getByRole('link', { name: /4,000.*confirmed by the payment committee/ }).waitFor()
     await page.getByRole('link', { name: /1,000.*the money came back/ }).waitFor()
     expect(await barriers(page)).to.deep.equal([])
+
+    const record = await w.lastRun()
+    await w.judge(record, () => 'returned', {
+      async beforeFinal({ aepId, listNodes }) {
+        // Members store the nodes of each pack that they sign.
+        for (const node of listNodes())
+          await context.route(`**/lists/${sha256(node)}`, route =>
+            route.fulfill({ body: Buffer.from(node), headers: { 'access-control-allow-origin': '*' } }),
+          )
+        await page.goto(`${site.url}/#/evidence/${aepId}`)
+        await page.getByText(/It returns 40.*nxUSD that counted as paid. Lines: [01]\./).waitFor()
+      },
+    })
   })
 })

@@ -33,7 +33,9 @@ export function withEvents(ask: Ask, url: string, history: History): Ask {
       reader ??= openReader({ host: new URL(url).host, send }, history)
       return reader(filter, blocks)
     }
-    return reader || blocks.to - blocks.from >= MAX_DIRECT_BLOCKS
+    // Only the reader compares the events of payout runs with their contract's state.
+    const isOfRuns = `${filter.address}`.toLowerCase() === history.manifest?.payoutRuns?.toLowerCase()
+    return reader || isOfRuns || blocks.to - blocks.from >= MAX_DIRECT_BLOCKS
       ? read()
       : askForLogs(send, filter, blocks).catch(read)
   }

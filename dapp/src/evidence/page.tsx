@@ -15,6 +15,7 @@ import * as formats from '../words/formats.ts'
 import { EvidenceChecks, usePack } from './checks.tsx'
 import { Dispute } from './dispute.tsx'
 import './evidence.css'
+import { lazy, Suspense } from 'react'
 import type { Hex } from 'viem'
 import { Dock } from '../ui/dock.tsx'
 import { type Evidence, readEvidence } from './read.ts'
@@ -26,6 +27,9 @@ import { Stakes } from './stakes.tsx'
 import { StateBadge } from './state-badge.tsx'
 import type { EvidenceMessages } from './words.ts'
 import { useEvidenceWords } from './words.ts'
+
+/** Few packs are verdicts, and reading runs takes much code. */
+const Verdict = lazy(async () => ({ default: (await import('./verdict.tsx')).Verdict }))
 
 /**
  * Everything about one measurement: its value, who signed it, who objects, who rules, and the means to check it. It is drawn once the
@@ -94,6 +98,11 @@ function Measurement({ evidence, reporting, again }: MeasurementProps) {
       >
         {report && <Sides evidence={evidence} report={report} />}
         {report?.stakes && <Stakes report={report} stakes={report.stakes} />}
+        {!feed && manifest.payoutRuns && (
+          <Suspense fallback={null}>
+            <Verdict aepId={aepId} feedId={anchor.feedId} />
+          </Suspense>
+        )}
         <Measured evidence={evidence} isDoubted={isDoubted} />
         <HearingPanel aepId={aepId} />
         {report && <History entries={report.history} />}

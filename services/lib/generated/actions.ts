@@ -293,6 +293,13 @@ export type NexusActions = {
       /** Facility */
       facility: Address
     }>
+    /** Adds junior capital to a pool before it starts. It bears losses first. Anyone can do this, with their own money. */
+    deposit: ActionMethod<{
+      /** Pool */
+      pool: Code
+      /** Amount */
+      amount: Amount
+    }>
     /** Pays each household of a list its share of the payouts. Anyone can do this. The money goes to its owner. */
     payHouseholds: ActionMethod<{
       /** List of households */
@@ -1011,6 +1018,8 @@ export type NexusActions = {
     announce: ActionMethod<{
       /** Decision that names the committee */
       decision: Code
+      /** Further payers of bonds that the seats accept */
+      payers?: readonly Address[] | undefined
     }>
     /** The bond is lost if the operator signs false evidence. Otherwise it returns after the committee has ended. If the committee is never announced, you can take it back after 30 days. Anyone can pay, and it returns to whoever paid. */
     bond: ActionMethod<{

@@ -12,6 +12,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { planDeclared } from '@nexus/actions/action'
 import { sendCalls } from '@nexus/actions/send-calls'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
@@ -20,6 +21,8 @@ import { openChain, openNetwork } from '@nexus/cli/shared/network'
 import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
 import { createJsonSchema } from '@nexus/deploy/apply/schema'
 import { serveSite } from '@nexus/deploy/site/serve'
+import { announceCommittee } from '@nexus/governance/committee/actions'
+import { planNextCommittee } from '@nexus/governance/committee/next'
 import { listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { readSeats } from '@nexus/governance/seats'
@@ -511,6 +514,25 @@ describe('plan and apply', () => {
       [person(11), safe],
     ])
     expect(await readIssuers()).to.deep.equal([safe])
+  })
+
+  it("names a stranger's bond in the seats' decision, refuses it, and gives the next proposal another ID", async () => {
+    const network = await deps.openNetwork(at('manifest.json'))
+    const operators = await readCommittee()
+    const activeFrom = Number((await chain.client.getBlock()).timestamp) + 30 * DAY
+    const { to, data } = await planNextCommittee(network, { operators, activeFrom })
+    writeFileSync(at('again.json'), JSON.stringify([{ to, data }]))
+    const opened = await run('nvm open --seat 0 --calls again.json --rationale again --yes', 1)
+    const decision = /decision: (\w+)/.exec(opened)?.[1] as Hex
+    await run(`deploy mint ${person(2)} --amount 10000nxUSD --yes`, 2)
+    await run(`operator bond --decision ${decision} --operator ${operators[0]} --yes`, 2)
+    expect(await run(`nvm show --decision ${decision}`)).to.include(`by giving notice: ${person(2)}`)
+    const announce = (payers?: string) =>
+      planDeclared({ chain: network, account: person(1) }, announceCommittee, { decision, payers }).catch(
+        error => error.code,
+      )
+    expect([await announce(), await announce(person(2))]).to.deep.equal(['unknown-payer', 'bonds-missing'])
+    expect((await planNextCommittee(network, { operators, activeFrom })).data).not.to.equal(data)
   })
 
   it('says that a proof has closed the committee, and spends nothing on the keys that lied', async () => {

@@ -78,12 +78,12 @@ export const announceCommittee = defineAction({
   fields: { decision: hashField(say('decisionField')), payers: optionalField(addressesField(say('payersField'))) },
   async plan(context, input) {
     const { decision, state, members, payers, readyAt, activeFrom } = await requireProposed(context, input.decision)
-    const count = members.filter(({ needsBond }) => needsBond).length
-    if (count > 0) throw tooEarly('bonds-missing', say('bondsMissing', { count }))
     const unknown = payers.filter(one => !one.isKnown && !input.payers?.some(payer => isAddressEqual(payer, one.payer)))
     const stranger = unknown.find(({ isNewMember }) => !isNewMember)
     if (stranger)
       throw refusal('unknown-payer', describePayer(stranger), { operator: stranger.operator, payer: stranger.payer })
+    const count = members.filter(({ needsBond }) => needsBond).length
+    if (count > 0) throw tooEarly('bonds-missing', say('bondsMissing', { count }))
     if (state !== 'ready')
       throw tooEarly('not-ready', readyAt ? say('notBefore', { time: { at: readyAt } }) : say('notPassed'))
     const call = moduleCall(context.chain, 'execute', 'execute', [

@@ -50,7 +50,7 @@ function modelPools(raw: Hex) {
   const read = async (coverId: Hex) => ({
     coverId,
     sale: state.sale,
-    untrustedDocument: { name: 'Maize', place: { name: coverId === EAST ? 'East' : 'West' } },
+    untrustedDocument: { name: 'Maize', parts: [], place: { name: coverId === EAST ? 'East' : 'West' } },
     pool: { poolId: zeroHash, readAt: 0, asset: { address: zeroAddress, symbol: 'USD', decimals: 6 } },
     parts: [
       {
@@ -176,6 +176,7 @@ export async function openOffice(databaseUrl?: string, { hasReplica = false, cou
         offers: [{ pool: zeroHash, rate: '125' }],
         initiator: accounts.officer.address,
         approver: accounts.manager.address,
+        sms: { seller: 'Shamba', ask: '0800 720 600', language: 'en' },
         maxSubsidised: '10000',
         confirmMs: 1,
         requestMs: 1e9,

@@ -8,12 +8,13 @@ import { buildVerdict, laterState, verdictLeaf } from '@nexus/cover/runs/verdict
 import type { RunsView } from '@nexus/cover/runs/view'
 import { fromHex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
-import { hash } from '@nexus/runtime/config'
 import { type Hex, isHex } from 'viem'
 import { z } from 'zod'
 import { feedOf } from '../../formats/orders/order.ts'
-import { type PackHeader, packFields, sealPack } from '../../formats/orders/pack.ts'
+import { hash as lowerCaseHash, type PackHeader, packFields, sealPack } from '../../formats/orders/pack.ts'
 
+/** In either case. Pages load this file, so it cannot take that of the services' configurations. */
+const hash = z.string().toLowerCase().pipe(lowerCaseHash)
 const signed = z.object({ signature: z.custom<Hex>(isHex) })
 const declined = z.object({ problem: z.string().regex(/^\P{C}{1,1000}$/u) })
 

@@ -1,5 +1,5 @@
 /** The evidence pack in which the payment committee signs: one leaf for each answer on an order, or for a verdict on a run. */
-import { int64, uint64 } from '@nexus/evidence/aep/bytes'
+import { concat, int64, uint64 } from '@nexus/evidence/aep/bytes'
 import { INDEX_CLAIM, publicPackSecret, sealLeaves } from '@nexus/evidence/aep/leaves'
 import { merkleRoot } from '@nexus/evidence/aep/merkle'
 import { fromHex, type Hex, toHex } from '@nexus/kit/canonical'
@@ -36,7 +36,7 @@ function buildLevels(nodes: Uint8Array[]): Uint8Array[][] {
 
 export function sealPack({ feedId, sequence, from, to }: PackHeader, answers: readonly Uint8Array[]) {
   const claim = [fromHex(feedId), int64(BigInt(answers.length)), uint64(from), uint64(to), Uint8Array.of(EQL, 0)]
-  const contents = new Map<string, Uint8Array>([[INDEX_CLAIM, Buffer.concat(claim)]])
+  const contents = new Map<string, Uint8Array>([[INDEX_CLAIM, concat(...claim)]])
   for (const [place, answer] of answers.entries()) contents.set(nameOf(place), answer)
   const leaves = sealLeaves(contents, publicPackSecret(feedId, { from, to }, sequence))
   const levels = buildLevels(leaves.map(({ hash }) => hash))
