@@ -216,7 +216,9 @@ describe('a policy', () => {
       findApplications(office.store, '1 = 1'),
       office.deps.buyers.size(),
     ]).to.deep.equal([[], [], 0])
-    expect(await office.sell(rows)).to.deep.equal(preview)
+    // Only a preview counts the SMS.
+    for (const { outcome } of preview.rows) Reflect.deleteProperty(outcome, 'smsCount')
+    expect(await office.sell(rows)).to.deep.equal({ ...preview, smsCount: 0 })
     await office.settle()
     expect(await sell(rows)).to.deep.equal(['unchanged', 'unchanged', ...problems])
     expect(policy()).to.include({

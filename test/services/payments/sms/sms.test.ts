@@ -12,7 +12,7 @@ import { type SmsEvent, smsText } from '../../../../services/payments/src/format
 
 const LINK = 'https://pay.example.org/#/r/1GN5S8K2M1XYT'
 const events: SmsEvent[] = ['sent', 'late', 'paid', 'returned']
-const amountIn = (language: string) => (['fr', 'es'].includes(language) ? '64 500,50 KES' : '64,500.50 KES')
+const amountIn = (language: string) => (['fr', 'es', 'pt'].includes(language) ? '64 500,50 KES' : '64,500.50 KES')
 
 describe('a text message about a payment', () => {
   let folder: string

@@ -68,8 +68,8 @@ export async function describeVerdict(
   if (!payoutRuns) return undefined
   const reader = runsOf(network, readLists({ publicStores: [...publicStores, ...listStores] }))
   const { events, runs } = await reader.read()
-  const providers = new Set(runs.values().map(({ run }) => run.provider))
-  const provider = providers.values().find(one => feedOf(chainId, payoutRuns, one) === feedId)
+  const providers = new Set(Array.from(runs.values(), ({ run }) => run.provider))
+  const provider = [...providers].find(one => feedOf(chainId, payoutRuns, one) === feedId)
   if (!provider) return undefined
   const applied = events.findIndex(event => event.eventName === 'RunAnswered' && event.args.aepId === aepId)
   const view = reader.view(applied < 0 ? events : events.slice(0, applied))
@@ -81,7 +81,7 @@ export async function describeVerdict(
   })
   const found = await readPack(view.lists, { ...anchor, aepId, feedId })
   const record = found && view.runs.get(found.pack.runId)
-  if (!found || record?.run.provider !== provider) return { provider, run: null }
+  if (!found || !record || record.run.provider !== provider) return { provider, run: null }
   const { runId, run } = record
   const { paidAssets, returnedAssets } = found.verdict
   const changes = await listChanges(view, record, found.verdict).catch(listFault)
