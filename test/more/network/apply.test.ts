@@ -12,6 +12,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { planDeclared } from '@nexus/actions/action'
 import { sendCalls } from '@nexus/actions/send-calls'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
@@ -20,6 +21,8 @@ import { openChain, openNetwork } from '@nexus/cli/shared/network'
 import { type ApplyDeps, applyNetwork, planNetwork } from '@nexus/deploy/apply/apply'
 import { createJsonSchema } from '@nexus/deploy/apply/schema'
 import { serveSite } from '@nexus/deploy/site/serve'
+import { announceCommittee } from '@nexus/governance/committee/actions'
+import { planNextCommittee } from '@nexus/governance/committee/next'
 import { listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { readSeats } from '@nexus/governance/seats'
@@ -351,6 +354,18 @@ describe('plan and apply', () => {
     expect(await serveSite(root, local).catch(error => error.code)).to.equal('publishes-keys')
   })
 
+  it("leaves the admin out of the officers' Safes if asked, and says so if not", async () => {
+    const init = (name: string, more = '') =>
+      run(
+        `deploy init ${name}/network.json --organisation Mutual --token test --site ${site.url} --owners ${[1, 2, 3].map(person)} --officer ${person(4)} --officer ${person(5)}${more}`,
+      )
+    for (const name of ['shared', 'alone']) mkdirSync(at(name))
+    expect(await init('shared')).to.match(/can sign alone for "officer-1" and "officer-2".*--officers-alone/)
+    expect(await init('alone', ' --officers-alone')).to.include("The admin owns no officer's Safe")
+    expect(read('alone/network.json').safes['officer-2']).to.deep.include({ owners: [person(5)], threshold: 1 })
+    for (const name of ['shared', 'alone']) rmSync(at(name), { recursive: true })
+  })
+
   it("waits for a partner's own bond, retires the leaver, and gets the first bonds back", async () => {
     const join = `node join ${site.url} --organisation University --url https://127.0.0.1:7520 --public-url http://127.0.0.1:7510 --dir partner --json`
     const { operator } = JSON.parse(await run(join))
@@ -367,7 +382,16 @@ describe('plan and apply', () => {
     edit({ operators: operators.with(0, { card: 'partner/relayer/card.json' }) })
     await run(`deploy mint ${person(1)} --amount 10000nxUSD --yes`, 1)
     await run(`${command} --yes`, 1)
+    expect((await plan()).warnings.join(), 'a partner may pay from any wallet').to.include(`was paid by ${person(1)}`)
+    edit({ bondPayers: [] })
+    const refused = await plan()
+    expect(refused.waits.join()).to.include(`not announced: the bond of "University" was paid by ${person(1)}`)
+    expect(refused.changes.join()).not.to.match(/post|announce/)
+    edit({ committeeNumber: 3 })
+    expect((await plan()).waits.join(), 'another ID has no bond yet').to.include('--number 3')
+    edit({ committeeNumber: undefined, bondPayers: [person(1)] })
     const { changes, waits } = await plan()
+    expect(changes.join()).to.include(`with the bond of "University" paid by ${person(1)}`)
     expect(changes.filter(text => text.startsWith('post a second bond of 10000 nxUSD'))).to.have.length(3)
     expect(waits.join()).to.include('the first bonds return 60 days later, at about 2027-04-04')
     await apply()
@@ -472,6 +496,9 @@ describe('plan and apply', () => {
       decisions.push(id)
     }
     await passDays(8)
+    expect(await run(`nvm show --decision ${decisions[0]}`))
+      .to.include(`${admin.address} → ${accountAt('node/operator-5')}`)
+      .and.not.include('unknown accounts')
     for (const id of decisions) await run(`nvm execute --decision ${id} --yes`)
     await passDays(8)
     await apply()
@@ -487,6 +514,25 @@ describe('plan and apply', () => {
       [person(11), safe],
     ])
     expect(await readIssuers()).to.deep.equal([safe])
+  })
+
+  it("names a stranger's bond in the seats' decision, refuses it, and gives the next proposal another ID", async () => {
+    const network = await deps.openNetwork(at('manifest.json'))
+    const operators = await readCommittee()
+    const activeFrom = Number((await chain.client.getBlock()).timestamp) + 30 * DAY
+    const { to, data } = await planNextCommittee(network, { operators, activeFrom })
+    writeFileSync(at('again.json'), JSON.stringify([{ to, data }]))
+    const opened = await run('nvm open --seat 0 --calls again.json --rationale again --yes', 1)
+    const decision = /decision: (\w+)/.exec(opened)?.[1] as Hex
+    await run(`deploy mint ${person(2)} --amount 10000nxUSD --yes`, 2)
+    await run(`operator bond --decision ${decision} --operator ${operators[0]} --yes`, 2)
+    expect(await run(`nvm show --decision ${decision}`)).to.include(`by giving notice: ${person(2)}`)
+    const announce = (payers?: string) =>
+      planDeclared({ chain: network, account: person(1) }, announceCommittee, { decision, payers }).catch(
+        error => error.code,
+      )
+    expect([await announce(), await announce(person(2))]).to.deep.equal(['unknown-payer', 'bonds-missing'])
+    expect((await planNextCommittee(network, { operators, activeFrom })).data).not.to.equal(data)
   })
 
   it('says that a proof has closed the committee, and spends nothing on the keys that lied', async () => {

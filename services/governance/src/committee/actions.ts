@@ -1,11 +1,12 @@
 /** The steps to the next committee: a seat proposes it, its members bond, and anybody announces it. */
 
 import { type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
-import { addressesField, hashField, reasonField, timeField } from '@nexus/actions/fields'
+import { addressesField, hashField, optionalField, reasonField, timeField } from '@nexus/actions/fields'
 import { refusal, tooEarly } from '@nexus/actions/message'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { say } from '@nexus/staking/operator-bonds/messages'
 import { operatorField } from '@nexus/staking/operator-bonds/operator-field'
+import type { BondPayer } from '@nexus/staking/operator-bonds/payers'
 import { planBondPost } from '@nexus/staking/operator-bonds/post'
 import { type Hex, isAddressEqual } from 'viem'
 import { moduleCall } from '../nvm/module.ts'
@@ -65,15 +66,22 @@ export const postBond = defineAction({
   },
 })
 
+const describePayer = ({ operator, payer }: BondPayer) =>
+  say('unknownPayer', { operator: { account: operator }, payer: { account: payer } })
+
 export const announceCommittee = defineAction({
   name: 'staking.announce',
   title: say('announceTitle'),
   about: say('announceAbout'),
   who: say('anyone'),
   done: say('announceDone'),
-  fields: { decision: hashField(say('decisionField')) },
+  fields: { decision: hashField(say('decisionField')), payers: optionalField(addressesField(say('payersField'))) },
   async plan(context, input) {
-    const { decision, state, members, readyAt, activeFrom } = await requireProposed(context, input.decision)
+    const { decision, state, members, payers, readyAt, activeFrom } = await requireProposed(context, input.decision)
+    const unknown = payers.filter(one => !one.isKnown && !input.payers?.some(payer => isAddressEqual(payer, one.payer)))
+    const stranger = unknown.find(({ isNewMember }) => !isNewMember)
+    if (stranger)
+      throw refusal('unknown-payer', describePayer(stranger), { operator: stranger.operator, payer: stranger.payer })
     const count = members.filter(({ needsBond }) => needsBond).length
     if (count > 0) throw tooEarly('bonds-missing', say('bondsMissing', { count }))
     if (state !== 'ready')
@@ -83,6 +91,10 @@ export const announceCommittee = defineAction({
       decision.proposal.calls,
       decision.contextHash,
     ])
-    return { calls: [actionCall(say('announceCall', { start: { at: activeFrom } }), call)], effects: { activeFrom } }
+    return {
+      calls: [actionCall(say('announceCall', { start: { at: activeFrom } }), call)],
+      effects: { activeFrom },
+      ...(unknown.length > 0 && { warnings: unknown.map(describePayer) }),
+    }
   },
 })

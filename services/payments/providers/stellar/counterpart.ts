@@ -86,7 +86,7 @@ export function stellarPlatform(
       const end = ENDS[status] ?? 'open'
       return { id, amount, status, end }
     })
-    return statusReport(name, outcomes, known, clock(), missing.length > 0)
+    return statusReport(name, outcomes, known, (memory.reportClock ?? clock)(), missing.length > 0)
   }
 
   return {

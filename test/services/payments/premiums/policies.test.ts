@@ -210,13 +210,15 @@ describe('a policy', () => {
     const problems = ['held shared-phone', 'held shared-phone', 'refused bad-number', 'refused no-offer']
     const preview = await office.sell(rows, { isTrial: true })
     expect(actions(preview)).to.deep.equal(['new', 'new', ...problems])
-    expect(preview).to.include({ sumAmount: 600_000n, priceAmount: 30_000n, rate: '125' })
+    expect(preview).to.include({ sumAmount: 600_000n, priceAmount: 30_000n, rate: '125', smsCount: 4 })
     expect([
       sumPolicies(office.store),
       findApplications(office.store, '1 = 1'),
       office.deps.buyers.size(),
     ]).to.deep.equal([[], [], 0])
-    expect(await office.sell(rows)).to.deep.equal(preview)
+    // Only a preview counts the SMS.
+    for (const { outcome } of preview.rows) Reflect.deleteProperty(outcome, 'smsCount')
+    expect(await office.sell(rows)).to.deep.equal({ ...preview, smsCount: 0 })
     await office.settle()
     expect(await sell(rows)).to.deep.equal(['unchanged', 'unchanged', ...problems])
     expect(policy()).to.include({

@@ -31,6 +31,8 @@ export interface Memory {
   reportFiles?: () => readonly string[]
   /** Our files that the provider may have, and whose payments may not all have ended. */
   openFiles?: () => Iterable<Uint8Array>
+  /** Dates status reports in place of the account's clock. On a development chain it follows the chain, whose time can jump. */
+  reportClock?: (() => number) | undefined
 }
 
 export interface PlannedPayment {
