@@ -1,5 +1,6 @@
 /** Reads from a chain who has each key of the table of powers. */
 
+import { readPosting } from '@nexus/actions/posting'
 import { reading } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
@@ -250,6 +251,11 @@ const readRounds: Reader = async network => {
   const gates = new Set([...rounds.map(({ gate }) => gate), defaultGate(network.manifest) ?? []].flat())
   return [
     ...rounds.map(({ round, reviewer }) => hold('reviewer', reviewer, `the round ${round}`)),
+    ...(await readAll(rounds, async ({ round, results }) => {
+      const posting = await readPosting(network.client, results)
+      const over = `the round ${round}`
+      return posting ? [hold('teller', posting.teller, over), hold('roundGuard', posting.guard, over)] : []
+    })),
     ...(await readAll(gates, gate => readGate(network, gate))),
   ]
 }
@@ -286,6 +292,8 @@ const readers: Readonly<Record<ListedKey, Reader>> = {
   underwriter: readUnderwriters,
   provider: readProviders,
   reviewer: readRounds,
+  teller: readRounds,
+  roundGuard: readRounds,
   attester: readRounds,
   clerk: readRounds,
   council: readRounds,

@@ -114,6 +114,12 @@ export function withAddresses(manifestYaml: string, deployment: Deployment, netw
     const assets = Object.values(deployment.assets ?? {}).map(asset => asset.toLowerCase())
     if (contract.readsTokens && assets.length > 0)
       source.set('context', { assets: { type: 'String', data: JSON.stringify(assets.sort()) } })
+    const matchPosts = name === 'RoundFactory' && deployment.funding?.posts
+    if (matchPosts)
+      source.set('context', {
+        ...(source.get('context') as object | undefined), // as it was set above
+        matchPosts: { type: 'String', data: matchPosts.toLowerCase() },
+      })
     return true
   })
   return document.toString({ lineWidth: 0 })

@@ -1,4 +1,4 @@
-import { Address, BigInt } from '@graphprotocol/graph-ts'
+import { Address, BigInt, dataSource } from '@graphprotocol/graph-ts'
 import { Round, RoundToken } from '../generated/schema'
 import { QuadraticRound } from '../generated/templates'
 import { RailRoundOpened, RoundOpened, RoundTermsSet, RoundTokenSet } from '../generated/RoundFactory/RoundFactory'
@@ -53,6 +53,17 @@ export function handleRoundOpened(event: RoundOpened): void {
   QuadraticRound.create(event.params.round)
 }
 
+/**
+ * The factory has one number for all posted results. A rail can name any contract as `results`, so it is never called: it is
+ * compared with the network's MatchPosts, and the parameter must be a share.
+ */
+function isCocm(round: Round): boolean {
+  const results = round.results
+  if (results === null || round.variant != 'PAIRWISE' || round.postedParameter.gt(BigInt.fromI32(10000))) return false
+  const matchPosts = dataSource.context().get('matchPosts')
+  return matchPosts === null || matchPosts.toString() != results.toHexString()
+}
+
 export function handleRoundTermsSet(event: RoundTermsSet): void {
   const round = Round.load(event.params.round)!
   round.capBps = event.params.capBps
@@ -63,6 +74,7 @@ export function handleRoundTermsSet(event: RoundTermsSet): void {
   round.payoutUntil = event.params.payoutUntil
   round.postedParameter = event.params.postedParameter
   round.milestoneBps = event.params.milestoneBps
+  if (isCocm(round)) round.variant = 'COCM'
   round.save()
 }
 

@@ -217,4 +217,24 @@ const afterwards: Case = {
   ],
 }
 
-export const fundingCases: Case[] = [gifts, inTime, afterwards]
+/** Opens a round of the factory's variant 4. */
+const openPosted = (id: string, results: string, postedParameter: string): Event[] =>
+  opened.slice(0, 2).map((event, n) => ({
+    ...event,
+    params: { ...event.params, round: id, ...(n === 0 ? { variant: 4, results } : { postedParameter }) },
+  }))
+
+const posted: Case = {
+  name: 'a posted round is COCM unless its results are on MatchPosts',
+  blocks: [
+    {
+      timestamp: 1,
+      events: [...openPosted(round, posts, '5000'), ...openPosted(address(0xb8), address(0xb9), '5000')],
+    },
+  ],
+  assertions: [
+    { query: '{rounds(orderBy:id){variant}}', expected: { rounds: [{ variant: 'PAIRWISE' }, { variant: 'COCM' }] } },
+  ],
+}
+
+export const fundingCases: Case[] = [gifts, inTime, afterwards, posted]

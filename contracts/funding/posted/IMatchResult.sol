@@ -22,7 +22,7 @@ struct MatchLeaf {
 /// @title A result that was computed off chain, as a round reads it
 interface IMatchResult {
     /// @notice Returns the final result. Reverts before there is one. It never changes afterwards.
-    /// @return resultRoot root over the `MatchLeaf`s of all projects, by `docs/released/posted-matching.md`
+    /// @return resultRoot commits to the matches of all projects, and is never 0
     /// @return totalMatched sum of the matches, at most the round's budget
     function finalResult(address round) external view returns (bytes32 resultRoot, uint256 totalMatched);
 
@@ -31,8 +31,8 @@ interface IMatchResult {
     /// they were given.
     function hasFailed(address round) external view returns (bool);
 
-    /// @notice Returns a project's match in the final result. Reverts unless the path leads from the line to the final
-    /// root.
+    /// @notice Returns a project's match in the final result. A contract that stores only the root reverts unless the
+    /// path leads from the line to it, by `docs/released/posted-matching.md`.
     function matchedOf(
         address round,
         MatchLeaf calldata leaf,

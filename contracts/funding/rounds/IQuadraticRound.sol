@@ -34,7 +34,7 @@ struct RoundTerms {
     address reviewer;
     IIdentityGate gate;
     IMatchResult results; // nobody unless the result is posted
-    uint128 postedParameter; // of `Pairwise`, as in `IPostedRound`; otherwise 0
+    uint128 postedParameter; // of a posted result: COCM's share in bps, or as in `IPostedRound`; otherwise 0
     uint16[] milestoneBps; // parts of a project's match, 1 to 6, adding up to 10,000; the first is due with the result
     TokenRate[] others; // at most 7
     string metadataURI;
@@ -103,7 +103,10 @@ struct Permit {
 /// the project in the token they were given in; the match is paid by milestones. What is not matched of the pool goes
 /// back to its funders. What a project forfeits goes to the commons or to the funders, as the terms say.
 ///
-/// Nobody decides where donations and the pool go. The reviewer accepts and disqualifies projects, releases or forfeits milestones,
+/// Nobody can redirect a donation. A plain match is computed here. A posted match comes from the round's `results`, and is
+/// only as sound as that contract: see `ITellerResults` for what a teller can do.
+///
+/// The reviewer accepts and disqualifies projects, releases or forfeits milestones,
 /// and can propose another address for a project that lost its key, to which the old address can object. Compliance can hold a project's payouts for a limited time. A round can be cancelled until its result
 /// stands; everything then returns to where it came from. Every state ends by itself: a milestone that nobody forfeited
 /// is released at `payoutUntil`, a hold ends, and a posted result that failed lapses. Where a transaction is needed,

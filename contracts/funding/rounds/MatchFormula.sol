@@ -10,7 +10,7 @@ enum MatchVariant {
     CapitalConstrained,
     ClrFund,
     Proportional,
-    // computed off chain, posted and open to challenge
+    // computed off chain and posted; the round's `results` says by which rule, which can also be COCM
     Pairwise,
     Cluster
 }

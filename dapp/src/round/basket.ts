@@ -1,9 +1,9 @@
 /** The gifts that a donor has chosen. They last as long as the tab, so that she can read about a project before she gives. */
 import { MOST_GIFT } from '@nexus/funding/chain/gift'
-import { estimateMatch } from '@nexus/lib/actions/estimate-match'
 import { useDeferredValue, useMemo, useState } from 'react'
 import { assetsIn } from '../ui/amount.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
+import { useEstimates } from './cocm/use-estimates.ts'
 import type { RoundState } from './read.ts'
 
 interface Stored {
@@ -47,13 +47,14 @@ export function useBasket({ description, round, asset: own, tokens }: RoundState
     return new Map(entries)
   }, [typed, round, asset, isOpen])
   const counted = useDeferredValue(gifts) // a large round takes longer to compute than a key press
-  const estimates = useMemo(() => {
+  const request = useMemo(() => {
     // A project may have left the round since the amount was typed.
     const donations = [...counted]
       .filter(([projectId]) => description.projects[projectId]?.status === 'accepted')
       .map(([projectId, assets]) => ({ projectId, token, assets }))
-    return estimateMatch({ round: description, donations, mode: 'add', account }).projects
+    return { donations, mode: 'add', account } as const
   }, [counted, token, account, description])
+  const estimates = useEstimates(description, request)
   const total = [...gifts.values()].reduce((sum, assets) => sum + assets, 0n)
   return { token, asset, typed, gifts, total, estimates, change }
 }

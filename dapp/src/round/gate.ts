@@ -1,4 +1,5 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
+import { SINGLETON_FACTORY } from '@nexus/chain/singleton-factory'
 import { say } from '@nexus/funding/actions/messages'
 import { readAttestationService, registerSchemaCall } from '@nexus/funding/chain/eas'
 import { isRegister } from '@nexus/funding/residents/register'
@@ -6,8 +7,6 @@ import { type Address, concat, encodeDeployData, getContractAddress, type Hex, z
 import type { Suite } from '../chain/open.ts'
 import type { WordedCall } from '../wallet/worded-call.ts'
 
-/** Puts contracts at addresses that follow from their code. Each network that Nexus is deployed to has it. */
-const FACTORY: Address = '0x914d7Fec6aaC8cd542e72Bca78B30650d45643d7'
 /** Who is confirmed counts: there are no better and worse attestations here. */
 const THRESHOLD = 1n
 
@@ -31,10 +30,10 @@ async function gateOf(
     bytecode: await readBytecode(),
     args: [attestations, schema, attester, THRESHOLD, zeroAddress, zeroHash, 0],
   })
-  const address = getContractAddress({ opcode: 'CREATE2', from: FACTORY, salt: zeroHash, bytecode: initCode })
+  const address = getContractAddress({ opcode: 'CREATE2', from: SINGLETON_FACTORY, salt: zeroHash, bytecode: initCode })
   const data = concat([zeroHash, initCode])
   const sentence = say('gateCall', { account: { account: attester } })
-  return { address, call: { address: FACTORY, abi: [], functionName: '', args: [], data, sentence } }
+  return { address, call: { address: SINGLETON_FACTORY, abi: [], functionName: '', args: [], data, sentence } }
 }
 
 /** The gate of an office or a register of residents, and the calls that create it if it is not there yet. Null if residents cannot be confirmed on this chain. */

@@ -8,6 +8,7 @@ import { useSay } from '../actions/say.ts'
 import type { Suite } from '../chain/open.ts'
 import { AddressField } from '../ui/address.tsx'
 import { Field, type Typed } from '../ui/form.tsx'
+import { MatchFields, matchIn } from './cocm/fields.tsx'
 import { RoundFields, timesIn } from './terms.tsx'
 import { useRoundWords } from './words.ts'
 
@@ -29,6 +30,7 @@ export function OpenFields({ isProposal = false }: { isProposal?: boolean }) {
       />
       <AddressField label={say('new.office')} hint={say(isProposal ? 'new.by-seats' : 'new.by-you')} name="office" />
       <AddressField label={say('new.attester')} hint={say('new.attester-hint')} name="attester" />
+      <MatchFields />
     </>
   )
 }
@@ -36,6 +38,7 @@ export function OpenFields({ isProposal = false }: { isProposal?: boolean }) {
 /** The fields of `openRound`. Its pool is in the network's first token. */
 export const openingTexts = ({ manifest }: Suite, typed: Typed, reviewer: Address, gate: Address): FieldTexts => ({
   ...Object.fromEntries(Object.entries(timesIn(typed)).map(([name, at]) => [name, formatUtcSeconds(at)])),
+  ...Object.fromEntries(Object.entries(matchIn(typed)).map(([name, value]) => [name, `${value ?? ''}`])),
   name: typed('name'),
   cap: typed('cap'),
   milestones: typed('milestones'),

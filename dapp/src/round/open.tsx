@@ -3,6 +3,7 @@ import { openRound } from '@nexus/funding/actions/powers'
 import { lazy, Suspense } from 'react'
 import { type Address, type Log, parseEventLogs } from 'viem'
 import { usePlanner } from '../actions/calls.ts'
+import { useSay } from '../actions/say.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { addressIn } from '../ui/address.tsx'
 import type { Typed } from '../ui/form.tsx'
@@ -10,6 +11,8 @@ import { useLive } from '../ui/live.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import type { WordedCall } from '../wallet/worded-call.ts'
+import { matchIn } from './cocm/fields.tsx'
+import { planMatch } from './cocm/results.ts'
 import { planGate } from './gate.ts'
 import { OpenFields, openingTexts } from './open-fields.tsx'
 import { findBody, findPower } from './roles.ts'
@@ -23,6 +26,7 @@ export function OpenRoundPage() {
   const { say } = useRoundWords()
   const suite = useSuite()
   const planAction = usePlanner()
+  const word = useSay()
   const own = useOwnAccount()
   const { data: way, pending } = useLive(`opens rounds ${own}`, async () =>
     own && suite.manifest.funding ? findPower(suite, own, 'openRound') : null,
@@ -35,7 +39,8 @@ export function OpenRoundPage() {
     const gate = await planGate(suite, attester)
     if (!gate) throw new Impossible(say('new.no-service'))
     const { calls } = await planAction(account, openRound, openingTexts(suite, typed, reviewer, gate.address))
-    return [...gate.calls, ...calls]
+    const match = await planMatch(suite, typed, matchIn(typed), word)
+    return [...gate.calls, ...match.calls, ...calls]
   }
 
   if (way === undefined) return pending

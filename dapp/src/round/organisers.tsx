@@ -32,6 +32,14 @@ export function Organisers({ view, changed }: { view: RoundView; changed(): void
             <Who address={attester} detail={say('who.attester')} />
           </li>
         )}
+        {(['teller', 'guard'] as const).map(
+          role =>
+            terms.posting && (
+              <li key={role}>
+                <Who address={terms.posting[role]} detail={say(`who.${role}`)} />
+              </li>
+            ),
+        )}
         {terms.metadataURI.startsWith('https://') && (
           <li>
             <a href={terms.metadataURI} rel="noreferrer">
@@ -43,7 +51,7 @@ export function Organisers({ view, changed }: { view: RoundView; changed(): void
       <details>
         <summary>{say('rules.title')}</summary>
         <Rules terms={terms} />
-        {isAsComputed(state) && <Computed state={state} />}
+        {isAsComputed(state) && !state.round.cocm?.post.standing && <Computed state={state} />}
       </details>
       <Run view={view} changed={changed} />
     </Card>
@@ -61,6 +69,9 @@ function Rules({ terms }: { terms: RoundTerms }) {
         [say('rules.review'), time(terms.reviewUntil)],
         [say('rules.payout'), time(terms.payoutUntil)],
         [say('rules.cap'), formats.percent(locale, BigInt(terms.capBps) * 10n ** 14n)],
+        ...(terms.posting
+          ? [[say('rules.cocm'), formats.percent(locale, terms.postedParameter * 10n ** 14n)] as const]
+          : []),
       ]}
     />
   )

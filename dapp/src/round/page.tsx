@@ -26,6 +26,8 @@ import './round.css'
 
 const Report = lazy(async () => ({ default: (await import('./report.tsx')).Report }))
 
+const Post = lazy(async () => ({ default: (await import('./cocm/post.tsx')).Post }))
+
 export function RoundPage({ address }: { address: Address }) {
   const { data, again, pending } = useLive(`round ${address}`, suite => readRoundView(suite, address))
   return data ? <RoundScreen key={address} view={data} changed={again} /> : pending
@@ -72,6 +74,11 @@ function RoundScreen({ view, changed }: { view: RoundView; changed: () => void }
         <Card>
           <Computed state={state} />
         </Card>
+      )}
+      {round.cocm && (round.phase === 'matching' || round.phase === 'payout') && (
+        <Suspense fallback={null}>
+          <Post view={view} names={names} changed={changed} />
+        </Suspense>
       )}
       <Split
         aside={

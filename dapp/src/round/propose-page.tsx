@@ -2,6 +2,7 @@
 import type { DeclaredAction } from '@nexus/actions/action'
 import { forfeitMilestones, releaseMilestone } from '@nexus/funding/actions/payouts'
 import { returnTransfer } from '@nexus/funding/actions/pool'
+import { voidPost } from '@nexus/funding/actions/posts'
 import { cancelRound, endHold, holdPayouts } from '@nexus/funding/actions/powers'
 import {
   acceptApplication,
@@ -34,13 +35,15 @@ const OF_REVIEWER: readonly DeclaredAction[] = [
 ]
 const OF_SEATS: readonly DeclaredAction[] = [holdPayouts, endHold, cancelRound]
 /** A link chooses only what the step is about. The reader types every account and amount. */
-const CHOSEN = ['project', 'applicant', 'dossier', 'milestone', 'token']
+const CHOSEN = ['project', 'applicant', 'dossier', 'milestone', 'token', 'root']
 
 async function readStep(suite: Suite, address: Address, verb: string) {
   const view = await readRoundView(suite, address)
-  const action = [...OF_REVIEWER, ...OF_SEATS].find(({ name }) => name === `round.${verb}`)
-  const safe = suite.manifest.governance?.safe
-  const body = action && OF_SEATS.includes(action) ? safe && (await findBody(suite, safe)) : view.body
+  const action: DeclaredAction | undefined = [...OF_REVIEWER, ...OF_SEATS, voidPost].find(
+    ({ name }) => name === `round.${verb}`,
+  )
+  const actor = action === voidPost ? view.state.round.terms.posting?.guard : suite.manifest.governance?.safe
+  const body = action && OF_REVIEWER.includes(action) ? view.body : actor && (await findBody(suite, actor))
   if (!action || !body) throw inputError('no-such-round', `no rail and no seat decides this in the round ${address}`)
   return { applicants: view.applicants, action, body }
 }

@@ -20,7 +20,7 @@ export interface RoundState {
   said: Forecast
   /** Where the contract has other numbers. */
   differences: readonly Difference[]
-  /** Whether the result that was posted for this round is the right one; null where none is. */
+  /** Whether the result that was posted for this round is the right one; null where none is, and for a teller's post, which the reader checks by a button. */
   isPostRight: boolean | null
 }
 
@@ -32,10 +32,10 @@ export const roundsOn = ({ client, chain, manifest }: Suite): RoundsOnChain => (
 })
 
 /** @throws NexusError `no-such-round` */
-export async function readRoundState({ base, manifest }: Suite, address: Address): Promise<RoundState> {
-  if (!manifest.funding) throw inputError('no-such-round', `there is no funding round ${address}`)
-  const { getRound } = await import('@nexus/lib/actions/get-round') // the list of rounds on the first page does not need it
-  const description = await getRound(base, { manifest, round: address })
+export async function readRoundState(suite: Suite, address: Address): Promise<RoundState> {
+  if (!suite.manifest.funding) throw inputError('no-such-round', `there is no funding round ${address}`)
+  const { describeOnPage } = await import('./cocm/describe.ts') // the list of rounds on the first page does not need it
+  const description = await describeOnPage(suite, address)
   const { state, tokens, forecast, differences, isPostRight } = description
   return {
     description,

@@ -4,12 +4,17 @@ import { Markdown } from '../actions/markdown.tsx'
 import { Paged } from '../lists/paged.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Table } from '../ui/table.tsx'
+import { Who } from '../ui/who.tsx'
 import * as formats from '../words/formats.ts'
+import { computeOnce } from './cocm/compute.ts'
 import type { Names } from './names.ts'
 import { useTitle } from './project.tsx'
 import { readRoundState } from './read.ts'
 import type { RoundView } from './read-page.ts'
 import { useRoundWords } from './words.ts'
+
+/** `nexus round report --json` names all. */
+const MAX_DONORS = 40
 
 const Name = ({ project }: { project: ProjectOnChain }) => <>{useTitle(project)}</>
 
@@ -25,11 +30,11 @@ export function Report({
 }) {
   const { say, locale } = useRoundWords()
   const { data, pending } = useLive(`report ${round.address}`, async suite =>
-    reportRound(suite, (await readRoundState(suite, round.address)).description),
+    reportRound(suite, (await readRoundState(suite, round.address)).description, computeOnce),
   )
   if (!data) return pending
   type Row = ProjectFigures & { projectId?: number }
-  function nameOf({ projectId }: Row) {
+  function nameOf({ projectId }: Pick<Row, 'projectId'>) {
     if (projectId === undefined) return say('report.all')
     const project = round.projects[projectId]
     return project ? <Name project={project} /> : say('project.unnamed', { number: projectId })
@@ -39,7 +44,7 @@ export function Report({
     cell: (row: Row) => formats.about(locale, row[field], asset),
     isNumeric: true,
   })
-  const { projects, total } = data
+  const { projects, total, leftOut, stillCounted } = data
   const byProject = new Map(applicants.map(applicant => [applicant.projectId, applicant]))
   function findBy({ projectId }: (typeof projects)[number]) {
     const applicant = byProject.get(projectId)
@@ -67,7 +72,26 @@ export function Report({
               money(say('report.paid'), 'paidAssets'),
             ]}
           />
-          <p>{say('report.cocm')}</p>
+          <p>{say(round.cocm ? 'report.cocm-paid' : 'report.cocm')}</p>
+          {leftOut.length > 0 && <p>{say('report.left-out', { count: leftOut.length })}</p>}
+          {stillCounted.donors.length > 0 && (
+            <section role="note">
+              <p>{say('report.doubted', { count: stillCounted.donors.length })}</p>
+              <ul>
+                {stillCounted.draws.map(({ projectId, drawnAssets }) => (
+                  <li key={projectId}>
+                    {nameOf({ projectId })}:{' '}
+                    {say('report.drawn', { amount: formats.about(locale, drawnAssets, asset) })}
+                  </li>
+                ))}
+                {stillCounted.donors.slice(0, MAX_DONORS).map(({ account }) => (
+                  <li key={account}>
+                    <Who address={account} />
+                  </li>
+                ))}
+              </ul>
+            </section>
+          )}
           {shown
             .filter(({ progress }) => progress.length > 0)
             .map(project => (

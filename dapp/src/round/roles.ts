@@ -32,7 +32,7 @@ export async function findBody({ client, chain, manifest }: Suite, address: Addr
   return opened ? { ...opened.args, kind: 'rail', address } : null
 }
 
-async function findWayAs(suite: Suite, account: Address, actor: Address): Promise<Way> {
+export async function findWayAs(suite: Suite, account: Address, actor: Address): Promise<Way> {
   if (isAddressEqual(account, actor)) return 'self'
   const [own] = await findOwnBodies(await connect(suite.base, suite.manifest), account, [actor])
   return own ? findBody(suite, own) : null

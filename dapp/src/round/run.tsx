@@ -116,7 +116,7 @@ function Steps({ view: { state, hasCredits }, changed }: RunProps) {
         })}
         <Decide {...step} way={cancels} action={cancelRound} isOffered={isRunning || phase === 'matching'} />
       </div>
-      {phase === 'matching' && isPosted(terms.variant) && (
+      {phase === 'matching' && isPosted(terms.variant) && !round.cocm && (
         <Suspense>
           <Posts round={round} changed={changed} />
         </Suspense>

@@ -1,5 +1,4 @@
 import { areTimesInOrder } from '@nexus/funding/actions/powers'
-import { zeroAddress } from 'viem'
 import { Field, type Typed } from '../ui/form.tsx'
 import { useRoundWords } from './words.ts'
 
@@ -39,11 +38,8 @@ export function termsIn(typed: Typed, now: number) {
   const times = timesIn(typed)
   if (!areTimesInOrder(times, now)) return null
   return {
-    variant: 0,
     capBps: Number(typed('cap')) * 100,
     ...times,
-    results: zeroAddress,
-    postedParameter: 0n,
     milestoneBps: [10_000],
     others: [],
     metadataURI: `data:,${encodeURIComponent(typed('name'))}`,

@@ -2,14 +2,17 @@
 import { amountText } from '@nexus/actions/asset'
 import { termsArgument } from '@nexus/funding/actions/powers'
 import { roundsOn } from '@nexus/funding/chain/network'
-import { canRefundFunders } from '@nexus/funding/chain/terms'
+import { canRefundFunders, type RoundTerms } from '@nexus/funding/chain/terms'
 import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
+import { DEFAULT_WINDOW_DAYS } from '@nexus/funding/cocm/days'
+import { deployResults, findMissingResults } from '@nexus/funding/cocm/deploy'
+import { checkPosting } from '@nexus/funding/cocm/terms'
 import { isVotingOver, planCredits, readRoundRegister } from '@nexus/funding/residents/credits'
 import { openRegister } from '@nexus/funding/residents/open'
 import { readRegister } from '@nexus/funding/residents/register'
 import { findMotion, hasFailed, isUnderWay, motionKey } from '@nexus/governance/rail/file/proposals'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Address } from 'viem'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { type Address, maxUint160, toHex } from 'viem'
 import { planIgnoring } from '../../engine/files.ts'
 import { wait, warning } from '../../engine/items.ts'
 import { lastDayBefore } from '../days.ts'
@@ -29,7 +32,7 @@ export async function planRound(world: RailWorld): Promise<RailItem[]> {
     (round.address || isAsked) && !proposals.some(one => !hasFailed(one) && findMotion(one, round.key))
   return [
     ...(await planRegister(world, round)),
-    ...(isOpenedByHand ? [] : [await planOpening(world, round)]),
+    ...(isOpenedByHand ? [] : await planOpening(world, round)),
     ...(round.address ? await planOpenRound(world, round, round.address) : [creditsMotion(world, round)]),
   ]
 }
@@ -66,13 +69,41 @@ async function planRegister(world: RailWorld, { register, settings }: RailRound)
   ]
 }
 
-async function planOpening(world: RailWorld, { key, settings, times, register }: RailRound): Promise<Motion> {
+/** Stands in for the members as guard until the rail is open. */
+const FUTURE_MEMBERS = toHex(maxUint160)
+
+/** The fields of a COCM round, with a rail's defaults: the clerk posts, and the members have time to vote on each post. */
+function listCocmFields({ rail, clerk, seconds }: RailWorld, settings: RailRound['settings']) {
+  const { variant, cocmBps, teller, guard, postDays, windowDays } = settings
+  const written = { cocmBps, teller, guard, postDays, windowDays }
+  if (variant !== 'cocm') return written
+  // Two more days let somebody notice the post, and propose its void.
+  const daysForVote = Math.max(DEFAULT_WINDOW_DAYS, Math.ceil(seconds.usual / DAY) + 2)
+  return {
+    ...written,
+    teller: teller ?? clerk,
+    guard: guard ?? rail?.timelock ?? FUTURE_MEMBERS,
+    windowDays: windowDays ?? (guard ? undefined : daysForVote),
+  }
+}
+
+function cocmText({ posting, postedParameter }: RoundTerms, { guard }: RailRound['settings']): string {
+  if (!posting) return ''
+  const [postDays, windowDays] = [posting.postSeconds / DAY, posting.windowSeconds / DAY]
+  return ` for ${Number(postedParameter) / 100} %, which ${posting.teller} posts within ${postDays} days and ${guard ?? 'the members'} can void for ${windowDays} days`
+}
+
+async function planOpening(
+  world: RailWorld,
+  { key, settings, times, register, address }: RailRound,
+): Promise<RailItem[]> {
   const { network, rail, asset, file, year, clerk } = world
   const { variant, capBps, milestoneBps, reviewer, proposeFrom } = settings
   const written = {
     version: 1,
     asset: asset.address,
     variant,
+    ...listCocmFields(world, settings),
     capBps,
     milestoneBps,
     ...Object.fromEntries(Object.entries(times).map(([field, at]) => [field, formatUtcSeconds(at)])),
@@ -85,17 +116,25 @@ async function planOpening(world: RailWorld, { key, settings, times, register }:
   const terms = { ...parseRoundTerms(`${world.fileName}: round`, written, network.manifest), asset: asset.address }
   const assets = amountAt(world, 'round.match', settings.match)
   const dates = `applications until ${settings.applyUntil}${settings.isInNextYear ? ` of ${year + 1}` : ''}, ballots from ${settings.contributeFrom} to ${settings.contributeUntil}, payments from ${settings.reviewUntil} to ${settings.payoutUntil}`
-  const rules = `${variant}, at most ${terms.capBps / 100} % for a project, in parts of ${terms.milestoneBps.map(bps => bps / 100).join(' and ')} %, reviewed by ${reviewer ?? 'the members'}`
-  return {
+  const rules = `${variant}${cocmText(terms, settings)}, at most ${terms.capBps / 100} % for a project, in parts of ${terms.milestoneBps.map(bps => bps / 100).join(' and ')} %, reviewed by ${reviewer ?? 'the members'}`
+  const isDue = rail !== undefined && address === undefined
+  if (isDue && terms.posting) await checkPosting(network, terms.posting)
+  const missing = isDue ? await findMissingResults(network, terms) : undefined
+  const motion: Motion = {
     kind: 'motion',
     key,
     text: `open the round of ${year} with a match of ${amountText(assets, asset)} (${rules}): ${dates}`,
-    createCalls: register && callsOf(world, { kind: 'openRound', terms: termsArgument(terms), assets }),
+    createCalls: missing
+      ? undefined
+      : register && callsOf(world, { kind: 'openRound', terms: termsArgument(terms), assets }),
     assets,
     notBefore: proposeFrom === undefined ? undefined : lastDayBefore(times.applyUntil, proposeFrom),
     deadline: times.applyUntil,
     ifTooLate: `move the round's days${settings.isInNextYear ? '' : `, or set round.isInNextYear if they are of ${year + 1}`}`,
   }
+  if (!missing) return [motion]
+  const text = "deploy the contract of the round's teller and guard"
+  return [{ kind: 'change', text, run: by => deployResults(by, missing) }, motion]
 }
 
 /** Their address follows from the round's, which nobody knows before it is open. So they need a later vote. */

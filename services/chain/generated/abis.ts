@@ -67,6 +67,7 @@ import { seasonPoolAbi } from './abi/SeasonPool.ts'
 import { seatOwnerAbi } from './abi/SeatOwner.ts'
 import { seatOwnerFactoryAbi } from './abi/SeatOwnerFactory.ts'
 import { slhDsaVerifierAbi } from './abi/SlhDsaVerifier.ts'
+import { tellerResultsAbi } from './abi/TellerResults.ts'
 import { termsStoreAbi } from './abi/TermsStore.ts'
 import { testAttestationsAbi } from './abi/TestAttestations.ts'
 import { testStablecoinAbi } from './abi/TestStablecoin.ts'
@@ -142,6 +143,7 @@ export const abis = {
   SeatOwner: seatOwnerAbi,
   SeatOwnerFactory: seatOwnerFactoryAbi,
   SlhDsaVerifier: slhDsaVerifierAbi,
+  TellerResults: tellerResultsAbi,
   TermsStore: termsStoreAbi,
   TestAttestations: testAttestationsAbi,
   TestStablecoin: testStablecoinAbi,

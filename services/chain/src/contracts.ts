@@ -78,6 +78,7 @@ export const contracts = {
   AttestationGate: { folder: 'contracts/funding/rounds' },
   PassportAttestations: { folder: 'contracts/funding/rounds' },
   QuadraticRound: { folder: 'contracts/funding/rounds' },
+  TellerResults: { folder: 'contracts/funding/posted' },
   ResidentRegister: { folder: 'contracts/funding/residents' },
   RoundCredits: { folder: 'contracts/funding/residents' },
   TimedPanels: { folder: 'contracts/grievance' },

@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { cocmVariant } from './cocm/match.ts'
 import { postedVariants } from './collusion-resistant/variants.ts'
 import type { Round, Tally } from './round.ts'
 import { byAlpha, byAlphaUpToOne, type Claim, capOf, largest, share } from './share.ts'
@@ -73,6 +74,7 @@ export const variants: Readonly<Record<string, Variant>> = {
   'capital-constrained': capitalConstrained,
   'clr-fund': clrFund,
   proportional,
+  cocm: cocmVariant,
   ...postedVariants,
 }
 

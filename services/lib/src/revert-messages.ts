@@ -195,8 +195,15 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Rounds_NothingToPay: () => 'There is nothing to pay.',
   Rounds_RecipientChanging: project =>
     `Another address was proposed for project ${project}. Until that is settled, only the present recipient can collect.`,
-  Rounds_VariantNotOffered: () =>
-    'New rounds no longer offer this variant. Use linear, capital-constrained or pairwise.',
+  Rounds_VariantNotOffered: () => 'New rounds no longer offer this variant. Use linear, capital-constrained or cocm.',
+  Teller_AlreadyFinal: () => 'The post is final. Nobody can replace or void it.',
+  Teller_AlreadyPosted: () => 'These amounts are posted already. `nexus round check` says when they become final.',
+  Teller_NoSuchPost: () => 'No post with this hash stands. `nexus round check` shows the present one.',
+  Teller_NotFinal: () => 'No post is final yet. `nexus round check` says what the round waits for.',
+  Teller_NotGuard: caller => `Account ${caller} is not the guard of this round.`,
+  Teller_NotTeller: caller => `Account ${caller} is not the teller of this round.`,
+  Teller_PastDeadline: () =>
+    'The deadline for posts is over. Unless a post stands, `nexus round push` lets the round lapse.',
   Rounds_NotReviewer: caller => `Account ${caller} is not the reviewer of this round.`,
   Rounds_TooEarly: earliest => from(earliest),
   Rounds_WrongStatus: status =>

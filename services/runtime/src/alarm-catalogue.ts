@@ -250,6 +250,15 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       when: 'A removed donor has been refundable for ten minutes, or less near the end of the review.',
       remedy: 'Run the command in the message from any account, before the review ends.',
     },
+    'post-late': {
+      when: 'For an hour after its review, or after a void, no post has stood for a COCM round.',
+      remedy: 'The teller runs `nexus round post` before the deadline, or the round lapses.',
+    },
+    'post-differs': {
+      when: 'The match that is posted for a COCM round differs from what the keeper computes.',
+      remedy:
+        'Confirm it with `nexus round check`. The guard then runs the command in the message, before the post is final.',
+    },
     'complaint-late': {
       when: 'The next step of a complaint has been due for an hour.',
       remedy: 'Run `nexus grievance advance CASE` from any account.',

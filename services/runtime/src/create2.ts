@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
+import { SINGLETON_FACTORY } from '@nexus/chain/singleton-factory'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import {
   type Abi,
@@ -42,8 +43,7 @@ interface Artifact {
   bytecode: Hex
 }
 
-/** Safe's deployer of everything at the same address on every chain. */
-export const SINGLETON_FACTORY: Address = '0x914d7Fec6aaC8cd542e72Bca78B30650d45643d7'
+export { SINGLETON_FACTORY }
 
 const { resolve } = createRequire(import.meta.url)
 const readArtifact = (file: string) => JSON.parse(readFileSync(file, 'utf8')) as Artifact

@@ -204,10 +204,10 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
     expect(applications[0]).to.deep.include({ name: { writtenByOthers: 'Villa' }, status: 'rejected' })
     const { progress } = await assistant.ask('show_rounds', { round, project: 0 })
     expect(progress[0].text).to.deep.equal({ writtenByOthers: 'The clay has arrived' })
-    // Both donors share both groups, so COCM weighs the roots of their gifts: 4 to 2.
+    // With two projects, COCM is the plain match.
     expect(await world.read('round', 'report', round, '--csv', world.file('report.csv')))
-      .to.match(/0 =Dyke +2 +32 +80 +66\.66666\d +0 +112 +96 +accepted/)
-      .and.match(/1 Pumps +2 +8 +20 +33\.33333\d +4 +24 +24 +accepted/)
+      .to.match(/0 =Dyke +2 +32 +80 +80 +0 +112 +96 +accepted/)
+      .and.match(/1 Pumps +2 +8 +20 +20 +4 +24 +24 +accepted/)
       .and.include('Half a metre higher')
     expect(await readFile(world.file('report.csv'), 'utf8')).to.include('Villa,,,,,,,,rejected')
   })

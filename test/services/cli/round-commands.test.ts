@@ -2,6 +2,7 @@ import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { expect } from 'chai'
 import type { Abi } from 'viem'
 import { command as fund } from '../../../services/cli/src/fund/command.ts'
@@ -11,6 +12,7 @@ const contracts: Record<string, Abi> = {
   RoundFactory: roundFactoryAbi,
   AttestationGate: attestationGateAbi,
   QuadraticRound: quadraticRoundAbi,
+  TellerResults: tellerResultsAbi,
   MatchPosts: matchPostsAbi,
 }
 
@@ -109,6 +111,16 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     accountOf: ['round person'],
     nonceOf: ['round person'],
     owedOf: ['round owed'],
+  },
+  TellerResults: {
+    settings: ['round teller', 'round show'],
+    post: ['round post'],
+    voidPost: ['round void-post'],
+    postOf: ['round check'],
+    deadlineOf: ['round check'],
+    finalResult: ['round push'],
+    hasFailed: ['round push'],
+    matchedOf: ['round collect'],
   },
   MatchPosts: {
     post: ['fund post'],

@@ -1,4 +1,5 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { variantNumber } from '@nexus/funding/actions/powers'
 import { type Applicant, listApplicants, readRoundSteps } from '@nexus/funding/chain/applicants'
 import { equalMilestones, MAX_MILESTONES } from '@nexus/funding/chain/milestones'
 import { roundPage } from '@nexus/funding/chain/parts'
@@ -11,6 +12,8 @@ import type { Address } from 'viem'
 import type { Suite } from '../../chain/open.ts'
 import { useSuite } from '../../chain/suite.tsx'
 import { WholeApplication } from '../../round/application.tsx'
+import { MatchFields, matchIn } from '../../round/cocm/fields.tsx'
+import { useMatch } from '../../round/cocm/use-match.tsx'
 import { useNames } from '../../round/names.ts'
 import { roundsOn } from '../../round/read.ts'
 import { RoundFields, termsIn } from '../../round/terms.tsx'
@@ -32,12 +35,19 @@ export function OpenRoundForm(props: FormProps) {
   const suite = useSuite()
   const { assets, field, missing } = useBudgetAmount(rail)
   const { usualGate, gateOf, remedy } = useGate()
+  const match = useMatch()
 
   async function action(typed: Typed) {
     const terms = termsIn(typed, Number((await suite.client.getBlock()).timestamp))
     if (!terms) throw new Impossible(round.say('new.dates'))
     if (!rail.budget) throw new Impossible(say('refused.no-budget'))
+    const choice = matchIn(typed)
+    const guard = choice.cocmPercent ? (choice.guard ?? rail.timelock) : undefined
+    const { variant, results, postedParameter } = await match.matchOf(typed, { ...choice, guard })
     const own = {
+      variant: variantNumber(variant),
+      results,
+      postedParameter,
       asset: rail.budget.asset.address,
       capBps: terms.capBps + ((await canRefundFunders(roundsOn(suite))) ? FORFEITS_TO_FUNDERS : 0),
       milestoneBps: equalMilestones(Number(typed('parts'))),
@@ -47,7 +57,7 @@ export function OpenRoundForm(props: FormProps) {
     return { kind: 'openRound', terms: { ...terms, ...own }, assets } as const
   }
   return (
-    <ActionForm {...props} instead={missing} action={action} remedy={remedy}>
+    <ActionForm {...props} instead={missing} action={action} remedy={remedy || match.remedy}>
       <RoundFields />
       {field}
       <Field
@@ -65,6 +75,7 @@ export function OpenRoundForm(props: FormProps) {
         {...(usualGate ? { hint: say('form.usual-office') } : { required: true })}
       />
       <AddressField label={say('form.reviewer')} hint={say('form.members-review')} name="reviewer" />
+      <MatchFields guardHint={round.say('new.members-guard')} />
     </ActionForm>
   )
 }

@@ -74,7 +74,10 @@ const collusion = action({
   example: '--input donations.csv --budget 10000 --decimals 2 --identities 50',
   options: {
     ...roundOptions,
-    variant: optionalRepeated('name', 'Matching formula; repeat for several (default: all that the input allows)'),
+    variant: optionalRepeated(
+      'name',
+      'Matching formula; repeat for several (default: all that the input allows, except cocm)',
+    ),
     identities: withDefault(optional('k', `Highest number of fake identities to try, up to ${MAX_IDENTITIES}`), '100'),
     capital: optional(
       'amount',
@@ -110,8 +113,11 @@ const collusion = action({
   },
 })
 
+/** The report computes each variant about 30 times, which would take minutes for COCM in a large round. So that is asked for by name. */
 const computable = ({ contributions }: Round): string[] =>
-  Object.keys(variants).filter(name => contributions !== null || variantFor(name).needs === 'tallies')
+  Object.keys(variants).filter(
+    name => name !== 'cocm' && (contributions !== null || variantFor(name).needs === 'tallies'),
+  )
 
 const averageOf = ({ tallies }: Round): bigint =>
   tallies.reduce((sum, { contributed }) => sum + contributed, 0n) / BigInt(Math.max(1, tallies.length))

@@ -1,6 +1,7 @@
 /** The ready-made proposals. Each command turns its options into one `RailAction`. */
 import { parseAmount } from '@nexus/actions/asset'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { requireResults } from '@nexus/funding/cocm/deploy'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { readBudget } from '@nexus/governance/rail/budget'
 import { findModels, findModelsToDisable } from '@nexus/governance/rail/models'
@@ -247,11 +248,11 @@ const openRound = proposal({
     ),
   },
   options: { amount: optional('amount', AMOUNT) },
-  toAction: async ({ terms, amount }, network, rail) => ({
-    kind: 'openRound',
-    terms: termsArgument(await readTermsFile(network, terms, rail.timelock)),
-    assets: await budgetAmount(network, rail, amount),
-  }),
+  async toAction({ terms: file, amount }, network, rail) {
+    const terms = await readTermsFile(network, file, rail.timelock)
+    await requireResults(network, terms)
+    return { kind: 'openRound', terms: termsArgument(terms), assets: await budgetAmount(network, rail, amount) }
+  },
 })
 
 const fundRound = proposal({

@@ -3,6 +3,7 @@ import { messageText } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { planReason } from '@nexus/actions/reasons'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { adoptResult, lapseRound } from '@nexus/funding/actions/payouts'
 import { roundsOn } from '@nexus/funding/chain/network'
 import { readRound } from '@nexus/funding/chain/round'
@@ -37,9 +38,10 @@ export const onRound = (address: Address, functionName: string, args: readonly u
   args,
 })
 
-/** Names a call to a round or its factory, the approval of one of its tokens, or the publication of a reason. */
+/** Names a call to a round, its factory or its results, the approval of one of its tokens, or the publication of a reason. */
 export function toNamedCall({ address, abi, functionName, args }: PlannedCall): NamedCall {
   if (abi === roundFactoryAbi) return { contract: 'RoundFactory', function: functionName, args }
+  if (abi === tellerResultsAbi) return { contract: 'TellerResults', address, function: functionName, args }
   if (functionName === 'publishDocument') return { contract: 'CoverProducts', function: functionName, args }
   return { ...onRound(address, functionName, args), contract: functionName === 'approve' ? 'Asset' : 'QuadraticRound' }
 }

@@ -1,5 +1,4 @@
 import type { Command } from 'commander'
-import { adopt, lapse } from '../legacy/round/steps.ts'
 import { build, group } from '../shared/define.ts'
 import { give, refund, relay, signBallotCommand, voidBallots, withdraw } from './donations.ts'
 import { cancel, endHold, hold, open } from './factory.ts'
@@ -20,6 +19,7 @@ import {
 } from './projects.ts'
 import { progress, report } from './report.ts'
 import { list, person, show } from './show.ts'
+import { adopt, check, lapse, post, teller, voidPostCommand } from './teller.ts'
 
 export function command(): Command {
   return build(
@@ -32,6 +32,7 @@ export function command(): Command {
       gate,
       attest,
       revoke,
+      teller,
       open,
       apply,
       accept,
@@ -50,6 +51,9 @@ export function command(): Command {
       void: voidBallots,
       strike,
       refund,
+      post,
+      check,
+      'void-post': voidPostCommand,
       push,
       collect,
       progress,

@@ -6,12 +6,14 @@ import { cancelRound, endHold as endHoldAction, holdPayouts, prepareOpening } fr
 import { createFundingCalls, createVacancyCheck } from '@nexus/funding/chain/first-funding'
 import { findRoundWithTerms } from '@nexus/funding/chain/same-terms'
 import { type RoundTerms, tokensOf } from '@nexus/funding/chain/terms'
+import { deployResults, findMissingResults, requireResults } from '@nexus/funding/cocm/deploy'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { draftNotes, findMadeFrom } from '@nexus/runtime/own-names'
 import { type Address, getAddress } from 'viem'
 import { flag, optional, required } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
+import { listed } from '../shared/output.ts'
 import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { sentText, type TransactOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -41,11 +43,17 @@ export const open = transaction({
     const terms = await readTermsFile(network, input.terms)
     if (!input.again && !input.safe) await checkRepetition(deps, terms, input)
     const tokens = await Promise.all(tokensOf(terms).map(token => assetAt(network, token)))
+    if (input.safe || input.asCalls || isExport(input)) await requireResults(network, terms)
+    const missing = await findMissingResults(network, terms)
     const plan: NamedPlan = {
+      ...(missing && { before: () => deployResults(deps, missing), needsBefore: true }),
       title: 'Open a round',
       calls: namedCalls(prepareOpening(contextOf(deps), terms)),
       effects: { terms },
-      rows: termsRows({ address: terms.asset, terms, tokens }),
+      rows: [
+        ...termsRows({ address: terms.asset, terms, tokens }),
+        ...listed('deploys first', missing ? [`the contract of the teller and the guard, at ${terms.results}`] : []),
+      ],
       result: round => ({ effects: { round }, rows: [['round', `${round}`]] }),
       after: async sent => `round: ${findOpened(sent)}`,
       notes: sent =>
@@ -97,9 +105,10 @@ async function addFunding(
   const asset = await assetAt(deps.network, terms.asset)
   const assets = parseAmount(input.fund, asset)
   if (assets === 0n) throw inputError('usage', '--fund needs an amount above 0')
-  const [predicted] = await Promise.all(
-    prepareOpening(contextOf(deps), terms).calls.map(call => simulateCall(deps, call)),
-  )
+  // Only a Safe needs the round's address in advance, and its teller's contract is there by now.
+  const [predicted] = opening.needsBefore
+    ? [terms.results]
+    : await Promise.all(prepareOpening(contextOf(deps), terms).calls.map(call => simulateCall(deps, call)))
   const round = getAddress(`${predicted}`)
   // This refuses an account that lacks the money. A resumed run may have paid it already.
   if (!deps.sending?.done.length) await planApprovalOf(contextOf(deps), { asset, spender: round, assets })

@@ -2,12 +2,15 @@ import { amountText, parseAmount } from '@nexus/actions/asset'
 import { MAX_BATCH, tallyRound } from '@nexus/funding/actions/payouts'
 import { fundPool, recoverTransfer, refundPool as refundAction, sendLeftover } from '@nexus/funding/actions/pool'
 import { matchDifferences } from '@nexus/funding/chain/compare'
+import { type DoubtedDonors, findDoubtedDonors } from '@nexus/funding/chain/doubted-donors'
 import { type Forecast, forecast } from '@nexus/funding/chain/forecast'
 import { overTheCap } from '@nexus/funding/chain/heaviest'
 import { matchingCalls } from '@nexus/funding/chain/matching'
+import { roundsOn } from '@nexus/funding/chain/network'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { isPosted } from '@nexus/funding/chain/terms'
 import { getToken } from '@nexus/funding/chain/tokens'
+import { readRevocations } from '@nexus/funding/cocm/donors'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { countFlag } from '../fund/options.ts'
@@ -23,7 +26,8 @@ import { type Deps, type SentCall, send, simulate } from '../shared/write.ts'
 import { contextOf, namedCalls, planStep, roundAt } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 import { CANNOT_RETURN } from './plain-transfers.ts'
-import type { RoundView } from './text.ts'
+import { planConclusion } from './teller.ts'
+import { doubtedLines, type RoundView } from './text.ts'
 
 const say = (line: string) => process.stderr.write(`${line}\n`)
 const parseBatch = (text: string, name: string) => countFlag(name, text, MAX_BATCH)
@@ -77,13 +81,14 @@ async function planAdding(deps: Deps, view: RoundView): Promise<NamedPlan> {
 
 export const push = transaction({
   description:
-    'Calculate the match of every project on chain, in as many transactions as it takes. Anyone can do this once the review has ended.',
+    'Calculate the match of every project on chain, in as many transactions as it takes. In a COCM round, check and apply the final post, or let the round lapse. Anyone can do this once the review has ended.',
   example: `${EXAMPLE_ROUND} --batch 50`,
   args: { round: roundArgument },
   options: { batch: withDefault(optional('n', 'Projects per transaction, 1 to 1000', parseBatch), '200') },
   async plan({ round, batch }, deps) {
     const view = await roundAt(deps.network, round)
     const { round: state } = view
+    if (state.cocm) return planConclusion(view, deps)
     if (isPosted(state.terms.variant))
       throw inputError(
         'posted',
@@ -95,15 +100,30 @@ export const push = transaction({
     const freezes = overTheCap(state)
     const projects = state.projects.length
     const matchedAssets = expected.matched.reduce((sum, one) => sum + one, 0n)
+    const chain = roundsOn(deps.network)
+    const stillCounted = await reading(async () => findDoubtedDonors(chain, state, await readRevocations(chain, state)))
     return {
       calls: [],
-      effects: { round, projects, batch, freezes, matchedAssets },
-      text: rows('Calculate the match of all projects', [
-        ['round', round],
-        ['projects', `${projects}, at most ${batch} per transaction`],
-        ['reach the cap', `${freezes.length}`],
-        ['total match', `${amountText(matchedAssets, asset)}, ${amountText(expected.leftoverAssets, asset)} left over`],
-      ]),
+      effects: {
+        round,
+        projects,
+        batch,
+        freezes,
+        matchedAssets,
+        ...(stillCounted.donors.length > 0 && { stillCounted }),
+      },
+      text: [
+        rows('Calculate the match of all projects', [
+          ['round', round],
+          ['projects', `${projects}, at most ${batch} per transaction`],
+          ['reach the cap', `${freezes.length}`],
+          [
+            'total match',
+            `${amountText(matchedAssets, asset)}, ${amountText(expected.leftoverAssets, asset)} left over`,
+          ],
+        ]),
+        ...doubtedLines(view, stillCounted),
+      ].join('\n'),
       async execute() {
         const transactions: SentCall[] = []
         for await (const { call, progress } of matchingCalls(deps.network, state, batch)) {
@@ -112,13 +132,18 @@ export const push = transaction({
         }
         return { json: { transactions }, text: sentText(true, transactions) }
       },
-      verify: () => verifyMatch(deps.network, round, expected),
+      verify: () => verifyMatch(deps.network, round, expected, stillCounted),
     }
   },
 })
 
 /** @throws NexusError `differs` */
-async function verifyMatch(network: Network, round: Address, expected: Forecast): Promise<void> {
+async function verifyMatch(
+  network: Network,
+  round: Address,
+  expected: Forecast,
+  stillCounted: DoubtedDonors,
+): Promise<void> {
   const view = await roundAt(network, round)
   const differences = await reading(() => matchDifferences(network, view.round, expected))
   if (differences.length > 0)
@@ -126,7 +151,9 @@ async function verifyMatch(network: Network, round: Address, expected: Forecast)
       projects: differences.map(({ projectId, computed, onChain }) => ({ projectId, computed, onChain })),
     })
   const leftover = amountText(view.round.leftoverAssets, getToken(view, 0))
-  say(`The match is final and correct; ${leftover} of the pool left over.`)
+  const warnings = doubtedLines(view, stillCounted)
+  const verdict = warnings.length === 0 ? 'final and correct' : 'final'
+  say([`The match is ${verdict}; ${leftover} of the pool left over.`, ...warnings].join('\n'))
 }
 
 export const refundPool = transaction({

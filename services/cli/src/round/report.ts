@@ -14,6 +14,7 @@ import { transaction } from '../shared/transaction.ts'
 import { contextOf, namedCalls, planStep, projectOf, readingRound } from './chain.ts'
 import { EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
 import { requireRightTotals } from './show.ts'
+import { doubtedLines } from './text.ts'
 
 export const progress = transaction({
   description: 'Publish a progress report of your project on chain. Only its recipient can.',
@@ -90,7 +91,11 @@ function reportText(round: RoundDescription, found: RoundReport): string {
     '',
     ...table(tableOf(round, found)),
     '',
-    'COCM is the match if donors who support the same projects counted less. It moves no money.',
+    round.variant === 'cocm'
+      ? "COCM is Gitcoin's cluster match without a mix. The round pays the column match."
+      : "COCM is Gitcoin's cluster match, in which donors who support the same projects count less. It moves no money.",
+    ...(found.leftOut.length > 0 ? [`Donors that it leaves out, as struck or revoked: ${found.leftOut.length}.`] : []),
+    ...doubtedLines(round, found.stillCounted),
     ...words,
   ].join('\n')
 }

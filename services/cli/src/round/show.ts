@@ -4,6 +4,7 @@ import { dossierOf } from '@nexus/funding/chain/dossier'
 import { unitsOf } from '@nexus/funding/chain/ledger'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { getToken } from '@nexus/funding/chain/tokens'
+import { comparePost } from '@nexus/funding/cocm/check'
 import { verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { getDonor } from '@nexus/lib/actions/get-donor'
@@ -66,10 +67,13 @@ export const show = query({
   verify: requireRightTotals,
 })
 
-export function requireRightTotals({ differences, isPostRight }: RoundDescription): void {
+export function requireRightTotals({ differences, isPostRight, state, forecast }: RoundDescription): void {
   if (differences.length > 0)
     throw verificationError('differs', 'totals in the contract differ from what its events add up to', { differences })
   if (isPostRight === false) throw verificationError('differs', WRONG_RESULT)
+  const pending = state.status === 'open' ? state.cocm?.post.standing : undefined
+  if (pending && comparePost(forecast.matched, pending.amounts).length > 0)
+    throw verificationError('differs', `the teller has posted another match: see nexus round check ${state.address}`)
 }
 
 function roundDocument(round: RoundDescription) {
@@ -97,6 +101,7 @@ function roundDocument(round: RoundDescription) {
     })),
     given: state.given.map(({ projectId, contributor, units }) => ({ projectId, contributor, units })),
     removed: state.removed,
+    ...state.cocm,
     differences: round.differences,
   }
 }

@@ -4,11 +4,13 @@ import type { Address } from 'viem'
 import { readJson } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
 
-/** @param reviewer for a file that names none @throws NexusError `bad-terms` */
+/** @param reviewer for a file that names none. It is also the guard of a COCM round that names none @throws NexusError `bad-terms` */
 export async function readTermsFile(network: Network, file: string, reviewer?: Address): Promise<RoundTerms> {
   const json = await readJson(file)
   const isObject = typeof json === 'object' && json !== null && !Array.isArray(json)
-  return resolveRoundTerms(network, file, reviewer && isObject ? { reviewer, ...json } : json)
+  if (!reviewer || !isObject) return resolveRoundTerms(network, file, json)
+  const isCocm = 'variant' in json && json.variant === 'cocm'
+  return resolveRoundTerms(network, file, { reviewer, ...(isCocm && { guard: reviewer }), ...json })
 }
 
 export { termsArgument } from '@nexus/funding/actions/powers'

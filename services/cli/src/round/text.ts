@@ -1,16 +1,21 @@
 import { amountText } from '@nexus/actions/asset'
+import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
+import type { Posting } from '@nexus/chain/teller-results'
 import { bar, percent } from '@nexus/funding/bars'
 import { phaseEndsAt } from '@nexus/funding/chain/describe'
 import { dossierOf } from '@nexus/funding/chain/dossier'
+import type { DoubtedDonors } from '@nexus/funding/chain/doubted-donors'
 import { type Difference, type Forecast, isPostRight } from '@nexus/funding/chain/forecast'
 import type { RemovedDonor, RoundOnChain } from '@nexus/funding/chain/round'
-import { isPosted } from '@nexus/funding/chain/terms'
+import { isPosted, type RoundTerms } from '@nexus/funding/chain/terms'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
+import { comparePost } from '@nexus/funding/cocm/check'
+import type { TellerPost } from '@nexus/funding/cocm/post'
 import { largest } from '@nexus/funding/share'
 import { printable } from '@nexus/kit/printable'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { table } from '../fund/text.ts'
-import { type Row, rows } from '../shared/output.ts'
+import { listed, type Row, rows } from '../shared/output.ts'
 
 export type RoundView = RoundTokens & { round: RoundOnChain }
 
@@ -29,7 +34,22 @@ export const phaseOf = (round: RoundOnChain): { phase: string; what: string; unt
   until: phaseEndsAt(round),
 })
 
-function phaseText({ phase, terms, timestamp, hasLapsed }: RoundOnChain): string {
+/** What the phase `matching` of a COCM round waits for. */
+const POST_STEPS = {
+  awaited: 'the teller can post the match with `nexus round post`',
+  pending: 'anyone can check the post with `nexus round check`, and the guard can void it',
+  final: 'anyone can apply the final post with `nexus round push`',
+  failed: 'no post stands, so anyone can end the round with `nexus round push`',
+}
+
+export function postText({ status, deadline, standing, voidedRoot }: TellerPost): string {
+  if (standing)
+    return `the post ${standing.root} ${status === 'final' ? 'is final since' : 'becomes final at'} ${formatUtcSeconds(standing.finalAt)}`
+  const state = voidedRoot ? 'the guard has voided the last post' : 'nothing is posted'
+  return `${state}, and the teller's time ${status === 'failed' ? 'ended' : 'ends'} at ${formatUtcSeconds(deadline)}`
+}
+
+function phaseText({ phase, terms, timestamp, hasLapsed, cocm }: RoundOnChain): string {
   if (hasLapsed) return `${LAPSED}. Projects get only their donations, and the pool goes back to its funders`
   switch (phase) {
     case 'application':
@@ -39,6 +59,7 @@ function phaseText({ phase, terms, timestamp, hasLapsed }: RoundOnChain): string
     case 'review':
       return 'the reviewer can disqualify projects'
     case 'matching':
+      if (cocm) return POST_STEPS[cocm.post.status]
       return isPosted(terms.variant) ? POSTED : PUSHED
     case 'payout':
       return timestamp < terms.payoutUntil
@@ -49,8 +70,42 @@ function phaseText({ phase, terms, timestamp, hasLapsed }: RoundOnChain): string
   }
 }
 
+export const postingRows = ({ teller, guard, postSeconds, windowSeconds }: Posting): Row[] => [
+  ['teller', `${teller} posts the match within ${durationText(postSeconds)} after the review`],
+  ['guard', `${guard} can void each post for ${durationText(windowSeconds)}`],
+  ['project limit', `${MAX_POSTED_PROJECTS}, because one transaction posts all matches`],
+]
+
+function variantText({ variant, postedParameter }: RoundTerms): string {
+  if (variant !== 'cocm') return variant + (postedParameter > 0n ? `, parameter ${postedParameter}` : '')
+  const bps = Number(postedParameter)
+  return bps < 10_000 ? `cocm for ${bps / 100} %, and linear for ${(10_000 - bps) / 100} %` : variant
+}
+
+/** Names the revoked and struck donors that a plain match counts, and what they draw. Empty if there are none. */
+export function doubtedLines(view: Pick<RoundTokens, 'tokens'>, { donors, draws }: DoubtedDonors): string[] {
+  if (donors.length === 0) return []
+  const text = (assets: bigint) => amountText(assets, getToken(view, 0))
+  const reasons = { struck: 'was struck', revoked: 'is revoked', unknown: 'could not be checked with the gate' }
+  return [
+    `WARNING: revoked or struck donors still count in this match, because their gifts were not refunded: ${donors.length}`,
+    ...donors
+      .slice(0, MOST_ROWS)
+      .map(
+        ({ account, reason, projectIds }) =>
+          `  ${account} ${reasons[reason]}, and gives to project ${projectIds.join(', ')}`,
+      ),
+    ...(donors.length > MOST_ROWS ? [`  … and ${donors.length - MOST_ROWS} more; use --json to see all`] : []),
+    ...draws.map(
+      ({ projectId, drawnAssets, withoutAssets }) =>
+        `  They draw ${text(drawnAssets)} for project ${projectId}, which would get ${text(withoutAssets)} without them`,
+    ),
+  ]
+}
+
 export const termsRows = ({ terms, tokens }: RoundTokens): Row[] => [
-  ['variant', terms.variant + (terms.postedParameter > 0n ? `, parameter ${terms.postedParameter}` : '')],
+  ['variant', variantText(terms)],
+  ...(terms.posting ? postingRows(terms.posting) : []),
   ['cap', terms.capBps === 10_000 ? 'none' : `${terms.capBps / 100} % of the pool per project`],
   ['token', `${tokens[0]?.symbol ?? 'units'} ${terms.asset}`],
   ...terms.others.map(
@@ -84,10 +139,12 @@ function leftoverNote(view: RoundView): string {
     : `, of which ${amountText(forfeited, getToken(view, 0))} was forfeited and goes to the commons`
 }
 
-function removalText({ address, terms, timestamp }: RoundOnChain, donor: RemovedDonor): string {
+function removalText({ address, terms, timestamp, cocm }: RoundOnChain, donor: RemovedDonor): string {
   const { account, projectIds } = donor
   const from = donor.refundableFrom ?? timestamp
   const donations = `its donations to ${projectIds.length === 1 ? 'project' : 'projects'} ${projectIds.join(', ')}`
+  if (cocm?.leftOut.includes(account))
+    return `${account}: ${donations} draw no match${timestamp < terms.reviewUntil ? ', unless it registers again before the review ends' : ''}`
   if (Math.max(from, timestamp) >= terms.reviewUntil)
     return `${account}: ${donations} count in the match, because no refund is possible after the review`
   const when = `${from > timestamp ? `from ${formatUtcSeconds(from)} ` : ''}until ${formatUtcSeconds(terms.reviewUntil)}`
@@ -103,6 +160,9 @@ function checkText(round: RoundOnChain, said: Forecast, differences: readonly Di
   if (differences.length > 0)
     return `Check FAILED: totals in the contract differ from its events: ${differences.map(differenceText).join('; ')}`
   if (isPostRight(round, said) === false) return `Check FAILED: ${WRONG_RESULT}.`
+  const pending = round.status === 'open' ? round.cocm?.post.standing : undefined
+  if (pending && comparePost(said.matched, pending.amounts).length > 0)
+    return `Check FAILED: the teller has posted other matches than these: see nexus round check ${round.address}`
   return 'Check passed: the totals in the contract match its events.'
 }
 
@@ -131,6 +191,11 @@ export function roundText(
       ],
       ['matching pool', text(round.poolAssets)],
       ...plainTransfers,
+      ...listed('post', round.cocm && round.phase === 'matching' ? [postText(round.cocm.post)] : []),
+      ...listed(
+        'left out',
+        round.cocm?.leftOut.length ? [`${round.cocm.leftOut.length} struck or revoked donors`] : [],
+      ),
       [
         'donated',
         `${people === 1 ? '1 person' : `${people} people`}, ${text(round.given.reduce((sum, one) => sum + one.units, 0n))}`,

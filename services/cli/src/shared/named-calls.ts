@@ -2,6 +2,7 @@
 
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
+import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import type { ContractName } from '@nexus/chain/contracts'
 import { tokenAbi } from '@nexus/chain/token'
 import type { Call } from '@nexus/governance/class-table'
@@ -56,6 +57,8 @@ export interface NamedPlan {
   result?: (value: unknown) => { effects: Record<string, unknown>; rows: readonly Row[] }
   /** The first step after the user has agreed. */
   before?: () => Promise<void>
+  /** The first call succeeds only after `before`, so it is simulated when it is sent. */
+  needsBefore?: boolean
   execute?: Plan['execute']
   notes?: Plan['notes']
   /** A note for people after the calls were sent: the outcome, and the next step. */
@@ -66,6 +69,7 @@ const unlistedAbis: Partial<Record<NamedCall['contract'], Abi>> = {
   Asset: tokenAbi,
   QuadraticRound: quadraticRoundAbi,
   RandomBeacon: randomBeaconAbi,
+  TellerResults: tellerResultsAbi,
 }
 
 /** @throws NexusError `no-such-contract` */
@@ -115,7 +119,7 @@ export async function resolveNamedPlan(
       { role: gate?.role },
     )
   const deps = { network, abi, sending, account: simulatesAsHolder && holder ? toAccount(holder) : opened.account }
-  const isSimulated = !(options.asCalls && options.later)
+  const isSimulated = !(options.asCalls && options.later) && !named.needsBefore
   const returned = isSimulated ? await simulate(deps, first) : undefined
   const result = isSimulated ? named.result?.(returned) : undefined
   const needs = gate && { ...gate, class: await reading(() => classNeeded(network, calls.map(encode))) }

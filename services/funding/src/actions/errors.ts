@@ -24,4 +24,11 @@ export const roundErrorsAbi = parseAbi([
   'error Rounds_TooEarly(uint256 from, uint256 timestamp)',
   'error Rounds_WrongProjectStatus(uint32 projectId, uint8 status)',
   'error Rounds_WrongStatus(uint8 status)',
+  'error Teller_AlreadyFinal(address round)',
+  'error Teller_AlreadyPosted(bytes32 root)',
+  'error Teller_NoSuchPost(bytes32 root)',
+  'error Teller_NotGuard(address caller)',
+  'error Teller_NotTeller(address caller)',
+  'error Teller_PastDeadline(uint256 deadline)',
+  'error Teller_TooEarly(uint256 from)',
 ])

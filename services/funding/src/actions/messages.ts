@@ -30,6 +30,13 @@ export const say = defineMessages('round', {
   milestone: 'Number of the milestone',
   reviewer: 'Reviewer',
   gate: 'Identity check',
+  cocmPercent: 'Part of the pool that the cluster match (COCM) shares out, in percent',
+  teller: 'Teller, who posts the shares',
+  guard: 'Guard, who can void false shares',
+  postDays: 'Days in which the teller can post',
+  windowDays: 'Days in which the guard can void a post',
+  amounts: 'Shares by project, in base units',
+  root: 'Hash of the posted shares',
 
   // Who may act
   byAnyone: 'Anybody can do this.',
@@ -40,6 +47,8 @@ export const say = defineMessages('round', {
   byPerson: 'The account must be confirmed as one person.',
   byDonor: 'Only its donor can do this.',
   byRole: 'The governing institutions can do this, or an account to which they gave the power.',
+  byTeller: 'Only the teller of the round can do this.',
+  byGuard: 'Only the guard of the round can do this.',
   byClerk: 'Only the clerk of the register can do this.',
 
   // Refusals
@@ -193,6 +202,36 @@ export const say = defineMessages('round', {
   owed: 'Collect what you are owed',
   owedAbout: 'The round keeps money for you that it could not send before.',
 
+  // The cluster match (COCM)
+  cocmCall:
+    'The cluster match (COCM) shares out {percent} % of the pool. {teller} posts the shares, and {guard} can void them. Days for that: {days}. Most projects: {count}.',
+  resultsCall: 'Create the contract on which {teller} posts shares, and {guard} can void them.',
+  cocmNeeds:
+    'The cluster match needs its part of the pool, a teller and a guard. For the plain match, give none of them.',
+  sameGuard: 'The teller and the guard must be two different accounts.',
+  postTooLate:
+    'The last post can become final as late as {time}. Let the payments end after that, or give teller and guard fewer days.',
+  tellerVotes: 'The teller is a rail, which needs time to vote. Its days to post must be at least {days}.',
+  guardVotes: 'The guard is a rail, which needs time to vote. The days of its window must be at least {days}.',
+  railCannotAct: 'The contract {account} of a rail could never post or void. For the members, name {timelock}.',
+  noCocm:
+    'The rounds of this network are too old for the cluster match. Choose the plain match, or upgrade the network.',
+  roundIsFull:
+    'This round can have no more projects, because one transaction must post all their shares. The limit is {count}.',
+  notCocm: 'This round has no teller, because it does not pay the cluster match.',
+  badAmounts: 'Expected one whole number for each project, separated by commas.',
+  postMatch: 'Post the shares',
+  postMatchAbout:
+    'The shares become final after the guard’s time, unless the guard voids them. They replace shares that are not final.',
+  postMatchCall: 'Post shares of {amount} in all. Projects: {count}.',
+  voidPost: 'Void the posted shares',
+  voidPostAbout:
+    'The teller can post again until the deadline. If no shares stand after it, the projects get no match.',
+  voidPostCall: 'Void the posted shares, so that they are not paid.',
+  postIsFinal: 'The posted shares are final. Nobody can replace or void them.',
+  postStands: 'These shares are posted already.',
+  postIsGone: 'These shares were replaced or voided meanwhile. Check the round again.',
+
   // Credits
   credits: 'Offer credits',
   creditsAbout: 'Each resident spreads credits over the projects. Voting starts once they are funded.',
@@ -243,6 +282,11 @@ export const say = defineMessages('round', {
   nobodyPaid: 'Nobody is paid until somebody does this.',
   postTask: 'Post the shares of a round, and make them final',
   postSilent: 'Unless posted shares stand, the projects get no match.',
+  tellerTask: 'Post the shares of a round that has closed',
+  remindTellerTask: 'Remind the teller {account} to post the shares of a round',
+  guardTask: 'Compute the posted shares of a round again, and void them if they are wrong',
+  guardSilent: 'The posted shares are paid, even if they are wrong.',
+  adoptTask: 'Make the posted shares of a round final',
   lapseTask: 'End a round for which no result stood',
   leftoverTask: 'Send what is left over in a round to the shared fund',
   amountWaits: '{amount} waits for you. Nothing is lost.',

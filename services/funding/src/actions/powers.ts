@@ -1,16 +1,19 @@
 /** What needs a role of the AccessManager: opening and cancelling a round, and holding a project's payouts. */
 
 import { type ActionContext, defineAction } from '@nexus/actions/action'
-import { addressField, numberField, textField, timeField } from '@nexus/actions/fields'
+import { addressField, numberField, optionalField, textField, timeField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
+import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { DAY } from '@nexus/kit/time'
 import { type Address, getAbiItem, toFunctionSelector, zeroAddress } from 'viem'
 import { equalMilestones, MAX_MILESTONES } from '../chain/milestones.ts'
 import { roundsOn } from '../chain/network.ts'
 import { FORFEITS_TO_FUNDERS, type RoundTerms, variantNames } from '../chain/terms.ts'
+import { MAX_POSTING_DAYS } from '../cocm/days.ts'
 import { defineRoundAction, nameProject, onFactory } from './define.ts'
 import { ofProject, ofRound, withReason } from './fields.ts'
 import { say } from './messages.ts'
@@ -34,25 +37,63 @@ export async function hasRoundPower(
   return isAllowed
 }
 
+/** The number that the factory has for a variant. */
+export const variantNumber = (variant: RoundTerms['variant']): number =>
+  variantNames.indexOf(variant === 'cocm' ? 'pairwise' : variant)
+
 /** The terms in the form of the contract's `openRound`. */
-export const termsArgument = ({ forfeits, ...terms }: RoundTerms) => ({
+export const termsArgument = ({ forfeits, posting: _, ...terms }: RoundTerms) => ({
   ...terms,
   capBps: terms.capBps + (forfeits ? FORFEITS_TO_FUNDERS : 0),
-  variant: variantNames.indexOf(terms.variant),
+  variant: variantNumber(terms.variant),
 })
 
 /** Takes any terms. The form asks only for the usual ones. */
 export function prepareOpening(context: ActionContext, terms: RoundTerms) {
-  const sentence = say('openCall', {
+  const opening = say('openCall', {
     from: { at: terms.contributeFrom },
     until: { at: terms.contributeUntil },
     reviewer: { account: terms.reviewer },
     milestones: terms.milestoneBps.length,
   })
+  const { posting } = terms
+  const second =
+    posting &&
+    say('cocmCall', {
+      percent: Number(terms.postedParameter) / 100,
+      teller: { account: posting.teller },
+      guard: { account: posting.guard },
+      days: posting.windowSeconds / DAY,
+      count: MAX_POSTED_PROJECTS,
+    })
+  const sentence = second ? say('both', { first: opening, second }) : opening
   return { calls: [onFactory(context, sentence, 'openRound', [termsArgument(terms)])] }
 }
 
-/** It is not simulated, because a call before it may create its gate. */
+export interface CocmChoice {
+  /** COCM's part of the mix. Left out, the round pays the plain match. */
+  cocmPercent?: number | undefined
+  teller?: Address | undefined
+  guard?: Address | undefined
+  postDays?: number | undefined
+  windowDays?: number | undefined
+}
+
+/** The terms that a form's choice of the match gives. @throws Refusal `bad-terms` */
+export async function chooseMatch(
+  network: Readable,
+  times: Pick<RoundTerms, 'reviewUntil' | 'payoutUntil'>,
+  { cocmPercent, teller, guard, ...days }: CocmChoice,
+): Promise<Pick<RoundTerms, 'variant' | 'results' | 'postedParameter' | 'posting'>> {
+  if (!cocmPercent && !teller && !guard) return { variant: 'linear', results: zeroAddress, postedParameter: 0n }
+  if (!cocmPercent || !teller || !guard) throw refusal('bad-terms', say('cocmNeeds'))
+  const { checkPosting, createCocmTerms } = await import('../cocm/terms.ts') // it loads bytecode
+  const terms = createCocmTerms(times, { teller, guard, ...days }, cocmPercent * 100)
+  await checkPosting(network, terms.posting)
+  return terms
+}
+
+/** It is not simulated, because a call before it may create its gate, or the contract of its teller. */
 export const openRound = defineAction({
   name: 'round.open',
   title: say('open'),
@@ -71,18 +112,21 @@ export const openRound = defineAction({
     milestones: numberField(say('milestones'), 1, MAX_MILESTONES),
     reviewer: addressField(say('reviewer')),
     gate: addressField(say('gate')),
+    cocmPercent: optionalField(numberField(say('cocmPercent'), 1, 100)),
+    teller: optionalField(addressField(say('teller'))),
+    guard: optionalField(addressField(say('guard'))),
+    postDays: optionalField(numberField(say('postDays'), 1, MAX_POSTING_DAYS)),
+    windowDays: optionalField(numberField(say('windowDays'), 1, MAX_POSTING_DAYS)),
   },
-  async plan(context, { name, cap, milestones, ...terms }) {
+  async plan(context, { name, cap, milestones, cocmPercent, teller, guard, postDays, windowDays, ...terms }) {
     const { chain, account } = context
     const now = Number((await chain.client.getBlock()).timestamp)
     if (!areTimesInOrder(terms, now)) throw refusal('bad-terms', say('badDates'))
     if (!(await hasRoundPower(chain, account, 'openRound'))) throw refusal('no-power', say('noPower'), { account })
     return prepareOpening(context, {
       ...terms,
-      variant: 'linear',
+      ...(await chooseMatch(chain, terms, { cocmPercent, teller, guard, postDays, windowDays })),
       capBps: cap * 100,
-      results: zeroAddress,
-      postedParameter: 0n,
       milestoneBps: equalMilestones(milestones),
       others: [],
       metadataURI: `data:,${encodeURIComponent(name)}`,

@@ -1,10 +1,16 @@
 /** Applications, their review, and who is paid for a project. */
-import { actionCall } from '@nexus/actions/action'
+import { type ActionContext, actionCall } from '@nexus/actions/action'
 import { addressField, hashField, textField } from '@nexus/actions/fields'
+import { refusal } from '@nexus/actions/message'
+import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
+import { reading } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Address, Hex } from 'viem'
 import { MAX_PROJECT_TEXT, publishProjectText } from '../chain/dossier.ts'
+import { roundsOn } from '../chain/network.ts'
 import { planProgress } from '../chain/progress.ts'
+import { readTerms } from '../chain/terms.ts'
 import { defineRoundAction, nameProject, onRound } from './define.ts'
 import { ofProject, ofRound, withReason } from './fields.ts'
 import { say } from './messages.ts'
@@ -24,6 +30,18 @@ export const applyToRound = defineRoundAction({
   prepare: async ({ account }, { round, text }) => prepareApplication(round, account, publishProjectText(text)),
 })
 
+/** A COCM round with more projects than one transaction can post would lapse. @throws Refusal `too-many-projects` */
+const requireRoom = ({ chain }: ActionContext, round: Address): Promise<void> =>
+  reading(async () => {
+    const count = await chain.client.readContract({
+      address: round,
+      abi: quadraticRoundAbi,
+      functionName: 'projectCount',
+    })
+    if (count >= MAX_POSTED_PROJECTS && (await readTerms(roundsOn(chain), round)).posting)
+      throw refusal('too-many-projects', say('roundIsFull', { count: MAX_POSTED_PROJECTS }), { round })
+  })
+
 /** The review names the text by its hash, so the applicant cannot swap it. */
 const defineReview = (verdict: 'accept' | 'reject') =>
   defineRoundAction({
@@ -32,7 +50,8 @@ const defineReview = (verdict: 'accept' | 'reject') =>
     about: say(`${verdict}About`),
     who: say('byReviewer'),
     fields: { ...ofRound, applicant: addressField(say('account')), dossier: hashField(say('dossier')), ...withReason },
-    async prepare(_, { round, applicant, dossier, reason }) {
+    async prepare(context, { round, applicant, dossier, reason }) {
+      if (verdict === 'accept') await requireRoom(context, round)
       const sentence = say(`${verdict}Call`, { applicant: { account: applicant }, dossier })
       return {
         calls: [onRound(sentence, round, 'review', [applicant, dossier, verdict === 'accept', hashReason(reason)])],

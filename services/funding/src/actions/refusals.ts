@@ -4,7 +4,7 @@ import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { say } from './messages.ts'
 
-const WAITS = ['Rounds_TooEarly', 'Rounds_Held']
+const WAITS = ['Rounds_TooEarly', 'Rounds_Held', 'Teller_TooEarly']
 
 function explainRevert(name: unknown, [first, second]: readonly string[]): Message {
   const time = (seconds: string | undefined) => ({ time: { at: Number(seconds) } })
@@ -23,10 +23,22 @@ function explainRevert(name: unknown, [first, second]: readonly string[]): Messa
       return say('shortfall')
     case 'AccessManagedUnauthorized':
       return say('noPower')
+    case 'Teller_NotTeller':
+      return say('byTeller')
+    case 'Teller_NotGuard':
+      return say('byGuard')
+    case 'Teller_AlreadyFinal':
+      return say('postIsFinal')
+    case 'Teller_AlreadyPosted':
+      return say('postStands')
+    case 'Teller_NoSuchPost':
+      return say('postIsGone')
+    case 'Teller_TooEarly':
     case 'Rounds_TooEarly':
       return say('tooEarly', time(first))
     case 'Rounds_Held':
       return say('tooEarly', time(second))
+    case 'Teller_PastDeadline':
     case 'Rounds_Closed':
       return say('tooLate', time(first))
     case 'Rounds_HoldOutOfRange':

@@ -56,8 +56,10 @@ export interface RoundDescription extends RoundSummary {
   forecast: Forecast
 }
 
-export function phaseEndsAt({ phase, terms, timestamp, hasLapsed }: RoundOnChain): number | null {
+export function phaseEndsAt({ phase, terms, timestamp, hasLapsed, cocm }: RoundOnChain): number | null {
   if (hasLapsed) return null
+  if (phase === 'matching' && cocm?.post.status === 'awaited') return cocm.post.deadline
+  if (phase === 'matching' && cocm?.post.status === 'pending') return cocm.post.standing?.finalAt ?? null
   if (phase === 'application') return timestamp < terms.applyUntil ? terms.applyUntil : terms.contributeFrom
   if (phase === 'contribution') return terms.contributeUntil
   if (phase === 'review') return terms.reviewUntil
@@ -84,12 +86,21 @@ export function matchFromPool({ terms, given }: RoundOnChain, { matched }: Forec
   return total > donated ? total - donated : 0n
 }
 
-/** Reads a round, computes its match from its events, and compares that with the contract's totals. */
-export async function describeRound(network: Readable, round: Address): Promise<RoundDescription> {
+/**
+ * Reads a round, computes its match from its events, and compares that with the contract's totals.
+ * @param compute replaces `forecast`, for a page that must not compute COCM on its main thread
+ */
+export async function describeRound(
+  network: Readable,
+  round: Address,
+  compute: (state: RoundOnChain) => Forecast | Promise<Forecast> = forecast,
+): Promise<RoundDescription> {
   const { address, tokens } = await readRoundTokens(network, round)
   const state = await reading(() => readRound(roundsOn(network), address))
-  const computed = forecast(state)
+  const computed = await compute(state)
   const isMatchFinal = state.status === 'matched'
+  // A round pays what it has adopted, right or wrong.
+  const adopted = isMatchFinal ? state.cocm?.post.standing?.amounts : undefined
   return {
     ...summarize(state),
     tokens,
@@ -99,7 +110,7 @@ export async function describeRound(network: Readable, round: Address): Promise<
       status: project.status,
       donorCount: project.contributors,
       donatedAssets: project.contributed,
-      matchedAssets: matchFromPool(state, computed, project.projectId),
+      matchedAssets: adopted?.[project.projectId] ?? matchFromPool(state, computed, project.projectId),
       untrusted: { uri: project.uri },
     })),
     isMatchFinal,

@@ -1,8 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, zeroAddress } from 'viem'
+import type { ComputeCocm } from '../cocm/match.ts'
 import { matchFromPool, type RoundDescription } from './describe.ts'
 import { checkDonations, checkMode, type Donation, type DonationMode } from './donation.ts'
-import { forecast } from './forecast.ts'
+import { type Forecast, forecast, forecastWith } from './forecast.ts'
 import { unitsOf } from './ledger.ts'
 import type { RoundOnChain } from './round.ts'
 
@@ -24,6 +25,22 @@ export interface ProjectEstimate {
 
 /** Computes the match of every project as if these donations were the last. @throws NexusError `usage`, `bad-gift`, `no-such-token`, `no-such-project` */
 export function estimateDonations(round: RoundDescription, request: EstimateRequest): ProjectEstimate[] {
+  const changed = applyDonations(round, request)
+  return listEstimates(round, changed ? forecast(changed) : round.forecast, changed)
+}
+
+/** As `estimateDonations`, but `compute` does the work of COCM. */
+export async function estimateDonationsWith(
+  round: RoundDescription,
+  request: EstimateRequest,
+  compute: ComputeCocm,
+): Promise<ProjectEstimate[]> {
+  const changed = applyDonations(round, request)
+  return listEstimates(round, changed ? await forecastWith(changed, compute) : round.forecast, changed)
+}
+
+/** The round after these donations; undefined if there are none. */
+function applyDonations(round: RoundDescription, request: EstimateRequest): RoundOnChain | undefined {
   const mode = checkMode(request.mode)
   const { state } = round
   const donor = getAddress(request.account ?? zeroAddress)
@@ -37,8 +54,11 @@ export function estimateDonations(round: RoundDescription, request: EstimateRequ
     const added = unitsOf(token, after, state.terms.others) - unitsOf(token, before, state.terms.others)
     addedUnits.set(projectId, (addedUnits.get(projectId) ?? 0n) + added)
   }
-  const changed = { ...state, given: withGifts(state, donor, addedUnits).given.filter(({ units }) => units > 0n) }
-  const computed = addedUnits.size === 0 ? round.forecast : forecast(changed)
+  if (addedUnits.size === 0) return undefined
+  return { ...state, given: withGifts(state, donor, addedUnits).given.filter(({ units }) => units > 0n) }
+}
+
+function listEstimates(round: RoundDescription, computed: Forecast, changed = round.state): ProjectEstimate[] {
   return round.projects.map(({ projectId, matchedAssets: now }) => {
     const matchedAssets = matchFromPool(changed, computed, projectId)
     return { projectId, matchedAssets, changeAssets: matchedAssets - now }

@@ -1,4 +1,7 @@
 import { NexusError } from '@nexus/kit/errors'
+import { inputOfRound } from '../cocm/input.ts'
+import { type ComputeCocm, matchCocm } from '../cocm/match.ts'
+import { hashAmounts } from '../cocm/post.ts'
 import { type IndexedRound, indexRound } from '../collusion-resistant/round.ts'
 import { computePost, type PostedResult } from '../legacy/posted/post.ts'
 import { matchRound } from '../match.ts'
@@ -12,7 +15,7 @@ export interface Forecast {
   matched: readonly bigint[]
   /** The amount that nobody would be matched. */
   leftoverAssets: bigint
-  /** Of rounds whose result is posted: the one right post. */
+  /** Of `pairwise` and `cluster` rounds: the one right post. */
   posted: PostedResult | null
 }
 
@@ -21,7 +24,7 @@ const BPS = 10_000n
 /** @throws NexusError for a round whose result is not posted */
 export function indexedOf({ terms, poolAssets, projects, given }: RoundOnChain): IndexedRound {
   const { variant, capBps, postedParameter } = terms
-  if (!isPosted(variant)) throw new Error(`the result of a ${variant} round is not posted`)
+  if (!isPosted(variant) || variant === 'cocm') throw new Error(`a ${variant} round has no result on MatchPosts`)
   const posted = {
     ...{ variant, parameter: postedParameter, budgetAssets: poolAssets, projectCount: projects.length },
     capAssets: (poolAssets * BigInt(capBps)) / BPS,
@@ -32,12 +35,26 @@ export function indexedOf({ terms, poolAssets, projects, given }: RoundOnChain):
   return indexRound(posted, contributions)
 }
 
+/** The forecast of a round whose projects get these amounts. */
+export const forecastOf = ({ poolAssets }: RoundOnChain, matched: readonly bigint[]): Forecast => ({
+  matched,
+  leftoverAssets: matched.reduce((rest, one) => rest - one, poolAssets),
+  posted: null,
+})
+
+/** As `forecast`, but `compute` does the work of COCM, which takes seconds in a large round. */
+export const forecastWith = async (round: RoundOnChain, compute: ComputeCocm): Promise<Forecast> =>
+  round.cocm && !round.hasLapsed && round.status !== 'cancelled'
+    ? forecastOf(round, await compute(inputOfRound(round)))
+    : forecast(round)
+
 export function forecast(round: RoundOnChain): Forecast {
   const { terms, poolAssets, projects, given } = round
   if (round.hasLapsed || round.status === 'cancelled') {
     const matched = projects.map(({ contributed }) => (terms.variant === 'clr-fund' ? contributed : 0n))
     return { matched, leftoverAssets: poolAssets, posted: null }
   }
+  if (terms.variant === 'cocm') return forecastOf(round, matchCocm(inputOfRound(round)))
   if (isPosted(terms.variant)) {
     const posted = computePost(indexedOf(round))
     return {
@@ -69,8 +86,12 @@ export function forecast(round: RoundOnChain): Forecast {
 }
 
 /** Whether the round has adopted the result that its gifts give; null if it has adopted none. */
-export const isPostRight = ({ status, resultRoot }: RoundOnChain, { posted }: Forecast): boolean | null =>
-  posted === null || status !== 'matched' ? null : posted.posting.resultRoot === resultRoot
+export function isPostRight(round: RoundOnChain, { posted, matched }: Forecast): boolean | null {
+  const { address, status, resultRoot, cocm, hasLapsed } = round
+  if (status !== 'matched') return null
+  if (cocm) return hasLapsed ? null : hashAmounts(address, matched) === resultRoot
+  return posted === null ? null : posted.posting.resultRoot === resultRoot
+}
 
 /** Where the contract's count differs from what the events say; nothing, if all is well. */
 export interface Difference {

@@ -9,6 +9,8 @@ import type { RoundOnChain } from './round.ts'
  * @throws NexusError `other-result`: what stands is not what the gifts give, and its lines are not known
  */
 export function lineOf(round: RoundOnChain, projectId: number): { leaf: MatchLeaf; path: Hex[] } {
+  // TellerResults stores every amount, so the line only names the project.
+  if (round.cocm) return { leaf: { ...noLeaf, project: BigInt(projectId) }, path: [] }
   const { posted } = forecast(round)
   if (posted === null || round.resultRoot === zeroHash) return { leaf: noLeaf, path: [] }
   const leaf = posted.results[projectId]

@@ -1,12 +1,13 @@
 /** The rounds in which an account has a part. Finding them takes three requests and a call for each gate. */
 
+import { isOtherContract } from '@nexus/actions/other-contract'
+import { readPosting } from '@nexus/actions/posting'
 import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { dataText } from '@nexus/kit/published-text'
 import { readEvents } from '@nexus/runtime/events'
-import { causeOf, revertDataOf, wordsOf } from '@nexus/runtime/failures'
 import { type Address, isAddressEqual } from 'viem'
 import { type Applicant, listApplicants, type RoundStep, readRoundSteps } from './applicants.ts'
 import { type GiftWish, giftOfWord } from './gift.ts'
@@ -21,6 +22,9 @@ export interface RoundPart {
   /** The account reviews, by itself or with others. */
   isReviewer: boolean
   isFunder: boolean
+  /** In a COCM round, it posts the match or can void a post, by itself or with others. */
+  isTeller?: boolean
+  isGuard?: boolean
   /** It is the clerk of the round's gate. */
   wasClerk: boolean
   /** Those for which it is paid, would be paid, or is proposed. */
@@ -40,9 +44,7 @@ async function findClerk({ client, manifest }: Readable, gate: Address): Promise
   try {
     return await client.readContract({ address: gate, abi: residentRegisterAbi, functionName: 'clerk' })
   } catch (error) {
-    const hasFailed = revertDataOf(error) !== undefined || /revert|out ?of ?gas|opcode/i.test(wordsOf(error))
-    if (hasFailed || causeOf<Error>(error, (cause): cause is Error => /^AbiDecoding|ZeroData/.test(cause.name)))
-      return undefined
+    if (isOtherContract(error)) return undefined
     throw error
   }
 }
@@ -63,7 +65,11 @@ export async function readRoundParts(
     eventName: 'RoundOpened',
   })
   if (opened.length === 0) return []
-  const all = (field: 'round' | 'gate' | 'reviewer') => [...new Set(opened.map(({ args }) => args[field]))]
+  const all = (field: 'round' | 'gate' | 'reviewer' | 'results') => [...new Set(opened.map(({ args }) => args[field]))]
+  const postings = new Map(
+    await Promise.all(all('results').map(async results => [results, await readPosting(client, results)] as const)),
+  )
+  const tellersAndGuards = [...postings.values()].flatMap(one => (one ? [one.teller, one.guard] : []))
   const [allSteps, given, clerkships, bodies] = await Promise.all([
     readRoundSteps(network, all('round')),
     readEvents(client, {
@@ -74,13 +80,14 @@ export async function readRoundParts(
       args: { contributor: account },
     }),
     Promise.all(all('gate').map(async gate => [gate, await findClerk(network, gate)] as const)),
-    findBodies(all('reviewer')),
+    findBodies([...new Set([...all('reviewer'), ...tellersAndGuards])]),
   ])
   const clerks = new Map(clerkships)
   const isOwn = (other: Address | undefined) => other !== undefined && isAddressEqual(other, account)
+  const takesPartIn = (actor: Address) => isOwn(actor) || bodies.some(body => isAddressEqual(body, actor))
   const at = <Event extends { address: Address }>(events: readonly Event[], contract: Address) =>
     events.filter(({ address }) => address.toLowerCase() === contract.toLowerCase())
-  const parts = opened.map(({ args: { round, reviewer, gate, metadataURI } }): RoundPart => {
+  const parts = opened.map(({ args: { round, reviewer, gate, results, metadataURI } }): RoundPart => {
     const steps = at(allSteps, round)
     const applicants = listApplicants(steps)
     const wishes = at(given, round).flatMap(({ args }) => args.gifts.map(giftOfWord))
@@ -88,12 +95,14 @@ export async function readRoundParts(
     const owed = steps.flatMap(({ eventName, args }) =>
       eventName === 'PaymentOwed' && isOwn(args.to) ? args.token : [],
     )
+    const posting = postings.get(results)
     return {
       address: round,
       name: dataText(metadataURI) || undefined,
       steps,
       applicants,
-      isReviewer: isOwn(reviewer) || bodies.some(body => isAddressEqual(body, reviewer)),
+      isReviewer: takesPartIn(reviewer),
+      ...(posting && { isTeller: takesPartIn(posting.teller), isGuard: takesPartIn(posting.guard) }),
       isFunder: steps.some(({ eventName, args }) => eventName === 'PoolFunded' && isOwn(args.funder)),
       wasClerk: isOwn(clerks.get(gate)),
       own: applicants.filter(one => isOwn(one.recipient) || isOwn(one.proposed?.account)),
@@ -102,8 +111,8 @@ export async function readRoundParts(
     }
   })
   return parts.filter(
-    ({ isReviewer, isFunder, wasClerk, own, gifts, owedTokens }) =>
-      isReviewer || isFunder || wasClerk || own.length + gifts.length + owedTokens.length > 0,
+    ({ isReviewer, isFunder, isTeller, isGuard, wasClerk, own, gifts, owedTokens }) =>
+      isReviewer || isFunder || isTeller || isGuard || wasClerk || own.length + gifts.length + owedTokens.length > 0,
   )
 }
 

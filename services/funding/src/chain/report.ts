@@ -4,25 +4,24 @@ import { type Readable, reading } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { clusterRaw } from '../collusion-resistant/cluster.ts'
-import { byAlphaUpToOne, spread } from '../share.ts'
-import { byWeight } from '../variant.ts'
+import { listLeftOut, readRevocations } from '../cocm/donors.ts'
+import { createCocmInput } from '../cocm/input.ts'
+import { type ComputeCocm, matchCocm } from '../cocm/match.ts'
+import { BPS } from '../share.ts'
 import type { RoundDescription } from './describe.ts'
 import { type Dossier, dossierOf } from './dossier.ts'
-import { indexedOf } from './forecast.ts'
+import { type DoubtedDonors, findDoubtedDonors } from './doubted-donors.ts'
 import { unitsOf } from './ledger.ts'
 import { roundsOn } from './network.ts'
 import { type ProgressReport, readProgress } from './progress.ts'
 import type { ProjectStatusName, RoundOnChain } from './round.ts'
-import { isPosted } from './terms.ts'
-import { getToken } from './tokens.ts'
 
 /** Base units of the round's asset. Donations in other tokens count at the round's rates. */
 export interface ProjectFigures {
   donorCount: number
   donatedAssets: bigint
   matchedAssets: bigint
-  /** The match that connection-oriented cluster matching would give, with the same pool and cap. It moves no money. */
+  /** The match that Gitcoin's cluster match (COCM) gives without a mix, with the same pool and cap. */
   cocmAssets: bigint
   forfeitedAssets: bigint
   /** Donations and match, less what was forfeited. 0 if the donations go back. */
@@ -53,6 +52,10 @@ export interface RoundReport {
   applications: ReportedApplication[]
   /** A donor counts once. */
   total: ProjectFigures
+  /** The donors that COCM leaves out, because they were struck or revoked in time. */
+  leftOut: readonly Address[]
+  /** Of a plain round: the revoked and struck donors that still count in its match. */
+  stillCounted: DoubtedDonors
 }
 
 const readRoundEvents = (network: Readable, { address, atBlock }: RoundOnChain) =>
@@ -65,13 +68,22 @@ const readRoundEvents = (network: Readable, { address, atBlock }: RoundOnChain) 
   })
 type RoundEvents = Awaited<ReturnType<typeof readRoundEvents>>
 
-export async function reportRound(network: Readable, round: RoundDescription): Promise<RoundReport> {
+/** @param compute a page passes its worker */
+export async function reportRound(
+  network: Readable,
+  round: RoundDescription,
+  compute: ComputeCocm = matchCocm,
+): Promise<RoundReport> {
   const { state } = round
   const [events, progress] = await reading(() =>
     Promise.all([readRoundEvents(network, state), readProgress(network, state.address, state.atBlock)]),
   )
   const { paid, forfeited } = sumPayments(events, state)
-  const cocm = clusterMatch(round)
+  const chain = roundsOn(network)
+  const revocations = state.cocm ? undefined : await reading(() => readRevocations(chain, state))
+  const stillCounted = await reading(() => findDoubtedDonors(chain, state, revocations))
+  const leftOut = state.cocm?.leftOut ?? listLeftOut(state, revocations)
+  const cocm = state.status === 'cancelled' ? [] : await compute(createCocmInput(state, leftOut, BPS))
   const projects = state.projects.map((project): ReportedProject => {
     const { projectId, recipient, uri, status, contributed } = project
     const matchedAssets = round.projects[projectId]?.matchedAssets ?? 0n
@@ -107,6 +119,8 @@ export async function reportRound(network: Readable, round: RoundDescription): P
       totalAssets: sum('totalAssets'),
       paidAssets: sum('paidAssets'),
     },
+    leftOut,
+    stillCounted,
   }
 }
 
@@ -131,17 +145,6 @@ function sumPayments(events: RoundEvents, { terms }: RoundOnChain) {
     }
   }
   return { paid, forfeited }
-}
-
-/** Scaled as the round scales its own weights, or the two figures could not be compared. */
-function clusterMatch(round: RoundDescription): readonly bigint[] {
-  const { state } = round
-  const { variant, capBps } = state.terms
-  if (state.status === 'cancelled') return []
-  const postedParameter = 10n ** BigInt(getToken(round, 0).decimals)
-  const weights = clusterRaw(indexedOf({ ...state, terms: { ...state.terms, variant: 'cluster', postedParameter } }))
-  const spendsPool = variant !== 'capital-constrained' && !isPosted(variant)
-  return byWeight(weights, { budget: state.poolAssets, capBps, params: {} }, spendsPool ? spread : byAlphaUpToOne)
 }
 
 function listApplications(events: RoundEvents, { applications, phase }: RoundOnChain): ReportedApplication[] {

@@ -2,10 +2,12 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type Hex, zeroAddress, zeroHash } from 'viem'
+import { listLeftOut, readRevocations } from '../cocm/donors.ts'
+import { readTellerPost, type TellerPost } from '../cocm/post.ts'
 import { type GiftEvent, type Given, ledgerOf } from './ledger.ts'
 import { inPieces } from './logs.ts'
 import { refundableFrom } from './person.ts'
-import { isPosted, type RoundsOnChain, type RoundTerms, readTerms } from './terms.ts'
+import { getMiddleOfReview, isPosted, type RoundsOnChain, type RoundTerms, readTerms } from './terms.ts'
 
 export const phases = ['application', 'contribution', 'review', 'matching', 'payout', 'cancelled'] as const
 export type PhaseName = (typeof phases)[number]
@@ -76,13 +78,15 @@ export interface RoundOnChain {
   leftoverAssets: bigint
   /** The part of it that goes back to the funders of the pool. Null in rounds of the first release: there all goes to the commons. */
   unmatchedAssets: bigint | null
+  /** Only of a `cocm` round: the teller's post, and the donors whose gifts draw no match. */
+  cocm?: { post: TellerPost; leftOut: readonly Address[] }
 }
 
 /** A removed donor has half of the review to come back. From this time on, a removal leaves no time to refund its donations. */
 export const getStrikeDeadline = ({ terms, unmatchedAssets }: RoundOnChain): number =>
   unmatchedAssets === null // a round of the first release refunds at once
     ? terms.reviewUntil
-    : terms.reviewUntil - Math.floor((terms.reviewUntil - terms.contributeUntil) / 2)
+    : getMiddleOfReview(terms)
 
 const AT_ONCE = 50
 
@@ -136,7 +140,7 @@ export async function readRound(chain: RoundsOnChain, address: Address, blockNum
         projectIds: stillCounted.filter(one => one.contributor === account).map(one => one.projectId),
       })
   const matchedNothing = events.some(event => event.eventName === 'RoundMatched' && event.args.matchedAssets === 0n)
-  return {
+  const round: RoundOnChain = {
     ...{ address, terms, atBlock: block.number, timestamp: Number(block.timestamp) },
     phase: phases[phase] ?? 'application',
     status: roundStatuses[status] ?? 'open',
@@ -147,6 +151,13 @@ export async function readRound(chain: RoundsOnChain, address: Address, blockNum
     removed,
     hasLapsed: isPosted(terms.variant) && matchedNothing && resultRoot === zeroHash,
   }
+  const { posting } = terms
+  if (!posting) return round
+  const [post, revocations] = await Promise.all([
+    readTellerPost(chain, { address, terms, posting }, { timestamp: round.timestamp, blockNumber: block.number }),
+    readRevocations(chain, round),
+  ])
+  return { ...round, cocm: { post, leftOut: listLeftOut(round, revocations) } }
 }
 
 async function readProject(

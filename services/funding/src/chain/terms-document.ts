@@ -9,19 +9,24 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import { type Address, getAddress, isAddress, zeroAddress, zeroHash } from 'viem'
 import { z } from 'zod'
+import { MAX_POSTING_DAYS } from '../cocm/days.ts'
+import { checkPosting, createCocmTerms } from '../cocm/terms.ts'
 import { defaultGate, roundsOn } from './network.ts'
-import { canRefundFunders, isPosted, offeredVariants, type RoundTerms, variantNames } from './terms.ts'
+import { canRefundFunders, offeredVariants, type RoundTerms, variantNames } from './terms.ts'
 
 const address = z.string().refine(text => isAddress(text), 'an address')
 const time = z.string().regex(/^\d{4}-\d\d-\d\d/, 'a UTC time such as 2026-02-01T00:00:00Z')
 const whole = z.string().regex(/^[1-9]\d{0,38}$/, 'a whole number above 0, as text')
 const bps = z.int().min(1).max(10_000)
+const days = z.int().min(1).max(MAX_POSTING_DAYS)
+
+const COCM_FIELDS = ['teller', 'guard', 'cocmBps', 'postDays', 'windowDays'] as const
 
 const schema = z.strictObject({
   version: z.literal(1),
   /** A symbol of the manifest, or an address. */
   asset: z.string().min(1),
-  variant: z.enum(variantNames),
+  variant: z.string(),
   capBps: bps.default(10_000),
   applyUntil: time,
   contributeFrom: time,
@@ -33,6 +38,14 @@ const schema = z.strictObject({
   gate: address.optional(),
   /** Of `pairwise`: M, in base units. */
   parameter: whole.optional(),
+  /** Of `cocm`: who posts the match, and who can void a post. */
+  teller: address.optional(),
+  guard: address.optional(),
+  /** Of `cocm`: its part of a mix with the plain match. Left out: all. */
+  cocmBps: bps.optional(),
+  /** Of `cocm`: the teller's time after the review, and the guard's time after each post. */
+  postDays: days.optional(),
+  windowDays: days.optional(),
   milestoneBps: z.array(bps).min(1).max(6).default([10_000]),
   /** Who gets what projects forfeit. */
   forfeits: z.enum(['commons', 'funders']).default('commons'),
@@ -42,6 +55,60 @@ const schema = z.strictObject({
     .default([]),
   metadataURI: z.string().min(1).max(2_048),
 })
+
+/** An error recommends only what this network can open. @throws NexusError `bad-terms`, `no-posted-results` */
+function chooseVariant(file: string, name: string, { funding }: Manifest) {
+  const offered = offeredVariants.filter(one => one !== 'pairwise' || funding?.posts)
+  const variant = offered.find(one => one === name)
+  if (variant) return variant
+  const advice = `use ${offered.join(', ')}`
+  const details = { file, variant: name }
+  if (name === 'pairwise')
+    throw inputError(
+      'no-posted-results',
+      `${file}: the variant pairwise needs MatchPosts, which this network lacks: ${advice}`,
+      details,
+    )
+  const problem = variantNames.some(one => one === name)
+    ? `new rounds no longer offer the variant ${name}`
+    : `unknown variant "${name.slice(0, 80)}"`
+  throw inputError('bad-terms', `${file}: ${problem}: ${advice}`, details)
+}
+
+/** Adds the file's name to a refusal of its terms. */
+function inFile(file: string, error: unknown): unknown {
+  if (!(error instanceof NexusError) || error.code !== 'bad-terms') return error
+  return inputError('bad-terms', `${file}: ${error.message}`, { file })
+}
+
+/** @throws NexusError `bad-terms` */
+function readCocmFields(
+  file: string,
+  data: z.output<typeof schema>,
+  times: Pick<RoundTerms, 'reviewUntil' | 'payoutUntil'>,
+) {
+  const { variant, teller, guard, postDays, windowDays, cocmBps = 10_000 } = data
+  if (variant !== 'cocm') {
+    const stray = COCM_FIELDS.find(field => data[field] !== undefined)
+    if (stray) throw inputError('bad-terms', `${file}: remove ${stray}, or choose the variant cocm`, { file })
+    return undefined
+  }
+  if (!teller || !guard) {
+    const role = teller
+      ? 'guard is missing: name the account that can void a false post'
+      : 'teller is missing: name the account that posts the match'
+    throw inputError('bad-terms', `${file}: ${role}`, { file })
+  }
+  try {
+    return createCocmTerms(
+      times,
+      { teller: getAddress(teller), guard: getAddress(guard), postDays, windowDays },
+      cocmBps,
+    )
+  } catch (error) {
+    throw inFile(file, error)
+  }
+}
 
 /**
  * Checks the terms of a new round. `asset` stays as it was written.
@@ -55,17 +122,13 @@ export function parseRoundTerms(
 ): Omit<RoundTerms, 'asset'> & { asset: string } {
   const parsed = schema.safeParse(json)
   if (!parsed.success) throw inputError('bad-terms', `${file}: ${explainIssues(parsed.error, json)[0]}`, { file })
-  const { parameter, variant, others, milestoneBps } = parsed.data
-  if (!(offeredVariants as readonly string[]).includes(variant))
+  const { parameter, others, milestoneBps } = parsed.data
+  const variant = chooseVariant(file, parsed.data.variant, manifest)
+  const isPairwise = variant === 'pairwise'
+  if (isPairwise !== (parameter !== undefined))
     throw inputError(
       'bad-terms',
-      `${file}: new rounds no longer offer the variant ${variant}: use ${offeredVariants.join(', ')}`,
-      { file, variant },
-    )
-  if (isPosted(variant) !== (parameter !== undefined))
-    throw inputError(
-      'bad-terms',
-      `${file}: ${isPosted(variant) ? `parameter is missing: the variant ${variant} needs it` : `remove parameter: the variant ${variant} has none`}`,
+      `${file}: ${isPairwise ? `parameter is missing: the variant ${variant} needs it` : `remove parameter: the variant ${variant} has none`}`,
       {
         file,
       },
@@ -87,7 +150,7 @@ export function parseRoundTerms(
       throw inputError('bad-time', `${file}: ${field}: ${error.message}`, error.details)
     }
   }
-  return {
+  const terms = {
     asset: data.asset,
     variant,
     milestoneBps,
@@ -101,10 +164,11 @@ export function parseRoundTerms(
     payoutUntil: readTime('payoutUntil'),
     reviewer: getAddress(data.reviewer),
     gate: getAddress(gate),
-    results: isPosted(variant) ? requireMatchPosts(manifest) : zeroAddress,
+    results: isPairwise ? requireMatchPosts(manifest) : zeroAddress,
     postedParameter: BigInt(parameter ?? 0),
     others: others.map(one => ({ token: getAddress(one.token), unitsWad: BigInt(one.unitsWad) })),
   }
+  return { ...terms, ...readCocmFields(file, data, terms) }
 }
 
 /** TypeScript widens the literals of an imported JSON file, so the choices are plain text here. */
@@ -139,6 +203,10 @@ export async function resolveRoundTerms(network: Readable, file: string, json: u
       `${file}: remove forfeits: this network's rounds are of an earlier release, and send them to the commons`,
       { file },
     )
+  if (terms.posting)
+    await checkPosting(network, terms.posting).catch(error => {
+      throw inFile(file, error)
+    })
   if (await isOtherContract(network, terms.gate))
     throw inputError(
       'bad-terms',

@@ -1,5 +1,7 @@
+import { readPosting } from '@nexus/actions/posting'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { FORFEITS_TO_FUNDERS } from '@nexus/chain/states'
+import type { Posting } from '@nexus/chain/teller-results'
 import { revertDataOf } from '@nexus/runtime/failures'
 import type { Address, PublicClient } from 'viem'
 
@@ -12,14 +14,15 @@ export const variantNames = [
   'pairwise',
   'cluster',
 ] as const
-export type VariantName = (typeof variantNames)[number]
+/** The factory has no number for `cocm`. Such a round has that of `pairwise`, and a TellerResults as its `results`. */
+export type VariantName = (typeof variantNames)[number] | 'cocm'
 
-/** The variants that new rounds offer. Those of the first release can have any. */
-export const offeredVariants = ['linear', 'capital-constrained', 'pairwise'] as const
+/** The variants that new rounds offer; `pairwise` only on a network with MatchPosts. Those of the first release can have any. */
+export const offeredVariants = ['linear', 'capital-constrained', 'cocm', 'pairwise'] as const
 
 /** Whether the result is computed off chain and posted. */
-export const isPosted = (variant: VariantName): variant is 'pairwise' | 'cluster' =>
-  variant === 'pairwise' || variant === 'cluster'
+export const isPosted = (variant: VariantName): variant is 'pairwise' | 'cluster' | 'cocm' =>
+  variant === 'pairwise' || variant === 'cluster' || variant === 'cocm'
 
 /** A token that a round takes besides its asset. `unitsWad`: units of the round for one base unit, 1e18 = 1. */
 export interface TokenRate {
@@ -40,13 +43,20 @@ export interface RoundTerms {
   reviewer: Address
   gate: Address
   results: Address
+  /** Of `cocm`: its part of the mix with the plain match, in basis points. */
   postedParameter: bigint
   milestoneBps: readonly number[]
   others: readonly TokenRate[]
   metadataURI: string
   /** Who gets what projects forfeit. Absent: the commons. */
   forfeits?: 'funders'
+  /** Of `cocm`: the settings of `results`. */
+  posting?: Posting
 }
+
+/** Unix seconds. A donor who is removed before this time has at least half of the review to register again. */
+export const getMiddleOfReview = ({ contributeUntil, reviewUntil }: RoundTerms): number =>
+  reviewUntil - Math.floor((reviewUntil - contributeUntil) / 2)
 
 export { FORFEITS_TO_FUNDERS }
 
@@ -81,7 +91,8 @@ export async function readTerms(chain: RoundsOnChain, round: Address): Promise<R
   ])
   const variant = variantNames[terms.variant]
   if (!variant) throw new Error(`round ${round} has variant ${terms.variant}`)
-  return { ...terms, variant, ...(toFunders && { forfeits: 'funders' }) }
+  const posting = variant === 'pairwise' ? await readPosting(client, terms.results) : undefined
+  return { ...terms, variant, ...(toFunders && { forfeits: 'funders' }), ...(posting && { variant: 'cocm', posting }) }
 }
 
 /** Factories of the first four releases send all forfeits to the commons, and cannot cancel a round that has no project. */

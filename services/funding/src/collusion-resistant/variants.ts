@@ -42,7 +42,7 @@ const pairwise: Variant = {
 }
 
 const cluster: Variant = {
-  about: 'resists collusion: people who support the same project add less together (connection-oriented cluster match)',
+  about: 'an older form of cocm: people who support the same project add less together',
   needs: 'contributions',
   params: { unit: { about: 'number of base units in one whole token', least: 1n, byDefault: null } },
   contained: () => 0n,

@@ -14,11 +14,13 @@ import { findOwed, findRefunds, findRenewal } from './donor.ts'
 import { kinds } from './kinds.ts'
 import { findFunderDuties, findOrganiserDuties } from './organiser.ts'
 import { findOwnerDuties } from './owner.ts'
+import { findPostDuties } from './posts.ts'
 import { findReviewerDuties } from './reviewer.ts'
 
 const finders = {
   review: findReviewerDuties,
   match: findOrganiserDuties,
+  post: findPostDuties,
   pool: findFunderDuties,
   projects: findOwnerDuties,
   refunds: findRefunds,

@@ -16,6 +16,7 @@ import {
   tallyRound,
 } from '../actions/payouts.ts'
 import { recoverTransfer, refundPool, returnTransfer, sendLeftover } from '../actions/pool.ts'
+import { postMatch, voidPost } from '../actions/posts.ts'
 import {
   acceptApplication,
   acceptRecipient,
@@ -40,6 +41,8 @@ export const kinds = {
   recover: { name: 'round.recover', role: 'reviewer', action: recoverTransfer },
   tally: { name: 'round.tally', role: 'officer', action: tallyRound },
   post: { name: 'round.post', role: 'officer', action: adoptResult, hasOwnForm: true },
+  teller: { name: 'round.teller', role: 'officer', action: postMatch, hasOwnForm: true },
+  guard: { name: 'round.guard', role: 'reviewer', action: voidPost, hasOwnForm: true },
   lapse: { name: 'round.lapse', role: 'officer', action: lapseRound },
   leftover: { name: 'round.leftover', role: 'officer', action: sendLeftover },
   refundPool: { name: 'round.refund-pool', role: 'holder', action: refundPool },

@@ -11,6 +11,7 @@ import { kinds, type RoundContext, roundAt, roundDuty } from './kinds.ts'
 async function findMatching(context: RoundContext): Promise<Duty[]> {
   const { chain, part, terms, now } = context
   const ifSilent = say('nobodyPaid')
+  if (terms.posting) return [] // see posts.ts
   if (!isPosted(terms.variant))
     return [roundDuty(context, kinds.tally, { task: say('tallyTask'), ifSilent, input: { batch: '' } })]
   const results = { address: terms.results, abi: matchPostsAbi, args: [part.address] } as const

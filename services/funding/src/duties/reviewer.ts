@@ -56,7 +56,8 @@ async function findRevokedDonors(context: RoundContext): Promise<Duty[]> {
   const deadline = getStrikeDeadline(round)
   if (now >= deadline) return []
   const counted = round.given.filter(({ projectId }) => round.projects[projectId]?.status === 'accepted')
-  const donors = [...new Set(counted.map(({ contributor }) => contributor))]
+  const leftOut = new Set(round.cocm?.leftOut) // COCM leaves these out without a strike
+  const donors = [...new Set(counted.map(({ contributor }) => contributor))].filter(one => !leftOut.has(one))
   const duties: Duty[] = []
   for (let first = 0; first < donors.length; first += DONORS_AT_ONCE) {
     const people = donors.slice(first, first + DONORS_AT_ONCE).map(donor => personAt(chain, round, donor))

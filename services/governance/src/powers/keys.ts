@@ -178,6 +178,20 @@ export const keys = {
       QuadraticRound: 'disqualify endRecipientProposal forfeit proposeRecipient release returnPlainTransfer review',
     },
   },
+  teller: {
+    name: 'teller',
+    term: "Named in a COCM round's terms, permanently",
+    worst:
+      'Give the whole pool to accepted projects of its choice, up to the cap, unless the guard voids its post in time. By silence, let the round lapse, so that no project gets a match',
+    functions: { TellerResults: 'post' },
+  },
+  roundGuard: {
+    name: 'guard of a round',
+    term: "Named in a COCM round's terms, permanently",
+    worst:
+      'Void every post, so that the round lapses and its pool returns to the funders. By silence, let a false post be paid',
+    functions: { TellerResults: 'voidPost' },
+  },
   attester: {
     name: 'attester',
     term: 'Named in a gate, permanently. Later rounds can have another gate',

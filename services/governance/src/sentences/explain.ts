@@ -1,6 +1,8 @@
 /** Gives each call its sentence. A call whose sentence cannot be read gets none, and so a warning from effects/from-arguments.ts. */
 
+import { readPosting } from '@nexus/actions/posting'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { type Address, type Hex, parseAbi, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
 import { functionCalled } from '../call-data.ts'
@@ -79,6 +81,13 @@ export async function findUnlisted(network: Network, listed: readonly Named[], c
   const contracts = rails.flatMap(rail => railContracts(rail, `:${rail.id}`))
   for (const address of unknown)
     if (await isRound(network, address)) contracts.push({ name: 'QuadraticRound', address, abi: quadraticRoundAbi })
+  for (const { to: address, data } of calls.flatMap(withCarried))
+    if (
+      unknown.includes(address) &&
+      functionCalled(tellerResultsAbi, data) &&
+      (await readPosting(network.client, address))
+    )
+      contracts.push({ name: 'TellerResults', address, abi: tellerResultsAbi })
   // No factory vouches for these. The sentence of a register says so, and that of a timelock asks its Safe.
   for (const { to: address, data } of calls.flatMap(withCarried))
     for (const [name, abi] of Object.entries({ ResidentRegister: councilAbi, TimelockController: recoveryAbi }))

@@ -3,6 +3,7 @@
  * test/services/governance/sentences.test.ts fails for a function of an ABI that has none.
  */
 
+import { readPosting } from '@nexus/actions/posting'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
@@ -261,7 +262,16 @@ const table: Readonly<Record<string, Entries>> = {
   CoverProducts: { pause: 'pausePools', extendPause: 'extendPause', endSales: 'endPools' },
   Facilities: { pause: 'pauseFacilities', extendPause: 'extendPause', endSales: 'endFacilities' },
   RoundFactory: {
-    openRound: ({ arg }) => ({ key: 'openNetworkRound', values: { phrases: forfeitsText(arg('capBps')) } }),
+    async openRound({ network, arg }) {
+      const values = { phrases: forfeitsText(arg('capBps')) }
+      const posting = await readPosting(network.client, arg('results'))
+      if (!posting) return { key: 'openNetworkRound', values }
+      const percent = `${Math.min(Number(arg<bigint>('postedParameter')) / 100, 100)}`
+      return {
+        key: 'openNetworkCocmRound',
+        values: { ...values, percent, teller: posting.teller, guard: posting.guard },
+      }
+    },
     cancelRound: 'cancelRound',
     holdPayouts: 'holdProject',
     endHold: 'freeProject',
@@ -272,6 +282,7 @@ const table: Readonly<Record<string, Entries>> = {
     returnPlainTransfer: 'returnTransfer',
     fundPool: inToken('fundMatch', ofRound),
   },
+  TellerResults: { post: 'postShares', voidPost: 'voidShares' },
   ResidentRegister: {
     setClerk: ({ arg, call }) => ({ key: 'setClerk', values: { clerk: arg('clerk_'), register: call.to } }),
   },

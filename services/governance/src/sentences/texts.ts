@@ -108,6 +108,11 @@ export const callSentences = {
   // Rounds and complaints
   openNetworkRound:
     'open a funding round that takes donations from {contributeFrom} to {contributeUntil}; {reviewer} chooses the projects, and the gate {gate} whose donations count; forfeits go {phrases}',
+  openNetworkCocmRound:
+    'open a funding round that takes donations from {contributeFrom} to {contributeUntil}; {reviewer} chooses the projects, and the gate {gate} whose donations count; forfeits go {phrases}; the cluster match (COCM) shares out {percent} % of the pool, {teller} posts the shares, and {guard} can void them',
+  postShares: 'post the shares of the round {round}; they are paid unless its guard voids them',
+  voidShares:
+    'void the shares that are posted for the round {round}; unless the teller posts again in time, no project gets a match',
   cancelRound: 'cancel the round {round}: no project is paid, and everybody gets back what they gave',
   holdProject: 'stop the payouts of project {project} in the round {round} until {until}',
   freeProject: 'let project {project} in the round {round} be paid again',

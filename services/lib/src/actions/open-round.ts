@@ -1,6 +1,7 @@
 import type { SentCall } from '@nexus/actions/send-calls'
 import { prepareOpening } from '@nexus/funding/actions/powers'
 import { type RoundTermsDocument, resolveRoundTerms } from '@nexus/funding/chain/terms-document'
+import { deployResults, findMissingResults, requireResults } from '@nexus/funding/cocm/deploy'
 import type { Address, Client } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { findEventArgs } from '../sent-event.ts'
@@ -16,10 +17,17 @@ export interface OpenRoundReturnType {
   transactions: SentCall[]
 }
 
-export type OpenRoundErrorCode = SendErrorCode | 'no-funding' | 'bad-terms' | 'no-such-asset' | 'no-posted-results'
+export type OpenRoundErrorCode =
+  | SendErrorCode
+  | 'no-funding'
+  | 'bad-terms'
+  | 'no-such-asset'
+  | 'no-posted-results'
+  | 'no-teller-contract'
 
 /**
  * Checks the terms of a round, and returns the call that opens it. The call is not simulated, because a Safe may be the one to make it.
+ * The contract of a COCM round's teller must be there: `nexus round teller` deploys it.
  * @throws NexusError with an `OpenRoundErrorCode`
  * @example
  * const { calls } = await prepareOpenRound(client, { manifest, terms })
@@ -27,16 +35,24 @@ export type OpenRoundErrorCode = SendErrorCode | 'no-funding' | 'bad-terms' | 'n
 export async function prepareOpenRound(client: Client, parameters: OpenRoundParameters): Promise<Prepared> {
   const { network, account } = await connectSender(client, parameters)
   const terms = await resolveRoundTerms(network, 'terms', parameters.terms)
+  await requireResults(network, terms)
   return prepareOpening({ chain: network, account: account.address }, terms)
 }
 
 /**
  * Opens a quadratic funding round. The account needs the role for that, which the admin holds until there are seats.
+ * For a COCM round, it first deploys the contract of the teller and the guard, if that is missing.
  * @throws NexusError with an `OpenRoundErrorCode`
  * @example
  * const { round } = await openRound(client, { manifest, terms: JSON.parse(readFileSync('round.json', 'utf8')) })
  */
 export async function openRound(client: Client, parameters: OpenRoundParameters): Promise<OpenRoundReturnType> {
-  const { transactions } = await sendAction(client, parameters, 'openRound', () => prepareOpenRound(client, parameters))
+  const { transactions } = await sendAction(client, parameters, 'openRound', async () => {
+    const sender = await connectSender(client, parameters)
+    const terms = await resolveRoundTerms(sender.network, 'terms', parameters.terms)
+    const missing = await findMissingResults(sender.network, terms)
+    if (missing) await deployResults(sender, missing)
+    return prepareOpening({ chain: sender.network, account: sender.account.address }, terms)
+  })
   return { round: findEventArgs<{ round: Address }>(transactions, 'RoundOpened').round, transactions }
 }

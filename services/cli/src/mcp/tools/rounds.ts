@@ -18,7 +18,7 @@ export const showRounds = tool({
   name: 'show_rounds',
   title: 'Show funding rounds',
   description:
-    'Without an address, lists quadratic funding rounds, the newest first. With one, gives for each project its donations and match, the "total" less forfeits, and what was really "paid"; then the rejected and waiting applications. "cocm" is a match for comparison only. Until "isMatchFinal", the match is a forecast.',
+    'Without an address, lists quadratic funding rounds, the newest first. With one, gives for each project its donations and match, the "total" less forfeits, and what was really "paid"; then the rejected and waiting applications. "cocm" is the cluster match, for comparison. Until "isMatchFinal", the match is a forecast.',
   input: z.object({
     round: z.string().optional().describe('Address of a round, as this tool lists them'),
     project: z
@@ -60,6 +60,7 @@ async function oneRound(network: Network, address: string, projectId: number | u
   const summary = {
     ...summaryAnswer(round, asset),
     isMatchFinal: round.isMatchFinal,
+    ...(report.stillCounted.donors.length > 0 && { removedDonorsThatStillCount: report.stillCounted.donors.length }),
     ...((round.differences.length > 0 || round.isPostRight === false) && {
       warning: own`the contract's totals differ from its events: nexus round show ${round.address}`,
     }),

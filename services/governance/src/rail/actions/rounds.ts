@@ -1,5 +1,6 @@
 /** The calls by which a rail opens, funds and reviews a round. */
 
+import { MAX_POSTED_PROJECTS, readPosting } from '@nexus/actions/posting'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
@@ -93,7 +94,7 @@ async function readReviewedTerms(network: Network, rail: Rail, round: Address) {
   throw inputError('not-reviewer', `the reviewer of round ${round} is ${terms.reviewer}, not the rail`, { round })
 }
 
-/** The proposal names each dossier by its hash, so that none can be swapped. @throws NexusError `usage`, `not-reviewer`, `not-applied`, `too-late` */
+/** The proposal names each dossier by its hash, so that none can be swapped. @throws NexusError `usage`, `not-reviewer`, `not-applied`, `too-late`, `too-many-projects` */
 export async function planReview(
   network: Network,
   rail: Rail,
@@ -105,9 +106,19 @@ export async function planReview(
   if (applicants.length === 0) throw inputError('usage', 'name at least one applicant to accept or reject')
   const twice = applicants.find((one, n) => applicants.indexOf(one) < n)
   if (twice) throw inputError('usage', `the applicant ${twice} is named twice`)
-  const { contributeFrom } = await readReviewedTerms(network, rail, round)
+  const { contributeFrom, results } = await readReviewedTerms(network, rail, round)
   await requireTime(network, rail, contributeFrom, 'the review of applications ends')
   const contract = { address: round, abi: quadraticRoundAbi } as const
+  if (await readPosting(network.client, results)) {
+    const room =
+      MAX_POSTED_PROJECTS - Number(await network.client.readContract({ ...contract, functionName: 'projectCount' }))
+    if (accept.length > Math.max(room, 0))
+      throw inputError(
+        'too-many-projects',
+        `a COCM round can have ${MAX_POSTED_PROJECTS} projects, because one transaction posts all matches: accept at most ${Math.max(room, 0)} more`,
+        { round },
+      )
+  }
   const read = new Map(
     Object.entries(action.dossiers ?? {}).map(([one, hash]) => [getAddress(one), hash.toLowerCase()]),
   )

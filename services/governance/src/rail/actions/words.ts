@@ -1,6 +1,7 @@
 /** Says in words what the calls of a rail do. The sentences hold no text of a proposer. */
 
 import { amountText, type Unit } from '@nexus/actions/asset'
+import { readPosting } from '@nexus/actions/posting'
 import { listGenerations } from '@nexus/chain/generations'
 import { decodeLayerId } from '@nexus/cover/onchain/facilities/layers'
 import { describeFacility, isFacility } from '@nexus/cover/onchain/facilities/read'
@@ -44,6 +45,8 @@ export const sentences = {
     'roll the money of investors with a standing order from the facility {facility} into the facility {next}, after 14 days',
   openRound:
     'open a funding round with {amount} from the budget to match donations; projects apply until {applyUntil}, residents donate from {contributeFrom} to {contributeUntil}; the reviewer is {reviewer}, and the gate {gate}; forfeits go {phrases}',
+  openCocmRound:
+    'open a funding round with {amount} from the budget to match donations; projects apply until {applyUntil}, residents donate from {contributeFrom} to {contributeUntil}; the reviewer is {reviewer}, and the gate {gate}; forfeits go {phrases}; the cluster match (COCM) shares out {percent} % of the pool, {teller} posts the shares, and {guard} can void them',
   fundRound: 'add {amount} from the budget to the match of the round {round}',
   accept: 'accept the project {applicant} in the round {round}',
   reject: 'reject the project {applicant} in the round {round}',
@@ -194,7 +197,12 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
         gate,
         phrases: forfeitsText(arg<RailRoundTerms>('terms').capBps),
       }
-      return { key: 'openRound', values }
+      const { results, postedParameter } = arg<RailRoundTerms>('terms')
+      const posting = await readPosting(client, results)
+      if (!posting) return { key: 'openRound', values }
+      const percent = `${Math.min(Number(postedParameter) / 100, 100)}`
+      const parties = { teller: party(posting.teller), guard: party(posting.guard) }
+      return { key: 'openCocmRound', values: { ...values, percent, ...parties } }
     }
     case 'RailTreasury.fundRound':
       return { key: 'fundRound', values: { amount: await amount(), round: arg('round') } }

@@ -66,7 +66,16 @@ const roundSchema = z.strictObject({
   contributeUntil: day,
   reviewUntil: day,
   payoutUntil: day,
-  variant: z.enum(['linear', 'capital-constrained']).default('linear'),
+  variant: z.enum(['linear', 'capital-constrained', 'cocm']).default('linear'),
+  cocmBps: z.int().min(1).max(10_000).optional().describe('Of cocm: its part of a mix with linear. Default: all'),
+  teller: account.optional().describe('Of cocm: who posts the match. Default: the clerk'),
+  guard: account.optional().describe('Of cocm: who can void a post. Default: the members'),
+  postDays: z.int().positive().optional().describe("Of cocm: the teller's time after the review. Default: 14"),
+  windowDays: z
+    .int()
+    .positive()
+    .optional()
+    .describe("Of cocm: the guard's time after each post. Default: 7, or longer than a vote"),
   capBps: z.int().min(1).max(10_000).optional(),
   milestoneBps: z.array(z.int().min(1).max(10_000)).min(1).max(6).optional(),
   reviewer: account.optional().describe('Default: the members'),

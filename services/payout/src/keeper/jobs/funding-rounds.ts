@@ -7,10 +7,13 @@ import { planPlainTransfers } from './plain-transfers.ts'
 import { possible } from './possible.ts'
 import { planRemovals, refundCommand } from './removed-donors.ts'
 import { ROUND, type RoundHistory, readRoundHistory, roundSources } from './round-events.ts'
+import { planTellerPost, storesAmounts } from './teller-posts.ts'
 
 /** The result of a round whose match is computed off chain, as its donations give it. */
 export interface PostedResult {
   root: Hex
+  /** Only of a COCM round: what its teller must post. */
+  amounts?: readonly bigint[]
   /** The arguments of `collectMatch` that prove a project's match. */
   lineOf(projectId: number): { leaf: unknown; path: readonly Hex[] }
 }
@@ -18,6 +21,8 @@ export interface PostedResult {
 export interface RoundsDeps {
   /** The RoundFactory. */
   factory: Hex
+  /** The keeper's own. It posts the match of the rounds that name it as their teller. */
+  account?: Hex | undefined
   /** The rounds that events have named. */
   known(): readonly string[]
   /** The keeper is part of the core, which does not import funding. Without it, it leaves posted results to people. */
@@ -42,11 +47,11 @@ const MAX_CREDITS_GAS = 500_000
 
 const creditsAbi = parseAbi(['function returnCredits(address round) returns (uint256)'])
 const resultsAbi = parseAbi(['function finalResult(address round) view returns (bytes32 root, uint256 matched)'])
-/** A round that computes its match on chain ignores the leaf. */
+/** A round that computes its match on chain ignores the leaf, and a TellerResults reads only its project. */
 const noLeaf = { project: 0n, raw: 0n, matched: 0n, before: { raw: 0n, matched: 0n, capped: 0n, cappedRaw: 0n } }
 
 /** Closes funding rounds: computes the match, pays projects, and refunds funders and donors. */
-export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps): Job {
+export function createRoundsJob({ factory, account, known, postedResultOf }: RoundsDeps): Job {
   const posted = new Map<string, PostedResult>()
 
   const stepOf = (
@@ -97,6 +102,16 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
     }
     const lapse = await possible(view, [stepOf(round, 'lapse', [], `lapse ${round}`, PROJECT_WEIGHT)])
     if (lapse.length > 0) return { steps: lapse, lookAt: now + DAY }
+    const adoption = stepOf(round, 'adoptResult', [], `adopt ${round}`, PROJECT_WEIGHT)
+    const own = (await storesAmounts(view, terms.results)) ? await resultOf(round, view) : undefined
+    if (own?.amounts) {
+      const { results, reviewUntil } = terms
+      return planTellerPost(
+        view,
+        { round, results, reviewUntil, root: own.root, amounts: own.amounts, adoption },
+        account,
+      )
+    }
     const call = { address: terms.results, abi: resultsAbi, functionName: 'finalResult', args: [round] }
     const [final] = await view.simulate<readonly [Hex, bigint]>([call])
     const skip = (what: string, why: string, command: string): Plan => ({
@@ -107,7 +122,7 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
     // The round can be cancelled until its result is adopted.
     if ((await resultOf(round, view))?.root !== final.result[0])
       return skip('adopt the result', 'the keeper does not compute the same', `nexus round adopt ${round}`)
-    return { steps: [stepOf(round, 'adoptResult', [], `adopt ${round}`, PROJECT_WEIGHT)], lookAt: now + DAY }
+    return { steps: [adoption], lookAt: now + DAY }
   }
 
   /** Donations and released milestones that events do not show as paid. */
@@ -119,8 +134,9 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
     history: RoundHistory,
   ) {
     const [root] = await view.read<readonly [Hex]>({ address: round, abi: quadraticRoundAbi, functionName: 'result' })
-    const result = root === zeroHash ? undefined : await resultOf(round, view)
-    const hasLines = root === zeroHash || result?.root === root
+    const needsProofs = root !== zeroHash && !(await storesAmounts(view, terms.results))
+    const result = needsProofs ? await resultOf(round, view) : undefined
+    const hasLines = !needsProofs || result?.root === root
     const steps = projects.flatMap(({ status, recipient, released, paid }, id) => {
       if (status !== ACCEPTED) return []
       const command = `collect ${round} ${id}`
@@ -128,7 +144,7 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
         .filter(token => history.given.has(`${id} ${token}`) && !history.collected.has(`${id} ${token}`))
         .map(token => stepOf(round, 'collectContributed', [id, token, recipient], command, PROJECT_WEIGHT))
       if (!hasLines || released <= paid) return donations
-      const { leaf, path } = result?.lineOf(id) ?? { leaf: noLeaf, path: [] }
+      const { leaf, path } = result?.lineOf(id) ?? { leaf: { ...noLeaf, project: BigInt(id) }, path: [] }
       const match = stepOf(round, 'collectMatch', [id, recipient, leaf, path], command, PROJECT_WEIGHT)
       return [...donations, { ...match, key: `${match.key}:${released}` }]
     })
@@ -171,7 +187,7 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
         }
       }
       const matching = await planMatching(round, view, terms)
-      return { ...matching, overdue: late(matching.steps?.[0]) }
+      return { ...matching, overdue: matching.overdue ?? late(matching.steps?.[0]) }
     }
 
     const count = Number(await view.read<bigint>({ ...contract, functionName: 'projectCount' }))

@@ -10,6 +10,7 @@ import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { locateGateway } from '@nexus/cover/onchain/gateway'
 import type { Hex } from '@nexus/kit/canonical'
 import { createBatchReader } from '@nexus/runtime/batch-reader'
@@ -97,6 +98,7 @@ export const jobErrors = [
   grievanceRailAbi,
   payoutRunsAbi,
   quadraticRoundAbi,
+  tellerResultsAbi,
 ].flatMap((abi: Abi) => abi.filter(({ type }) => type === 'error'))
 
 export type Jobs = ReturnType<typeof createJobs>
@@ -166,6 +168,7 @@ export function createJobs(deps: JobsDeps) {
     jobs.push(
       createRoundsJob({
         factory: fundingRounds,
+        account: deps.account,
         known: () => tasks.ids(ROUND),
         postedResultOf: postedResultOf && (round => postedResultOf(rounds, round)),
       }),

@@ -28,4 +28,7 @@ export const deadlines: Deadlines = {
   'QuadraticRound.strike': { duties: ['round.strike', 'round.renew'] },
   'RoundCredits._submit': { harmless: 'the ballot is made and used in one transaction' },
   'RoundFactory._requireTimes': { harmless: 'it only refuses to open a round whose dates are past or too far ahead' },
+  'TellerResults._isFinal': { duties: ['round.guard', 'round.post'] },
+  'TellerResults.hasFailed': { duties: ['round.teller', 'round.lapse'] },
+  'TellerResults.post': { duties: ['round.teller', 'round.guard'] },
 }

@@ -1,0 +1,38 @@
+import type { RoundDescription } from '@nexus/funding/chain/describe'
+import {
+  type EstimateRequest,
+  estimateDonations,
+  estimateDonationsWith,
+  type ProjectEstimate,
+} from '@nexus/funding/chain/estimate'
+import { useEffect, useMemo, useState } from 'react'
+
+/** Typing pauses this long before a worker starts. */
+const PAUSE_MS = 200
+
+/** The matches if the reader gave this. In a COCM round a worker computes them, and the present matches stand in until it answers. */
+export function useEstimates(round: RoundDescription, request: EstimateRequest): ProjectEstimate[] {
+  const needsWorker = round.variant === 'cocm' && request.donations.length > 0
+  const direct = useMemo(
+    () => estimateDonations(round, needsWorker ? { donations: [] } : request),
+    [round, request, needsWorker],
+  )
+  const [answer, setAnswer] = useState<{ request: EstimateRequest; estimates: ProjectEstimate[] }>()
+  useEffect(() => {
+    if (!needsWorker) return undefined
+    const stop = new AbortController()
+    async function estimate() {
+      const { computeInWorker } = await import('./compute.ts')
+      if (stop.signal.aborted) return
+      const estimates = await estimateDonationsWith(round, request, input => computeInWorker(input, stop.signal))
+      setAnswer({ request, estimates })
+    }
+    // An estimate that fails must not keep anybody from giving.
+    const timer = setTimeout(() => estimate().catch(() => undefined), PAUSE_MS)
+    return () => {
+      clearTimeout(timer)
+      stop.abort()
+    }
+  }, [round, request, needsWorker])
+  return needsWorker && answer?.request === request ? answer.estimates : direct
+}

@@ -1,0 +1,205 @@
+/** The commands of a COCM round: its teller posts the match, anybody checks it, and its guard can void it. */
+import { amountText } from '@nexus/actions/asset'
+import { hashReason } from '@nexus/actions/reasons'
+import { placeTellerResults } from '@nexus/chain/teller-results'
+import { postMatch, voidPost } from '@nexus/funding/actions/posts'
+import { dossierOf } from '@nexus/funding/chain/dossier'
+import type { Difference } from '@nexus/funding/chain/forecast'
+import { getToken } from '@nexus/funding/chain/tokens'
+import { comparePost, computeFinalMatch, requireCocm } from '@nexus/funding/cocm/check'
+import { DEFAULT_POST_DAYS, DEFAULT_WINDOW_DAYS, MAX_POSTING_DAYS } from '@nexus/funding/cocm/days'
+import { deployResults, findMissingResults } from '@nexus/funding/cocm/deploy'
+import { choosePosting } from '@nexus/funding/cocm/terms'
+import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { countFlag } from '../fund/options.ts'
+import { table } from '../fund/text.ts'
+import { optional, required, withDefault } from '../shared/fields.ts'
+import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
+import { listed, rows } from '../shared/output.ts'
+import { query } from '../shared/query.ts'
+import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
+import { parseHash } from '../shared/release.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import type { Deps } from '../shared/write.ts'
+import { contextOf, namedCalls, planPlainStep, planStep, roundAt, withPublication } from './chain.ts'
+import { EXAMPLE_ACCOUNT, EXAMPLE_HASH, EXAMPLE_ROUND, roundArgument } from './fields.ts'
+import { postingRows, postText, type RoundView } from './text.ts'
+
+const EXAMPLE_GUARD = '0x3c44cdddb6a900fa2b585dd299e03d12fa4293bc'
+
+const daysOption = (description: string, days: number) =>
+  withDefault(
+    optional('days', description, (text, name) => countFlag(name, text, MAX_POSTING_DAYS)),
+    `${days}`,
+  )
+
+export const teller = transaction({
+  description:
+    'Deploy the contract of a teller and a guard, before a Safe, the seats or a rail open a COCM round. Anyone can; the contract has no owner.',
+  example: `--teller ${EXAMPLE_ACCOUNT} --guard ${EXAMPLE_GUARD}`,
+  options: {
+    teller: required('address', 'Account that posts the match', parseAddress),
+    guard: required('address', 'Another account, which can void a post', parseAddress),
+    postDays: daysOption('Days after the review in which the teller can post', DEFAULT_POST_DAYS),
+    windowDays: daysOption('Days after each post in which the guard can void it', DEFAULT_WINDOW_DAYS),
+  },
+  async plan(input, deps) {
+    const posting = choosePosting(input)
+    const results = placeTellerResults(posting).address
+    const plan = { calls: [], effects: { results, ...posting }, json: { transactions: undefined } }
+    if (!(await findMissingResults(deps.network, { posting, results })))
+      return { ...plan, text: `the contract is deployed already: ${results}` }
+    return {
+      ...plan,
+      text: rows('Deploy the contract of a teller and a guard', postingRows(posting)),
+      async execute() {
+        await deployResults(deps, posting)
+        return { json: {}, text: `results: ${results}` }
+      },
+    }
+  },
+})
+
+function matchTable(view: RoundView, computed: readonly bigint[], posted?: readonly bigint[]): string[] {
+  const text = (assets: bigint | undefined) => amountText(assets ?? 0n, getToken(view, 0))
+  return table([
+    ['project', 'computed', ...(posted ? ['posted'] : []), ''],
+    ...view.round.projects.map(project => {
+      const { projectId, recipient } = project
+      const name = printable(`${projectId} ${dossierOf(project).name ?? recipient}`)
+      if (!posted) return [name, text(computed[projectId]), '']
+      const verdict = posted[projectId] === computed[projectId] ? '' : 'DIFFERS'
+      return [name, text(computed[projectId]), text(posted[projectId]), verdict]
+    }),
+  ])
+}
+
+/** @throws NexusError `differs` */
+function requireSame({ address, round }: RoundView, differences: readonly Difference[]): void {
+  const { post } = requireCocm(round)
+  if (differences.length === 0 || !post.standing) return
+  const { root, finalAt } = post.standing
+  const remedy =
+    post.status === 'pending'
+      ? `Before ${formatUtcSeconds(finalAt)}, the guard must run: nexus round void-post ${address} ${root} --reason TEXT`
+      : round.status === 'matched'
+        ? 'The round has adopted it, and pays it'
+        : 'It is final. Only `nexus round cancel` can stop it, and only until somebody runs `nexus round adopt`'
+  const message = `the post differs from the computed match for ${differences.length} of ${round.projects.length} projects. ${remedy}`
+  throw verificationError('differs', message, { differences })
+}
+
+export const check = query({
+  description:
+    "Compute the match of a COCM round from its donations, and compare it with the teller's post. Exit status 3 if they differ.",
+  example: EXAMPLE_ROUND,
+  args: { round: roundArgument },
+  async read({ round }, network) {
+    const view = await roundAt(network, round)
+    const matched = await computeFinalMatch(view.round)
+    const { post, leftOut } = requireCocm(view.round)
+    return {
+      view,
+      post,
+      leftOut,
+      matched,
+      differences: post.standing ? comparePost(matched, post.standing.amounts) : [],
+    }
+  },
+  json: ({ view, ...found }) => ({
+    round: view.address,
+    ...found,
+    isPostRight: found.post.standing && found.differences.length === 0,
+  }),
+  text: ({ view, post, leftOut, matched, differences }) =>
+    [
+      rows(`Round ${view.address}`, [['post', postText(post)], ...listed('left out', leftOut)]),
+      '',
+      ...matchTable(view, matched, post.standing?.amounts),
+      ...(post.standing && differences.length === 0 ? ['', 'Check passed: the post equals the computed match.'] : []),
+    ].join('\n'),
+  verify: ({ view, differences }) => requireSame(view, differences),
+})
+
+export const post = transaction({
+  description:
+    'Compute the match of a COCM round, and post it. Only its teller can, from the end of the review until the deadline.',
+  example: EXAMPLE_ROUND,
+  args: { round: roundArgument },
+  options: roleOptions,
+  plan: ({ round }, deps) =>
+    planStep(deps.network, round, async view => {
+      const { teller: only, leftOut } = requireCocm(view.round)
+      const amounts = await computeFinalMatch(view.round)
+      return {
+        title: 'Post the match',
+        calls: namedCalls(await postMatch.prepare(contextOf(deps), { round, amounts: amounts.join() })),
+        effects: { amounts, leftOut },
+        rows: [['left out', `${leftOut.length} donors`], ...listed('match', matchTable(view, amounts))],
+        only,
+        after: async () => postText(requireCocm((await roundAt(deps.network, round)).round).post),
+      }
+    }),
+})
+
+export const voidPostCommand = transaction({
+  description: 'Void a false post of a COCM round, before it is final. Only its guard can.',
+  example: `${EXAMPLE_ROUND} ${EXAMPLE_HASH} --reason "the radio gets too much"`,
+  args: { round: roundArgument, root: required('root', 'Hash of the post, from `nexus round check`', parseHash) },
+  options: { ...roleOptions, ...reasonOptions, ...publishOption },
+  plan: (input, deps) =>
+    planStep(deps.network, input.round, async view => {
+      const { round, root } = input
+      const { guard, post } = requireCocm(view.round)
+      const reason = await reasonTextOf(input)
+      const reasonHash = hashReason(reason)
+      const afterwards =
+        view.round.timestamp < post.deadline
+          ? `the teller can post again until ${formatUtcSeconds(post.deadline)}`
+          : 'the deadline for posts is over, so the round lapses, and no project gets a match'
+      return {
+        title: 'Void a post',
+        calls: await withPublication(deps, await voidPost.prepare(contextOf(deps), { round, root, reason }), input),
+        effects: { root, reasonHash },
+        rows: [
+          ['post', root],
+          ['afterwards', afterwards],
+          ['reason hash', reasonHash],
+        ],
+        only: guard,
+      }
+    }),
+})
+
+const planAdoption = planPlainStep('adoptResult', 'Apply the final posted result')
+const planLapse = planPlainStep('lapse', 'End a round without a match')
+
+/** `round push` for a COCM round: it adopts a final post that is right, or lets the round lapse. */
+export async function planConclusion(view: RoundView, deps: Deps): Promise<NamedPlan> {
+  const round = view.address
+  const { post } = requireCocm(view.round)
+  if (view.round.status === 'matched') throw inputError('posted', 'the match of this round is final already', { round })
+  const matched = await computeFinalMatch(view.round)
+  if (post.status === 'failed') return planLapse({ round }, deps)
+  if (post.standing) requireSame(view, comparePost(matched, post.standing.amounts))
+  if (post.status !== 'final') throw tryAgainError('too-early', postText(post), { round })
+  return { ...(await planAdoption({ round }, deps)), after: async () => 'The match is final and correct.' }
+}
+
+export const adopt = transaction({
+  description: 'Apply the final posted result to a round whose match is calculated off chain. Anyone can do this.',
+  example: EXAMPLE_ROUND,
+  args: { round: roundArgument },
+  plan: planAdoption,
+})
+
+export const lapse = transaction({
+  description:
+    'End a round without a match, if no valid result was posted in time. Projects keep their donations. Anyone can do this.',
+  example: EXAMPLE_ROUND,
+  args: { round: roundArgument },
+  plan: planLapse,
+})

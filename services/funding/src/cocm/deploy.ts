@@ -1,0 +1,47 @@
+/** Deploys the TellerResults that a COCM round names. The factory opens no round without it. */
+import { type Readable, reading } from '@nexus/actions/reading'
+import { type Sender, sendDeps } from '@nexus/actions/send-calls'
+import { type Posting, placeTellerResults } from '@nexus/chain/teller-results'
+import { inputError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
+import { sendTransaction } from '@nexus/runtime/transactions/send'
+import { estimateGas } from 'viem/actions'
+import type { RoundTerms } from '../chain/terms.ts'
+
+/** The settings of the contract that these terms need, if it is not deployed yet. */
+export async function findMissingResults(
+  { client }: Pick<Readable, 'client'>,
+  { posting, results }: Pick<RoundTerms, 'posting' | 'results'>,
+): Promise<Posting | undefined> {
+  return posting && !(await reading(() => client.getCode({ address: results }))) ? posting : undefined
+}
+
+/** For calls that a Safe, the seats or a rail make later. @throws NexusError `no-teller-contract` */
+export async function requireResults(network: Pick<Readable, 'client'>, terms: RoundTerms): Promise<void> {
+  const posting = await findMissingResults(network, terms)
+  if (!posting) return
+  const { teller, guard, postSeconds, windowSeconds } = posting
+  const options = `--teller ${teller} --guard ${guard} --post-days ${postSeconds / DAY} --window-days ${windowSeconds / DAY}`
+  throw inputError(
+    'no-teller-contract',
+    `the contract of this teller and guard is not deployed yet. Any account can deploy it: nexus round teller ${options}`,
+    { results: terms.results },
+  )
+}
+
+/** It does nothing if the contract is there, so it is safe to repeat. */
+export const deployResults = (sender: Omit<Sender, 'abi'>, posting: Posting): Promise<void> =>
+  reading(async () => {
+    const deps = sendDeps(sender)
+    const { address, transaction } = placeTellerResults(posting)
+    const isThere = async (blockNumber?: bigint) =>
+      (await deps.client.getCode(blockNumber === undefined ? { address } : { address, blockNumber })) !== undefined
+    if (await isThere()) return
+    const gas = await estimateGas(deps.wallet, { ...transaction, account: sender.account.address, prepare: false })
+    const receipt = await sendTransaction(deps, 'deploy TellerResults', { ...transaction, gas })
+    if (await isThere(receipt.blockNumber)) return
+    const tx = receipt.transactionHash
+    throw inputError('reverted', `${tx} has not deployed TellerResults: check the chain with \`nexus deploy verify\``, {
+      tx,
+    })
+  })

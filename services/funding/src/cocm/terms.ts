@@ -1,0 +1,85 @@
+/** The terms of a new COCM round: its teller, its guard and their times. Every way to open one checks them here. */
+import { type Message, refusal } from '@nexus/actions/message'
+import { type Readable, reading } from '@nexus/actions/reading'
+import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { type Posting, placeTellerResults } from '@nexus/chain/teller-results'
+import { DAY } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, getAddress, isAddressEqual, zeroAddress } from 'viem'
+import { say } from '../actions/messages.ts'
+import { roundsOn } from '../chain/network.ts'
+import { canRefundFunders, type RoundTerms } from '../chain/terms.ts'
+import { DEFAULT_POST_DAYS, DEFAULT_WINDOW_DAYS } from './days.ts'
+
+export interface PostingChoice {
+  teller: Address
+  guard: Address
+  postDays?: number | undefined
+  windowDays?: number | undefined
+}
+
+const badTerms = (reason: Message) => refusal('bad-terms', reason)
+
+/** @throws Refusal `bad-terms` */
+export function choosePosting(choice: PostingChoice): Posting {
+  const { postDays = DEFAULT_POST_DAYS, windowDays = DEFAULT_WINDOW_DAYS } = choice
+  const [teller, guard] = [getAddress(choice.teller), getAddress(choice.guard)]
+  if (teller === guard || teller === zeroAddress || guard === zeroAddress) throw badTerms(say('sameGuard'))
+  return { teller, guard, postSeconds: postDays * DAY, windowSeconds: windowDays * DAY }
+}
+
+/**
+ * The fields that make a round pay COCM. The last post must be final before `payoutUntil`, or no milestone could be forfeited.
+ * @throws Refusal `bad-terms`
+ */
+export function createCocmTerms(
+  { reviewUntil, payoutUntil }: Pick<RoundTerms, 'reviewUntil' | 'payoutUntil'>,
+  choice: PostingChoice,
+  cocmBps: number,
+) {
+  const posting = choosePosting(choice)
+  const lastFinalAt = reviewUntil + posting.postSeconds + posting.windowSeconds
+  if (lastFinalAt >= payoutUntil) throw badTerms(say('postTooLate', { time: { at: lastFinalAt } }))
+  const results = placeTellerResults(posting).address
+  return { variant: 'cocm', results, postedParameter: BigInt(cocmBps), posting } as const
+}
+
+/** A rail acts only by a vote, so its time as teller or guard must be longer than one. @throws Refusal `bad-terms` */
+export function requireTimeForVote(role: 'teller' | 'guard', posting: Posting, voteSeconds: number): void {
+  if ((role === 'teller' ? posting.postSeconds : posting.windowSeconds) > voteSeconds) return
+  throw badTerms(say(`${role}Votes`, { days: Math.floor(voteSeconds / DAY) + 1 }))
+}
+
+async function checkRails({ client, manifest }: Readable, posting: Posting): Promise<void> {
+  if (!manifest.rails) return
+  const opened = await readEvents(client, {
+    address: manifest.rails.factory,
+    abi: railFactoryAbi,
+    eventName: 'RailOpened',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  for (const role of ['teller', 'guard'] as const)
+    for (const { governor, timelock, treasury, membership } of opened.map(({ args }) => args)) {
+      const account = posting[role]
+      if ([governor, treasury, membership].some(one => isAddressEqual(one, account)))
+        throw badTerms(say('railCannotAct', { account: { account }, timelock: { account: timelock } }))
+      if (!isAddressEqual(timelock, account)) continue
+      const [delay, period, wait] = await Promise.all([
+        client.readContract({ address: governor, abi: railGovernorAbi, functionName: 'votingDelay' }),
+        client.readContract({ address: governor, abi: railGovernorAbi, functionName: 'votingPeriod' }),
+        client.readContract({ address: timelock, abi: railTimelockAbi, functionName: 'getMinDelay' }),
+      ])
+      requireTimeForVote(role, posting, Number(delay + period + wait))
+    }
+}
+
+/** Checks teller and guard against the network. @throws Refusal `bad-terms` */
+export const checkPosting = (network: Readable, posting: Posting): Promise<void> =>
+  reading(async () => {
+    // Older rounds are not tested with a teller, and the oldest keep no time of a strike.
+    if (!(await canRefundFunders(roundsOn(network)))) throw badTerms(say('noCocm'))
+    await checkRails(network, posting)
+  })

@@ -1,0 +1,129 @@
+import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
+import { accounts } from '@nexus/practice/local/accounts'
+import { serveWebApplication } from '@nexus/practice/local/web-application'
+import { createLog } from '@nexus/runtime/log'
+import { expect } from 'chai'
+import type { Page } from 'playwright-core'
+import type { Address } from 'viem'
+import { type CocmWorld, startCocmWorld } from '../e2e/support/cocm-world.ts'
+import { HONEST, PROJECTS, RADIO, RING, TOKEN } from '../services/funding/cocm/gitcoin.ts'
+import { barriers } from './support/barriers.ts'
+import { builtPages } from './support/recorded-run.ts'
+import { sharedBrowser } from './support/session.ts'
+import { installWallet } from './support/wallet.ts'
+
+const { deployer: admin, keeper: teller, reviewer } = accounts
+const [guard] = accounts.holders
+
+describe('the pages of a round that pays the cluster match (deep)', () => {
+  let world: CocmWorld
+  let web: Awaited<ReturnType<typeof serveWebApplication>>
+  let page: Page
+  let visit: (privateKey: `0x${string}`, route: string) => Promise<void>
+  let round: Address
+  let workers = 0
+  const says = (text: string | RegExp) => page.getByText(text).first().waitFor()
+  const press = (name: string) => page.getByRole('button', { name }).first().click()
+  const send = () => page.getByRole('button', { name: 'Continue with Test Wallet' }).last().click()
+  const radio = () => page.locator('.projects li', { hasText: 'radio' })
+
+  before(async function () {
+    const browser = await sharedBrowser(this)
+    world = await startCocmWorld()
+    web = await serveWebApplication({
+      log: createLog('web pages', 'silent'),
+      folder: await builtPages(),
+      config: { rpcUrls: [world.rpcUrl], manifest: world.manifest, relayers: [], names: {} },
+      listen: { host: '127.0.0.1', port: 0 },
+    })
+    visit = async (privateKey, route) => {
+      await page?.context().close()
+      const context = await browser.newContext({ locale: 'en-KE' })
+      await installWallet(context, world.rpcUrl, privateKey)
+      page = await context.newPage()
+      workers = 0
+      page.on('worker', () => workers++)
+      await page.goto(`${web.url.replace('127.0.0.1', 'localhost')}/#/${route}`)
+    }
+  })
+  after(async () => {
+    await page?.context().close()
+    await Promise.all([web?.stop(), world?.stop()])
+  })
+
+  it('open it, with the contract of its teller', async () => {
+    await visit(admin.privateKey, 'round/new')
+    await page.getByLabel('Cluster match (COCM): people').check()
+    const date = (days: number) => world.day(days).slice(0, 10)
+    const fields = {
+      'Name of the round': 'Spring',
+      'Projects apply until': date(1),
+      'People give from': date(3),
+      'People give until': date(9),
+      'Projects are checked until': date(17),
+      'All is paid by': date(200),
+      'Most that one project': '100',
+      'Account that reviews': reviewer.address,
+      'Teller, who': teller.address,
+      'Guard, who': teller.address,
+    }
+    for (const [label, text] of Object.entries(fields)) await page.getByLabel(label).fill(text)
+    await send()
+    await says('must be two different accounts')
+    await page.getByLabel('Guard, who').fill(guard.address)
+    await send()
+    await says('The round is open')
+    const [opened] = (await world.look('round', 'list')).rounds
+    expect(opened.variant).to.equal('cocm')
+    round = opened.round
+  })
+
+  it('estimate the match in a worker', async () => {
+    await world.act(admin, 'round', 'fund', round, '10000 nxUSD')
+    await world.acceptProjects(round)
+    await world.moveTo(4)
+    const { gate } = (await world.look('round', 'show', round)).terms
+    await world.give(reviewer, gate, [round], [...HONEST, ...RING])
+    await visit(admin.privateKey, `round/${round}`)
+    await radio().getByText(/1,248/).waitFor()
+    expect(workers).to.equal(1)
+    for (const name of ['radio', 'wells', 'garden']) await page.getByLabel(`Your gift to “${name}”`).fill('50')
+    await radio().getByText(/1,248/).waitFor({ state: 'detached' })
+    expect(workers).to.be.above(1)
+  })
+
+  it('show a false post, which the guard finds by a button and voids', async () => {
+    await world.moveTo(19)
+    const { results } = (await world.look('round', 'show', round)).terms
+    const amounts = PROJECTS.map((_, n) => BigInt(n === RADIO ? 9_000 * TOKEN : 0))
+    await world.send(teller.address, {
+      address: results,
+      abi: tellerResultsAbi,
+      functionName: 'post',
+      args: [round, amounts],
+    })
+    await visit(guard.privateKey, `round/${round}`)
+    await radio().getByText(/9,000/).first().waitFor()
+    expect(workers).to.equal(0)
+    await press('Compute the shares again')
+    await says('The teller has posted other shares')
+    expect([workers, await barriers(page)]).to.deep.equal([1, []])
+    await press('Sign in')
+    await press('Test Wallet')
+    await press('Void the posted shares')
+    await page.getByLabel('Your reason').fill('The radio gets too much')
+    await send()
+    await says('No shares are posted')
+  })
+
+  it('let the teller post what the worker has computed', async () => {
+    await visit(teller.privateKey, `round/${round}`)
+    await press('Sign in')
+    await press('Test Wallet')
+    await press('Compute the shares again')
+    await press('Post the shares')
+    await send()
+    await says('The teller has posted the same')
+    expect((await world.look('round', 'check', round)).isPostRight).to.equal(true)
+  })
+})

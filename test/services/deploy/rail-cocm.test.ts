@@ -1,0 +1,84 @@
+import { readFile, writeFile } from 'node:fs/promises'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { parseUtcSeconds } from '@nexus/kit/time'
+import { accounts } from '@nexus/practice/local/accounts'
+import { expect } from 'chai'
+import { getAddress } from 'viem'
+import { DAY, UNIT } from '../cli/rail-world.ts'
+import { type RecordsWorld, startRecords } from '../cli/records.ts'
+import { ana, ben, cleo, createClerk, townFile } from './rail-clerk.ts'
+
+const round = {
+  register: { council: ben.address },
+  match: '300 nxUSD',
+  credits: { each: 5, worth: '2 nxUSD' },
+  applyUntil: '02-01',
+  contributeFrom: '02-10',
+  contributeUntil: '02-20',
+  reviewUntil: '03-01',
+  payoutUntil: '06-30',
+  reviewer: ben.address,
+  variant: 'cocm',
+  cocmBps: 7_500,
+}
+
+describe("a rail's round that pays the cluster match (long)", () => {
+  let world: RecordsWorld
+  let clerk: ReturnType<typeof createClerk>
+  let address: string
+  const write = (changes: object = {}) =>
+    writeFile(
+      world.file('rail.json'),
+      JSON.stringify({ ...townFile, version: 3, year: 2018, round: { ...round, ...changes } }),
+    )
+  async function readProposal(number: number): Promise<string> {
+    const { proposalId } = JSON.parse(await readFile(world.file(`proposals/${number}.json`), 'utf8'))
+    return world.read('rail', 'show', '1', '--proposal', proposalId)
+  }
+
+  before(async () => {
+    world = await startRecords({ start: '2018-01-01T00:00:00Z' })
+    clerk = createClerk(world)
+    await writeFile(world.file('charter.md'), 'Each ward has one vote.')
+    await write()
+    const { left } = await clerk.apply(accounts.governor)
+    const token = { address: getAddress(`${world.manifest.assets['nxUSD']}`), abi: testStablecoinAbi }
+    await world.rpc.send(ana, { ...token, functionName: 'mint', args: [left.treasury, 1_000n * UNIT] })
+  })
+  after(() => world?.stop())
+
+  it('is refused if the members could not void a post in time', async () => {
+    const refusal = async (changes: object) => (await write(changes).then(() => clerk.tryApply())).error().message
+    expect(await refusal({ windowDays: 2 })).to.include('must be at least 3')
+    expect(await refusal({ guard: (await clerk.show()).treasury })).to.include('could never post or void')
+  })
+
+  it('opens by a vote that names the teller and the guard', async () => {
+    await write()
+    expect((await clerk.apply()).done).to.include("deploy the contract of the round's teller and guard")
+    expect(await readProposal(1)).to.include(`75 % of the pool, ${ana.address} posts the shares, and the rail can void`)
+    await clerk.pass(1)
+    address = `${(await clerk.plan()).round}`
+    const { terms } = (await world.look('round', 'show', address)).json()
+    expect(terms).to.deep.include({ variant: 'cocm', postedParameter: '7500' })
+  })
+
+  it("lets the members void the clerk's post", async () => {
+    const dossier = ['--dossier-hash', `0x${'11'.repeat(32)}`]
+    await world.act(cleo, 'round', 'apply', address, ...dossier, '--uri', 'data:,')
+    await world.act(ben, 'round', 'accept', address, cleo.address, ...dossier, '--reason', 'It fits')
+    await world.clock.moveTo(parseUtcSeconds('2018-03-01') + DAY)
+    await world.act(ana, 'round', 'post', address)
+    const readPost = async () => (await world.look('round', 'check', address)).json().post
+    const { root } = (await readPost()).standing
+    expect(await world.read('duties', ben.address)).to.include('void them if they are wrong')
+
+    const calls = await world.read('round', 'void-post', address, root, '--reason', 'A trial', '--as-calls')
+    await writeFile(world.file('void.json'), calls)
+    const draft = ['--description', 'Void the post', '--out', world.file('proposals/9.json')]
+    await world.act(ben, 'rail', 'propose', '--calls', world.file('void.json'), ...draft)
+    expect(await readProposal(9)).to.include(`void the shares that are posted for the round ${address}`)
+    await clerk.pass(9)
+    expect(await readPost()).to.deep.include({ status: 'awaited', voidedRoot: root })
+  })
+})
