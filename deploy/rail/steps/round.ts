@@ -5,7 +5,8 @@ import { roundsOn } from '@nexus/funding/chain/network'
 import { canRefundFunders, type RoundTerms } from '@nexus/funding/chain/terms'
 import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
 import { DEFAULT_WINDOW_DAYS } from '@nexus/funding/cocm/days'
-import { deployResults, findMissingResults } from '@nexus/funding/cocm/deploy'
+import { findMissingResults } from '@nexus/funding/cocm/deploy'
+import { ensureResults } from '@nexus/funding/cocm/ensure'
 import { checkPosting } from '@nexus/funding/cocm/terms'
 import { isVotingOver, planCredits, readRoundRegister } from '@nexus/funding/residents/credits'
 import { openRegister } from '@nexus/funding/residents/open'
@@ -134,7 +135,7 @@ async function planOpening(
   }
   if (!missing) return [motion]
   const text = "deploy the contract of the round's teller and guard"
-  return [{ kind: 'change', text, run: by => deployResults(by, missing) }, motion]
+  return [{ kind: 'change', text, run: by => ensureResults(by, missing) }, motion]
 }
 
 /** Their address follows from the round's, which nobody knows before it is open. So they need a later vote. */

@@ -17,7 +17,7 @@ export function requireMatchPosts({ funding }: Pick<Manifest, 'funding'>): Addre
   if (funding?.posts) return funding.posts
   throw inputError(
     'no-posted-results',
-    'this network has no MatchPosts, a contract of earlier releases: its manifest lists none. Its rounds compute their match on chain',
+    'this network has no MatchPosts, a contract of earlier releases: its manifest lists none. Its rounds compute their match on chain, or have a teller who runs `nexus round post`',
   )
 }
 

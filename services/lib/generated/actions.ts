@@ -877,6 +877,16 @@ export type NexusActions = {
       reviewer: Address
       /** Identity check */
       gate: Address
+      /** Part of the pool that the cluster match (COCM) shares out, in percent */
+      cocmPercent?: number | undefined
+      /** Teller, who posts the shares */
+      teller?: Address | undefined
+      /** Guard, who can void false shares */
+      guard?: Address | undefined
+      /** Days in which the teller can post */
+      postDays?: number | undefined
+      /** Days in which the guard can void a post */
+      windowDays?: number | undefined
     }>
     /** The round keeps money for you that it could not send before. Anybody can do this. */
     owed: ActionMethod<{
@@ -888,6 +898,13 @@ export type NexusActions = {
       from: Address
       /** Pay to another account */
       to?: Address | undefined
+    }>
+    /** The shares become final after the guard’s time, unless the guard voids them. They replace shares that are not final. Only the teller of the round can do this. */
+    postMatch: ActionMethod<{
+      /** Address of the round */
+      round: Address
+      /** Shares by project, in base units */
+      amounts?: string | undefined
     }>
     /** For a project that lost its key. The new account can take over after 30 days, unless the present one objects. Only the reviewer of the round can do this. */
     proposeRecipient: ActionMethod<{
@@ -990,6 +1007,15 @@ export type NexusActions = {
       round: Address
       /** Projects in one transaction */
       batch?: number | undefined
+    }>
+    /** The teller can post again until the deadline. If no shares stand after it, the projects get no match. Only the guard of the round can do this. */
+    voidPost: ActionMethod<{
+      /** Address of the round */
+      round: Address
+      /** Hash of the posted shares */
+      root: Code
+      /** Your reason. It becomes public for ever. */
+      reason: string
     }>
     /** All that you gave to this project comes back to who paid it. Only its donor can do this. */
     withdraw: ActionMethod<{

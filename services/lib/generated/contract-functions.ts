@@ -68,6 +68,7 @@ export interface ContractFunctions {
   SeatOwner: never
   SeatOwnerFactory: 'deploy'
   SlhDsaVerifier: never
+  TellerResults: 'post' | 'voidPost'
   TermsStore: 'enforceTerms' | 'publishFeed' | 'publishFormula' | 'publishTerms' | 'setAuthority' | 'withdrawTemplate'
   TestAttestations: 'attest' | 'multiAttest' | 'revoke'
   TestStablecoin: 'approve' | 'mint' | 'permit' | 'transfer' | 'transferFrom'

@@ -6,7 +6,8 @@ import { cancelRound, endHold as endHoldAction, holdPayouts, prepareOpening } fr
 import { createFundingCalls, createVacancyCheck } from '@nexus/funding/chain/first-funding'
 import { findRoundWithTerms } from '@nexus/funding/chain/same-terms'
 import { type RoundTerms, tokensOf } from '@nexus/funding/chain/terms'
-import { deployResults, findMissingResults, requireResults } from '@nexus/funding/cocm/deploy'
+import { findMissingResults, requireResults } from '@nexus/funding/cocm/deploy'
+import { ensureResults } from '@nexus/funding/cocm/ensure'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { draftNotes, findMadeFrom } from '@nexus/runtime/own-names'
@@ -46,7 +47,7 @@ export const open = transaction({
     if (input.safe || input.asCalls || isExport(input)) await requireResults(network, terms)
     const missing = await findMissingResults(network, terms)
     const plan: NamedPlan = {
-      ...(missing && { before: () => deployResults(deps, missing), needsBefore: true }),
+      ...(missing && { before: () => ensureResults(deps, missing), needsBefore: true }),
       title: 'Open a round',
       calls: namedCalls(prepareOpening(contextOf(deps), terms)),
       effects: { terms },

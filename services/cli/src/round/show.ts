@@ -14,7 +14,7 @@ import { required } from '../shared/fields.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { readingRound, tokensAt } from './chain.ts'
+import { readingRound, roundAt, tokensAt } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 import { plainTransferRows } from './plain-transfers.ts'
 import { LAPSED, phaseOf, roundText, WRONG_RESULT } from './text.ts'
@@ -118,14 +118,21 @@ export const person = query({
       units: all.reduce((sum, { token, assets }) => sum + unitsOf(token, assets, known.terms.others), 0n),
       text: all.map(({ token, assets }) => amountText(assets, getToken(known, token))).join(' and '),
     }))
-    return { donor, gifts, reviewUntil: known.terms.reviewUntil }
+    const isLeftOut = known.terms.posting && (await roundAt(network, round)).round.cocm?.leftOut.includes(account)
+    return { donor, gifts, isLeftOut, reviewUntil: known.terms.reviewUntil }
   },
-  json: ({ donor, gifts }) => ({ ...donor, gifts: gifts.map(({ projectId, units }) => ({ projectId, units })) }),
-  text({ donor, gifts, reviewUntil }) {
+  json: ({ donor, gifts, isLeftOut }) => ({
+    ...donor,
+    isLeftOut,
+    gifts: gifts.map(({ projectId, units }) => ({ projectId, units })),
+  }),
+  text({ donor, gifts, isLeftOut, reviewUntil }) {
     const lines: Row[] = [['registered', donor.isRegistered ? `yes, with attestation ${donor.attestation}` : 'no']]
     if (donor.isRevoked)
       lines.push(['revoked', 'the attestation was revoked: anyone can remove this account with `nexus round strike`'])
-    if (donor.refundableFrom !== null)
+    if (isLeftOut)
+      lines.push(['left out', 'its donations draw no match, unless it registers again before the review ends'])
+    else if (donor.refundableFrom !== null)
       lines.push([
         'removed',
         donor.refundableFrom < reviewUntil

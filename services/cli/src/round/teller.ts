@@ -8,7 +8,8 @@ import type { Difference } from '@nexus/funding/chain/forecast'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { comparePost, computeFinalMatch, requireCocm } from '@nexus/funding/cocm/check'
 import { DEFAULT_POST_DAYS, DEFAULT_WINDOW_DAYS, MAX_POSTING_DAYS } from '@nexus/funding/cocm/days'
-import { deployResults, findMissingResults } from '@nexus/funding/cocm/deploy'
+import { findMissingResults } from '@nexus/funding/cocm/deploy'
+import { ensureResults } from '@nexus/funding/cocm/ensure'
 import { choosePosting } from '@nexus/funding/cocm/terms'
 import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -56,7 +57,7 @@ export const teller = transaction({
       ...plan,
       text: rows('Deploy the contract of a teller and a guard', postingRows(posting)),
       async execute() {
-        await deployResults(deps, posting)
+        await ensureResults(deps, posting)
         return { json: {}, text: `results: ${results}` }
       },
     }

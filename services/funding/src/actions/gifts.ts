@@ -100,9 +100,10 @@ export const strikeDonor = defineRoundAction({
   fields: { ...ofRound, account: addressField(say('account')) },
   async prepare({ chain }, { round, account }) {
     const state = await reading(() => readRound(roundsOn(chain), round))
+    const isInTime = state.timestamp < getStrikeDeadline(state) || state.cocm?.leftOut.includes(account)
     return {
       calls: [onRound(say('strikeCall', { account: { account } }), round, 'strike', [account])],
-      warnings: state.timestamp < getStrikeDeadline(state) ? [] : [say('strikeLate')],
+      warnings: isInTime ? [] : [say('strikeLate')],
     }
   },
 })

@@ -18,7 +18,7 @@ export const variantNames = [
 export type VariantName = (typeof variantNames)[number] | 'cocm'
 
 /** The variants that new rounds offer; `pairwise` only on a network with MatchPosts. Those of the first release can have any. */
-export const offeredVariants = ['linear', 'capital-constrained', 'cocm', 'pairwise'] as const
+export const offeredVariants = ['linear', 'capital-constrained', 'pairwise', 'cocm'] as const
 
 /** Whether the result is computed off chain and posted. */
 export const isPosted = (variant: VariantName): variant is 'pairwise' | 'cluster' | 'cocm' =>

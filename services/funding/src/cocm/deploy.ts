@@ -29,19 +29,20 @@ export async function requireResults(network: Pick<Readable, 'client'>, terms: R
   )
 }
 
-/** It does nothing if the contract is there, so it is safe to repeat. */
+/** It does nothing if the contract is there, so it is safe to repeat. @throws NexusError `no-singleton-factory`, `reverted` */
 export const deployResults = (sender: Omit<Sender, 'abi'>, posting: Posting): Promise<void> =>
   reading(async () => {
     const deps = sendDeps(sender)
     const { address, transaction } = placeTellerResults(posting)
-    const isThere = async (blockNumber?: bigint) =>
-      (await deps.client.getCode(blockNumber === undefined ? { address } : { address, blockNumber })) !== undefined
-    if (await isThere()) return
+    if (await deps.client.getCode({ address })) return
+    if (!(await deps.client.getCode({ address: transaction.to })))
+      throw inputError(
+        'no-singleton-factory',
+        `this chain has no Safe Singleton Factory at ${transaction.to}: \`nexus round teller\` deploys it`,
+      )
     const gas = await estimateGas(deps.wallet, { ...transaction, account: sender.account.address, prepare: false })
-    const receipt = await sendTransaction(deps, 'deploy TellerResults', { ...transaction, gas })
-    if (await isThere(receipt.blockNumber)) return
-    const tx = receipt.transactionHash
-    throw inputError('reverted', `${tx} has not deployed TellerResults: check the chain with \`nexus deploy verify\``, {
-      tx,
-    })
+    const { status, transactionHash: tx } = await sendTransaction(deps, 'deploy TellerResults', { ...transaction, gas })
+    // The transaction reverts if somebody else was faster, which is as good.
+    if (status !== 'success' && !(await deps.client.getCode({ address })))
+      throw inputError('reverted', `deploy TellerResults: ${tx} was mined and reverted`, { tx })
   })

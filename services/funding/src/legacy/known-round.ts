@@ -15,7 +15,7 @@ export interface KnownRound {
   sums: Sums
 }
 
-/** Undefined while gifts can still change, where nothing is posted, and where the round was cancelled: gifts go back then. */
+/** Undefined while gifts can still change, where nothing is posted on MatchPosts, and where the round was cancelled: gifts go back then. */
 export async function knowRound(
   chain: RoundsOnChain,
   address: Address,
@@ -23,7 +23,7 @@ export async function knowRound(
 ): Promise<KnownRound | undefined> {
   const round = await readRound(chain, address, blockNumber)
   const isClosed = round.timestamp >= round.terms.reviewUntil
-  if (!isPosted(round.terms.variant) || !isClosed || round.status === 'cancelled') return undefined
+  if (!isPosted(round.terms.variant) || round.cocm || !isClosed || round.status === 'cancelled') return undefined
   const indexed = indexedOf(round)
   return { round, indexed, right: computePost(indexed), sums: sumsOf(indexed) }
 }

@@ -21,7 +21,7 @@ export async function knownAt(network: Network, round: Address): Promise<KnownRo
   if (known) return known
   throw inputError(
     'no-right-result',
-    `round ${round} has no result to post: donations are still open, it was cancelled, or its match is calculated on chain`,
+    `round ${round} has no result to post: donations are still open, it was cancelled, or its match is calculated on chain. The teller of a COCM round runs \`nexus round post\``,
     {
       round,
     },

@@ -24,6 +24,7 @@ export type OpenRoundErrorCode =
   | 'no-such-asset'
   | 'no-posted-results'
   | 'no-teller-contract'
+  | 'no-singleton-factory'
 
 /**
  * Checks the terms of a round, and returns the call that opens it. The call is not simulated, because a Safe may be the one to make it.
