@@ -73,13 +73,13 @@ async function planRegister(world: RailWorld, { register, settings }: RailRound)
 /** Stands in for the members as guard until the rail is open. */
 const FUTURE_MEMBERS = toHex(maxUint160)
 
-/** The fields of a COCM round, with a rail's defaults: the clerk posts, and the members have time to vote on each post. */
+/** The fields of a COCM round, with a rail's defaults: the clerk posts, and each post leaves time for a vote and its consent. */
 function listCocmFields({ rail, clerk, seconds }: RailWorld, settings: RailRound['settings']) {
   const { variant, cocmBps, teller, guard, postDays, windowDays } = settings
   const written = { cocmBps, teller, guard, postDays, windowDays }
   if (variant !== 'cocm') return written
   // Two more days let somebody notice the post, and propose its void.
-  const daysForVote = Math.max(DEFAULT_WINDOW_DAYS, Math.ceil(seconds.usual / DAY) + 2)
+  const daysForVote = Math.max(DEFAULT_WINDOW_DAYS, Math.ceil((seconds.usual + seconds.consent) / DAY) + 2)
   return {
     ...written,
     teller: teller ?? clerk,

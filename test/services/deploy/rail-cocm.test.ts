@@ -41,7 +41,8 @@ describe("a rail's round that pays the cluster match (long)", () => {
     clerk = createClerk(world)
     await writeFile(world.file('charter.md'), 'Each ward has one vote.')
     await write()
-    const { left } = await clerk.apply(accounts.governor)
+    const { done, left } = await clerk.apply(accounts.governor)
+    expect(done).to.include("deploy the contract of the round's teller and guard")
     const token = { address: getAddress(`${world.manifest.assets['nxUSD']}`), abi: testStablecoinAbi }
     await world.rpc.send(ana, { ...token, functionName: 'mint', args: [left.treasury, 1_000n * UNIT] })
   })
@@ -55,7 +56,7 @@ describe("a rail's round that pays the cluster match (long)", () => {
 
   it('opens by a vote that names the teller and the guard', async () => {
     await write()
-    expect((await clerk.apply()).done).to.include("deploy the contract of the round's teller and guard")
+    await clerk.apply()
     expect(await readProposal(1)).to.include(`75 % of the pool, ${ana.address} posts the shares, and the rail can void`)
     await clerk.pass(1)
     address = `${(await clerk.plan()).round}`
@@ -63,7 +64,7 @@ describe("a rail's round that pays the cluster match (long)", () => {
     expect(terms).to.deep.include({ variant: 'cocm', postedParameter: '7500' })
   })
 
-  it("lets the members void the clerk's post", async () => {
+  it("lets the members void the clerk's post, with the admin's consent", async () => {
     const dossier = ['--dossier-hash', `0x${'11'.repeat(32)}`]
     await world.act(cleo, 'round', 'apply', address, ...dossier, '--uri', 'data:,')
     await world.act(ben, 'round', 'accept', address, cleo.address, ...dossier, '--reason', 'It fits')
@@ -78,7 +79,12 @@ describe("a rail's round that pays the cluster match (long)", () => {
     const draft = ['--description', 'Void the post', '--out', world.file('proposals/9.json')]
     await world.act(ben, 'rail', 'propose', '--calls', world.file('void.json'), ...draft)
     expect(await readProposal(9)).to.include(`void the shares that are posted for the round ${address}`)
-    await clerk.pass(9)
+    await clerk.vote(9, 'for')
+    const proposal = world.file('proposals/9.json')
+    await world.act(ben, 'rail', 'queue', proposal)
+    await world.act(accounts.governor, 'rail', 'consent', proposal, '--reason', 'Checked')
+    await world.clock.moveBy(DAY + 1)
+    await world.act(ben, 'rail', 'execute', proposal)
     expect(await readPost()).to.deep.include({ status: 'awaited', voidedRoot: root })
   })
 })

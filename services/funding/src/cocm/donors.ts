@@ -6,11 +6,19 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { easAbi } from '../chain/eas.ts'
 import { readGate } from '../chain/gate.ts'
+import type { Given } from '../chain/ledger.ts'
 import { inPieces } from '../chain/logs.ts'
-import type { RoundOnChain } from '../chain/round.ts'
-import { getMiddleOfReview, type RoundsOnChain } from '../chain/terms.ts'
+import { getMiddleOfReview, type RoundsOnChain, type RoundTerms } from '../chain/terms.ts'
 
-type Round = Pick<RoundOnChain, 'address' | 'terms' | 'atBlock' | 'removed' | 'given' | 'projects'>
+/** The part of `RoundOnChain` that `readRound` has before it asks who counts. */
+interface Round {
+  address: Address
+  terms: RoundTerms
+  atBlock: bigint
+  given: readonly Given[]
+  projects: readonly { status: string }[]
+  removed: readonly { account: Address; refundableFrom: number | null }[]
+}
 
 const READS_AT_ONCE = 50
 

@@ -1,6 +1,6 @@
 /** Shares a pool by COCM, or by its mix with the plain match: see `standards/cocm.md`. It also runs in a page's worker. */
 import { inputError } from '@nexus/kit/errors'
-import { tallyOf } from '../round.ts'
+import { root } from '../root.ts'
 import { BPS } from '../share.ts'
 import { byWeight, paramOf, rawOf, type Variant } from '../variant.ts'
 import { cocmWeights, type GiftsByProject } from './weights.ts'
@@ -21,7 +21,10 @@ const sum = (numbers: readonly bigint[]): bigint => numbers.reduce((all, one) =>
 
 /** The match of each project, in base units. If every COCM weight is 0, it is the plain match. */
 export function matchCocm({ byProject, poolAssets, capBps, cocmBps }: CocmInput): bigint[] {
-  const plain = byProject.map(gifts => rawOf(tallyOf('', gifts.values())))
+  const plain = byProject.map(gifts => {
+    const amounts = [...gifts.values()]
+    return rawOf({ project: '', sqrtSum: sum(amounts.map(root)), contributed: sum(amounts) })
+  })
   const cocm = cocmBps === 0n ? [] : cocmWeights(byProject)
   const [plainSum, cocmSum] = [sum(plain), sum(cocm)]
   // Both shares are brought to one denominator, so the mix itself rounds nothing.

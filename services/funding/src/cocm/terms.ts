@@ -1,6 +1,7 @@
 /** The terms of a new COCM round: its teller, its guard and their times. Every way to open one checks them here. */
 import { type Message, refusal } from '@nexus/actions/message'
 import { type Readable, reading } from '@nexus/actions/reading'
+import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
@@ -46,13 +47,29 @@ export function createCocmTerms(
   return { variant: 'cocm', results, postedParameter: BigInt(cocmBps), posting } as const
 }
 
-/** A rail acts only by a vote, so its time as teller or guard must be longer than one. @throws Refusal `bad-terms` */
-export function requireTimeForVote(role: 'teller' | 'guard', posting: Posting, voteSeconds: number): void {
+/** A rail acts only by a vote and its consent, so its time as teller or guard must be longer than both. @throws Refusal `bad-terms` */
+function requireTimeForVote(role: 'teller' | 'guard', posting: Posting, voteSeconds: number): void {
   if ((role === 'teller' ? posting.postSeconds : posting.windowSeconds) > voteSeconds) return
   throw badTerms(say(`${role}Votes`, { days: Math.floor(voteSeconds / DAY) + 1 }))
 }
 
-async function checkRails({ client, manifest }: Readable, posting: Posting): Promise<void> {
+/** The number of the NVM's class for consents. */
+const RATIFICATION = 1
+
+/** The time that the seats can take to consent to a rail's proposal. An admin has no set time. */
+async function readConsentSeconds({ client, manifest }: Readable): Promise<number> {
+  if (!manifest.governance) return 0
+  const { voteSeconds, delaySeconds } = await client.readContract({
+    address: manifest.governance.nvm,
+    abi: nexusValidationModuleAbi,
+    functionName: 'ruleOf',
+    args: [RATIFICATION],
+  })
+  return voteSeconds + delaySeconds
+}
+
+async function checkRails(network: Readable, posting: Posting): Promise<void> {
+  const { client, manifest } = network
   if (!manifest.rails) return
   const opened = await readEvents(client, {
     address: manifest.rails.factory,
@@ -72,7 +89,7 @@ async function checkRails({ client, manifest }: Readable, posting: Posting): Pro
         client.readContract({ address: governor, abi: railGovernorAbi, functionName: 'votingPeriod' }),
         client.readContract({ address: timelock, abi: railTimelockAbi, functionName: 'getMinDelay' }),
       ])
-      requireTimeForVote(role, posting, Number(delay + period + wait))
+      requireTimeForVote(role, posting, Number(delay + period + wait) + (await readConsentSeconds(network)))
     }
 }
 

@@ -163,6 +163,9 @@ describe('a subgraph manifest for a deployment', () => {
     for (const source of [...before.dataSources, ...before.templates]) source.network = 'sepolia'
     for (const { source } of before.dataSources) Object.assign(source, { address: '', startBlock: 0 })
     for (const { source } of after.dataSources) Object.assign(source, { address: '', startBlock: 0 })
+    // The rounds' mapping tells pairwise rounds from COCM rounds by this address.
+    const context = { matchPosts: { type: 'String', data: numbered(16) } }
+    for (const source of before.dataSources) if (source.name === 'RoundFactory') Object.assign(source, { context })
     assert.deepEqual(after, before)
   })
 
