@@ -16,6 +16,8 @@ const corrections: readonly { releases: string[]; line: RegExp; fields: RegExp }
     line: /^cover (new|price) new-(sun|wind)/,
     fields: /^(\.design)?\.versions\.\w+\.series /,
   },
+  // The column was an older form of COCM, and not Gitcoin's. It moves no money.
+  { releases: ['seventh'], line: /^round report/, fields: /\.cocmAssets was / },
   // It did not find these.
   { releases: ['third'], line: /^(nvm show|deploy verify)/, fields: /\.(rationale|name) was null/ },
 ]
