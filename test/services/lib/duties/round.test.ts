@@ -10,6 +10,7 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { strikeDonor } from '@nexus/funding/actions/gifts'
 import type { NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -30,7 +31,13 @@ describe("the errors that a round's actions explain", () => {
   it('are those of the contracts', () => {
     const signatures = (abi: Abi) =>
       abi.flatMap(item => (item.type === 'error' ? `${item.name}(${item.inputs.map(({ type }) => type)})` : []))
-    const all = [...quadraticRoundAbi, ...roundFactoryAbi, ...residentRegisterAbi, ...roundCreditsAbi]
+    const all = [
+      ...quadraticRoundAbi,
+      ...roundFactoryAbi,
+      ...residentRegisterAbi,
+      ...roundCreditsAbi,
+      ...tellerResultsAbi,
+    ]
     expect(signatures(all)).to.include.members(signatures(roundErrorsAbi))
   })
 })
@@ -281,6 +288,7 @@ describe('the duties of a funding round', () => {
     await world.clock.moveTo(postBy + 1)
     await doDuty(city, 'lapse')
     expect(await gain(city, () => doDuty(city, 'refund-pool'))).to.equal(1_000n * UNIT)
-    expect([...seen]).to.have.members(roundArea.kinds.map(({ name }) => name))
+    const ofCocm = ['round.teller', 'round.guard'] // test/e2e/cocm-round.test.ts has these
+    expect([...seen, ...ofCocm]).to.have.members(roundArea.kinds.map(({ name }) => name))
   })
 })
