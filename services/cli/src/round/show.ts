@@ -4,6 +4,7 @@ import { dossierOf } from '@nexus/funding/chain/dossier'
 import { unitsOf } from '@nexus/funding/chain/ledger'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { getToken } from '@nexus/funding/chain/tokens'
+import { comparePost } from '@nexus/funding/cocm/check'
 import { verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { getDonor } from '@nexus/lib/actions/get-donor'
@@ -13,7 +14,7 @@ import { required } from '../shared/fields.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { readingRound, tokensAt } from './chain.ts'
+import { readingRound, roundAt, tokensAt } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 import { plainTransferRows } from './plain-transfers.ts'
 import { LAPSED, phaseOf, roundText, WRONG_RESULT } from './text.ts'
@@ -66,10 +67,13 @@ export const show = query({
   verify: requireRightTotals,
 })
 
-export function requireRightTotals({ differences, isPostRight }: RoundDescription): void {
+export function requireRightTotals({ differences, isPostRight, state, forecast }: RoundDescription): void {
   if (differences.length > 0)
     throw verificationError('differs', 'totals in the contract differ from what its events add up to', { differences })
   if (isPostRight === false) throw verificationError('differs', WRONG_RESULT)
+  const pending = state.status === 'open' ? state.cocm?.post.standing : undefined
+  if (pending && comparePost(forecast.matched, pending.amounts).length > 0)
+    throw verificationError('differs', `the teller has posted another match: see nexus round check ${state.address}`)
 }
 
 function roundDocument(round: RoundDescription) {
@@ -97,6 +101,7 @@ function roundDocument(round: RoundDescription) {
     })),
     given: state.given.map(({ projectId, contributor, units }) => ({ projectId, contributor, units })),
     removed: state.removed,
+    ...state.cocm,
     differences: round.differences,
   }
 }
@@ -113,14 +118,21 @@ export const person = query({
       units: all.reduce((sum, { token, assets }) => sum + unitsOf(token, assets, known.terms.others), 0n),
       text: all.map(({ token, assets }) => amountText(assets, getToken(known, token))).join(' and '),
     }))
-    return { donor, gifts, reviewUntil: known.terms.reviewUntil }
+    const isLeftOut = known.terms.posting && (await roundAt(network, round)).round.cocm?.leftOut.includes(account)
+    return { donor, gifts, isLeftOut, reviewUntil: known.terms.reviewUntil }
   },
-  json: ({ donor, gifts }) => ({ ...donor, gifts: gifts.map(({ projectId, units }) => ({ projectId, units })) }),
-  text({ donor, gifts, reviewUntil }) {
+  json: ({ donor, gifts, isLeftOut }) => ({
+    ...donor,
+    isLeftOut,
+    gifts: gifts.map(({ projectId, units }) => ({ projectId, units })),
+  }),
+  text({ donor, gifts, isLeftOut, reviewUntil }) {
     const lines: Row[] = [['registered', donor.isRegistered ? `yes, with attestation ${donor.attestation}` : 'no']]
     if (donor.isRevoked)
       lines.push(['revoked', 'the attestation was revoked: anyone can remove this account with `nexus round strike`'])
-    if (donor.refundableFrom !== null)
+    if (isLeftOut)
+      lines.push(['left out', 'its donations draw no match, unless it registers again before the review ends'])
+    else if (donor.refundableFrom !== null)
       lines.push([
         'removed',
         donor.refundableFrom < reviewUntil
