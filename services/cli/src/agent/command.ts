@@ -1,7 +1,7 @@
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import type { Command } from 'commander'
 import { action, build, group } from '../shared/define.ts'
-import { flag, optional, optionalList, required } from '../shared/fields.ts'
+import { asPayee, flag, optional, optionalList, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { signerOptions } from '../shared/signer.ts'
@@ -55,7 +55,7 @@ const commands = {
     options: {
       cover: required('id', 'ID of the cover', parseCoverId),
       amount: required('amount', 'Sum insured, such as "1000 nxUSD"'),
-      holder: required('address', 'Who is insured'),
+      holder: asPayee(required('address', 'Who is insured')),
       reason: required('text', 'Why the agent does this, for the log'),
       model: optional('name', 'Name of the model that decided, for the log'),
       seen: optionalList('files', 'Files that it looked at. The log has their hashes'),

@@ -25,7 +25,7 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
 import { type Address, isAddress } from 'viem'
 import { action, build, group } from '../shared/define.ts'
-import { flag, type Input, optional, required } from '../shared/fields.ts'
+import { asPayee, flag, type Input, optional, required } from '../shared/fields.ts'
 import { parseJson, readBytes, requireAbsent, sizeOf } from '../shared/files.ts'
 import { manifestOf, type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
@@ -167,7 +167,7 @@ const show = query({
 
 const claimOptions = {
   list: optional('file', 'file written by `nexus distribution create`'),
-  account: optional('address', 'pay only this household'),
+  account: asPayee(optional('address', 'pay only this household')),
   proof: optional('file', 'pay one household by its own claim: its line of the file that --proofs wrote'),
 }
 

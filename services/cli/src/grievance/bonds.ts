@@ -6,7 +6,7 @@ import { commitBond, giveNotice, keepBond, postBond, releaseBond } from '@nexus/
 import { describeBond } from '@nexus/governance/grievance/bonds'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
-import { optional, required } from '../shared/fields.ts'
+import { asPayee, optional, required } from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
@@ -56,7 +56,7 @@ const post = transaction({
   description: 'Add to a bond. You pay, for your own bond or that of another account. Anyone can do this.',
   example: '"150 nxUSD"',
   args: { amount: required('amount', AMOUNT) },
-  options: { for: optional('address', 'Account that the bond belongs to (default: your own)', parseAddress) },
+  options: { for: asPayee(optional('address', 'Account that the bond belongs to (default: your own)', parseAddress)) },
   async plan(input, deps) {
     const respondent = input.for ?? deps.account.address
     const { bondAssets, token } = await readBond(deps.network, respondent)

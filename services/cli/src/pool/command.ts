@@ -5,7 +5,7 @@ import type { Command } from 'commander'
 import { earlierPoolCommands, layerField } from '../legacy/pool/commands.ts'
 import { planDeposit as planEarlierDeposit, planWithdraw } from '../legacy/pool/money.ts'
 import { action, build, group } from '../shared/define.ts'
-import { flag, optional, orBridge, orName, repeated, required } from '../shared/fields.ts'
+import { asPayee, flag, optional, orBridge, orName, repeated, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress, poolOf } from '../shared/suite.ts'
@@ -159,7 +159,7 @@ export const poolCommands = {
         'amount',
         'sum insured, with its token, such as "1000 nxUSD", or base units; required unless the table of --members has the sums',
       ),
-      holder: optional('address', 'account that payouts go to (default: yours)', parseAddress),
+      holder: asPayee(optional('address', 'account that payouts go to (default: yours)', parseAddress)),
       list: { ...optional('file', 'buy for the households of this list, and open it on chain'), conflicts: 'holder' },
       members: {
         ...optional('file', 'buy one cover for each row of this table of accounts and sums insured (CSV or Excel)'),

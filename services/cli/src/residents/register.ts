@@ -11,7 +11,7 @@ import { isDeployed } from '@nexus/runtime/create2'
 import { draftNotes } from '@nexus/runtime/own-names'
 import { type Address, zeroAddress } from 'viem'
 import { EXAMPLE_ACCOUNT } from '../round/fields.ts'
-import { optional, required } from '../shared/fields.ts'
+import { asPayee, optional, required } from '../shared/fields.ts'
 import { reading } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
@@ -38,7 +38,7 @@ export const open = transaction({
     'Open a register of residents, with you as its clerk, and write its secret. Anyone can do this. It is safe to repeat.',
   example: `--treasury ${EXAMPLE_ACCOUNT} --council 0x3c44cdddb6a900fa2b585dd299e03d12fa4293bc`,
   options: {
-    treasury: required('address', 'Account that gets unused credits back. It cannot be changed', parseAddress),
+    treasury: asPayee(required('address', 'Account that gets unused credits back. It cannot be changed', parseAddress)),
     council: required(
       'address',
       "Account that can replace the clerk, such as the council's Safe. It cannot be changed",

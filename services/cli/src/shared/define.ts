@@ -9,6 +9,7 @@ import { looksLikeId } from '@nexus/kit/looks-like-id'
 import { Argument, Command, Option, type OptionValues } from 'commander'
 import { withExample } from './example.ts'
 import type { Field, Fields, Input } from './fields.ts'
+import { isPayeeOrAmount, refuseSecondValue } from './repeated-options.ts'
 
 /** Builds the command for its place on the command line, such as `['pool', 'buy']`. */
 export type Definition = (path: readonly string[]) => Command
@@ -125,8 +126,12 @@ export const build = (name: string, definition: Definition): Command => definiti
 export function addOptions(command: Command, options: Fields): Command {
   for (const [key, field] of Object.entries(options)) {
     const { before, usualKey } = field
-    command.addOption(toOption(usualKey ?? key, field))
-    if (usualKey) command.addOption(toOption(key, field).hideHelp().conflicts(usualKey))
+    const spellings = [toOption(usualKey ?? key, field)]
+    if (usualKey) spellings.push(toOption(key, field).hideHelp().conflicts(usualKey))
+    for (const option of spellings) {
+      if (isPayeeOrAmount(key, field)) refuseSecondValue(command, option)
+      command.addOption(option)
+    }
     if (before) command.hook('preAction', (_, running) => before(running))
   }
   return command

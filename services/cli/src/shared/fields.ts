@@ -29,6 +29,8 @@ export interface Field<T = unknown> {
   /** The key of an option that excludes this one. */
   conflicts?: string
   hidden?: true
+  /** See `asPayee`. */
+  isPayee?: true
   /** See `renamed`. */
   usualKey?: string
   /** A `repeated` option that was not given is absent, not an empty list. */
@@ -116,6 +118,9 @@ export const orBridge = <T>(field: Field<T>): Field<T> => ({
   help: `${field.help}. "bridge" is that of your node`,
   naming: 'bridge',
 })
+
+/** Marks an option that names who gets money, if its name does not say so. A second value is then refused. */
+export const asPayee = <T>(field: Field<T>): Field<T> => ({ ...field, isPayee: true })
 
 /** Options that work, but that the help leaves out. */
 export const hidden = <F extends Fields>(fields: F): F => ({
