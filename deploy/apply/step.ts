@@ -3,7 +3,8 @@
 import { rm } from 'node:fs/promises'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { createWiring, type Sender, sendCalls } from '@nexus/actions/send-calls'
-import { type Call, encodeCall } from '@nexus/governance/call'
+import { encodeCall } from '@nexus/governance/call'
+import type { SafeCall } from '@nexus/governance/safe'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { systemClock } from '@nexus/runtime/clock'
 import { mined } from '@nexus/runtime/create2'
@@ -32,7 +33,7 @@ export interface Drafter extends Admin {
   choose(name: string, make: () => Promise<Hex>): Promise<Hex>
 }
 
-export type AnyCall = PlannedCall | (Call & { label: string })
+export type AnyCall = PlannedCall | (SafeCall & { label: string })
 
 interface Cost {
   /** An estimate for Prague's gas schedule, which the plan scales to the chain's. A change without one needs no key. */
@@ -63,8 +64,10 @@ export interface Calls extends Cost {
 export type Item = Change | Calls | Note
 export type Step = (world: World) => Promise<Item[]>
 
-export const toCall = (call: AnyCall): Call =>
-  'abi' in call ? encodeCall(call) : { to: call.to, value: call.value, data: call.data }
+export const toCall = (call: AnyCall): SafeCall =>
+  'abi' in call
+    ? encodeCall(call)
+    : { to: call.to, value: call.value, data: call.data, ...(call.isDelegateCall && { isDelegateCall: true }) }
 
 /** Time for a transaction, and for clocks that differ. */
 const SPARE_SECONDS = 3_600

@@ -45,6 +45,12 @@ export async function createOwnedSafe(wiring: Wiring, owners: readonly number[],
     safeProxyFactory: await deploy('proxies/SafeProxyFactory.sol/SafeProxyFactory'),
     fallbackHandler: handler,
   })
+  return { handler, ...connectSafe(wiring, address, owners) }
+}
+
+/** Acts for a Safe of any version. */
+export function connectSafe(wiring: Wiring, address: Address, owners: readonly number[]) {
+  const { client } = wiring
   const read = (functionName: string, ...args: unknown[]) =>
     client.readContract({ address, abi: fullSafeAbi, functionName, args })
   const own = (functionName: string, ...args: unknown[]): Call => ({
@@ -60,5 +66,5 @@ export async function createOwnedSafe(wiring: Wiring, owners: readonly number[],
   }
   const execute = async (...args: Parameters<typeof sign>) =>
     mined(wiring, 'a transaction of the Safe', await sign(...args))
-  return { address, handler, read, own, sign, execute }
+  return { address, read, own, sign, execute }
 }

@@ -1,9 +1,11 @@
 /** The next transaction of a Safe, while it collects signatures. Safe's Transaction Builder imports the same file. */
+
 import type { Call } from '@nexus/governance/call'
+import { hasDelegateCall } from '@nexus/governance/safe'
 import { safeBatch } from '@nexus/governance/safe-batch'
 import { DAY } from '@nexus/kit/time'
 import { hash, readConfig } from '@nexus/runtime/config'
-import type { Address } from 'viem'
+import type { Address, Hex } from 'viem'
 import { z } from 'zod'
 import { toJson } from '../folder.ts'
 import type { World } from '../world.ts'
@@ -49,7 +51,13 @@ export function readDraft(world: World, safe: Safe, changes: string[]): Draft {
   return now < stored.sendBy && stored.sendBy <= sendBy ? stored : { ...stored, sendBy }
 }
 
-export function writeDraft({ folder, file }: World, safe: Address, draft: Draft, calls: readonly Call[]) {
+export function writeDraft(
+  { folder, file }: World,
+  safe: Address,
+  draft: Draft,
+  calls: readonly Call[],
+  safeTxHash?: Hex,
+) {
   const about = {
     chainId: file.chain.id,
     safe,
@@ -57,6 +65,7 @@ export function writeDraft({ folder, file }: World, safe: Address, draft: Draft,
     description: draft.changes.join('; '),
     createdAtMs: (draft.sendBy - SIGNING_SECONDS) * 1_000,
   }
-  const text = toJson(safeBatch(about, calls, { draft }))
+  // The Transaction Builder would make a plain call of a delegate call. An owner can approve the hash instead.
+  const text = toJson(hasDelegateCall(calls) ? { safe, safeTxHash, draft } : safeBatch(about, calls, { draft }))
   return folder.read(draftName(safe)) === text ? undefined : folder.write(draftName(safe), text)
 }

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises'
 import { createWiring } from '@nexus/actions/send-calls'
 import { safeTxTypedData } from '@nexus/governance/break-glass'
 import type { Call } from '@nexus/governance/call'
-import { approvalOf, approvalsAbi, batchOf, encodeExecution } from '@nexus/governance/safe'
+import { approvalOf, approvalsAbi, batchOf, chooseMultiSend, encodeExecution } from '@nexus/governance/safe'
 import { type Address, concat, type Hex, hashTypedData, recoverAddress } from 'viem'
 import { type Admin, type Calls, type Drafter, send, toCall } from '../step.ts'
 import type { World } from '../world.ts'
@@ -16,7 +16,7 @@ export const toTypedData = ({ file }: World, { address, nonce }: Safe, calls: re
   safeTxTypedData({
     chainId: file.chain.id,
     safe: address,
-    to: locatePart('multiSend'),
+    to: chooseMultiSend(calls, locatePart('multiSend')),
     value: 0n,
     data: batchOf(calls),
     operation: DELEGATE_CALL,
@@ -50,7 +50,7 @@ export async function advanceSafe(
   const typedData = toTypedData(world, safe, calls)
   const hash = hashTypedData(typedData)
   // Without code there, the Safe would use up its nonce and do nothing.
-  const multiSend = await ensurePart(createWiring(admin), 'multiSend')
+  const multiSend = chooseMultiSend(calls, await ensurePart(createWiring(admin), 'multiSend'))
 
   let progress: Progress = 'waiting'
   const signatures: Record<string, Hex> = {}
@@ -64,7 +64,7 @@ export async function advanceSafe(
       progress = 'signed'
     } else if (signature) admin.say(`${owner} must sign again: it signed other calls, or their date has passed`)
   }
-  await writeDraft(world, safe.address, { ...draft, signatures }, calls)
+  await writeDraft(world, safe.address, { ...draft, signatures }, calls, hash)
   if (Object.keys(signatures).length < safe.threshold) {
     const own = admin.account.address
     const why = safe.owners.includes(own) ? 'has signed already' : 'is no owner'

@@ -1,7 +1,9 @@
 /** Who can sign for the two officers, and what becomes of their buyers' money if one falls silent. */
+
 import { findTimelock } from '@nexus/governance/officers/recovery'
 import { isDevelopmentChain } from '@nexus/runtime/chain'
 import { type Address, getAddress } from 'viem'
+import { describeOfficerConflict, describeOfficerRemedy } from '../../network/officer-safe.ts'
 import { badNetwork } from '../network-file.ts'
 import { type Owners, readSafe } from '../safes/safe.ts'
 import type { SafeEntry } from '../schema.ts'
@@ -80,10 +82,23 @@ export async function listOfficerPowers(world: World): Promise<string[]> {
   return [`${power}. Each officer needs a recoverable Safe for which the admin cannot sign alone`]
 }
 
+/** @returns a warning if the NVM's Safe serves as an officer already @throws NexusError if the file would bring that about */
+function checkNvmSafe({ file, fileName, manifest }: World): string[] {
+  const safe = manifest.governance?.safe ?? file.nvm?.safe
+  if (!safe) return []
+  const isServing = toPair(manifest.officers).includes(getAddress(safe))
+  if (isServing && manifest.governance) return [describeOfficerRemedy(safe)]
+  // The review of the hand-over decides then: only it knows whether the NVM is installed already.
+  if (isServing && file.seats) return []
+  if (isServing || toPair(file.payments?.premiums).includes(getAddress(safe)))
+    throw badNetwork(fileName, describeOfficerConflict(safe))
+  return []
+}
+
 export const planOfficers: Step = async world => {
   const { file, fileName, manifest, client } = world
   const officers = toPair(file.payments?.premiums)
-  const texts: string[] = []
+  const texts = checkNvmSafe(world)
   const describe = (key: Address) =>
     `the key of ${key} alone signs for both officers, and so can redirect every payout: give their Safes different owners`
   // The files of earlier releases have no "recoverable". They, and officers that serve already, must stay usable.

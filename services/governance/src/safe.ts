@@ -1,4 +1,4 @@
-import { mined, type Wiring } from '@nexus/runtime/create2'
+import { mined, placed, safeArtifact, type Wiring } from '@nexus/runtime/create2'
 import {
   type Address,
   concat,
@@ -14,15 +14,29 @@ import { approvalOf, approvalsAbi, guardSlots, multiSendAbi, safeAbi } from './s
 
 export { approvalOf, approvalsAbi, guardSlots, multiSendAbi, safeAbi }
 
+/** A call in a transaction that a Safe's owners sign. Only the migration of an old Safe is a delegate call. */
+export interface SafeCall extends Call {
+  isDelegateCall?: true
+}
+
+/** Unlike `MultiSendCallOnly`, it makes delegate calls. The NVM's guard does not admit it. */
+export const FULL_MULTI_SEND = 'libraries/MultiSend.sol/MultiSend'
+
+export const hasDelegateCall = (calls: readonly SafeCall[]): boolean => calls.some(call => call.isDelegateCall)
+
+/** The contract that runs a batch: the full `MultiSend` only if the batch needs it. @param callOnly the address of `MultiSendCallOnly` */
+export const chooseMultiSend = (calls: readonly SafeCall[], callOnly: Address): Address =>
+  hasDelegateCall(calls) ? placed(safeArtifact(FULL_MULTI_SEND)).address : callOnly
+
 /** `uint8 operation | address to | uint256 value | uint256 length | data`, one after the other. */
-export const batchOf = (calls: readonly Call[]): Hex =>
+export const batchOf = (calls: readonly SafeCall[]): Hex =>
   encodeFunctionData({
     abi: multiSendAbi,
     functionName: 'multiSend',
     args: [
       concat(
-        calls.flatMap(({ to, value, data }) => [
-          '0x00',
+        calls.flatMap(({ to, value, data, isDelegateCall }) => [
+          isDelegateCall ? '0x01' : '0x00',
           to,
           numberToHex(value, { size: 32 }),
           numberToHex(size(data), { size: 32 }),

@@ -136,7 +136,7 @@ describe('the NVM on an existing Safe (long)', () => {
       await mined(wiring, 'other code', { to: SINGLETON_FACTORY, data: copy.data })
       const pretender = await createOwnedSafe(wiring, [...SIX, 7], copy.address)
       expect(await pretender.read('VERSION')).to.equal('1.5.0')
-      expect(await planWith({ nvm: { safe: pretender.address } })).to.include("update it to Safe's own version 1.5.0")
+      expect(await planWith({ nvm: { safe: pretender.address } })).to.include("none of Safe's own addresses")
     }))
 
   it('refuses a class for the Safe itself, and entries that would classify nothing', async () => {

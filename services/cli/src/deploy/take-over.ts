@@ -1,4 +1,5 @@
 /** `deploy hand-over` to an existing Safe: its owners and the admin run the command in turn. */
+
 import { createWiring, sendCalls } from '@nexus/actions/send-calls'
 import { ADMIN, type Founding } from '@nexus/deploy/network/hand-over'
 import type { SendAsSafe } from '@nexus/deploy/network/take-over'
@@ -7,6 +8,8 @@ import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { safeBatch } from '@nexus/governance/safe-batch'
 import { planSafeStep, requireSafe } from '@nexus/governance/signing/safe-step'
+import { readOldSingleton } from '@nexus/governance/take-over/check'
+import { inputError } from '@nexus/kit/errors'
 import { mined } from '@nexus/runtime/create2'
 import type { Address, LocalAccount } from 'viem'
 import { requireAbsent, writeJson } from '../shared/files.ts'
@@ -25,6 +28,13 @@ export async function connectOwners(
   const { accessManager, deployedAtBlock, chainId } = network.manifest
   const sender = { network, account, abi: eventsAndErrorsAbi }
   const wiring = createWiring(sender)
+  const old = batchFile && (await readOldSingleton(wiring.client, address))
+  if (old)
+    throw inputError(
+      'unsuitable-safe',
+      `--unsigned cannot be used for the Safe ${address}: its version ${old.version} must migrate by a delegate call, which a file of Safe's Transaction Builder cannot carry. Each owner runs this command with her key instead`,
+      { safe: address },
+    )
   const admins = (await holdersOf(wiring.client, accessManager, BigInt(deployedAtBlock))).get(ADMIN) ?? []
   const admin = admins.find(one => one === account.address) ?? admins[0] ?? account.address
 
@@ -45,7 +55,7 @@ export async function connectOwners(
     if (step.call) await sendCalls(sender, [step.call])
     if (!step.executes)
       throw new AwaitsOthers(
-        `To ${label}, transaction ${step.nonce} of the Safe has ${step.approvals.length} of ${step.threshold} approvals. The next owner runs this command, with the same files.`,
+        `To ${label}, transaction ${step.nonce} of the Safe has ${step.approvals.length} of ${step.threshold} approvals. The next owner runs this command, with the same files. Its hash is ${step.hash}.`,
       )
   }
   const sendAsAdmin: SendAsAdmin = ({ label, ...call }) => {

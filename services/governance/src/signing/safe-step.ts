@@ -7,7 +7,7 @@ import { safeTxTypedData } from '../break-glass.ts'
 import type { Call } from '../call.ts'
 import type { Network } from '../contracts.ts'
 import { safeContracts } from '../establish.ts'
-import { approvalOf, approvalsAbi, batchOf, safeAbi } from '../safe.ts'
+import { approvalOf, approvalsAbi, batchOf, chooseMultiSend, hasDelegateCall, safeAbi } from '../safe.ts'
 import { readSafe, type TypedData } from './signature.ts'
 
 export interface OwnedSafe {
@@ -76,9 +76,14 @@ export async function ensureMultiSend(wiring: Wiring): Promise<void> {
 function toTransaction(calls: readonly Call[]) {
   const [only] = calls
   const { to, value, data, operation } =
-    only && calls.length === 1
+    only && calls.length === 1 && !hasDelegateCall(calls)
       ? { ...only, operation: CALL }
-      : { to: placed(readMultiSend()).address, value: 0n, data: batchOf(calls), operation: DELEGATE_CALL }
+      : {
+          to: chooseMultiSend(calls, placed(readMultiSend()).address),
+          value: 0n,
+          data: batchOf(calls),
+          operation: DELEGATE_CALL,
+        }
   return [to, value, data, operation, 0n, 0n, 0n, zeroAddress, zeroAddress] as const
 }
 

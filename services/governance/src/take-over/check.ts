@@ -5,6 +5,7 @@ import { type Address, getAddress, keccak256, type PublicClient, stringToHex, to
 import { SENTINEL } from '../create-safe.ts'
 import { type EstablishOptions, safeContracts, termOf } from '../establish.ts'
 import { guardSlots, safeAbi } from '../safe-abi.ts'
+import { findOldSingleton, type OldSingleton } from './migration.ts'
 
 export interface TakeOver extends Pick<EstablishOptions, 'seats' | 'termEndsAt'> {
   safe: Address
@@ -44,7 +45,19 @@ export interface SafeBefore {
   threshold: number
   /** An earlier run has put this NVM on it. */
   isInstalled: boolean
+  /** Present if the Safe must migrate to 1.5.0. */
+  old?: OldSingleton
 }
+
+async function readAddressAt(client: PublicClient, address: Address, slot: bigint): Promise<Address> {
+  const word = await client.getStorageAt({ address, slot: toHex(slot, { size: 32 }) })
+  if (!word) throw new Error(`the endpoint gave no storage of ${address}`)
+  return getAddress(`0x${word.slice(2).padStart(40, '0').slice(-40)}`)
+}
+
+/** The Safe's version, if it is one that must migrate. */
+export const readOldSingleton = async (client: PublicClient, safe: Address): Promise<OldSingleton | undefined> =>
+  findOldSingleton(await readAddressAt(client, safe, SINGLETON_SLOT))
 
 /** @throws NexusError `unsuitable-safe`, with every step that its owners must take first */
 export async function checkSafe(client: PublicClient, takeOver: TakeOver): Promise<SafeBefore> {
@@ -54,16 +67,13 @@ export async function checkSafe(client: PublicClient, takeOver: TakeOver): Promi
       safe: address,
       steps,
     })
-  async function readSlot(slot: bigint): Promise<Address> {
-    const word = await client.getStorageAt({ address, slot: toHex(slot, { size: 32 }) })
-    if (!word) throw new Error(`the endpoint gave no storage of ${address}`)
-    return getAddress(`0x${word.slice(2).padStart(40, '0').slice(-40)}`)
-  }
+  const readSlot = (slot: bigint) => readAddressAt(client, address, slot)
   if (!(await client.getCode({ address }))) throw refuse(['create the Safe on this chain, or correct its address'])
   const singleton = await readSlot(SINGLETON_SLOT)
-  if (!listSingletons().includes(singleton))
+  const old = findOldSingleton(singleton)
+  if (!old && !listSingletons().includes(singleton))
     throw refuse([
-      `check that it is a Safe, and update it to Safe's own version 1.5.0, at ${listSingletons().join(' or ')}. It runs the code at ${singleton}: earlier versions cannot guard their modules, and a copy at another address could be any code`,
+      `check that it is a Safe of version 1.3.0, 1.4.1 or 1.5.0. It runs the code at ${singleton}, which is none of Safe's own addresses for these: a copy at another address could be any code. Update a Safe before 1.3.0 in Safe's app`,
     ])
 
   const safe = { address, abi: safeAbi } as const
@@ -77,7 +87,9 @@ export async function checkSafe(client: PublicClient, takeOver: TakeOver): Promi
   ])
   const { holders, contracts } = placeNvm(takeOver)
   const isInstalled =
-    `${modules}` === contracts.nvm.address && [guard, moduleGuard].every(one => one === contracts.nvmGuard.address)
+    !old &&
+    `${modules}` === contracts.nvm.address &&
+    [guard, moduleGuard].every(one => one === contracts.nvmGuard.address)
   const seated = holders.map(({ owner }) => owner)
   const steps = [
     ...owners.filter(one => !seated.includes(one)).map(one => `remove the owner ${one}, or give it a seat`),
@@ -95,5 +107,5 @@ export async function checkSafe(client: PublicClient, takeOver: TakeOver): Promi
       )
   }
   if (steps.length > 0) throw refuse(steps)
-  return { threshold: Number(threshold), isInstalled }
+  return { threshold: Number(threshold), isInstalled, ...(old && { old }) }
 }

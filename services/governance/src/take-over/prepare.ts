@@ -2,22 +2,26 @@ import { isDeployed, mined, SINGLETON_FACTORY, type Wiring } from '@nexus/runtim
 import { encodeFunctionData } from 'viem'
 import { type Call, targetCall } from '../class-table.ts'
 import { type Established, type EstablishOptions, installation, layGround } from '../establish.ts'
+import type { SafeCall } from '../safe.ts'
 import { safeAbi } from '../safe-abi.ts'
 import { checkSafe, placeNvm, type TakeOver } from './check.ts'
+import { prepareMigration } from './migration.ts'
 
 /**
  * Deploys what is missing of the NVM for an existing Safe. That changes nothing for the Safe.
- * @returns the calls that install it. They must be one transaction of the Safe, because the guard binds the next one
+ * @returns the calls that install it. They must be one transaction of the Safe, because the guard binds the next one. The
+ * `migration` of an old Safe goes before them, in the same transaction
  * @throws NexusError `unsuitable-safe`, `bad-seats`
  */
 export async function prepareTakeOver(
   wiring: Wiring,
   takeOver: TakeOver,
   createRules: NonNullable<EstablishOptions['calls']>,
-): Promise<{ established: Established; calls: Call[]; isInstalled: boolean }> {
+): Promise<{ established: Established; migration: SafeCall[]; calls: Call[]; isInstalled: boolean }> {
   const { safe, seats } = takeOver
-  const { isInstalled } = await checkSafe(wiring.client, takeOver)
+  const { isInstalled, old } = await checkSafe(wiring.client, takeOver)
   const { shared } = await layGround(wiring, seats)
+  const migration = old ? [await prepareMigration(wiring, old)] : []
   const { contracts } = placeNvm(takeOver)
   for (const { name, address, data } of Object.values(contracts))
     if (!(await isDeployed(wiring, address))) await mined(wiring, `deploy ${name}`, { to: SINGLETON_FACTORY, data })
@@ -41,5 +45,5 @@ export async function prepareTakeOver(
     { to: safe, value: 0n, data: handler },
     ...installation(established),
   ]
-  return { established, calls, isInstalled }
+  return { established, migration, calls, isInstalled }
 }
