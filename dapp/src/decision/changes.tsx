@@ -9,7 +9,7 @@ import { titleOf, titlesOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
 import { Loading } from '../ui/loading.tsx'
 import { Row, Rows } from '../ui/row.tsx'
-import { EffectNotes, EffectRows, EffectWarnings } from './effects.tsx'
+import { EffectNotes, EffectRows, EffectWarnings, TableRows } from './effects.tsx'
 import type { Power } from './power-warnings.tsx'
 import { Subjects } from './subjects.tsx'
 import './decision.css'
@@ -28,6 +28,8 @@ export function Changes({ calls, money, effects, children }: ChangesProps) {
   const title = titleOf(words, calls)
   const withoutWords = calls.filter(({ sentence }) => !sentence)
   const others = titlesOf(words, withoutWords).filter(sentence => sentence !== title)
+  // The total of a table names its payer, so a row for each payee says the rest.
+  const isListedAsMoney = effects.table !== undefined && money.length === calls.length
   return (
     <div className="effects">
       <EffectWarnings effects={effects} />
@@ -36,7 +38,8 @@ export function Changes({ calls, money, effects, children }: ChangesProps) {
         {others.map(sentence => (
           <Row key={sentence} icon={FileText} title={sentence} />
         ))}
-        <CallRows calls={calls} />
+        <TableRows effects={effects} />
+        <CallRows calls={isListedAsMoney ? calls.filter(({ warning }) => warning) : calls} />
         <EffectRows effects={effects} money={money} />
         {children}
       </Rows>

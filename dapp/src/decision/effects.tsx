@@ -2,7 +2,7 @@ import { conditionTopic, isDangerous, isTechnical, revertCause } from '@nexus/go
 import type { Amount, CallEffects } from '@nexus/governance/effects/effect'
 import { type Statement, statementsOf, valuesOf } from '@nexus/governance/effects/text'
 import type { Transfer } from '@nexus/governance/money'
-import { Check, Info, UserPlus } from 'lucide'
+import { Check, HandCoins, Info, UserPlus } from 'lucide'
 import { isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
@@ -11,7 +11,7 @@ import { Row } from '../ui/row.tsx'
 import * as formats from '../words/formats.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
 import { type CallSentence, useSentenceNames } from './calls/names.ts'
-import { sentenceText } from './calls/text.ts'
+import { payerText, sentenceText } from './calls/text.ts'
 import { MoneyRow } from './money-row.tsx'
 import type en from './words/en.json'
 
@@ -47,6 +47,8 @@ function useSentences(effects: CallEffects) {
     const [sentence] = named
     const values = valuesOf(statement, ({ assets, token }) => formats.amount(locale, assets, token))
     if (values['account']) values['account'] = names[values['account'].toLowerCase()] ?? values['account']
+    if (values['payer']) values['payer'] = payerText(railWords, values['payer'])
+    if (values['earlier']) values['earlier'] = formats.short(values['earlier'])
     if (statement.kind === 'reverts') values['reason'] = say(`cause.${revertCause(statement.reason)}`)
     if (statement.kind === 'constitution') values['condition'] = say(`condition.${conditionTopic(statement.condition)}`)
     if (statement.kind === 'finding-deadline')
@@ -61,7 +63,9 @@ function useSentences(effects: CallEffects) {
   return {
     sentenceOf,
     warnings: [...changes.filter(isDangerous), ...warnings].map(sentenceOf),
-    changes: changes.filter(change => !isDangerous(change) && !isTechnical(change, changes)),
+    changes: changes.filter(
+      change => !isDangerous(change) && !isTechnical(change, changes) && !effects.table?.some(note => note === change),
+    ),
     technical: changes.filter(change => isTechnical(change, changes)).map(sentenceOf),
   }
 }
@@ -85,6 +89,18 @@ export function EffectWarnings({ effects }: { effects: CallEffects }) {
       <Sentences sentences={warnings} />
     </div>
   )
+}
+
+/** The total of a table of payees, and how it differs from the last one. These stand above its rows. */
+export function TableRows({ effects }: { effects: CallEffects }) {
+  const { sentenceOf } = useSentences(effects)
+  return effects.table?.map(note => {
+    const sentence = sentenceOf(note)
+    const isTotal = note.kind === 'table-total'
+    return (
+      <Row key={sentence} icon={isTotal ? HandCoins : Info} tone={isTotal ? 'accent' : 'neutral'} title={sentence} />
+    )
+  })
 }
 
 /** The money that the arguments name, and then all else that changes. */

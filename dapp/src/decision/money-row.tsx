@@ -6,7 +6,7 @@ import { useRailWords } from '../rail/words.ts'
 import { Change, Row } from '../ui/row.tsx'
 import { Who } from '../ui/who.tsx'
 
-const PARTIES = ['RailTreasury', 'CommonsFund', 'Safe'] as const
+const PARTIES = ['RailTreasury', 'RailTimelock', 'CommonsFund', 'Safe'] as const
 
 interface MoneyRowProps {
   party: Party

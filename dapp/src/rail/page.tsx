@@ -32,7 +32,7 @@ import { Rounds } from './rounds.tsx'
 import { Sentence } from './sentences/sentences.tsx'
 import { FirstSteps } from './start.tsx'
 import { titlesOf } from './titles.ts'
-import { Treasury, useMovements } from './treasury.tsx'
+import { Timelock, Treasury, useMovements } from './treasury.tsx'
 import { useRailWords } from './words.ts'
 
 /** The page is drawn once its lists are read, so that nothing moves. A list without items is left out. */
@@ -108,6 +108,7 @@ function RailView({ id, state, again, asking }: RailViewProps) {
                 <summary>{say('rail.account')}</summary>
                 <Who isFull address={rail.treasury} />
               </details>
+              <Timelock rail={rail} />
               <RecoveryRequest rail={rail} />
               {hasSystem(manifest, 'oracle') && <a href="#/stop">{say('stop.title')}</a>}
             </Card>

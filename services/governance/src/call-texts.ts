@@ -7,6 +7,7 @@ export const replaceTexts = (calls: readonly DecodedCall[], replace: (text: stri
   calls.map(call => ({
     ...call,
     args: call.args.map(arg => ({ ...arg, value: replaceInValue(arg.value, replace) })),
+    ...(call.reading && { reading: replace(call.reading) }),
     ...(call.carries && { carries: replaceTexts(call.carries, replace) }),
     ...(call.consentsTo && { consentsTo: replaceTexts(call.consentsTo, replace) }),
   }))

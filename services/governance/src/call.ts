@@ -6,6 +6,8 @@ export interface Call {
   to: Address
   value: bigint
   data: Hex
+  /** The signature by which a proposer gave a call of an outside contract. Voters see it as the proposer's reading. */
+  signature?: string
 }
 
 export const encodeCall = (call: PlannedCall): Call => ({ to: call.address, value: 0n, data: encodeFunctionData(call) })

@@ -1,3 +1,4 @@
+import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, type NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import {
@@ -11,8 +12,11 @@ import {
 } from 'viem'
 import { toFunctionSignature } from 'viem/utils'
 import { z } from 'zod'
+import { functionCalled } from './call-data.ts'
 import type { Call } from './class-table.ts'
-import { contractNamed, type Named } from './contracts.ts'
+import { contractNamed, contractsOf, type Named, type RailAddresses } from './contracts.ts'
+import { isBuilderFile, readBuilderFile } from './outside-calls/builder-file.ts'
+import { parseSignature, readBySignature } from './outside-calls/reading.ts'
 
 const decimal = z.string().regex(/^(0|[1-9]\d{0,77})$/, 'a decimal string of base units')
 const raw = z.strictObject({
@@ -20,31 +24,45 @@ const raw = z.strictObject({
   value: decimal.optional(),
   data: z.string().regex(/^0x([0-9a-fA-F]{2})*$/, 'hexadecimal bytes'),
 })
+/** A `Call` that was parsed before keeps its signature. */
+const encoded = raw.extend({ signature: z.string().optional() })
+const bySignature = raw.extend({
+  data: raw.shape.data.optional(),
+  function: z.string(),
+  args: z.array(z.unknown()).optional(),
+})
 const named = z.strictObject({
   contract: z.string().min(1),
   function: z.string().min(1),
   args: z.array(z.unknown()).optional(),
   value: decimal.optional(),
 })
-const MOST_CALLS = 64
+/** As in ActionClasses. */
+export const MOST_CALLS = 64
 
 /**
- * Calls as people write them: `{to, value?, data}`, or `{contract, function, args?, value?}` by the names of `contracts`.
+ * Calls as people write them: `{to, value?, data}`, `{to, function, args?, value?}` by a signature, or
+ * `{contract, function, args?, value?}` by the names of `contracts`.
  * @throws NexusError `bad-calls` or `no-such-contract`, with the place of what is wrong
  */
 export function parseCalls(json: unknown, contracts: readonly Named[]): Call[] {
   if (!Array.isArray(json) || json.length === 0)
     throw inputError('bad-calls', 'calls: must be a list with at least one call', { at: '' })
   if (json.length > MOST_CALLS)
-    throw inputError('bad-calls', `calls: the list has ${json.length} calls, but at most ${MOST_CALLS} are possible`, {
-      at: '',
-    })
+    throw inputError(
+      'bad-calls',
+      `calls: the list has ${json.length} calls, but at most ${MOST_CALLS} are possible. Split it into several lists`,
+      {
+        at: '',
+      },
+    )
   return json.map((one: unknown, index) => parseCall(one, contracts, `calls[${index}]`))
 }
 
-/** A call as bytes, or by the names of its contract and function. */
+/** A call as bytes, by an address and a signature, or by the names of its contract and function. */
 export type CallInput =
   | { to: Address; data: Hex; value?: bigint }
+  | { to: Address; function: string; args?: readonly unknown[]; value?: bigint }
   | { contract: string; function: string; args?: readonly unknown[]; value?: bigint }
 
 /** Checks and encodes the calls of a program, as `parseCalls` does for a file. @throws NexusError `bad-calls`, `no-such-contract` */
@@ -54,26 +72,44 @@ export function encodeCalls(calls: readonly CallInput[], contracts: readonly Nam
 }
 
 function parseCall(json: unknown, contracts: readonly Named[], at: string): Call {
-  const isNamed = typeof json === 'object' && json !== null && 'contract' in json
-  if (!isNamed) {
-    const { to, value = '0', data } = checked(raw, json, at)
+  const has = (key: string) => typeof json === 'object' && json !== null && key in json
+  if (!has('contract') && has('function')) return parseBySignature(checked(bySignature, json, at), contracts, at)
+  if (!has('contract')) {
+    const { to, value = '0', data, signature } = checked(encoded, json, at)
+    if (signature !== undefined) return parseBySignature({ to, value, data, function: signature }, contracts, at)
     return { to: getAddress(to), value: BigInt(value), data: data.toLowerCase() as Hex }
   }
   const call = checked(named, json, at)
   const contract = contractNamed(contracts, call.contract)
   if (typeof contract === 'string')
     throw inputError('no-such-contract', `${at}: ${contract}`, { at, name: call.contract })
-  const item = functionOf(contract, call.function, at)
+  const data = encodeArguments(functionOf(contract, call.function, at), call.args ?? [], at)
+  return { to: contract.address, value: BigInt(call.value ?? '0'), data }
+}
+
+function encodeArguments(item: AbiFunction, args: readonly unknown[], at: string): Hex {
   const { inputs } = item
-  const args = call.args ?? []
   if (args.length !== inputs.length)
     throw problem(at, `${toFunctionSignature(item)} takes ${inputs.length} arguments, not ${args.length}`)
   const values = inputs.map((input, n) => argumentOf(input, args[n], `${at}.args[${n}]`))
-  return {
-    to: contract.address,
-    value: BigInt(call.value ?? '0'),
-    data: encodeFunctionData({ abi: [item], functionName: item.name, args: values }),
-  }
+  return encodeFunctionData({ abi: [item], functionName: item.name, args: values })
+}
+
+/** The call keeps its signature, unless Nexus knows the contract and the function. */
+function parseBySignature(call: z.infer<typeof bySignature>, contracts: readonly Named[], at: string): Call {
+  const signature = call.function
+    .trim()
+    .replace(/^function\s+/, '')
+    .replace(/\s+/g, ' ')
+  const item = parseSignature(signature)
+  if (!item) throw problem(at, '"function" must be a signature such as "deposit(uint256 assets,address receiver)"')
+  const given = call.data?.toLowerCase() as Hex | undefined // the schema has checked it
+  const data = given && !call.args ? given : encodeArguments(item, call.args ?? [], at)
+  if ((given && given !== data) || !readBySignature(signature, data))
+    throw problem(at, '"data" is another call than the function and its arguments: leave one of them out')
+  const to = getAddress(call.to)
+  const isKnown = contracts.some(({ address, abi }) => address === to && functionCalled(abi, data))
+  return { to, value: BigInt(call.value ?? '0'), data, ...(!isKnown && { signature }) }
 }
 
 const problem = (at: string, what: string): NexusError => inputError('bad-calls', `${at}: ${what}`, { at })
@@ -108,6 +144,9 @@ function argumentOf(parameter: AbiParameter, value: unknown, at: string): unknow
   }
   if (type === 'tuple') {
     const { components = [] } = parameter as { components?: readonly AbiParameter[] }
+    if (Array.isArray(value) && value.length === components.length)
+      return components.map((one, n) => argumentOf(one, value[n], `${at}[${n}]`))
+    if (components.some(({ name }) => !name)) throw problem(at, `must be a list of ${components.length} values`)
     if (typeof value !== 'object' || value === null || Array.isArray(value)) throw problem(at, 'must be an object')
     const unknown = Object.keys(value).filter(key => !components.some(({ name }) => name === key))
     if (unknown.length > 0) throw problem(at, `has an unknown field "${unknown[0]}"`)
@@ -158,5 +197,19 @@ export function unwrapExport(json: unknown, file: string, senderChainId: number,
   throw inputError(
     'bad-calls',
     `${file} is for ${from} on chain ${chainId}: export it again on chain ${senderChainId}, with --from ${sender}`,
+  )
+}
+
+/**
+ * Reads the content of any file of calls: a list as for `parseCalls`, a file of `--unsigned`, or one of Safe's Transaction Builder.
+ * @param rail whose timelock makes the calls. Without one, the NVM's Safe makes them
+ * @throws NexusError `bad-calls`, `no-such-contract`, `wrong-chain`
+ */
+export function readCallsFile(json: unknown, manifest: Manifest, rail?: RailAddresses, file = 'the file'): Call[] {
+  const sender = rail?.timelock ?? manifest.governance?.safe
+  const own = sender ? unwrapExport(json, file, manifest.chainId, sender) : json
+  return parseCalls(
+    isBuilderFile(own) ? readBuilderFile(own, file, manifest.chainId) : own,
+    contractsOf(manifest, rail),
   )
 }

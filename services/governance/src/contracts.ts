@@ -11,8 +11,8 @@ import { multiSendAbi, safeAbi } from './safe-abi.ts'
 /** A chain, and what is where on it. */
 export interface Network {
   client: Pick<PublicClient, 'readContract' | 'getContractEvents' | 'getBlock' | 'getBlockNumber' | 'getCode'> &
-    // Without it, descriptions warn that nothing was simulated.
-    Partial<Pick<PublicClient, 'simulateBlocks'>>
+    // Without these, descriptions warn that nothing was simulated, and balances leave out the chain's own currency.
+    Partial<Pick<PublicClient, 'simulateBlocks' | 'getBalance'>>
   manifest: Manifest
 }
 

@@ -22,6 +22,7 @@ import {
   restingSeatsText,
   voteDeadlineOf,
 } from './nvm/constraints.ts'
+import { addReadings, signaturesInUri } from './outside-calls/reading.ts'
 import { MOST_SEATS } from './seats.ts'
 
 export { type EmergencyView, readEmergencies } from './emergencies.ts'
@@ -208,7 +209,10 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
   const rule = await ruleOf(network, className)
   const state = stateNames[decision.state] ?? 'none'
   const isOver = state === 'executed' || state === 'killed' || state === 'expired'
-  const calls = await decodeCalls(asNvmReads(network), proposal.calls)
+  const calls = addReadings(
+    await decodeCalls(asNvmReads(network), proposal.calls),
+    signaturesInUri(proposal.rationaleURI),
+  )
   const view = {
     ...(isOver ? {} : await readConstraints(network, className, calls, decision.openedAt)),
     ...{ id, class: className, rule, state, tally, contextHash, proposal },

@@ -41,6 +41,8 @@ export interface DecodedCall {
   conditions?: string[]
   /** A warning for those who vote. */
   warning?: string
+  /** An outside call in the proposer's words. Its values are those of `data`, but the proposer chose the names. */
+  reading?: string
   /** What it does, in English. */
   words?: string
   /** The same, for pages to translate. */
@@ -190,15 +192,17 @@ const argumentText = ({ name, value }: DecodedArgument): string => {
 /** A line for each call, and below it, indented, what it carries or makes a condition. */
 export function callLines(calls: readonly DecodedCall[], depth = 0): string[] {
   return calls.flatMap(call => {
-    const { carries = [], conditions = [], consentsTo = [], warning, words } = call
+    const { carries = [], conditions = [], consentsTo = [], warning, words, reading } = call
     const name = call.function?.split('(')[0]
     const what = name
       ? `${call.contract}.${name}(${(carries.length || conditions.length ? [] : call.args).map(argumentText).join(', ')})`
       : `${call.contract ?? 'unknown contract'} ${call.to}: ${call.data === '0x' ? 'a plain transfer' : `unknown call ${call.data}`}`
     const value = call.value > 0n ? ` with ${call.value} wei` : ''
-    const below = [...conditions, ...(warning ? [`warning: ${warning}`] : [])].map(
-      one => `${'  '.repeat(depth + 1)}${one}`,
-    )
+    const below = [
+      ...(reading ? [`the proposer’s reading: ${reading}`] : []),
+      ...conditions,
+      ...(warning ? [`warning: ${warning}`] : []),
+    ].map(one => `${'  '.repeat(depth + 1)}${one}`)
     const head = words ? [words, `  ${what}${value}`] : [`${what}${value}`]
     return [
       ...head.map(line => `${'  '.repeat(depth)}${line}`),

@@ -43,17 +43,35 @@ function tokenTransfer({ to: asset, contract, data }: DecodedCall): Moved | null
   return assets > 0n ? { asset, to, assets, isAllowance: true } : null
 }
 
-/** The money that calls move or promise to somebody, with those inside batches. */
-export function moneyOf(calls: readonly DecodedCall[]): Moved[] {
+/** The account that makes the calls which a call carries. A batch runs as its caller. */
+export const senderInside = (carrier: DecodedCall, sender: Address | undefined): Address | undefined =>
+  carrier.function === 'multiSend(bytes)' ? sender : carrier.to
+
+/** As `moneyOf`, with the account that each sum comes from. @param sender makes the calls */
+export function listPayers(
+  calls: readonly DecodedCall[],
+  sender: Address | undefined,
+): { moved: Moved; payer: Address | undefined }[] {
   return calls.flatMap(call => {
-    const { to, value, args, carries = [] } = call
+    const { to, value, data, args, carries = [] } = call
     const fields = Object.fromEntries(args.map(arg => [arg.name, arg.value]))
     const ofToken = tokenTransfer(call)
+    const called = ofToken && functionCalled(tokenAbi, data)
+    const owner = called?.item.name === 'transferFrom' ? (called.args[0] as Address) : sender // as in `tokenAbi`
     const inside = args.map(arg => arg.value).filter((one): one is Fields => typeof one === 'object' && one !== null)
-    const found = ofToken ? [ofToken] : [fields, ...inside].map(transferIn).filter(one => one !== null)
-    return [...(value > 0n ? [{ asset: null, to, assets: value }] : []), ...found, ...moneyOf(carries)]
+    const ofContract = ofToken ? [] : [fields, ...inside].map(transferIn).filter(one => one !== null)
+    return [
+      ...(value > 0n ? [{ moved: { asset: null, to, assets: value }, payer: sender }] : []),
+      ...(ofToken ? [{ moved: ofToken, payer: owner }] : []),
+      ...ofContract.map(moved => ({ moved, payer: to })),
+      ...listPayers(carries, senderInside(call, sender)),
+    ]
   })
 }
+
+/** The money that calls move or promise to somebody, with those inside batches. */
+export const moneyOf = (calls: readonly DecodedCall[]): Moved[] =>
+  listPayers(calls, undefined).map(({ moved }) => moved)
 
 export const ETHER: Unit = { symbol: 'ETH', decimals: 18 }
 

@@ -1,4 +1,5 @@
 /** A year of the NVM: its seats in the browser, and each of their duties. The tests build on each other. */
+import { readFileSync } from 'node:fs'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
@@ -337,6 +338,62 @@ describe('the seats of the NVM', function () {
     await view.getByRole('row', { name: /Reinsurer.*A Safe or other contract.*15 June 2025/ }).waitFor()
     await view.getByRole('row', { name: /Weather service.*Posted/ }).waitFor()
     await inspectPage(page, 'nvm-seats')
+  })
+
+  it('pay a table of 30 payees from the Safe, and show each payment with its decision', async () => {
+    const payees = Array.from({ length: 30 }, (_, n) => privateKeyToAccount(hash(`payee ${n}`)).address)
+    const lines = payees.map((address, n) => `Worker ${n};${address};${100 + n},50`)
+    const buffer = Buffer.from(['Wages', 'Name;Wallet;Amount', ...lines].join('\r\n'))
+    await site.mint(governanceOf(site.manifest).safe, 10_000n * USD)
+    await arrive(seat(0))
+    await follow('Treasury')
+    await follow('Pay from the Safe')
+    await says('A payment in nxUSD takes the votes of 5 seats, and then waits 7 days.')
+    await inspectPage(page, 'nvm-pay')
+    await page.goBack()
+    await follow('Pay a table of payees')
+    await view.getByLabel('Table of payees').setInputFiles({ name: 'wages.csv', mimeType: 'text/csv', buffer })
+    await says(/Payments: 30\. In all: 3,450\snxUSD/)
+    await write('Why do you propose this?', 'Wages')
+    await inspectPage(page, 'nvm-table')
+    await press('See what it does')
+    await press('Continue with Test Wallet')
+    await follow('It is proposed')
+    await says('What happens if it passes')
+    const decision = await newest()
+
+    await arrive(seat(1))
+    await follow(/^Vote on a decision/)
+    await says(/It pays 3,450\snxUSD in all from the institutions’ joint account\. Payments: 30\./)
+    const shown = (await view.locator('.effects').first().allInnerTexts()).join().replace(/\s/g, '')
+    expect(payees.filter(address => !shown.includes(address))).to.deep.equal([])
+    expect(shown).not.to.match(/Worker|notshown/)
+    await inspectPage(page, 'nvm-table-decision')
+    for (const n of [1, 2, 3, 4]) {
+      if (n > 1) await arrive(seat(n)).then(() => follow(/^Vote on a decision/))
+      await press('Yes')
+      await write('Your reason', 'As agreed')
+      await vote()
+    }
+    await pass(decision, [1, 2, 3, 4])
+
+    await toGovernance()
+    await follow('Treasury')
+    await says(/6,550\snxUSD/)
+    const paid = view.locator(`.rows.people > li:has(a[href="#/decision/${decision.id}"]) .change`)
+    expect((await paid.allInnerTexts()).map(text => text.replace(/\s/g, ' ')).toReversed()).to.deep.equal(
+      payees.map((_, n) => `−${100 + n}.50 nxUSD`),
+    )
+    await inspectPage(page, 'nvm-treasury')
+    const [download] = await Promise.all([page.waitForEvent('download'), press('Save all as CSV')])
+    expect(readFileSync(await download.path(), 'utf8').split(decision.id)).to.have.length(31)
+    await follow('Pay a table of payees')
+    await press('Use the table that was paid last')
+    await says(/Payments: 30\./)
+    await write('Why do you propose this?', 'Wages')
+    await press('See what it does')
+    await says('The same payment is open already, or was made this month.')
+    await toGovernance()
   })
 
   it('take a NIP from its review to its ratification', async () => {

@@ -86,7 +86,7 @@ describe('the effects of a decision (long)', () => {
     const { simulation, warnings, changes } = await effectsOf([pay, pay])
     expect(simulation).to.equal('fails')
     expect(warnings.join()).to.match(/^Call 2 fails .* ERC20InsufficientBalance\(0x\w+, 400000000, 600000000\)/)
-    expect(changes).to.include(`It pays 600 nxUSD to ${THIEF}.`)
+    expect(changes).to.include(`It pays 600 nxUSD to ${THIEF} from Safe.`)
     const ether = await effectsOf([{ to: THIEF, value: 10n ** 19n, data: '0x' }])
     expect(ether.warnings.join()).to.match(/^Call 1 fails .* InsufficientBalance/)
   })
@@ -104,7 +104,7 @@ describe('the effects of a decision (long)', () => {
     const effects = await effectsOf([call('Asset', 'approve', THIEF, 250_000_000_000n)], without)
     expect(effects).to.include({ simulation: 'unavailable', constitution: null })
     expect(effects.warnings.join()).to.include('could not be simulated').and.not.to.include('secret-key')
-    expect(effects.changes).to.deep.equal([`It lets ${THIEF} take 250000 nxUSD, at any time.`])
+    expect(effects.changes).to.deep.equal([`It lets ${THIEF} take 250000 nxUSD from Safe, at any time.`])
   })
 
   it('let no flood of one kind hide another', async () => {

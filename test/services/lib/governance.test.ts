@@ -298,7 +298,7 @@ describe('the governance actions of the SDK', () => {
       expect(answer).to.deep.include({
         simulation: 'unavailable',
         constitution: null,
-        effects: [`It lets ${keeper.address} take 250000 nxUSD, at any time.`],
+        effects: [`It lets ${keeper.address} take 250000 nxUSD from Safe, at any time.`],
       })
       expect(JSON.stringify(answer)).to.include('could not be simulated')
       const { effects } = await sdk.simulateDecision(older, { manifest, decisionId, openFork: sdk.openFork })

@@ -7,6 +7,7 @@ import { OpenRailForm } from '../../rail/found-form.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { useRailWords } from '../../rail/words.ts'
 import { Page } from '../../ui/layout.tsx'
+import { PayForm, PayTableForm } from '../treasury/safe-forms.tsx'
 import { ActionList } from './action-list.tsx'
 import { CommitteeForm } from './committee-form.tsx'
 import {
@@ -25,6 +26,8 @@ type Kind = DecisionAction['kind']
 
 /** Each action has a form, or this does not compile. They are listed in this order. */
 const actions: Record<Kind, { group: 'money' | 'evidence' | 'network'; system?: System; form: ReactNode }> = {
+  pay: { group: 'money', form: <PayForm /> },
+  payTable: { group: 'money', form: <PayTableForm /> },
   grant: { group: 'money', form: <GrantForm /> },
   stream: { group: 'money', form: <StreamForm /> },
   setLimit: { group: 'money', form: <LimitForm /> },

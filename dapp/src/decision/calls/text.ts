@@ -14,8 +14,18 @@ export const isCallSentence = (key: string): key is SentenceKey => Object.hasOwn
 
 export const isAmount = (name: string): boolean => /^amount$|assets$/i.test(name)
 
-export function valueText({ say, locale }: Words, { values }: Sentence, name: string): string {
+const PAYERS = ['Safe', 'RailTimelock', 'RailTreasury'] as const
+
+/** The accounts that pay go by plain words, and not by the names of their contracts. */
+export function payerText({ say }: Words, name: string): string {
+  const payer = PAYERS.find(one => one === name)
+  return payer ? say(`payer.${payer}`) : name
+}
+
+export function valueText(words: Words, { values }: Sentence, name: string): string {
+  const { say, locale } = words
   const value = values[name] ?? ''
+  if (name === 'payer' || (name === 'to' && value === 'RailTimelock')) return payerText(words, value)
   const seconds = values[`${name}.seconds`]
   if (seconds) return exactDuration(locale, Number(seconds))
   if (/^\d{4}-[\d-]+T[\d:]+Z$/.test(value)) return formats.moment(locale, parseUtcSeconds(value))

@@ -11,6 +11,7 @@ import './nvm.css'
 const TABS = {
   queue: manifest => !leavesOut(manifest, 'nvm'),
   history: ({ governance }) => governance,
+  treasury: ({ governance }) => governance,
   commons: ({ commons }) => commons,
   nips: manifest => manifest.registries && !manifest.registries.nip && !leavesOut(manifest, 'nvm'),
   components: manifest => manifest.registries && hasSystem(manifest, 'oracle'),

@@ -7,6 +7,7 @@ const Queue = lazy(async () => ({ default: (await import('../../home/decisions.t
 
 const tabs: Record<Exclude<Tab, 'queue'>, ComponentType<{ id: string }>> = {
   history: lazy(async () => ({ default: (await import('./history.tsx')).HistoryTab })),
+  treasury: lazy(async () => ({ default: (await import('../treasury/tab.tsx')).TreasuryTab })),
   commons: lazy(async () => ({ default: (await import('./commons.tsx')).CommonsTab })),
   nips: lazy(async () => ({ default: (await import('./nips.tsx')).NipsTab })),
   components: lazy(async () => ({ default: (await import('./components.tsx')).ComponentsTab })),

@@ -1,5 +1,4 @@
-import { parseCalls } from '@nexus/governance/calls-file'
-import { contractsOf } from '@nexus/governance/contracts'
+import { readCallsFile } from '@nexus/governance/calls-file'
 import { decodeText } from '@nexus/kit/tables/text'
 import { useState } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
@@ -22,10 +21,7 @@ export function CallsForm(props: FormProps) {
     }
   }
   return (
-    <ActionForm
-      {...props}
-      action={() => ({ kind: 'calls', calls: parseCalls(parseJson(), contractsOf(manifest, props.rail)) })}
-    >
+    <ActionForm {...props} action={() => ({ kind: 'calls', calls: readCallsFile(parseJson(), manifest, props.rail) })}>
       <OpenFile label={say('form.calls-file')} opened={(_, bytes) => setText(decodeText(bytes).text)} />
       <Field label={say('form.calls')} rows={6} isCode required value={text} changed={setText} />
     </ActionForm>

@@ -41,6 +41,6 @@ export async function planDraft(suite: Suite, draft: Draft, account: Address): P
     ...parameters,
     ...(action.kind === 'calls' ? { calls: action.calls } : { action }),
   })
-  if (proposalIdOf({ calls: proposal.calls, description }) !== plan.proposalId) return null
+  if (proposalIdOf({ calls: proposal.calls, description: plan.proposal.description }) !== plan.proposalId) return null
   return calls.map(call => ({ ...call, sentence: say('proposeCall', { rail: `${plan.railId}` }) }))
 }

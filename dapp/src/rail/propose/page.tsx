@@ -17,6 +17,7 @@ import { BudgetForm, FeeForm, SpendForm } from './money-forms.tsx'
 import { PacksForm } from './packs-form.tsx'
 import { EndorseForm, EndSubsidyForm, FundPlanForm, SubsidyForm, WithdrawalForm } from './pool-forms.tsx'
 import { FundRoundForm, OpenRoundForm, ReleaseForm, ReviewForm } from './round-forms.tsx'
+import { SpendAndCallForm, SpendTableForm } from './treasury-forms.tsx'
 import { useProposeWords } from './words.ts'
 
 type Kind = FormProps['kind']
@@ -25,6 +26,8 @@ type Group = 'money' | 'members' | 'covers' | 'rounds' | 'federation' | 'rules'
 /** Each action has a form, or this does not compile. They are listed in this order. */
 const actions: Record<Kind, { group: Group; Form: ComponentType<FormProps> }> = {
   spend: { group: 'money', Form: SpendForm },
+  spendTable: { group: 'money', Form: SpendTableForm },
+  spendAndCall: { group: 'money', Form: SpendAndCallForm },
   setBudget: { group: 'money', Form: BudgetForm },
   setFee: { group: 'money', Form: FeeForm },
   admit: { group: 'members', Form: AdmitForm },

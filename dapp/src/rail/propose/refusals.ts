@@ -25,6 +25,8 @@ const TRANSLATED = [
   'bad-terms',
   'not-applied',
   'bad-calls',
+  'wrong-chain',
+  'repeated-payment',
   'no-such-contract',
   'no-rationale',
   'for-a-panel',

@@ -80,6 +80,9 @@ export function CallRows({ calls }: { calls: readonly DecodedCall[] }) {
             {bonds && <Change isGain={false}>{bonds}</Change>}
           </Row>
         )}
+        {call.reading && (
+          <Row icon={FileText} tone="neutral" title={say('reading')} detail={<code dir="ltr">{call.reading}</code>} />
+        )}
         {inner && (
           <li className="inner-calls">
             <Rows>

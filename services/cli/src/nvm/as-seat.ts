@@ -66,7 +66,8 @@ export const seatTransaction = <O extends Fields>(spec: SeatSpec<O>): Definition
   action<Fields, Fields>({
     ...spec,
     example: `${spec.example} ${sending}`,
-    options: { ...spec.options, ...seatOptions },
+    // The command's own help of --again says more.
+    options: { ...spec.options, ...seatOptions, ...(spec.options?.['again'] && { again: spec.options['again'] }) },
     run(parsed) {
       const input = parsed as Input<O> & SeatOptions & { seat: number } // the fields of `spec` and those added here
       return actAsSeat(input, input.seat, (deps, keys) => spec.plan(input, deps, keys))

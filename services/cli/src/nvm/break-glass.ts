@@ -11,8 +11,7 @@ import {
   standingOf,
 } from '@nexus/governance/break-glass'
 import { addCallWords } from '@nexus/governance/call-words'
-import { parseCalls } from '@nexus/governance/calls-file'
-import { contractsOf } from '@nexus/governance/contracts'
+import { readCallsFile } from '@nexus/governance/calls-file'
 import { asNvmReads, decodeCalls } from '@nexus/governance/decode'
 import { warningLines } from '@nexus/governance/effects/read'
 import { announcementCall, breakGlassCall, requireSameSafe, signAsOwner } from '@nexus/governance/nvm/send-break-glass'
@@ -39,7 +38,7 @@ const write = (file: string, transaction: BreakGlass) => writeJson(file, breakGl
 /** Makes the file. What was signed before is not written over. */
 export async function prepare(network: Network, rpcUrl: string, calls: unknown, file: string): Promise<BreakGlass> {
   await requireAbsent(file)
-  const parsed = parseCalls(calls, contractsOf(network.manifest))
+  const parsed = readCallsFile(calls, network.manifest)
   const transaction = await prepareBreakGlass(network, rpcUrl, parsed).catch(error => {
     throw scrubError(error) // the kit reads the chain by itself, and its errors name the whole URL
   })

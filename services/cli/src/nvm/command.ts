@@ -19,6 +19,7 @@ import { seatsCommand } from './seats.ts'
 import { bySeat } from './settings.ts'
 import { show } from './show.ts'
 import { simulate } from './simulate.ts'
+import { treasury } from './treasury.ts'
 import { voteCommand } from './vote.ts'
 import { watch } from './watch.ts'
 import { withdraw } from './withdraw.ts'
@@ -96,6 +97,7 @@ export function command(): Command {
         simulate,
         watch,
         seats: seatsCommand,
+        treasury,
       },
     ),
   )

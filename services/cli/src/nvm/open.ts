@@ -1,8 +1,7 @@
 import { assessmentHash } from '@nexus/governance/assessment'
 import { requireFilledIn } from '@nexus/governance/assessment-form'
 import type { Call } from '@nexus/governance/call'
-import { parseCalls, unwrapExport } from '@nexus/governance/calls-file'
-import { contractsOf, governanceOf } from '@nexus/governance/contracts'
+import { readCallsFile } from '@nexus/governance/calls-file'
 import { readDecision } from '@nexus/governance/decisions'
 import { planDecisionAction } from '@nexus/governance/nvm/actions'
 import type { OpeningPlan } from '@nexus/governance/nvm/open'
@@ -22,6 +21,7 @@ import type { Deps, Plan } from '../shared/write.ts'
 import { type SeatOptions, seatTransaction } from './as-seat.ts'
 import { type HolderOptions, holderOf, namesSafe, signsApart } from './holder.ts'
 import { parseSeatId, parseWhole, rationaleOf, rationaleOptions } from './options.ts'
+import { namesPayments, paymentOptions, planPayments } from './payments.ts'
 import { callRows, changeRows, citedRows, warningRows } from './rows.ts'
 import { hinted } from './settings.ts'
 
@@ -31,13 +31,14 @@ const options = {
   seat: required('n', 'Number of the seat that opens the decision, as listed by `nexus nvm seats`', parseSeatId),
   calls: optional(
     'file',
-    'Calls to execute: a JSON list of {to, value?, data} or {contract, function, args?, value?}. Contracts go by their names in the manifest, such as EvidenceRegistry, RiskPool:NAME or Safe; write large integers as decimal strings',
+    'Calls to execute: a file of Safe’s Transaction Builder, or a JSON list of {to, value?, data}, {to, function, args?, value?} or {contract, function, args?, value?}. Contracts go by their names in the manifest, such as EvidenceRegistry, RiskPool:NAME or Safe; write large integers as decimal strings',
   ),
   contract: optional('name', 'Instead of --calls: contract of a single call, by its name in the manifest'),
   function: optional('name', 'With --contract: name or signature of the function'),
   args: withDefault(optional('json', 'With --contract: arguments of the function, as a JSON list'), '[]'),
   overrule: optional('aep', 'Instead of --calls: overrule the panel’s finding on this evidence pack', parseAepId),
   all: flag('With --overrule: all findings that wait against the pack’s committee'),
+  ...paymentOptions,
   ...rationaleOptions,
   rationaleUri: renamed('reasonUri', withDefault(optional('uri', 'Where the reason is published'), '')),
   assessment: optional(
@@ -146,11 +147,13 @@ async function readRationale(input: Options): Promise<Rationale> {
 
 async function planCalls(network: Network, input: Options, { rationale }: Rationale) {
   const { overrule: aepId, all, calls, contract, function: name } = input
+  if (namesPayments(input)) {
+    if ((calls ?? contract ?? name ?? aepId) === undefined) return planPayments(network, input)
+    throw inputError('usage', 'payments make their own calls: leave out --calls, --contract, --function and --overrule')
+  }
   if (aepId === undefined) {
     if (all) throw inputError('usage', '--all needs --overrule')
-    const { manifest } = network
-    const json = unwrapExport(await readCalls(input), `${calls}`, manifest.chainId, governanceOf(manifest).safe)
-    return parseCalls(json, contractsOf(manifest))
+    return readCallsFile(await readCalls(input), network.manifest, undefined, calls)
   }
   if ((calls ?? contract ?? name) !== undefined)
     throw inputError('usage', '--overrule makes its own call: leave out --calls, --contract and --function')
@@ -160,7 +163,10 @@ async function planCalls(network: Network, input: Options, { rationale }: Ration
 /** Reads the calls from a file, or one call from flags. */
 async function readCalls({ calls, contract, function: name, args }: Options): Promise<unknown> {
   if ((calls === undefined) === (contract === undefined) || (contract === undefined) !== (name === undefined))
-    throw inputError('usage', 'no calls given: use --calls FILE, or --contract NAME with --function NAME')
+    throw inputError(
+      'usage',
+      'no calls given: use --calls FILE, or --contract NAME with --function NAME. To pay, use --to with --amount, or --table FILE',
+    )
   if (calls !== undefined) return readJson(calls)
   try {
     return [{ contract, function: name, args: JSON.parse(args) }]

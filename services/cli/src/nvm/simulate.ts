@@ -1,5 +1,4 @@
-import { parseCalls } from '@nexus/governance/calls-file'
-import { contractsOf } from '@nexus/governance/contracts'
+import { readCallsFile } from '@nexus/governance/calls-file'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -30,14 +29,13 @@ export async function showSimulation(network: Network, decisionId: Hex | undefin
   if ((decisionId === undefined) === (file === undefined))
     throw inputError('usage', 'nothing to simulate: give either --decision ID or --calls FILE')
   const { client, manifest } = network
-  const contracts = contractsOf(manifest)
   // The simulator is large, and no other command of the group needs it.
   const { simulateDecision } = await import('@nexus/lib/actions/simulate-decision')
   const { openFork } = await import('@nexus/runtime/localchain/fork')
   const { blockNumber, at, calls, money, effects, refused, changes } = await simulateDecision(client, {
     manifest,
     decisionId,
-    calls: file === undefined ? undefined : parseCalls(await readJson(file), contracts),
+    calls: file === undefined ? undefined : readCallsFile(await readJson(file), manifest, undefined, file),
     openFork,
   })
   if (refused) {

@@ -1,4 +1,5 @@
 /** The ready-made proposals. Each command turns its options into one `RailAction`. */
+
 import { parseAmount } from '@nexus/actions/asset'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
@@ -6,6 +7,7 @@ import { readBudget } from '@nexus/governance/rail/budget'
 import { findModels, findModelsToDisable } from '@nexus/governance/rail/models'
 import { feeSchema, MAX_PERIOD_DAYS, parseBudget } from '@nexus/governance/rail/rail-file'
 import { type Rail, readRail } from '@nexus/governance/rail/read'
+import { readRailTables } from '@nexus/governance/treasury/rail'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { parseProject } from '../round/chain.ts'
@@ -23,7 +25,9 @@ import {
   required,
   requiredList,
 } from '../shared/fields.ts'
+import { parseJson } from '../shared/files.ts'
 import { type Network, reading } from '../shared/network.ts'
+import { readTableOptions, tableOptions } from '../shared/payees.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { byAnyone, railIn, railOptions, readProposalReference, textOf } from './options.ts'
@@ -75,15 +79,43 @@ async function budgetAmount(network: Network, rail: Rail, text: string | undefin
 }
 
 const spend = proposal({
-  description: 'Propose a payment from the budget of a rail',
+  description:
+    'Propose a payment from the budget of a rail: to one account, to a table of payees, or into an outside contract',
   example: `--to ${EXAMPLE_ACCOUNT} --amount "500 nxUSD" --description "Repair the river gauge"`,
   args: {},
-  options: { to: required('address', 'Who is paid', parseAddress), amount: required('amount', AMOUNT) },
-  toAction: async ({ to, amount }, network, rail) => ({
-    kind: 'spend',
-    to,
-    assets: await budgetAmount(network, rail, amount),
-  }),
+  options: {
+    to: optional('address', 'Who is paid', parseAddress),
+    amount: optional('amount', AMOUNT),
+    function: optional(
+      'signature',
+      'Let the contract of --to take the amount, and call this function of it, such as "deposit(uint256 assets,address receiver)". It needs consent',
+    ),
+    args: optional('json', 'With --function: its arguments, as a JSON list'),
+    ...tableOptions,
+  },
+  async toAction(input, network, rail) {
+    const { to, amount, function: signature, args, again } = input
+    const isTable = (input.table ?? input.repeat) !== undefined
+    if (isTable && (to ?? amount ?? signature ?? args) === undefined) {
+      const budget = await reading(() => readBudget(network, rail))
+      if (!budget)
+        throw inputError('no-budget', `rail ${rail.id} has no budget: propose one with \`nexus rail budget\``)
+      const readHistory = () => readRailTables(network, rail, budget.asset.address)
+      return {
+        kind: 'spendTable',
+        payments: await readTableOptions(input, { tokens: [budget.asset], readHistory }),
+        again,
+      }
+    }
+    if (isTable || !to || amount === undefined)
+      throw inputError('usage', 'give --to with --amount, or --table, or --repeat')
+    const assets = await budgetAmount(network, rail, amount)
+    if (signature === undefined && args === undefined) return { kind: 'spend', to, assets }
+    const list = parseJson('--args', args ?? '[]')
+    if (signature === undefined || !Array.isArray(list))
+      throw inputError('usage', '--args needs --function, and must be a JSON list such as ["400000000", "0x…"]')
+    return { kind: 'spendAndCall', to, assets, function: signature, args: list }
+  },
 })
 
 const represent = proposal({

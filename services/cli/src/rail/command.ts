@@ -2,9 +2,11 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
 import { railDocuments } from '@nexus/governance/rail/documents'
+import { railMovementsCsv, readMovements } from '@nexus/governance/rail/movements'
 import { readRail } from '@nexus/governance/rail/read'
 import { readRecovery, recoveryText } from '@nexus/governance/rail/recovery'
 import { parseSignatures } from '@nexus/governance/signing/signature'
+import { listTokens, readBalances } from '@nexus/governance/treasury/statement'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
@@ -13,6 +15,7 @@ import type { Command } from 'commander'
 import type { Hex } from 'viem'
 import { action, build, group } from '../shared/define.ts'
 import { oneOf, optional, orName, required } from '../shared/fields.ts'
+import { writeBytes } from '../shared/files.ts'
 import { look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 import { withProjectNames } from '../shared/project-names.ts'
@@ -50,7 +53,14 @@ const show = query({
   description: 'Show a rail: its members, settings and proposals, and what each proposal is waiting for',
   example: '1',
   args: railArgument,
-  options: { ...railOptions, proposal: optional('id|file', 'Show only this proposal') },
+  options: {
+    ...railOptions,
+    proposal: optional('id|file', 'Show only this proposal'),
+    csv: {
+      ...optional('file', 'Write the movements of the treasury into this file, for a bookkeeper'),
+      conflicts: 'proposal',
+    },
+  },
   async read(input, network): Promise<{ document: object; text: string }> {
     const { client, manifest } = network
     if (input.proposal !== undefined) {
@@ -70,9 +80,22 @@ const show = query({
     const recovery = await readRecovery(network, rail)
     if (recovery) warnings.push(`Recovery: ${recoveryText(rail, recovery, nameConsenter(manifest))}`)
     const { terms, lines } = await (await import('./terms.ts')).showTerms(network, rail)
+    const tokens = listTokens(network, view.budget ? [view.budget.asset.address] : [])
+    const timelockBalances = await readBalances(network, rail.timelock, tokens)
+    const written: string[] = []
+    if (input.csv) {
+      const { movements, fromBlock, toBlock } = await readMovements(network, rail, tokens, Number.POSITIVE_INFINITY)
+      await writeBytes(input.csv, new TextEncoder().encode(railMovementsCsv(movements)))
+      written.push(`${input.csv} has the transfers of ${tokens.join(', ')} in the blocks ${fromBlock} to ${toBlock}.`)
+    }
     return {
-      document: { ...view, recovery, terms, proposals: proposals.map(describedDocument), unreadable },
-      text: [...warnings, railText(view, proposals, nameConsenter(manifest)), ...lines].join('\n'),
+      document: { ...view, timelockBalances, recovery, terms, proposals: proposals.map(describedDocument), unreadable },
+      text: [
+        ...warnings,
+        railText(view, proposals, nameConsenter(manifest), timelockBalances),
+        ...lines,
+        ...written,
+      ].join('\n'),
     }
   },
   json: ({ document }) => document,

@@ -12,7 +12,7 @@ import type { TransactSettings } from '../shared/transact.ts'
 export const RAIL = 'Number of the rail, or address of its governor (default: the only rail)'
 export const PROPOSAL = 'ID of the proposal, or the file that `nexus rail propose` wrote'
 export const CALLS =
-  'a JSON list of {to, value?, data} or {contract, function, args?, value?}. Contracts go by their names in the manifest, or are RailGovernor, RailTimelock, RailMembership or RailTreasury; write large integers as decimal strings'
+  'a file of Safe’s Transaction Builder, or a JSON list of {to, value?, data}, {to, function, args?, value?} or {contract, function, args?, value?}. Contracts go by their names in the manifest, or are RailGovernor, RailTimelock, RailMembership or RailTreasury; write large integers as decimal strings'
 export const PROPOSAL_ID = '0x7b20e95ac41d86f3057be2c9a8d41f60b35e97c1d02f84a6be719c3d5f08a264'
 
 export interface RailOptions {

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { encodeCall } from '@nexus/governance/call'
-import { parseCalls } from '@nexus/governance/calls-file'
-import { contractsOf, eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { readCallsFile } from '@nexus/governance/calls-file'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
 import { planAdmission } from '@nexus/governance/rail/calls'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
@@ -78,7 +78,7 @@ export const propose = transaction({
     const rail = await railIn(deps.network, input.rail)
     const draft = {
       rail: rail.id,
-      calls: parseCalls(await readJson(input.calls), contractsOf(deps.network.manifest, rail)),
+      calls: readCallsFile(await readJson(input.calls), deps.network.manifest, rail, input.calls),
       description: await textOf(input.description),
       citedAeps: input.cite,
       effects: input.effects ? parseEffects(await readJson(input.effects)) : undefined,

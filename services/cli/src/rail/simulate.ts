@@ -1,4 +1,4 @@
-import { parseCalls } from '@nexus/governance/calls-file'
+import { readCallsFile } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { Refusal } from '@nexus/governance/rail/simulate'
 import type { ProposalSimulation } from '@nexus/governance/rail/simulate-proposal'
@@ -34,7 +34,7 @@ export const simulate = query({
       manifest,
       rail: rail.id,
       proposalId: reference?.proposalId,
-      calls: file === undefined ? undefined : parseCalls(await readJson(file), contracts),
+      calls: file === undefined ? undefined : readCallsFile(await readJson(file), manifest, rail, file),
       balancesOnly,
       openFork,
     })

@@ -6,6 +6,7 @@ import { isOpenState, type RailProposalDescription } from '@nexus/governance/rai
 import type { RailView, readContent } from '@nexus/governance/rail/read'
 import type { Simulation } from '@nexus/governance/rail/simulate'
 import { tallyText, thresholdText, votesText } from '@nexus/governance/rail/votes-text'
+import type { Balance } from '@nexus/governance/treasury/statement'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
@@ -105,7 +106,13 @@ export function railText(
   { settings, page, members, budget, endorsements, rounds, isEarlierRelease, ...rail }: RailView,
   proposals: readonly RailProposalDescription[],
   giver = 'NVM',
+  timelockBalances: readonly Balance[] = [],
 ): string {
+  const parked = timelockBalances
+    .filter(({ assets }) => assets > 0n)
+    .map(({ assets, asset }) => amountText(assets, asset))
+  const symbols = timelockBalances.map(({ asset }) => asset.symbol).join(' or ')
+  const held = parked.length > 0 ? `${parked.join(' and ')}, outside the treasury` : `no ${symbols}`
   function feeNote(kind: string, bps: number): string {
     if (isEarlierRelease || kind !== 'premium') return ', without effect'
     return `, from endorsed pools, whose "shares" have ${JSON.stringify({ kind: 'rail', account: rail.treasury, percent: bps / 100 })}`
@@ -113,6 +120,7 @@ export function railText(
   const head = rows(`Rail ${rail.id}: ${rail.name}`, [
     ['governor', rail.governor],
     ['timelock', `${rail.timelock}, delay ${span(settings.timelockDelaySeconds)}`],
+    ...listed('', symbols ? [`it makes the rail's calls, and holds ${held}`] : []),
     ['membership', rail.membership],
     ['treasury', rail.treasury],
     ...budgetRows(budget, giver),

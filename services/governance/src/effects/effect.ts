@@ -25,7 +25,7 @@ export type Change =
   | { kind: 'threshold' | 'unread-events'; contract: Party; count: number }
   | { kind: 'allowance'; account: Party; amount: Amount; owner: Party }
   | { kind: 'allowance-all' | 'allowance-removed'; account: Party; contract: Party; owner: Party }
-  | { kind: 'promised-allowance' | 'payment' | 'gain' | 'loss'; account: Party; amount: Amount }
+  | { kind: 'promised-allowance' | 'payment' | 'gain' | 'loss'; account: Party; amount: Amount; payer?: Party }
   | { kind: 'hold-ended'; committee: number; contract: Party; events: string }
   | { kind: 'events'; contract: Party; events: string }
 
@@ -43,6 +43,16 @@ export type Warning =
   | { kind: 'pays-token'; account: Party }
   | { kind: 'competes'; proposal: string; amount: Amount; available: Amount }
   | { kind: 'too-many'; count: number }
+  | { kind: 'timelock-pays'; call: number }
+  | { kind: 'parks' }
+  | { kind: 'repeats-open' | 'repeats-paid'; count: number; earlier: string }
+
+/** The total of a table of payees, and how it differs from the one that was paid before. */
+export type TableNote =
+  | { kind: 'table-total'; count: number; amount: Amount; payer: Party }
+  | { kind: 'table-since'; count: number; earlier: string }
+  | { kind: 'payee-added' | 'payee-removed'; account: Party; amount: Amount }
+  | { kind: 'payee-changed'; account: Party; amount: Amount; before: Amount }
 
 /** What calls change, and what a voter must know about them. */
 export interface CallEffects {
@@ -56,6 +66,8 @@ export interface CallEffects {
   warnings: Warning[]
   /** The most dangerous first. What the arguments promise is among them, with or without a simulation. */
   changes: Change[]
+  /** Present if the calls pay a table of payees. */
+  table?: TableNote[]
   /** The proposals of rails to which the calls consent. Their effects come later, when the rail executes them. */
   consents?: Consent[]
 }

@@ -2,7 +2,7 @@
 
 import type { Address, Hex } from 'viem'
 import type { DecodedCall } from '../decode.ts'
-import type { Transfer } from '../money.ts'
+import { listPayers, type Transfer } from '../money.ts'
 import { powersGiven } from '../powers/given.ts'
 import { changesSafeguard } from '../sentences/safeguards.ts'
 import type { Change, Warning } from './effect.ts'
@@ -23,13 +23,20 @@ export function changesInArguments(names: Names, calls: readonly DecodedCall[], 
     // The roles of a timelock are hashes, and have no `roleId`.
     return { kind: 'role', account, role: power.roleId === undefined ? '?' : roleText(power.roleId) }
   })
-  const payments = money.map(
-    ({ to, assets, token, isAllowance }): Change => ({
+  // Only the contracts of a rail's proposal have a timelock under this name.
+  const [sender] = ['RailTimelock', 'Safe'].flatMap(name =>
+    [...names.byAddress.values()].filter(one => one.name === name),
+  )
+  const payers = listPayers(calls, sender?.address)
+  const payments = money.map(({ to, assets, token, isAllowance }, n): Change => {
+    const payer = payers[n]?.payer
+    return {
       kind: isAllowance ? 'promised-allowance' : 'payment',
       account: names.party(to),
       amount: { assets, token },
-    }),
-  )
+      ...(payer && { payer: names.party(payer) }),
+    }
+  })
   return [...powers, ...calls.flatMap(withCarried).flatMap(call => gatesOf(names, call)), ...payments]
 }
 

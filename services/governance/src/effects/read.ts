@@ -14,6 +14,8 @@ export interface Proposed {
 }
 
 const MAX_CHANGES = 40
+/** A table of 64 payees shows each payment and each gain. */
+const MAX_TABLE_CHANGES = 140
 
 /** Effects without a simulation. */
 export function effectsInArguments(
@@ -22,7 +24,7 @@ export function effectsInArguments(
   simulation: 'unavailable' | 'closed',
 ): CallEffects {
   const names = namesOf(contracts)
-  return tidy({
+  return tidy(calls, {
     simulation,
     constitution: null,
     warnings: [
@@ -51,7 +53,7 @@ export async function readEffects(
   const promised = changesInArguments(names, proposed.calls, proposed.money).filter(
     ({ kind }) => kind !== 'seat' || !simulated.changes,
   )
-  return tidy({
+  return tidy(proposed.calls, {
     simulation: refusals.length > 0 ? 'fails' : 'succeeds',
     constitution: null,
     warnings: [...refusals, ...callWarnings(names, proposed.calls)],
@@ -62,7 +64,8 @@ export async function readEffects(
 function isShown(promised: Change, simulated: readonly Change[]): boolean {
   const text = statementText(promised)
   return simulated.some(one => {
-    const withoutOwner: Change = one.kind === 'allowance' ? { ...one, kind: 'promised-allowance' } : one
+    const withoutOwner: Change =
+      one.kind === 'allowance' ? { ...one, kind: 'promised-allowance', payer: one.owner } : one
     return statementText(withoutOwner) === text
   })
 }
@@ -81,14 +84,16 @@ function warnOfPaidTokens(changes: readonly Change[]): Warning[] {
 const KINDS = Object.keys(effectTexts)
 
 /** Sorts the changes as `effectTexts` lists them. If they are too many, each kind keeps a share, so that no flood of one hides another. */
-function tidy(effects: CallEffects): CallEffects {
+function tidy(calls: readonly DecodedCall[], effects: CallEffects): CallEffects {
   const seen = new Map<string, number>()
   const ranked = effects.changes.map(change => {
     const rank = seen.get(change.kind) ?? 0
     seen.set(change.kind, rank + 1)
     return { change, rank }
   })
-  const kept = ranked.toSorted((a, b) => a.rank - b.rank).slice(0, MAX_CHANGES)
+  const acting = calls.filter(({ contract }) => contract !== 'EvidenceGuard' && contract !== 'EffectsGuard')
+  const isTable = acting.every(({ sentence }) => sentence?.key === 'transfer' || sentence?.key === 'spend')
+  const kept = ranked.toSorted((a, b) => a.rank - b.rank).slice(0, isTable ? MAX_TABLE_CHANGES : MAX_CHANGES)
   const changes = kept.map(({ change }) => change).toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
   const count = ranked.length - kept.length
   return {

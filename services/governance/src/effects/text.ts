@@ -1,6 +1,6 @@
 /** English for effects. Commands, MCP tools and e-mails print it, and the pages translate the same sentences. */
 import { amountText } from '@nexus/actions/asset'
-import type { Amount, CallEffects, Change, Party, Warning } from './effect.ts'
+import type { Amount, CallEffects, Change, Party, TableNote, Warning } from './effect.ts'
 
 /** Says where the changes come from. */
 export interface Basis {
@@ -14,7 +14,7 @@ export interface ConsentHeading {
   proposal: string
 }
 
-export type Statement = Change | Warning | Basis | ConsentHeading
+export type Statement = Change | Warning | TableNote | Basis | ConsentHeading
 
 export const effectTexts = {
   control: 'It gives full control to {account}.',
@@ -33,8 +33,8 @@ export const effectTexts = {
   'role-removed': 'It takes the role {role} from {account}.',
   'allowance-all': 'It lets {account} take all tokens of {contract} from {owner}, at any time.',
   allowance: 'It lets {account} take {amount} from {owner}, at any time.',
-  'promised-allowance': 'It lets {account} take {amount}, at any time.',
-  payment: 'It pays {amount} to {account}.',
+  'promised-allowance': 'It lets {account} take {amount} from {payer}, at any time.',
+  payment: 'It pays {amount} to {account} from {payer}.',
   loss: 'The balance of {account} falls by {amount}.',
   gain: 'The balance of {account} rises by {amount}.',
   'allowance-removed': 'It stops {account} from taking tokens of {contract} from {owner}.',
@@ -69,6 +69,19 @@ export const effectTexts = {
   competes:
     'Other open proposals want {amount} of the same money, the oldest being proposal {proposal}. The rail can spend only {available}, so not all of them can be paid.',
   'too-many': 'More changes are not shown: {count}.',
+  'timelock-pays':
+    'Call {call} pays from the rail’s timelock, and not from its treasury. It fails unless the timelock holds the money. To pay from the treasury, use `nexus rail spend`, or the form “Pay from the budget”.',
+  parks:
+    'It leaves money in the rail’s timelock. That money is outside the treasury, and only another proposal can move it.',
+  'repeats-open':
+    'Payments that are also in {earlier}, which is still open: {count}. If both pass, they are made twice.',
+  'repeats-paid': 'Payments that {earlier} has made already this month: {count}. This would make them again.',
+
+  'table-total': 'It pays {amount} in all from {payer}. Payments: {count}.',
+  'table-since': 'Compared with the table of {earlier}, which was paid. Payees with the same amount: {count}.',
+  'payee-added': '{account} is new, and gets {amount}.',
+  'payee-changed': '{account} gets {amount} in place of {before}.',
+  'payee-removed': '{account} got {amount}, and is left out now.',
 
   simulated: 'Simulated on the latest block: the calls succeed.',
   'simulated-allowed': 'Simulated on the latest block: the calls succeed, and the constitution allows them.',
@@ -83,7 +96,9 @@ export function valuesOf(statement: Statement, formatAmount: (amount: Amount) =>
     if (typeof value !== 'object') return `${value}`
     return 'assets' in value ? formatAmount(value) : (value.name ?? value.address)
   }
-  return Object.fromEntries(Object.entries(statement).map(([name, value]) => [name, textOf(value)]))
+  const values = Object.fromEntries(Object.entries(statement).map(([name, value]) => [name, textOf(value)]))
+  const hasPayer = statement.kind === 'payment' || statement.kind === 'promised-allowance'
+  return hasPayer ? { payer: 'the account that makes the calls', ...values } : values
 }
 
 export function statementText(statement: Statement): string {
@@ -100,7 +115,7 @@ function basisOf({ simulation, constitution }: CallEffects): Basis[] {
 
 export function statementsOf(effects: CallEffects): { warnings: Statement[]; changes: Statement[] } {
   const warnings: Statement[] = [...effects.warnings]
-  const changes: Statement[] = [...effects.changes, ...basisOf(effects)]
+  const changes: Statement[] = [...(effects.table ?? []), ...effects.changes, ...basisOf(effects)]
   for (const consent of effects.consents ?? []) {
     const heading: Statement = { kind: 'consent', rail: `${consent.railId}`, proposal: `${consent.proposalId}` }
     const ofRail = statementsOf(consent.effects)

@@ -3,7 +3,7 @@
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Address, Hex } from 'viem'
 import type { Call } from '../call.ts'
-import { type CallInput, encodeCalls, parseCalls } from '../calls-file.ts'
+import { type CallInput, encodeCalls, readCallsFile } from '../calls-file.ts'
 import { type NextCommittee, planNextCommittee } from '../committee/next.ts'
 import { type SettingName, settings } from '../commons/fund.ts'
 import { contractsOf } from '../contracts.ts'
@@ -16,6 +16,8 @@ import {
   toFinding,
 } from '../disputes/ruling-calls.ts'
 import { assembleCharter, planRailOpening, type RailFileDeps } from '../rail/rail-file.ts'
+import type { Payment } from '../treasury/payments.ts'
+import { planSafePayments } from '../treasury/safe.ts'
 import { hashRationale } from './rationale.ts'
 
 /** The steps of a case against a component: contracts/registry/README.md. */
@@ -23,6 +25,9 @@ export const caseSteps = ['suspendUrgently', 'openCase', 'confirm', 'suspend', '
 
 /** Times are unix seconds. */
 export type DecisionAction =
+  /** From the Safe. `again` confirms a payment that is open already, or was made this month. */
+  | ({ kind: 'pay'; again?: boolean | undefined } & Payment)
+  | { kind: 'payTable'; payments: readonly Payment[]; again?: boolean | undefined }
   | { kind: 'grant'; asset: Address; to: Address; assets: bigint }
   /** It vests evenly from `startAt` to `endAt`. */
   | { kind: 'stream'; asset: Address; to: Address; assets: bigint; startAt: number; endAt: number }
@@ -42,7 +47,7 @@ export type DecisionAction =
   | { kind: 'replaceSeat'; seatId: number; owner: Address; termEndsAt: number }
   /** `terms` has the fields of a rail file (docs/reference/rail-file.md), with the charter's text in place of its file name, and no packs. */
   | { kind: 'openRail'; terms: object }
-  /** The content of a calls file. */
+  /** The content of a calls file, or of a file of Safe's Transaction Builder. */
   | { kind: 'calls'; json: unknown }
 
 const INLINE_CHARTER: RailFileDeps = { readText: async text => text, findModels: async () => [], findClauses: () => [] }
@@ -53,7 +58,7 @@ export const actionDocument = async (action: DecisionAction): Promise<Uint8Array
 
 /**
  * Where a contract records a reason, it gets the hash of the decision's rationale.
- * @throws NexusError `no-rationale`, `bad-calls`, `no-such-contract`, and those of `prepareRuling`, `prepareOverruling` and `planRailOpening`
+ * @throws NexusError `no-rationale`, `bad-calls`, `no-such-contract`, and those of `planSafePayments`, `prepareRuling`, `prepareOverruling` and `planRailOpening`
  */
 export async function planDecisionAction(chain: ChainReader, action: DecisionAction, reason: string): Promise<Call[]> {
   const contracts = contractsOf(chain.manifest)
@@ -61,6 +66,10 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
   const encode = (input: CallInput) => encodeCalls([input], contracts)
   const call = (contract: string, name: string, ...args: unknown[]) => encode({ contract, function: name, args })
   switch (action.kind) {
+    case 'pay':
+      return planSafePayments(chain, [action], action.again)
+    case 'payTable':
+      return planSafePayments(chain, action.payments, action.again)
     case 'grant': {
       const { asset, to, assets } = action
       return call('CommonsFund', 'grant', { decision: reasonHash, part: 0, asset, to, assets })
@@ -109,6 +118,6 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
       return [await planRailOpening(chain, terms, INLINE_CHARTER)]
     }
     case 'calls':
-      return parseCalls(action.json, contracts)
+      return readCallsFile(action.json, chain.manifest)
   }
 }

@@ -1,4 +1,5 @@
 /** The effects of a decision: its calls run as the Safe, followed by the checks of the module's `execute`. */
+
 import { constitutionAbi } from '@nexus/chain/abi/Constitution'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -16,7 +17,9 @@ import { namesOf } from '../effects/names.ts'
 import { effectsInArguments, type Proposed, readEffects } from '../effects/read.ts'
 import { answerOf, type Check } from '../effects/simulate.ts'
 import { readMoney } from '../money.ts'
+import { addReadings, signaturesOf } from '../outside-calls/reading.ts'
 import { safeAbi } from '../safe-abi.ts'
+import { withSafeTable } from '../treasury/safe.ts'
 import { withConsents } from './consent-effects.ts'
 import {
   type Constraints,
@@ -28,6 +31,8 @@ import {
 } from './constraints.ts'
 
 export interface ProposedDecision extends Proposed, Constraints {
+  /** Absent for a draft. */
+  id?: Hex
   class: ClassName
   rule: Rule
   state: StateName
@@ -37,7 +42,14 @@ export interface ProposedDecision extends Proposed, Constraints {
 
 export const isOpenDecision = (state: StateName): boolean => state === 'open' || state === 'passed' || state === 'ready'
 
-export async function readDecisionEffects(network: Network, decision: ProposedDecision): Promise<CallEffects> {
+export const readDecisionEffects = async (network: Network, decision: ProposedDecision): Promise<CallEffects> =>
+  withSafeTable(
+    network,
+    { ...decision, isOpen: isOpenDecision(decision.state) },
+    await simulateDecision(network, decision),
+  )
+
+async function simulateDecision(network: Network, decision: ProposedDecision): Promise<CallEffects> {
   const { calls, rule, readyAt } = decision
   const contracts = contractsOf(network.manifest)
   if (!isOpenDecision(decision.state)) return effectsInArguments(contracts, decision, 'closed')
@@ -80,7 +92,10 @@ function withConstraints(decision: ProposedDecision, effects: CallEffects): Call
 /** Decodes calls that nobody has proposed yet, and simulates them as a new decision. */
 export async function readDraft(network: Network, encoded: readonly Call[], readyAt: number | null = null) {
   const className = await classOf(network, encoded)
-  const calls = await addCallWords(network, await decodeCalls(asNvmReads(network), encoded))
+  const calls = await addCallWords(
+    network,
+    addReadings(await decodeCalls(asNvmReads(network), encoded), signaturesOf(encoded)),
+  )
   const [rule, money] = await Promise.all([ruleOf(network, className), readMoney(network, calls)])
   const draft = { class: className, rule, calls, money }
   const constraints = await readConstraints(network, className, calls)

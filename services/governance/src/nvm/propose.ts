@@ -15,8 +15,7 @@ import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import type { Hex } from 'viem'
 import type { Call } from '../call.ts'
-import { parseCalls } from '../calls-file.ts'
-import { contractsOf } from '../contracts.ts'
+import { readCallsFile } from '../calls-file.ts'
 import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
 import { asNvmReads, decodeCalls } from '../decode.ts'
 import { describeAct } from './acts.ts'
@@ -46,7 +45,7 @@ export async function planProposal(context: ActionContext, content: ProposalCont
   const { calls, citedAeps = [], votesYes } = content
   const { seat, holder } = await requireOwnSeat(context)
   const { seatId, epoch: seatEpoch } = seat
-  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...encodeRationale(content), citedAeps }
+  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...encodeRationale(content, calls), citedAeps }
   const { id: decisionId } = decisionIdOf(moduleAt(chain), proposal, seatEpoch)
   const act = describeAct(await decodeCalls(asNvmReads(chain), calls))
   const signature = await signForSeat(seat, holder, openTypedData(moduleAt(chain), { decisionId, seatId, seatEpoch }))
@@ -82,7 +81,7 @@ export const openAction = defineAction({
   },
   plan: (context, { calls, reason, discussion }) =>
     planProposal(context, {
-      calls: parseCalls(parseJson(say('calls'), calls), contractsOf(context.chain.manifest)),
+      calls: readCallsFile(parseJson(say('calls'), calls), context.chain.manifest),
       rationale: withDiscussion(reason, discussion),
     }),
 })

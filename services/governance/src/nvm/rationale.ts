@@ -1,7 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { type Assessment, assessmentIn, nameAssessment } from '../assessment.ts'
+import type { Call } from '../call.ts'
 import { type Proposal, rationaleHashOf } from '../decision.ts'
+import { uriWithSignatures, withSignatures } from '../outside-calls/reading.ts'
 
 export interface Rationale {
   /** The reason for the decision. Its hash goes on chain. */
@@ -18,16 +20,21 @@ export function hashRationale(text: string): Hex {
   return rationaleHashOf(text)
 }
 
-/** Encodes a rationale for a proposal. @throws NexusError `no-rationale`, `bad-assessment` */
-export function encodeRationale({
-  rationale,
-  rationaleUri,
-  assessment,
-}: Rationale): Pick<Proposal, 'rationaleHash' | 'rationaleURI'> {
+/**
+ * Encodes a rationale for a proposal.
+ * @param calls the signatures of outside calls among them are published too
+ * @throws NexusError `no-rationale`, `bad-assessment`
+ */
+export function encodeRationale(
+  { rationale, rationaleUri, assessment }: Rationale,
+  calls: readonly Call[] = [],
+): Pick<Proposal, 'rationaleHash' | 'rationaleURI'> {
   const rationaleHash = hashRationale(rationale)
-  if (!assessment) return { rationaleHash, rationaleURI: rationaleUri ?? `data:,${encodeURIComponent(rationale)}` }
-  const text = nameAssessment(assessment, rationale)
-  if (rationaleUri !== undefined || !assessmentIn(text).assessment)
+  if (!assessment && rationaleUri !== undefined)
+    return { rationaleHash, rationaleURI: uriWithSignatures(rationaleUri, calls) }
+  const reason = withSignatures(rationale, calls)
+  const text = assessment ? nameAssessment(assessment, reason) : reason
+  if (assessment && (rationaleUri !== undefined || !assessmentIn(text).assessment))
     throw inputError(
       'bad-assessment',
       'invalid assessment: give its https:// URL and its lower-case hash, and no URI of the rationale, because the text goes on chain',

@@ -10,6 +10,8 @@ import type { Call } from '../call.ts'
 import { type Network, railsOf } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { readMoney, type Transfer } from '../money.ts'
+import { withSignatures } from '../outside-calls/reading.ts'
+import { withRailTable } from '../treasury/rail.ts'
 import { warnOfCompeting } from './competing.ts'
 import type { RailProposalDescription } from './describe.ts'
 import { declaration, type Effects } from './effects.ts'
@@ -58,18 +60,20 @@ export async function planProposal(
   if (description.trim() === '')
     throw inputError('no-description', 'the description is empty: give the reason for the proposal')
   const { evidenceGuard, effectsGuard } = railsOf(network.manifest)
+  const text = withSignatures(description, calls)
   const proposal: Content = {
     calls: [
       ...(aepIds.length ? [citation(evidenceGuard, aepIds)] : []),
       ...calls,
       ...(effects ? [declaration(effectsGuard, effects)] : []),
     ],
-    description: proposer === zeroAddress ? description : claimedBy(proposer, description),
+    description: proposer === zeroAddress ? text : claimedBy(proposer, text),
   }
   const [targets, values, payloads] = actionArgs(proposal)
   const content = await readContent(network, rail, proposal)
   const proposalId = proposalIdOf(proposal)
   const money = await readMoney(network, content.calls)
+  const own = { proposalId, calls: content.calls }
   const simulated = await readProposalEffects(network, rail, { calls: content.calls, money }, null)
   return {
     calls: [governorCall(rail.governor, 'propose', [targets, values, payloads, proposal.description])],
@@ -78,7 +82,7 @@ export async function planProposal(
     proposal: { chainId: network.manifest.chainId, governor: rail.governor, proposalId, ...proposal },
     content,
     money,
-    effects: await warnOfCompeting(network, rail, { proposalId, calls: content.calls }, simulated),
+    effects: await warnOfCompeting(network, rail, own, await withRailTable(network, rail, own, simulated)),
   }
 }
 

@@ -9,6 +9,7 @@ import type { CallEffects } from '../effects/effect.ts'
 import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
 import { readEach } from '../read-each.ts'
+import { withRailTable } from '../treasury/rail.ts'
 import { warnOfCompeting } from './competing.ts'
 import { isOpenState, type ProposalState, rationaleOf } from './proposal.ts'
 import { readProposalEffects } from './proposal-effects.ts'
@@ -137,12 +138,13 @@ export async function readProposalDescription(
   const { view, now } = await readProposalAndTime(network, rail, created)
   const [money, totalVotes] = await Promise.all([readMoney(network, view.calls), readTotalVotes(network, rail, view)])
   const proposed = { calls: view.calls, money }
+  const own = { proposalId: created.proposalId, calls: view.calls }
   const effects = isOpenState(view.state)
     ? await warnOfCompeting(
         network,
         rail,
-        { proposalId: created.proposalId, calls: view.calls },
-        await readProposalEffects(network, rail, proposed, view.eta || null),
+        own,
+        await withRailTable(network, rail, own, await readProposalEffects(network, rail, proposed, view.eta || null)),
       )
     : effectsInArguments(contractsOf(network.manifest, rail), proposed, 'closed')
   return {

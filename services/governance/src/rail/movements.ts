@@ -1,23 +1,13 @@
 /** The history of a treasury. */
 
-import { type Asset, assetAt } from '@nexus/actions/asset'
-import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { DAY } from '@nexus/kit/time'
-import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
+import { type Address, erc20Abi } from 'viem'
 import type { Network, Rail } from '../contracts.ts'
+import { readExecutedProposals } from '../treasury/rail.ts'
+import { movementsCsv, readTransfers, type TokenMovement } from '../treasury/statement.ts'
 
-export interface Movement {
-  /** Unix seconds. */
-  at: number
-  tx: Hex
-  logIndex: number
-  /** Who paid, or was paid. */
-  account: Address
-  asset: Asset
-  /** Negative if they left the treasury. */
-  assets: bigint
+export interface Movement extends TokenMovement {
   /** The proposal that made the payment. */
   proposalId: bigint | null
 }
@@ -45,39 +35,25 @@ export async function hasJustGiven(
   return head.timestamp - (await client.getBlock({ blockNumber: same.blockNumber })).timestamp < DAY
 }
 
-/** The newest transfers of some tokens, newest first. Those of nothing are left out: anybody can make one to plant an address. */
+/** The newest transfers of some tokens, newest first, and the blocks that were read. */
 export async function readMovements(
   network: Network,
-  { governor, treasury }: Pick<Rail, 'governor' | 'treasury'>,
+  rail: Pick<Rail, 'governor' | 'treasury'>,
   tokens: readonly Address[],
   limit: number,
-): Promise<{ movements: Movement[]; total: number }> {
-  if (tokens.length === 0) return { movements: [], total: 0 }
-  const { client, manifest } = network
-  const since = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  const transfers = { ...since, address: [...tokens], abi: erc20Abi, eventName: 'Transfer' as const }
-  const [received, paid, executed] = await Promise.all([
-    readEvents(client, { ...transfers, args: { to: treasury } }),
-    readEvents(client, { ...transfers, args: { from: treasury } }),
-    readEvents(client, { ...since, address: governor, abi: railGovernorAbi, eventName: 'ProposalExecuted' }),
-  ])
-  const all = [...received, ...paid]
-    .filter(({ args }) => args.value > 0n && args.from !== args.to)
-    .sort((a, b) => Number(b.blockNumber - a.blockNumber) || b.logIndex - a.logIndex)
-  const timeOf = blockTimes(network)
-  const movements = all.slice(0, limit).map(async ({ address, args, blockNumber, transactionHash: tx, logIndex }) => {
-    const isPaid = isAddressEqual(args.from, treasury)
-    const [at, asset] = await Promise.all([timeOf(blockNumber), assetAt(network, address)])
-    const execution = isPaid ? executed.find(one => one.transactionHash === tx && one.logIndex > logIndex) : undefined
-    return {
-      at,
-      tx,
-      logIndex,
-      account: isPaid ? args.to : args.from,
-      asset,
-      assets: isPaid ? -args.value : args.value,
-      proposalId: execution?.args.proposalId ?? null,
-    }
+): Promise<{ movements: Movement[]; total: number; fromBlock: bigint; toBlock: bigint }> {
+  const transfers = await readTransfers(network, rail.treasury, { tokens, limit })
+  const executed = transfers.total === 0 ? [] : await readExecutedProposals(network, rail)
+  const movements = transfers.movements.map(one => {
+    const execution = executed.find(log => log.transactionHash === one.tx && log.logIndex > one.logIndex)
+    return { ...one, proposalId: one.assets < 0n ? (execution?.args.proposalId ?? null) : null }
   })
-  return { movements: await Promise.all(movements), total: all.length }
+  return { ...transfers, movements }
 }
+
+/** A spreadsheet would round a proposal's number, so its cell begins with a word. */
+export const railMovementsCsv = (movements: readonly Movement[]): string =>
+  movementsCsv(movements, {
+    column: 'proposal',
+    of: ({ proposalId }) => (proposalId === null ? '' : `proposal ${proposalId}`),
+  })

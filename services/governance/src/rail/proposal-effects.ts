@@ -1,4 +1,5 @@
 /** The effects of a rail's proposal: its calls run as the timelock, followed by the check of the effects that it declares. */
+
 import { effectsGuardAbi } from '@nexus/chain/abi/EffectsGuard'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { decodeFunctionResult, encodeFunctionData, isAddressEqual } from 'viem'
@@ -9,6 +10,7 @@ import { type Proposed, readEffects } from '../effects/read.ts'
 import type { Check } from '../effects/simulate.ts'
 import { findUnlisted } from '../sentences/explain.ts'
 import { governorQueue } from './governor-queue.ts'
+import { warnOfTimelockMoney } from './timelock-money.ts'
 
 /** @param readyAt null until the proposal is queued */
 export async function readProposalEffects(
@@ -21,7 +23,7 @@ export async function readProposalEffects(
   const { calls } = proposed
   const listed = contractsOf(manifest, rail)
   const { contracts } = await findUnlisted(network, listed, calls)
-  return readEffects(network, [...contracts, ...listed], proposed, async () => {
+  const effects = await readEffects(network, [...contracts, ...listed], proposed, async () => {
     const { evidenceGuard, effectsGuard } = railsOf(manifest)
     const { governor, timelock } = rail
     const delay = await client.readContract({ address: timelock, abi: railTimelockAbi, functionName: 'getMinDelay' })
@@ -36,6 +38,7 @@ export async function readProposalEffects(
       check: last && isAddressEqual(last.to, effectsGuard) ? commitmentCheck(last) : null,
     }
   })
+  return warnOfTimelockMoney(network, rail, calls, effects)
 }
 
 function commitmentCheck({ to, data: declaration }: Call): Check {

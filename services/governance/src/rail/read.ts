@@ -12,6 +12,7 @@ import { type Address, getAddress, type Hex, isAddress, keccak256, stringToHex, 
 import { toFunctionSelector } from 'viem/utils'
 import { type Network, type Rail, railsOf } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
+import { addReadings, signaturesIn } from '../outside-calls/reading.ts'
 import { explainCalls } from '../sentences/explain.ts'
 import { componentText } from './actions/words.ts'
 import { findBudgetBypass, hasBudgets, readBudget } from './budget.ts'
@@ -165,9 +166,8 @@ export async function readContent({ client, manifest }: Network, rail: Rail, con
       client.readContract({ ...timelock, functionName: 'isHighImpact', args: [to, value, data] }),
     ),
   )
-  const decoded = await explainCalls({ client, manifest }, await decodeCalls(asRailReads(manifest, rail), calls), {
-    rail,
-  })
+  const plain = addReadings(await decodeCalls(asRailReads(manifest, rail), calls), signaturesIn(content.description))
+  const decoded = await explainCalls({ client, manifest }, plain, { rail })
   return {
     calls: (await withFileChange({ client, manifest }, rail, content, decoded)).map(
       (call, n): DecodedCall & { highImpact: boolean } => ({

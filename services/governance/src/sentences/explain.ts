@@ -8,6 +8,7 @@ import { contractsOf, type Named, type Network, type Rail, type RailAddresses, r
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import { withCarried } from '../effects/from-arguments.ts'
 import { namesOf } from '../effects/names.ts'
+import { senderInside } from '../money.ts'
 import { recoveryAbi } from '../officers/recovery.ts'
 import { isRound } from '../rail/actions/rounds.ts'
 import { addWords } from '../rail/actions/words.ts'
@@ -38,7 +39,7 @@ export async function explainCalls(
   const { rails, contracts } = await findUnlisted(network, listed, calls)
   const names = namesOf([...contracts, ...listed])
 
-  async function withSentence(plain: DecodedCall): Promise<DecodedCall> {
+  async function withSentence(plain: DecodedCall, payer: Address | undefined): Promise<DecodedCall> {
     const [call = plain] = await addWords(network, proposer.rail ?? NO_RAIL, [plain])
     // The function's ABI gives each argument its type.
     const context: CallContext = {
@@ -46,6 +47,7 @@ export async function explainCalls(
       network,
       names,
       call,
+      payer,
       arg: <T>(name: string) => findArgument(call, name) as T,
     }
     const draft = await draftSentence(context)
@@ -59,14 +61,17 @@ export async function explainCalls(
     return { ...explained, consentsTo: await explainCalls(network, decoded, { rail }, budget) }
   }
 
-  async function explain(given: DecodedCall): Promise<DecodedCall> {
-    const [named = given] = given.contract ? [] : await decodeCalls({ contracts, kindOf: async () => 'plain' }, [given])
-    const call = named.carries ? { ...named, carries: await Promise.all(named.carries.map(explain)) } : named
+  async function explain(given: DecodedCall, payer: Address | undefined): Promise<DecodedCall> {
+    const [again] = given.contract ? [] : await decodeCalls({ contracts, kindOf: async () => 'plain' }, [given])
+    const named = again?.contract ? again : given
+    const carried = named.carries?.map(one => explain(one, senderInside(named, payer)))
+    const call = carried ? { ...named, carries: await Promise.all(carried) } : named
     // Of the functions with a sentence, only carriers take a value.
     if (call.words || (call.value > 0n && !call.carries)) return call
-    return withSentence(call).catch(() => call)
+    return withSentence(call, payer).catch(() => call)
   }
-  return Promise.all(calls.map(explain))
+  const sender = proposer.rail?.timelock ?? network.manifest.governance?.safe
+  return Promise.all(calls.map(call => explain(call, sender)))
 }
 
 /** Rounds and rails are not in the manifest: their factories know them. Another rail's contracts go by its number, as `RailGovernor:3`. */

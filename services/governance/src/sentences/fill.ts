@@ -24,6 +24,8 @@ export interface CallContext extends Proposer {
   network: Network
   names: Names
   call: DecodedCall
+  /** The account that makes the call. */
+  payer?: Address | undefined
   /** An argument, or a field of one. Its type follows from the function. */
   arg<T = Address>(name: string): T
 }
@@ -51,6 +53,7 @@ const BY_ADDRESS = ['round', 'register']
 
 const derived: Readonly<Record<string, (context: CallContext) => unknown>> = {
   contract: ({ call }) => call.to,
+  payer: ({ payer }) => payer ?? 'Safe',
   target: ({ arg, call }) => arg('target') ?? call.to,
   round: ({ arg, call }) => arg('round') ?? call.to,
   project: ({ arg }) => arg('projectId'),

@@ -91,17 +91,17 @@ export const callSentences = {
   revokeCredential: 'take credential {credentialId} from {holder}',
 
   // Money
-  transfer: 'send {assets} to {to}',
+  transfer: 'send {assets} from {payer} to {to}',
   transferFrom: 'move {assets} from {from} to {to}',
-  approve: 'let {spender} take up to {assets} without another vote',
-  donate: 'give {assets} to the commons',
+  approve: 'let {spender} take up to {assets} from {payer} without another vote',
+  donate: 'give {assets} from {payer} to the commons',
   grant: 'give {to} a grant of {assets} from the commons',
   stream: 'pay {assets} from the commons to {to}, evenly from {startAt} to {endAt}, and nothing before {cliffAt}',
   pledge:
     'pay {assets} from the commons to {to} if evidence shows by {deadline} that the feed {feedId} reads {threshold}',
   revokeAward: 'end the stream of {assets} to {to}; what has not vested goes back to the commons',
   commonsLimit: "announce that the commons' {phrases} becomes {assets}",
-  depositInPool: 'deposit {assets} in the pool {pool}; {to} gets the shares',
+  depositInPool: 'deposit {assets} from {payer} in the pool {pool}; {to} gets the shares',
   collect: 'send {to} what the pool {pool} owes {account}',
   buyCover: 'pay the premium that insures {holder} for {coverAssets} under the cover {cover}',
 
@@ -116,14 +116,14 @@ export const callSentences = {
   keepRecipient: 'keep the present recipient of project {project} in the round {round}',
   returnTransfer: 'give {to} {assets} that reached the round {round} by a plain transfer',
   setClerk: 'let {clerk} enrol and remove residents and replace their letters, if {register} is their register',
-  fundMatch: 'add {assets} to the match of the round {round}',
+  fundMatch: 'add {assets} from {payer} to the match of the round {round}',
   complaintTerms:
     'set all terms of new complaints: a bond of {bondAssets}, or {appealBondAssets} to appeal; claims up to {mostClaimAssets}; {answerSeconds} to answer, and {appealSeconds} to appeal; {panelSize} arbiters, or {appealPanelSize} on appeal, with a reward of {rewardAssets} and a penalty of {penaltyAssets}',
   arbiterBond: 'ask a bond of {assets} from new arbiters',
   startCases: 'number the complaints of {contract} after {lastCaseId}',
   answerCase: 'answer complaint {caseId} with the text whose hash is {answerHash}',
   appealCase: 'pay the bond for an appeal, so that a new panel hears complaint {caseId}',
-  postBond: 'post {assets} as the bond from which {respondent} pays lost complaints',
+  postBond: 'post {assets} from {payer} as the bond from which {respondent} pays lost complaints',
 
   // The rules of a rail
   waivePay: 'let the rail pay any amount to anyone by its own votes; its budget then limits nothing',
@@ -134,7 +134,7 @@ export const callSentences = {
   endWaiver: 'end the waiver by which the rail calls {functions} without the consent of the NVM',
   signHash:
     'sign the hash {hash} for the treasury until {validUntil}; it can stand for anything, such as a permit to take all its money',
-  payNative: 'pay {assets} of the native currency to {to}, outside the budget',
+  payNative: 'pay {assets} of the native currency from the treasury to {to}, outside the budget',
   idleFee: 'record a fee of {percent} % that no contract collects',
   setCharter: 'adopt the charter with the hash {charterHash}; its text changes no rule of the contracts',
   minLevel: 'accept only models that are certified at level {leastLevel} or higher',

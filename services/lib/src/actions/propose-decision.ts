@@ -59,7 +59,7 @@ export async function prepareProposeDecision<const Call extends CallInput>(
   const { manifest, seatId, holder = null, nonce = randomNonce() } = parameters
   const calls = encodeCalls(parameters.calls, contractsOf(manifest))
   const citedAeps = parseCitations(parameters.citedAeps)
-  const rationale = encodeRationale(parameters)
+  const rationale = encodeRationale(parameters, calls)
   const sender = await connectSender(client, parameters)
   const seat = await reading(() => findSeat(sender.network, seatId, sender.account.address))
   const proposal = { seatId: seat.seatId, nonce, calls, ...rationale, citedAeps }

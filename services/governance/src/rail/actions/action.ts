@@ -1,6 +1,8 @@
 /** The ready-made proposals of a rail. Amounts are base units. */
+
 import type { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import type { Address, ContractFunctionArgs, Hex } from 'viem'
+import type { Payment } from '../../treasury/payments.ts'
 
 /** As `IQuadraticRound.RoundTerms`. */
 export type RailRoundTerms = ContractFunctionArgs<typeof railTreasuryAbi, 'nonpayable', 'openRound'>[3]
@@ -14,9 +16,13 @@ export interface Budget {
   periodSeconds: number
 }
 
-/** The members decide each of these alone, except `cede`, `setBudget`, `setGuardian` and their first action in another rail. */
+/** The members decide each of these alone, except `cede`, `spendAndCall`, `setBudget`, `setGuardian` and their first action in another rail. */
 export type RailAction =
   | { kind: 'spend'; to: Address; assets: bigint }
+  /** Up to 64 payments in the budget's token. `again` confirms payments that are open already, or were made this month. */
+  | { kind: 'spendTable'; payments: readonly Payment[]; again?: boolean | undefined }
+  /** Lets the contract `to` take `assets` of the budget, and calls it. `function` is a signature. */
+  | { kind: 'spendAndCall'; to: Address; assets: bigint; function: string; args: readonly unknown[] }
   | { kind: 'setBudget'; budget: Budget }
   /** In a rail of which this one is a member. Null recalls the envoy. */
   | { kind: 'nameEnvoy'; railId: bigint; envoy: Address | null }

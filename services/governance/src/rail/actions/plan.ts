@@ -13,6 +13,7 @@ import { toAccount } from 'viem/accounts'
 import type { Call } from '../../call.ts'
 import type { Rail } from '../../contracts.ts'
 import { eventsAndErrorsAbi, railsOf } from '../../contracts.ts'
+import { planRailTable, planSpendAndCall, spendCall } from '../../treasury/rail.ts'
 import { hasBudgets, PREMIUM_FEE } from '../budget.ts'
 import type { RailAction } from './action.ts'
 import { planJoining, planNextFacility } from './facilities.ts'
@@ -34,6 +35,9 @@ export type RailActionErrorCode =
   | 'over-budget'
   | 'bad-amount'
   | 'other-asset'
+  | 'too-many-payees'
+  | 'repeated-payment'
+  | 'no-contract'
   | 'too-late'
   | 'bad-pool-id'
   | 'bad-cover-id'
@@ -92,9 +96,12 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
   switch (action.kind) {
     case 'spend': {
       await requireBudget(network, rail, action.assets)
-      const args = [action.to, action.assets, reasonHash] as const
-      return [onTreasury(encodeFunctionData({ abi: railTreasuryAbi, functionName: 'spend', args }))]
+      return [spendCall(rail, action.to, action.assets, reasonHash)]
     }
+    case 'spendTable':
+      return planRailTable(network, rail, action, reasonHash)
+    case 'spendAndCall':
+      return planSpendAndCall(network, rail, action, reasonHash)
     case 'setBudget': {
       const data = encodeFunctionData({ abi: railTreasuryAbi, functionName: 'setBudget', args: [action.budget] })
       return tried(railTreasuryAbi, [onTreasury(data)])

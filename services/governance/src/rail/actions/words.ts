@@ -20,7 +20,7 @@ import { isRound } from './rounds.ts'
 /** Pages translate these by their keys, with the same placeholders. */
 export const sentences = {
   spend: 'pay {amount} from the budget to {to}',
-  pay: 'pay {amount} to {to}, outside the budget',
+  pay: 'pay {amount} from the treasury to {to}, outside the budget',
   setBudget: 'let the rail spend {amount} in all by its own votes',
   setPeriodBudget: 'let the rail spend {amount} every {period} by its own votes',
   setFee: 'ask {percent} % of their premiums from pools that are endorsed from now on',
@@ -138,6 +138,7 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
   const id = (name: string) => tokenIdText(arg<bigint>(name))
   const amount = async () => amountText(arg('assets'), (await readBudget(network, rail))?.asset ?? BASE_UNITS)
   const party = (account: Address) => (isAddressEqual(account, rail.timelock) ? 'the rail' : account)
+  const payee = () => (isAddressEqual(arg<Address>('to'), rail.timelock) ? 'RailTimelock' : arg('to'))
   const managerOf = async (pool: Hex) =>
     party(
       (await client.readContract({ ...coverPoolsOf(manifest), functionName: 'poolOf', args: [BigInt(pool)] })).manager,
@@ -150,11 +151,11 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
 
   switch (`${call.contract}.${call.function?.split('(')[0]}`) {
     case 'RailTreasury.spend':
-      return { key: 'spend', values: { amount: await amount(), to: arg('to') } }
+      return { key: 'spend', values: { amount: await amount(), to: payee() } }
     case 'RailTreasury.pay': {
       if (BigInt(arg('token')) === 0n) return undefined
       const unit = await readUnit(network, arg('token'))
-      return { key: 'pay', values: { amount: amountText(arg('assets'), unit), to: arg('to') } }
+      return { key: 'pay', values: { amount: amountText(arg('assets'), unit), to: payee() } }
     }
     case 'RailTreasury.setBudget':
       return budgetSentence(network, arg('budget'))

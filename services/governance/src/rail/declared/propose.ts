@@ -7,8 +7,8 @@ import type { Sender } from '@nexus/actions/send-calls'
 import { NexusError } from '@nexus/kit/errors'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
 import type { Call } from '../../call.ts'
-import { parseCalls } from '../../calls-file.ts'
-import { contractsOf, type Rail } from '../../contracts.ts'
+import { readCallsFile } from '../../calls-file.ts'
+import type { Rail } from '../../contracts.ts'
 import { planAction } from '../actions/plan.ts'
 import { type ProposalDraft, type ProposalPlan, planProposal } from '../calls.ts'
 import { say } from '../messages.ts'
@@ -81,7 +81,7 @@ export const propose = defineAction({
   done: say('proposed'),
   fields: { rail: railField, calls: callsField, ...textFields },
   plan: (context, input) =>
-    planWith(context, input, ({ network }, rail) => parseCalls(input.calls, contractsOf(network.manifest, rail))),
+    planWith(context, input, ({ network }, rail) => readCallsFile(input.calls, network.manifest, rail)),
 })
 
 const defineChange = (kind: 'admit' | 'remove') =>

@@ -1,0 +1,72 @@
+/** The fields for a table of payees. The file is read in the browser, and only its accounts and amounts go further. */
+import type { Asset } from '@nexus/actions/asset'
+import { readPayeeTable } from '@nexus/governance/treasury/payee-table'
+import { type EarlierTable, findTable, type Payment } from '@nexus/governance/treasury/payments'
+import { NexusError } from '@nexus/kit/errors'
+import { useState } from 'react'
+import { isAddressEqual } from 'viem'
+import { Choices, type Typed } from '../../ui/form.tsx'
+import { messageOf } from '../../ui/message.ts'
+import { OpenFile } from '../../ui/open-file.tsx'
+import { Impossible } from '../../wallet/sending.tsx'
+import * as formats from '../../words/formats.ts'
+import { useTreasuryWords } from './words.ts'
+
+/** Confirms payments that are open already, or were made this month. */
+export function AgainField() {
+  const { say } = useTreasuryWords()
+  return <Choices label={say('repeats')} name="again" options={['yes']} textOf={() => say('again')} isMany />
+}
+
+export const isAgain = (typed: Typed): boolean => typed('again') === 'yes'
+
+const NO_TABLE: { payments: readonly Payment[]; warnings: readonly string[] } = { payments: [], warnings: [] }
+
+export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promise<EarlierTable[]>) {
+  const { say, locale } = useTreasuryWords()
+  const [{ payments, warnings }, setTable] = useState(NO_TABLE)
+  function open(bytes: Uint8Array): void {
+    setTable(NO_TABLE) // a bad file must not leave the one before it in place
+    setTable(readPayeeTable(bytes, { tokens }))
+  }
+  async function takeLast(): Promise<void> {
+    try {
+      setTable({ payments: await findTable(await readHistory(), 'last'), warnings: [] })
+    } catch (error) {
+      const isMissing = error instanceof NexusError && error.code === 'no-such-table'
+      setTable({ payments: [], warnings: [isMissing ? say('no-last') : messageOf(error)] })
+    }
+  }
+  const totals = tokens.flatMap(token => {
+    const own = payments.filter(({ asset }) => isAddressEqual(asset, token.address))
+    const total = own.reduce((sum, { assets }) => sum + assets, 0n)
+    return own.length > 0 ? say('read', { count: own.length, total: formats.amount(locale, total, token) }) : []
+  })
+  return {
+    /** @throws Impossible */
+    read(typed: Typed) {
+      if (payments.length === 0) throw new Impossible(say('no-table'))
+      return { payments, again: isAgain(typed) }
+    },
+    fields: (
+      <>
+        <p>{say('table-hint')}</p>
+        <OpenFile label={say('table')} types=".csv,.tsv,.txt,.xlsx" opened={(_, bytes) => open(bytes)} />
+        <p className="actions">
+          <button type="button" onClick={takeLast}>
+            {say('last')}
+          </button>
+        </p>
+        <p role="status">
+          <strong>{totals.join(' ')}</strong>
+        </p>
+        {warnings.map(warning => (
+          <p key={warning} role="note">
+            <bdi>{warning}</bdi>
+          </p>
+        ))}
+        <AgainField />
+      </>
+    ),
+  }
+}

@@ -1,0 +1,38 @@
+/** The options by which a decision or a proposal pays a table of payees. */
+import type { Asset } from '@nexus/actions/asset'
+import { type EarlierTable, findTable, type Payment } from '@nexus/governance/treasury/payments'
+import { inputError } from '@nexus/kit/errors'
+import { flag, type Input, optional } from './fields.ts'
+import { readBytes } from './files.ts'
+import { reading } from './network.ts'
+
+export const tableOptions = {
+  table: {
+    ...optional('file', 'Table of up to 64 payees, as CSV or a workbook, with the columns "address" and "amount"'),
+    isPayee: true as const,
+  },
+  sheet: optional('name', 'With --table: the sheet of the workbook'),
+  repeat: optional('id', 'Pay the table of this earlier vote again, or "last" for the newest that was paid'),
+  again: flag(
+    'Confirm payments that are open already, or were made this month. With --safe: start a new transaction, although an owner has approved the same calls before',
+  ),
+}
+
+interface TableSource {
+  tokens: readonly Asset[]
+  token?: Asset | undefined
+  readHistory(): Promise<EarlierTable[]>
+}
+
+/** The payments of `--table` or `--repeat`. Warnings about the file go to stderr. */
+export async function readTableOptions(
+  { table, sheet, repeat }: Input<typeof tableOptions>,
+  { readHistory, ...tokens }: TableSource,
+): Promise<readonly Payment[]> {
+  if (table === undefined) return reading(async () => findTable(await readHistory(), repeat ?? 'last'))
+  if (repeat !== undefined) throw inputError('usage', 'give either --table or --repeat')
+  const { readPayeeTable } = await import('@nexus/governance/treasury/payee-table')
+  const { payments, warnings } = readPayeeTable(await readBytes(table), { ...tokens, sheet })
+  for (const warning of warnings) process.stderr.write(`warning: ${table}: ${warning}\n`)
+  return payments
+}

@@ -1,0 +1,95 @@
+/** Reads a file of Safe's Transaction Builder, and turns it into the entries of a calls file. safe-batch.ts writes such files. */
+import { inputError } from '@nexus/kit/errors'
+import { explainIssues } from '@nexus/kit/issues'
+import { z } from 'zod'
+
+interface Input {
+  name?: string | undefined
+  type: string
+  components?: Input[] | undefined
+}
+
+const inputSchema: z.ZodType<Input> = z.lazy(() =>
+  z.object({ name: z.string().optional(), type: z.string(), components: z.array(inputSchema).optional() }),
+)
+const transactionSchema = z.object({
+  to: z.string(),
+  value: z.union([z.string(), z.int()]).nullish(),
+  data: z.string().nullish(),
+  operation: z.union([z.string(), z.int()]).nullish(),
+  contractMethod: z.object({ name: z.string(), inputs: z.array(inputSchema).default([]) }).nullish(),
+  contractInputsValues: z.record(z.string(), z.unknown()).nullish(),
+})
+const fileSchema = z.object({ chainId: z.union([z.string(), z.int()]), transactions: z.array(transactionSchema) })
+
+export const isBuilderFile = (json: unknown): boolean =>
+  typeof json === 'object' && json !== null && 'transactions' in json
+
+/** @throws NexusError `bad-calls`, `wrong-chain` */
+export function readBuilderFile(json: unknown, file: string, chainId: number): unknown[] {
+  const parsed = fileSchema.safeParse(json)
+  if (!parsed.success) throw inputError('bad-calls', `${file}: ${explainIssues(parsed.error, json)[0]}`)
+  if (`${parsed.data.chainId}` !== `${chainId}`)
+    throw inputError(
+      'wrong-chain',
+      `${file} is for chain ${Number(parsed.data.chainId)}, but this network is on chain ${chainId}. The same addresses can be other accounts here: build the file again on this chain`,
+      { chainId },
+    )
+  return parsed.data.transactions.map((one, n) => toEntry(one, `${file}: transactions[${n}]`))
+}
+
+function toEntry(transaction: z.infer<typeof transactionSchema>, at: string) {
+  const { to, data, operation, contractMethod: method, contractInputsValues: values } = transaction
+  if (Number(operation ?? 0) !== 0)
+    throw inputError('bad-calls', `${at} is a delegate call, which no decision or proposal can make`)
+  const call = { to, value: `${transaction.value || 0}` }
+  if (!method || (['receive', 'fallback'].includes(method.name) && method.inputs.length === 0))
+    return { ...call, data: data || '0x' }
+  const signature = `${method.name}(${method.inputs.map(formatInput).join(',')})`
+  if (data && !values) return { ...call, data, function: signature }
+  const args = method.inputs.map((input, n) => {
+    const name = input.name || `${n}`
+    const given = values?.[name]
+    if (given === undefined) throw inputError('bad-calls', `${at} has no value for "${name}"`)
+    const isList = typeof given === 'string' && /^tuple|\]$/.test(input.type)
+    return toValue(input, isList ? parseList(given, `${at}.${name}`) : given)
+  })
+  return { ...call, ...(data && { data }), function: signature, args }
+}
+
+function formatInput({ name, type, components = [] }: Input): string {
+  const full = type.replace(/^tuple/, () => `(${components.map(formatInput).join(',')})`)
+  return name ? `${full} ${name}` : full
+}
+
+const BOOLEANS = new Map([
+  ['true', true],
+  ['1', true],
+  ['false', false],
+  ['0', false],
+])
+
+/** The Builder writes every value as text. What does not fit its type stays as it is, and the calls file refuses it. */
+function toValue(input: Input, value: unknown): unknown {
+  const { type, components = [] } = input
+  if (Array.isArray(value)) {
+    const item = { ...input, type: type.replace(/\[\d*\]$/, '') }
+    return value.map((one, n) => toValue(type === 'tuple' ? (components[n] ?? { type: '' }) : item, one))
+  }
+  if (typeof value !== 'string' || type === 'string') return value
+  const text = value.trim()
+  if (type === 'bool') return BOOLEANS.get(text.toLowerCase()) ?? text
+  return /^u?int\d*$/.test(type) && /^0x[\da-f]+$/i.test(text) ? `${BigInt(text)}` : text
+}
+
+/** Like JSON, but addresses need no quotes, and numbers stay text, so that none is rounded. */
+function parseList(text: string, at: string): unknown {
+  const json = text.replace(/"(?:[^"\\]|\\.)*"|[^\s,[\]"]+/g, word =>
+    word.startsWith('"') ? word : JSON.stringify(word),
+  )
+  try {
+    return JSON.parse(json)
+  } catch (cause) {
+    throw inputError('bad-calls', `${at} must be a list such as [1, 2]`, {}, cause)
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * The proposer's reading of a call to an outside contract. The proposer publishes only a signature. Each reader decodes the call's own
+ * bytes with it, and encodes them again. That proves the types, but not the names, nor what the contract does.
+ */
+import { dataText, splitDiscussion, withDiscussion } from '@nexus/kit/published-text'
+import { type AbiFunction, encodeFunctionData, type Hex, parseAbiItem } from 'viem'
+import type { Call } from '../call.ts'
+import { functionCalled, plainText } from '../call-data.ts'
+import type { DecodedCall } from '../decode.ts'
+
+const PREFIX = 'Function: '
+const MAX_SIGNATURE_LENGTH = 1_000
+/** As many as a decision has calls. */
+const MAX_SIGNATURES = 64
+
+/** Reads a signature such as `deposit(uint256 assets,address receiver)`. Undefined for any other text. */
+export function parseSignature(text: string): AbiFunction | undefined {
+  const signature = text.trim().replace(/^function\s+/, '')
+  if (signature.length > MAX_SIGNATURE_LENGTH || !/^[\w$]+\([\w$ ,()[\]]*\)[\w ,()[\]]*$/.test(signature))
+    return undefined
+  try {
+    const item = parseAbiItem(`function ${signature}` as string) // no literal, so any kind of item
+    return item.type === 'function' ? item : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The call in the words of a signature. Undefined unless the signature and the arguments give exactly these bytes. */
+export function readBySignature(signature: string, data: Hex): string | undefined {
+  const item = parseSignature(signature)
+  const called = item && functionCalled([item], data)
+  if (!item || !called) return undefined
+  try {
+    if (encodeFunctionData({ abi: [item], args: called.args }) !== data.toLowerCase()) return undefined
+  } catch {
+    return undefined // a value is out of its type's range
+  }
+  const args = item.inputs.map(({ name, type }, n) => `${name || type}: ${plainText(called.args[n])}`)
+  return `${item.name}(${args.join(', ')})`
+}
+
+export const signaturesOf = (calls: readonly Call[]): string[] => [
+  ...new Set(calls.flatMap(call => call.signature ?? [])),
+]
+
+/** The signatures in a proposal's text. */
+export const signaturesIn = (text: string): string[] =>
+  text
+    .split('\n')
+    .filter(line => line.startsWith(PREFIX))
+    .slice(0, MAX_SIGNATURES)
+    .map(line => line.slice(PREFIX.length))
+
+/** Ends a text with a line for each signature of the calls. A link to the discussion stays last. */
+export function withSignatures(whole: string, calls: readonly Call[]): string {
+  const present = signaturesIn(whole)
+  const lines = signaturesOf(calls).flatMap(one => (present.includes(one) ? [] : `${PREFIX}${one}`))
+  if (lines.length === 0) return whole
+  const { text, url } = splitDiscussion(whole)
+  return withDiscussion([text, ...lines].filter(Boolean).join('\n\n'), url)
+}
+
+/** For a decision whose reason is not on chain: the signatures stand in place of its address, or in the address's fragment. */
+export function uriWithSignatures(uri: string, calls: readonly Call[]): string {
+  const lines = encodeURIComponent(withSignatures('', calls))
+  if (lines === '' || uri.startsWith('data:')) return uri
+  return uri === '' ? `data:,${lines}` : `${uri}${uri.includes('#') ? '%0A' : '#'}${lines}`
+}
+
+export const signaturesInUri = (uri: string): string[] =>
+  signaturesIn(dataText(uri) ?? dataText(`data:,${uri.split('#')[1] ?? ''}`) ?? '')
+
+/** Gives a reading to each call that Nexus cannot decode itself, and that one of the signatures fits. */
+export const addReadings = (calls: readonly DecodedCall[], signatures: readonly string[]): DecodedCall[] =>
+  calls.map(call => {
+    if (call.function !== null) return call
+    const reading = signatures.map(signature => readBySignature(signature, call.data)).find(Boolean)
+    return reading ? { ...call, reading } : call
+  })

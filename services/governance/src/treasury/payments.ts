@@ -1,0 +1,138 @@
+/** Tables of payments: their limits, their totals, and how one compares with the tables before it. The Safe and rails share these rules. */
+import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Address } from 'viem'
+import { MOST_CALLS } from '../calls-file.ts'
+import type { Network } from '../contracts.ts'
+import type { CallEffects, Party, TableNote, Warning } from '../effects/effect.ts'
+import { statementText } from '../effects/text.ts'
+import { readUnit } from '../money.ts'
+
+/** All that goes on chain of a row. */
+export interface Payment {
+  asset: Address
+  to: Address
+  assets: bigint
+}
+
+/** An earlier decision or proposal that consists of payments. */
+export interface EarlierTable {
+  id: string
+  payments: readonly Payment[]
+  /** Each costs requests, so it is asked only of tables that matter. A number is the time of the payment, in Unix seconds. */
+  readState(): Promise<'open' | 'dropped' | number>
+}
+
+/** Anybody who can propose can lengthen the history, so only the newest tables with a common payee are read. */
+const MAX_COMPARED = 50
+
+/** @throws NexusError `bad-amount`, `too-many-payees` */
+export function requirePayable(payments: readonly Pick<Payment, 'assets'>[]): void {
+  const { length } = payments
+  if (length > MOST_CALLS)
+    throw inputError(
+      'too-many-payees',
+      `the table has ${length} payments, but one vote can make at most ${MOST_CALLS}. Split it into ${Math.ceil(length / MOST_CALLS)} tables of up to ${MOST_CALLS} rows, each with the header, and propose each of them`,
+      { count: length },
+    )
+  if (length === 0 || payments.some(({ assets }) => assets <= 0n))
+    throw inputError('bad-amount', 'each amount must be more than 0')
+}
+
+const keyOf = ({ asset, to }: Payment): string => `${asset} ${to}`.toLowerCase()
+
+/** One payment for each key. */
+function sumBy(payments: readonly Payment[], key: (payment: Payment) => string): Map<string, Payment> {
+  const sums = new Map<string, Payment>()
+  for (const one of payments) sums.set(key(one), { ...one, assets: one.assets + (sums.get(key(one))?.assets ?? 0n) })
+  return sums
+}
+
+const monthOf = (seconds: number): string => formatUtcSeconds(seconds).slice(0, 7)
+
+async function readRelated(payments: readonly Payment[], history: readonly EarlierTable[]) {
+  const keys = new Set(payments.map(keyOf))
+  const related = history.filter(table => table.payments.some(one => keys.has(keyOf(one)))).slice(-MAX_COMPARED)
+  return Promise.all(related.map(async table => ({ ...table, state: await table.readState() })))
+}
+type Related = Awaited<ReturnType<typeof readRelated>>
+
+/** Rows count one by one, so that a table with one corrected row does not pay the others twice. */
+async function findRepeats({ client }: Network, payments: readonly Payment[], related: Related): Promise<Warning[]> {
+  if (related.length === 0) return []
+  const month = monthOf(Number((await client.getBlock()).timestamp))
+  return related.flatMap(({ id: earlier, state, payments: theirs }): Warning[] => {
+    if (state === 'dropped' || (state !== 'open' && monthOf(state) !== month)) return []
+    const same = payments.filter(one =>
+      theirs.some(other => keyOf(other) === keyOf(one) && other.assets === one.assets),
+    )
+    const kind = state === 'open' ? 'repeats-open' : 'repeats-paid'
+    return same.length > 0 ? [{ kind, count: same.length, earlier }] : []
+  })
+}
+
+/** @throws NexusError `repeated-payment` if a payment is also in an open table, or in one that was paid in this calendar month (UTC) */
+export async function requireNoRepeat(
+  network: Network,
+  payments: readonly Payment[],
+  history: readonly EarlierTable[],
+): Promise<void> {
+  const [repeat] = await findRepeats(network, payments, await readRelated(payments, history))
+  if (repeat) throw inputError('repeated-payment', `${statementText(repeat)} If you mean that, add --again`)
+}
+
+/** The payments of an earlier table. @param id `last` for the newest one that was paid @throws NexusError `no-such-table` */
+export async function findTable(history: readonly EarlierTable[], id: string): Promise<readonly Payment[]> {
+  const named = history.find(table => table.id === id.toLowerCase())
+  if (named) return named.payments
+  if (id !== 'last') throw inputError('no-such-table', `${id} is no vote that only makes payments: check the ID`)
+  for (const table of history.toReversed())
+    if (table.payments.length > 1 && typeof (await table.readState()) === 'number') return table.payments
+  throw inputError('no-such-table', 'no table of payees has been paid yet: give a file')
+}
+
+/** Compares with the newest paid table that has at least half as many common payees as any. A small one in between is passed over. */
+async function listDifferences(network: Network, payments: readonly Payment[], related: Related): Promise<TableNote[]> {
+  const now = sumBy(payments, keyOf)
+  const paid = related.filter(({ state, payments: theirs }) => typeof state === 'number' && theirs.length > 1)
+  const countCommon = (table: Related[number]) =>
+    [...sumBy(table.payments, keyOf).keys()].filter(key => now.has(key)).length
+  const maxCommon = Math.max(0, ...paid.map(countCommon))
+  const base = paid.findLast(table => 2 * countCommon(table) >= maxCommon)
+  if (!base) return []
+  const before = sumBy(base.payments, keyOf)
+  const amountOf = async ({ asset, assets }: Payment) => ({ assets, token: await readUnit(network, asset) })
+  const describe = async (one: Payment) => ({ account: { address: one.to, name: null }, amount: await amountOf(one) })
+  const notes: TableNote[] = []
+  for (const [key, one] of now) {
+    const earlier = before.get(key)
+    if (!earlier) notes.push({ kind: 'payee-added', ...(await describe(one)) })
+    else if (earlier.assets !== one.assets)
+      notes.push({ kind: 'payee-changed', ...(await describe(one)), before: await amountOf(earlier) })
+  }
+  const count = now.size - notes.length
+  for (const [key, one] of before) if (!now.has(key)) notes.push({ kind: 'payee-removed', ...(await describe(one)) })
+  return [{ kind: 'table-since', count, earlier: base.id }, ...notes]
+}
+
+/** Adds a table's totals, its differences and its repetitions. All of it follows from the chain, and nothing from the proposer's words. */
+export async function withTableNotes(
+  network: Network,
+  { payments, payer, history }: { payments: readonly Payment[]; payer: Party; history: readonly EarlierTable[] },
+  effects: CallEffects,
+): Promise<CallEffects> {
+  const totals = [...sumBy(payments, ({ asset }) => asset).values()].map(
+    async ({ asset, assets }): Promise<TableNote> => ({
+      kind: 'table-total',
+      count: payments.filter(one => one.asset === asset).length,
+      amount: { assets, token: await readUnit(network, asset) },
+      payer,
+    }),
+  )
+  const related = await readRelated(payments, history)
+  return {
+    ...effects,
+    warnings: [...effects.warnings, ...(await findRepeats(network, payments, related))],
+    table: [...(await Promise.all(totals)), ...(await listDifferences(network, payments, related))],
+  }
+}

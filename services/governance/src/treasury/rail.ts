@@ -1,0 +1,115 @@
+/** Payments from a rail's budget: a table of payees, and a payment into an outside contract. */
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, encodeFunctionData, erc20Abi, type Hex, isAddressEqual } from 'viem'
+import type { Call } from '../call.ts'
+import { functionCalled } from '../call-data.ts'
+import { encodeCalls } from '../calls-file.ts'
+import { contractsOf, type Network, type Rail, railsOf } from '../contracts.ts'
+import type { CallEffects } from '../effects/effect.ts'
+import type { ActionOf } from '../rail/actions/action.ts'
+import { requireBudget } from '../rail/actions/limits.ts'
+import { readBudget } from '../rail/budget.ts'
+import { createdProposals } from '../rail/list.ts'
+import { isOpenState, proposalStates } from '../rail/proposal.ts'
+import { type EarlierTable, type Payment, requireNoRepeat, requirePayable, withTableNotes } from './payments.ts'
+
+export const spendCall = ({ treasury }: Rail, to: Address, assets: bigint, reasonHash: Hex): Call => ({
+  to: treasury,
+  value: 0n,
+  data: encodeFunctionData({ abi: railTreasuryAbi, functionName: 'spend', args: [to, assets, reasonHash] }),
+})
+
+/** Empty unless each call spends from the budget. The calls of the guards only check, and are passed over. */
+function spendingIn({ manifest }: Network, rail: Rail, calls: readonly Call[]): Omit<Payment, 'asset'>[] {
+  const { evidenceGuard, effectsGuard } = railsOf(manifest)
+  const acting = calls.filter(({ to }) => !isAddressEqual(to, evidenceGuard) && !isAddressEqual(to, effectsGuard))
+  const rows = acting.flatMap(call => {
+    const called = isAddressEqual(call.to, rail.treasury) ? functionCalled(railTreasuryAbi, call.data) : null
+    if (called?.item.name !== 'spend') return []
+    const [to, assets] = called.args as [Address, bigint] // as `spend` has them
+    return { to, assets }
+  })
+  return rows.length === acting.length ? rows : []
+}
+
+export const readExecutedProposals = ({ client, manifest }: Network, { governor }: Pick<Rail, 'governor'>) =>
+  readEvents(client, {
+    address: governor,
+    abi: railGovernorAbi,
+    eventName: 'ProposalExecuted',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+
+/** The proposals that consist of payments, oldest first. @param asset of the present budget: a call of `spend` names none */
+export async function readRailTables(network: Network, rail: Rail, asset: Address): Promise<EarlierTable[]> {
+  const { client } = network
+  const [created, executed] = await Promise.all([createdProposals(network, rail), readExecutedProposals(network, rail)])
+  async function readState(id: bigint) {
+    const execution = executed.find(({ args }) => args.proposalId === id)
+    if (execution) return Number((await client.getBlock({ blockNumber: execution.blockNumber })).timestamp)
+    const governor = { address: rail.governor, abi: railGovernorAbi } as const
+    const state = await client.readContract({ ...governor, functionName: 'state', args: [id] })
+    return isOpenState(proposalStates[state]) ? 'open' : 'dropped'
+  }
+  return created
+    .map(({ proposalId, calls }) => ({
+      id: `${proposalId}`,
+      payments: spendingIn(network, rail, calls).map(row => ({ ...row, asset })),
+      readState: () => readState(proposalId),
+    }))
+    .filter(({ payments }) => payments.length > 0)
+}
+
+/** @throws NexusError those of `requirePayable`, `requireBudget` and `requireNoRepeat` */
+export async function planRailTable(
+  network: Network,
+  rail: Rail,
+  { payments, again }: ActionOf<'spendTable'>,
+  reasonHash: Hex,
+): Promise<Call[]> {
+  requirePayable(payments)
+  const total = payments.reduce((sum, { assets }) => sum + assets, 0n)
+  for (const asset of new Set(payments.map(one => one.asset))) {
+    await requireBudget(network, rail, total, asset)
+    if (!again) await requireNoRepeat(network, payments, await readRailTables(network, rail, asset))
+  }
+  return payments.map(({ to, assets }) => spendCall(rail, to, assets, reasonHash))
+}
+
+/** The treasury makes no calls. So the money goes to the timelock, which lets the contract take it, and calls the contract. */
+export async function planSpendAndCall(
+  network: Network,
+  rail: Rail,
+  { to, assets, function: signature, args }: ActionOf<'spendAndCall'>,
+  reasonHash: Hex,
+): Promise<Call[]> {
+  await requireBudget(network, rail, assets)
+  const [budget, code] = await Promise.all([readBudget(network, rail), network.client.getCode({ address: to })])
+  if (!budget) throw inputError('no-budget', `rail ${rail.id} has no budget`)
+  if (!code) throw inputError('no-contract', `there is no contract at ${to}: check the address`, { address: to })
+  const approval = encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [to, assets] })
+  return [
+    spendCall(rail, rail.timelock, assets, reasonHash),
+    { to: budget.asset.address, value: 0n, data: approval },
+    ...encodeCalls([{ to, function: signature, args }], contractsOf(network.manifest, rail)),
+  ]
+}
+
+/** Adds the notes of a table, if the proposal is one. */
+export async function withRailTable(
+  network: Network,
+  rail: Rail,
+  own: { proposalId: bigint; calls: readonly Call[] },
+  effects: CallEffects,
+): Promise<CallEffects> {
+  const rows = spendingIn(network, rail, own.calls)
+  const asset = rows.length < 2 ? undefined : (await readBudget(network, rail))?.asset.address
+  if (!asset) return effects
+  const history = (await readRailTables(network, rail, asset)).filter(({ id }) => id !== `${own.proposalId}`)
+  const payer = { address: rail.treasury, name: 'RailTreasury' }
+  return withTableNotes(network, { payments: rows.map(row => ({ ...row, asset })), payer, history }, effects)
+}

@@ -1,0 +1,82 @@
+/** Payments from the NVM's Safe: their calls, the votes that they take, and the earlier ones. */
+import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, encodeFunctionData, erc20Abi, getAddress, type Hex, parseAbi } from 'viem'
+import type { Call } from '../call.ts'
+import { functionCalled } from '../call-data.ts'
+import { governanceOf, type Network } from '../contracts.ts'
+import { stateNames } from '../decision.ts'
+import { classOf, type Rule, readOpened, ruleOf } from '../decisions.ts'
+import type { CallEffects } from '../effects/effect.ts'
+import { type EarlierTable, type Payment, requireNoRepeat, requirePayable, withTableNotes } from './payments.ts'
+
+const transferAbi = /* @__PURE__ */ parseAbi(['function transfer(address to, uint256 assets)'])
+
+const toCall = ({ asset, to, assets }: Payment): Call => ({
+  to: asset,
+  value: 0n,
+  data: encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [to, assets] }),
+})
+
+/** Empty unless each call is a transfer of tokens, so that no total stands for calls that do more. */
+function paymentsIn(calls: readonly Call[]): Payment[] {
+  const payments = calls.flatMap(({ to: asset, value, data }) => {
+    const called = value === 0n ? functionCalled(transferAbi, data) : null
+    if (!called) return []
+    const [to, assets] = called.args as [Address, bigint] // as in `transferAbi`
+    return { asset: getAddress(asset), to, assets }
+  })
+  return payments.length === calls.length ? payments : []
+}
+
+const moduleOf = ({ manifest }: Network) =>
+  ({ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi }) as const
+
+export const readExecutedDecisions = (network: Network) =>
+  readEvents(network.client, {
+    ...moduleOf(network),
+    eventName: 'DecisionExecuted',
+    fromBlock: BigInt(network.manifest.deployedAtBlock),
+    strict: true,
+  })
+
+/** The decisions that consist of payments, oldest first. */
+export async function readSafeTables(network: Network): Promise<EarlierTable[]> {
+  const { client } = network
+  const [opened, executed] = await Promise.all([readOpened(network), readExecutedDecisions(network)])
+  async function readState(id: Hex) {
+    const execution = executed.find(({ args }) => args.id === id)
+    if (execution) return Number((await client.getBlock({ blockNumber: execution.blockNumber })).timestamp)
+    const { state } = await client.readContract({ ...moduleOf(network), functionName: 'decisionOf', args: [id] })
+    return stateNames[state] === 'killed' || stateNames[state] === 'expired' ? 'dropped' : 'open'
+  }
+  return opened
+    .map(({ id, proposal }) => ({ id, payments: paymentsIn(proposal.calls), readState: () => readState(id) }))
+    .filter(({ payments }) => payments.length > 0)
+}
+
+/** @throws NexusError `bad-amount`, `too-many-payees`, `repeated-payment` */
+export async function planSafePayments(network: Network, payments: readonly Payment[], again = false): Promise<Call[]> {
+  requirePayable(payments)
+  if (!again) await requireNoRepeat(network, payments, await readSafeTables(network))
+  return payments.map(toCall)
+}
+
+/** The votes and the delay that a transfer of this token takes. They depend on neither payee nor amount. */
+export async function readPaymentRule(network: Network, asset: Address): Promise<Rule> {
+  const sample = toCall({ asset, to: governanceOf(network.manifest).nvm, assets: 1n })
+  return ruleOf(network, await classOf(network, [sample]))
+}
+
+/** Adds the notes of a table, if the decision is one. A decision that is over keeps only its total. */
+export async function withSafeTable(
+  network: Network,
+  { id, calls, isOpen }: { id?: Hex; calls: readonly Call[]; isOpen: boolean },
+  effects: CallEffects,
+): Promise<CallEffects> {
+  const payments = paymentsIn(calls)
+  if (payments.length < 2) return effects
+  const history = isOpen ? (await readSafeTables(network)).filter(table => table.id !== id) : []
+  const payer = { address: governanceOf(network.manifest).safe, name: 'Safe' }
+  return withTableNotes(network, { payments, payer, history }, effects)
+}

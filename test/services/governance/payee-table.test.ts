@@ -1,0 +1,52 @@
+import { readPayeeTable } from '@nexus/governance/treasury/payee-table'
+import { expect } from 'chai'
+
+const usd = { address: '0x1111111111111111111111111111111111111111', symbol: 'USDC', decimals: 6 } as const
+const dai = { address: '0x2222222222222222222222222222222222222222', symbol: 'DAI', decimals: 18 } as const
+const [ana, ben] = ['0x70997970C51812dc3A010C7d01b50e0d17dc79C8', '0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC']
+const read = (text: string | Buffer, tokens: (typeof usd | typeof dai)[] = [usd]) =>
+  readPayeeTable(Buffer.from(text), { tokens })
+
+describe('a table of payees', () => {
+  const clean = [
+    { asset: usd.address, to: ana, assets: 1_200_500_000n },
+    { asset: usd.address, to: ben, assets: 80_000_000n },
+  ]
+  const saved = {
+    plain: `name,address,amount\nAna,${ana},1200.5\nBen,${ben},80\n`,
+    'with a title, groups and a total': `Wages\n\nPayee,Wallet,Amount (USDC)\nAna,${ana},"1,200.50"\n\nBen,${ben.toLowerCase()},80.00\nTotal,,"1,280.50"`,
+    'by a German spreadsheet': `Name;Address;AMOUNT\r\nJürgen;${ana};1.200,50\r\nBen;${ben};80`,
+    'in UTF-16': Buffer.from(`\ufeffaddress\tamount\n${ana}\t1200.50 USDC\n${ben}\tUSDC 80`, 'utf16le'),
+    'for an airdrop': `token_type,token_address,receiver,amount,id\nerc20,${usd.address},${ana},1200.5,\nerc20,${usd.address},${ben},80,`,
+  }
+  for (const [name, text] of Object.entries(saved))
+    it(`gives only accounts and amounts when it is saved ${name}`, () =>
+      expect(read(text)).to.deep.equal({ payments: clean, warnings: [] }))
+
+  const refused = {
+    'line 2: "KES" is no token': `address,amount (KES)\n${ana},5`,
+    'line 2: the token is empty': `address,amount,token\n${ana},5,`,
+    'more cells than the header': `address,amount\n${ana},1,500`,
+    'can be 1500 or 1.500': `address,amount\n${ana},"1,500"`,
+    'can be a whole number or a decimal': `address;amount\n${ana};1.500`,
+    'checksum is wrong': `address,amount\n${ana.replace('C5', 'c5')},5`,
+    'must be more than 0': `address,amount\n${ana},-5`,
+    'is no amount': `address,amount\n${ana},`,
+    'more than 6 decimals': `address,amount\n${ana},0.1234567`,
+    'the total differs from the sum of the rows, which is 5 USDC': `address,amount\n${ana},5\nTotal,6`,
+    'Split it into 2 tables of up to 64 rows': `address,amount\n${`${ana},5\n`.repeat(65)}`,
+  }
+  for (const [message, text] of Object.entries(refused))
+    it(`is refused with: ${message}`, () => expect(() => read(text)).to.throw(message))
+
+  it('never chooses among several tokens', () => {
+    expect(() => read(`address,amount\n${ana},5`, [usd, dai])).to.throw('the token is not named')
+    expect(() => read(`address,amount,token\n${ana},5 USDC,DAI`, [usd, dai])).to.throw('different tokens')
+    expect(read(`address,amount,token\n${ana},5,dai`, [usd, dai]).payments[0]?.assets).to.equal(5n * 10n ** 18n)
+  })
+
+  it('warns of an account that is paid twice', () =>
+    expect(read(`address,amount\n${ana},5\n${ana},6`).warnings).to.deep.equal([
+      'lines 2 and 3 pay the same account, and both are paid',
+    ]))
+})
