@@ -376,6 +376,38 @@ describe('a rail in the browser', function () {
     await says('The fishers asked for it')
   })
 
+  it('drafts a table of payees, and proposes a payment into an outside contract', async () => {
+    async function openForm(name: string): Promise<void> {
+      await page.goto(`${site.siteUrl}/#/rail/1`)
+      await says('The rail’s timelock')
+      await follow('Make a proposal')
+      await follow(name)
+      await fill('Why do you propose this?', name)
+    }
+    await openForm('Pay a table of payees')
+    const buffer = Buffer.from(`address,amount\n${north.address},1\n${south.address},2`)
+    await page.getByLabel('Table of payees').setInputFiles({ name: 'wages.csv', mimeType: 'text/csv', buffer })
+    await says('Payments: 2.')
+    await inspect('rail-table')
+    await press('See what it does')
+    await says(/It pays 3\snxUSD in all from the rail’s treasury/)
+
+    const vault = '0x000000000000000000000000000000000000bEEF'
+    await site.rpc.request('hardhat_setCode', vault, '0x00')
+    await openForm('Pay into an outside contract')
+    await fill('Contract that takes the money', vault)
+    await fill('Amount', '1')
+    await fill('Function to call', 'deposit(uint256 assets)')
+    await fill('Its arguments', '["1000000"]')
+    await inspect('rail-outside')
+    await press('See what it does')
+    await propose()
+    await says('deposit(assets: 1000000)')
+    await says(/Pay 1\snxUSD from the budget to the rail’s timelock/)
+    await page.getByText('It leaves money in the rail’s timelock').first().waitFor()
+    await inspect('rail-outside-proposal')
+  })
+
   it('warns of an account without a checksum, if nobody has ever used it', async () => {
     /** Proposes to pay this account. With a warning, the review stays open. */
     async function pay(to: string): Promise<void> {

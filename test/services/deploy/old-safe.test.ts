@@ -87,7 +87,7 @@ describe('the NVM on an old Safe (long)', () => {
     const handOver = (signer: number, more = '') => folder.run(`deploy hand-over seats.json --yes ${more}`, signer)
     expect(await failure(handOver(0, '--unsigned batch.json'))).to.include('must migrate by a delegate call')
     const manifest = folder.read('manifest.json')
-    folder.write('manifest.json', { ...manifest, officers: { initiator: safe, approver: payee } })
+    folder.write('manifest.json', { ...manifest, officers: { provider: payee, initiator: safe, approver: payee } })
     expect(await failure(handOver(1))).to.include('cannot be both')
     folder.write('manifest.json', manifest)
     for (const signer of [1, 2, 0]) await handOver(signer)

@@ -1,5 +1,6 @@
 import { readPayeeTable } from '@nexus/governance/treasury/payee-table'
 import { expect } from 'chai'
+import { workbook } from '../../support/list-cases.ts'
 
 const usd = { address: '0x1111111111111111111111111111111111111111', symbol: 'USDC', decimals: 6 } as const
 const dai = { address: '0x2222222222222222222222222222222222222222', symbol: 'DAI', decimals: 18 } as const
@@ -14,9 +15,16 @@ describe('a table of payees', () => {
   ]
   const saved = {
     plain: `name,address,amount\nAna,${ana},1200.5\nBen,${ben},80\n`,
-    'with a title, groups and a total': `Wages\n\nPayee,Wallet,Amount (USDC)\nAna,${ana},"1,200.50"\n\nBen,${ben.toLowerCase()},80.00\nTotal,,"1,280.50"`,
+    'with a title, groups and a total': `Wages\n\nPayee,Wallet,Amount (USDC)\nAna,${ana},"1,200.50"\n\nBen,${ben},80.00\nTotal,,"1,280.50"`,
     'by a German spreadsheet': `Name;Address;AMOUNT\r\nJürgen;${ana};1.200,50\r\nBen;${ben};80`,
     'in UTF-16': Buffer.from(`\ufeffaddress\tamount\n${ana}\t1200.50 USDC\n${ben}\tUSDC 80`, 'utf16le'),
+    'as a workbook': workbook({
+      Wages: [
+        ['Name', 'Address', 'Amount'],
+        ['Ana', ana, '1200.5'],
+        ['Ben', ben, '80'],
+      ],
+    }),
     'for an airdrop': `token_type,token_address,receiver,amount,id\nerc20,${usd.address},${ana},1200.5,\nerc20,${usd.address},${ben},80,`,
   }
   for (const [name, text] of Object.entries(saved))
@@ -44,6 +52,9 @@ describe('a table of payees', () => {
     expect(() => read(`address,amount,token\n${ana},5 USDC,DAI`, [usd, dai])).to.throw('different tokens')
     expect(read(`address,amount,token\n${ana},5,dai`, [usd, dai]).payments[0]?.assets).to.equal(5n * 10n ** 18n)
   })
+
+  it('warns of an address without a checksum', () =>
+    expect(read(`address,amount\n${ana},5\n${ben.toLowerCase()},6`).warnings.join()).to.match(/checksum.*: 3$/))
 
   it('warns of an account that is paid twice', () =>
     expect(read(`address,amount\n${ana},5\n${ana},6`).warnings).to.deep.equal([

@@ -36,7 +36,19 @@ export function Movements<Movement extends TokenMovement>(props: MovementsProps<
   const { movements, total, fromBlock, toBlock } = page
   return (
     <Card title={say('treasury.title')}>
-      {total === 0 && <Empty>{words.say('none')}</Empty>}
+      <p className="source">
+        {words.say('covers', { tokens: symbols.join(', '), from: `${fromBlock}`, to: `${toBlock}` })}
+      </p>
+      {total === 0 ? (
+        <Empty>{words.say('none')}</Empty>
+      ) : (
+        <p className="actions">
+          <button type="button" onClick={() => save().catch(error => setProblem(messageOf(error)))}>
+            {words.say('csv')}
+          </button>
+        </p>
+      )}
+      {problem && <p role="alert">{problem}</p>}
       <ul className="rows people" aria-label={say('treasury.title')}>
         {movements.map(movement => {
           const { tx, logIndex, at, account, assets, asset } = movement
@@ -53,22 +65,11 @@ export function Movements<Movement extends TokenMovement>(props: MovementsProps<
           )
         })}
       </ul>
-      {total > 0 && (
-        <p className="actions">
-          {movements.length < total && (
-            <button type="button" onClick={showOlder}>
-              {say('treasury.older')}
-            </button>
-          )}
-          <button type="button" onClick={() => save().catch(error => setProblem(messageOf(error)))}>
-            {words.say('csv')}
-          </button>
-        </p>
+      {movements.length < total && (
+        <button type="button" onClick={showOlder}>
+          {say('treasury.older')}
+        </button>
       )}
-      {problem && <p role="alert">{problem}</p>}
-      <p className="source">
-        {words.say('covers', { tokens: symbols.join(', '), from: `${fromBlock}`, to: `${toBlock}` })}
-      </p>
     </Card>
   )
 }

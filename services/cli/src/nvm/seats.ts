@@ -53,7 +53,7 @@ export async function seatsOf(network: Network) {
       arbiters: arbiters.map(toAccreditedJson),
     },
     text: [
-      ...(safe ? [`The seats' Safe is ${safe}`] : []),
+      ...(safe ? [`The seats' Safe is ${safe}`, '`nexus nvm treasury` shows what it holds.'] : []),
       ...seats.map(seatText),
       ...(arbiters.length > 0 ? [rows('Arbiters', arbiterRows), `${HOW_TO_REVOKE}.`] : []),
       ...(arbiters.some(({ issuer }) => issuer !== safe) ? [`${HOW_TO_CONFIRM}.`] : []),

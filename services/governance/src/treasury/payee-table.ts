@@ -4,7 +4,7 @@ import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { accountOf } from '@nexus/kit/tables/account'
 import { columnName } from '@nexus/kit/tables/header'
-import { hasExtraCells, type ListRow, openList, tidy } from '@nexus/kit/tables/list'
+import { formatLines, hasExtraCells, type ListRow, openList, tidy } from '@nexus/kit/tables/list'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { getAddress } from 'viem'
@@ -97,6 +97,7 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
 
   const payments: Payment[] = []
   const lines = new Map<string, number>()
+  const unchecked: number[] = []
   let last: Asset | undefined
   readRows(row => {
     const { line, cell, fields } = row
@@ -121,8 +122,13 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
     if (earlier) warn(`lines ${earlier} and ${line} pay the same account, and both are paid`)
     lines.set(`${to} ${token.address}`, line)
     payments.push({ asset: token.address, to, assets })
+    if (cell('account') !== to) unchecked.push(line)
     last = token
   })
+  if (unchecked.length > 0)
+    warn(
+      `these lines have an address without a checksum, so a typing error would go unnoticed: ${formatLines(unchecked)}`,
+    )
   return payments
 }
 
