@@ -53,13 +53,14 @@ export async function seatsOf(network: Network) {
       arbiters: arbiters.map(toAccreditedJson),
     },
     text: [
-      ...(safe ? [`The seats' Safe is ${safe}`, '`nexus nvm treasury` shows what it holds.'] : []),
+      ...(safe ? [`The seats' Safe is ${safe}`] : []),
       ...seats.map(seatText),
       ...(arbiters.length > 0 ? [rows('Arbiters', arbiterRows), `${HOW_TO_REVOKE}.`] : []),
       ...(arbiters.some(({ issuer }) => issuer !== safe) ? [`${HOW_TO_CONFIRM}.`] : []),
       matches
         ? 'The owners of the Safe match the owners of the seats.'
         : 'WARNING: the owners of the Safe do not match the owners of the seats.',
+      ...(safe ? ['`nexus nvm treasury` shows what the Safe holds.'] : []),
       ...(endTogether(seats)
         ? [
             'WARNING: all terms end within 60 days of each other. Renew some of them for longer, so that enough seats can always vote.',

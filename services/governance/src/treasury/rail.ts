@@ -1,10 +1,12 @@
 /** Payments from a rail's budget: a table of payees, and a payment into an outside contract. */
+
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { approveCall, nextApproval, tokenAbi } from '@nexus/chain/token'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, encodeFunctionData, erc20Abi, type Hex, isAddressEqual } from 'viem'
-import type { Call } from '../call.ts'
+import { type Address, encodeFunctionData, type Hex, isAddressEqual } from 'viem'
+import { type Call, encodeCall } from '../call.ts'
 import { functionCalled } from '../call-data.ts'
 import { encodeCalls } from '../calls-file.ts'
 import { contractsOf, type Network, type Rail, railsOf } from '../contracts.ts'
@@ -91,10 +93,12 @@ export async function planSpendAndCall(
   const [budget, code] = await Promise.all([readBudget(network, rail), network.client.getCode({ address: to })])
   if (!budget) throw inputError('no-budget', `rail ${rail.id} has no budget`)
   if (!code) throw inputError('no-contract', `there is no contract at ${to}: check the address`, { address: to })
-  const approval = encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [to, assets] })
+  const token = budget.asset.address
+  const allowance = { address: token, abi: tokenAbi, functionName: 'allowance', args: [rail.timelock, to] } as const
+  const approvals = new Set([nextApproval(await network.client.readContract(allowance), assets), assets])
   return [
     spendCall(rail, rail.timelock, assets, reasonHash),
-    { to: budget.asset.address, value: 0n, data: approval },
+    ...[...approvals].map(amount => encodeCall({ label: 'approve', ...approveCall(token, to, amount) })),
     ...encodeCalls([{ to, function: signature, args }], contractsOf(network.manifest, rail)),
   ]
 }

@@ -1,8 +1,10 @@
 /** Payments from the NVM's Safe: their calls, the votes that they take, and the earlier ones. */
+
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { transferCall } from '@nexus/chain/token'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, encodeFunctionData, erc20Abi, getAddress, type Hex, parseAbi } from 'viem'
-import type { Call } from '../call.ts'
+import { type Address, getAddress, type Hex, parseAbi } from 'viem'
+import { type Call, encodeCall } from '../call.ts'
 import { functionCalled } from '../call-data.ts'
 import { governanceOf, type Network } from '../contracts.ts'
 import { stateNames } from '../decision.ts'
@@ -12,11 +14,8 @@ import { type EarlierTable, type Payment, requireNoRepeat, requirePayable, withT
 
 const transferAbi = /* @__PURE__ */ parseAbi(['function transfer(address to, uint256 assets)'])
 
-const toCall = ({ asset, to, assets }: Payment): Call => ({
-  to: asset,
-  value: 0n,
-  data: encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [to, assets] }),
-})
+const toCall = ({ asset, to, assets }: Payment): Call =>
+  encodeCall({ label: 'transfer', ...transferCall(asset, to, assets) })
 
 /** Empty unless each call is a transfer of tokens, so that no total stands for calls that do more. */
 function paymentsIn(calls: readonly Call[]): Payment[] {
