@@ -60,6 +60,7 @@ export async function seatsOf(network: Network) {
       matches
         ? 'The owners of the Safe match the owners of the seats.'
         : 'WARNING: the owners of the Safe do not match the owners of the seats.',
+      ...(safe ? ['`nexus nvm treasury` shows what the Safe holds.'] : []),
       ...(endTogether(seats)
         ? [
             'WARNING: all terms end within 60 days of each other. Renew some of them for longer, so that enough seats can always vote.',
