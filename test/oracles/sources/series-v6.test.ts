@@ -64,6 +64,25 @@ describe('the source series 4.0.0', () => {
     expect(list(read('semana,n\n2014-12-28,7\n2015-01-04,8\n'))).to.equal(MMWR)
   })
 
+  it('reads weeks under any header that the options name, and says when it does not use their calendar', () => {
+    const named = { 'tahun,minggu': 'tahun,minggu,n\n2015,1,7\n2015,2,8\n', period: 'period,n\n201501,7\n201502,8\n' }
+    for (const [time, table] of Object.entries(named))
+      expect(list(read(table, { time, weeks: 'mmwr' }))).to.equal('2015-01-04 7, 2015-01-11 8')
+    const months = read('year,mes,n\n2015,1,7\n2015,2,8\n', { time: 'year,mes', weeks: 'mmwr' })
+    expect(list(months)).to.equal('2015-01 7, 2015-02 8')
+    expect(months.understood).to.include('not read by numbers of weeks')
+  })
+
+  it("takes the weeks' own year before a plain one, and the stated one of two calendars", () => {
+    for (const header of ['year,epi year,epi week', 'year,mmwr year,mmwr week'])
+      expect(list(read(`${header},n\n2024,2025,1,7\n2025,2025,2,8\n`, { weeks: 'mmwr' }))).to.equal(
+        '2024-12-29 7, 2025-01-05 8',
+      )
+    const both = 'ISO_YEAR,ISO_WEEK,MMWR_YEAR,MMWR_WEEK,n\n2015,1,2014,53,7\n2015,2,2015,1,8\n'
+    expect(list(read(both, { weeks: 'mmwr' }))).to.equal(MMWR)
+    expect(list(read(both, { weeks: 'iso' }))).to.equal('2014-12-29 7, 2015-01-05 8')
+  })
+
   it('names both calendars where nothing says which, and never takes a week for a month', () => {
     const early = ['week,n\n202401,7\n202405,8\n', 'ano,semana,n\n2024,1,7\n2024,2,8\n', 'year,week,n\n2014,53,7\n']
     for (const table of early) expect(() => read(table), table).to.throw(/weeks=iso .*Monday.* weeks=mmwr .*Sunday/)

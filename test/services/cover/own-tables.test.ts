@@ -168,6 +168,20 @@ describe("a new design on an insurer's own table", () => {
     expect(report.understood).to.include('MMWR weeks')
   })
 
+  it('reads weeks in the columns that the design names, and warns if their calendar has no effect', async () => {
+    const [named, dated] = await Promise.all([
+      newOutbreak('minggu', weekly('year,minggu', apart), 'time=year,minggu', 'weeks=mmwr'),
+      newOutbreak(
+        'dated',
+        weekly('year,week,date', one => `${apart(one)},${one.day}`),
+        'weeks=mmwr',
+      ),
+    ])
+    expect(named.status, named.stderr).to.equal(0)
+    expect(paid(await backtest(stored('minggu')))).to.equal('2015 100 %')
+    expect([named, dated].map(({ stdout }) => stdout.includes('has no effect'))).to.deep.equal([false, true])
+  })
+
   it('refuses without a terminal, unless earlier releases read the table and no row speaks against that', async () => {
     const [skipping, unknown, plain] = await Promise.all([
       newOutbreak('skipping', weekly('year,week', apart)),

@@ -37,6 +37,7 @@ interface Draft {
 }
 
 export const NOT_STATED_WEEKS = `${WEEK_CALENDARS.iso} (the table does not say)`
+export const UNUSED_WEEKS = 'not read by numbers of weeks'
 /** The widest bounds. A reader that has bounds takes no number within them for a code. */
 const UNBOUNDED = { min: '-999999999999999', max: '999999999999999' }
 
@@ -54,11 +55,11 @@ export function prepare(bytes: Uint8Array, all: Params, stated: DecimalMark | nu
   const read = withLongNumbers(dated, isVerbatim, stated)
   const { options, isScaled = false } = read
   const prepared = read.text === original ? bytes : encode(read.text)
-  return { bytes: prepared, options, weeks: dated.weeks ?? null, remark: describeWeeks(dated.weeks), isScaled }
+  return { bytes: prepared, options, weeks: dated.weeks ?? null, remark: describeWeeks(dated.weeks, weeks), isScaled }
 }
 
-function describeWeeks(weeks: ReadWeeks | undefined): string {
-  if (!weeks?.calendar) return ''
+function describeWeeks(weeks: ReadWeeks | undefined, option: unknown): string {
+  if (!weeks?.calendar) return readCalendar(option) === null ? '' : `; ${UNUSED_WEEKS}`
   return `; ${weeks.isAssumed ? NOT_STATED_WEEKS : WEEK_CALENDARS[weeks.calendar]}`
 }
 
@@ -115,9 +116,14 @@ function withWeeks(draft: Draft, option: unknown): Draft & { weeks?: ReadWeeks }
   if (opened === null) return draft
   const said = options['time'] ? textOf(options, 'time').split(',') : null
   const { names } = opened.document
-  const fields = said ?? findTimeFields(names)
+  const fields = said ?? findTimeFields(names, stated)
   const weeks =
-    fields && readWeeks(listCounted(opened, options), { fields, earlier: said ?? timeFields(names) }, stated)
+    fields &&
+    readWeeks(
+      listCounted(opened, options),
+      { fields, earlier: said ?? timeFields(names), isSaid: said !== null },
+      stated,
+    )
   if (!weeks) return draft
   const { field, edits } = weeks
   if (field === null) return { text, options, weeks }

@@ -1,7 +1,7 @@
 /** Reads weeks as people write them, by the calendar that the options state. */
 import { plainName } from '../../../shared/intake/dialect.ts'
 import { excerpt, Refusal } from '../../../shared/refusal.ts'
-import { bareName, YEARS } from '../../../shared/table/names.ts'
+import { bareName, DAYS_OF_YEAR, DEKADS, MONTHS, PENTADS, YEARS } from '../../../shared/table/names.ts'
 import type { Row } from '../rows.ts'
 import { readTime, timeFields, timeJoiner } from '../v3/times.ts'
 import { refuse } from '../values.ts'
@@ -18,7 +18,7 @@ export const WEEK_CHOICES =
 export const MENTIONS_WEEKS = /week|woche|semaine|semana|settimana|\bsem(?:\b|_|epi)|\b(?:wk|kw|se)(?:\b|_)/i
 
 const YEAR = `(?:${[...YEARS, 'anio'].join('|')})`
-const KIND = '(?:iso|mmwr|cdc|[eé]pi[a-zéóô]*|calendar|kalender|report(?:ing)?)'
+const KIND = '(?:iso|mmwr|cdc|[eé]pi[a-zéóô]*|calendar|kalender|melde|morbidity|report(?:ing)?)'
 const NUMBER = '(?:n[or°º]?|num|number|n[uú]m[eé]ro)'
 const WEEK_NAME = new RegExp(
   `^(?:${NUMBER} (?:de |da )?)?(?:${KIND} ?)?(?:${YEAR} ?)?(?:week|wk|woche|semaine|semana|settimana|sem(?= ?epi)|kw|se(?= |$))(?: ?(?:${KIND}|${NUMBER}|of year))?$`,
@@ -34,10 +34,25 @@ function findNamedCalendar(name: string): WeekCalendar | null {
   return /iso|^kw|kalender/.test(bare(name)) ? 'iso' : null
 }
 
-/** The fields of a time: as in earlier versions, or else a week with its year. Null if there are none. */
-export function findTimeFields(names: readonly string[]): readonly string[] | null {
+/** Around New Year, a week belongs to another year than some of its days. So the weeks' own year goes before a plain one. */
+function findYear(names: readonly string[], calendar: WeekCalendar | null): string | undefined {
+  const years = names.filter(isYearName)
+  return (
+    years.find(name => calendar !== null && findNamedCalendar(name) === calendar) ??
+    years.find(name => /[eé]pi|iso|mmwr|cdc/.test(bare(name))) ??
+    years[0]
+  )
+}
+
+/**
+ * The fields of a time: as in earlier versions, or else a week with its year. Null if there are none.
+ * @param stated chooses the columns of a table that has both calendars
+ */
+export function findTimeFields(names: readonly string[], stated: WeekCalendar | null = null): readonly string[] | null {
   const usual = timeFields(names)
-  const [week, year] = [names.find(isWeekName), names.find(isYearName)]
+  const weeks = names.filter(isWeekName)
+  const week = weeks.find(name => stated !== null && findNamedCalendar(name) === stated) ?? weeks[0]
+  const year = findYear(names, findNamedCalendar(week ?? '') ?? stated)
   const isFiner = usual?.some(name => !isYearName(name) && !isWeekName(name))
   // A month beside the week is only a label.
   if (week === undefined || (isFiner && (usual?.length !== 2 || bare(week) === 'se' || !hasMonth(usual)))) return usual
@@ -45,6 +60,12 @@ export function findTimeFields(names: readonly string[]): readonly string[] | nu
 }
 
 const hasMonth = (fields: readonly string[]): boolean => timeJoiner(fields)(['2001', '2']) === '2001-2'
+
+const OTHER_PERIODS = [...MONTHS, ...DAYS_OF_YEAR, ...DEKADS, ...PENTADS]
+
+/** Whether a field that the option `time` names beside `weeks` can number weeks. A design's `weeks` reaches its monthly tables too. */
+const canNumberWeeks = (field: string): boolean =>
+  !OTHER_PERIODS.includes(bare(field)) && !/\b(?:date|datum|fecha|data|time|timestamp)\b|month/.test(bare(field))
 
 const MARK = '(?:(?:w|s|se|wk|kw|sem|week|semana|semaine)\\.? ?)?'
 const YEAR_FIRST = new RegExp(`^(\\d{4})[-/ _]?${MARK}(\\d\\d?)$`)
@@ -84,15 +105,16 @@ export interface ReadWeeks {
 /**
  * @param fields those of the time
  * @param earlier those that version 3.0.0 takes
+ * @param isSaid the options name the fields
  * @returns null if the rows are not by the week. @throws Refusal `ambiguous-week`, `wrong-weeks`, `bad-date`
  */
 export function readWeeks(
   rows: readonly Row[],
-  { fields, earlier }: { fields: readonly string[]; earlier: readonly string[] | null },
+  { fields, earlier, isSaid }: { fields: readonly string[]; earlier: readonly string[] | null; isSaid: boolean },
   stated: WeekCalendar | null,
 ): ReadWeeks | null {
   const field = fields.at(-1) ?? ''
-  const isNamed = isWeekName(field)
+  const isNamed = isWeekName(field) || (isSaid && stated !== null && canNumberWeeks(field))
   if (fields.length > 2 || (!isNamed && stated === null)) return null
   const cells = rows.flatMap(row => {
     const [year, text] = [fields.length > 1 ? (row.cell(fields[0] ?? '') ?? '') : '', row.cell(field) ?? '']

@@ -4,8 +4,13 @@ import type { Params } from '@nexus/kit/observation'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { readTime } from '../../../../oracles/sources/series/v3/times.ts'
-import { findUnknownTime, NOT_STATED_WEEKS, prepare } from '../../../../oracles/sources/series/v6/prepare.ts'
-import { WEEK_CHOICES, type WeekCalendar } from '../../../../oracles/sources/series/v6/weeks.ts'
+import {
+  findUnknownTime,
+  NOT_STATED_WEEKS,
+  prepare,
+  UNUSED_WEEKS,
+} from '../../../../oracles/sources/series/v6/prepare.ts'
+import { WEEK_CALENDARS, WEEK_CHOICES, type WeekCalendar } from '../../../../oracles/sources/series/v6/weeks.ts'
 import type { Question, Questions } from '../design/questions.ts'
 
 export const WEEKS_QUESTION: Question<WeekCalendar> = {
@@ -22,9 +27,15 @@ export const WEEKS_QUESTION: Question<WeekCalendar> = {
 const ASSUMED =
   'The table numbers its weeks and names no calendar, so they count as ISO 8601 weeks, from Monday. MMWR weeks, as the CDC and PAHO count them, begin on Sunday, and up to six days later. Write "weeks": "iso" or "weeks": "mmwr" in "settings"'
 
+const UNUSED =
+  'The setting "weeks" has no effect, because the times are read as dates or months. If the table numbers its weeks, name those columns in "settings", as in "time": "year,week". Otherwise remove "weeks"'
+
 /** @param understood what the reader has said of each table */
-export const warnOfAssumedWeeks = (understood: readonly string[]): string[] =>
-  understood.some(text => text.includes(NOT_STATED_WEEKS)) ? [ASSUMED] : []
+export function warnOfAssumedWeeks(understood: readonly string[]): string[] {
+  const says = (words: string) => understood.some(text => text.includes(words))
+  if (says(NOT_STATED_WEEKS)) return [ASSUMED]
+  return says(UNUSED_WEEKS) && !Object.values(WEEK_CALENDARS).some(says) ? [UNUSED] : []
+}
 
 /**
  * Asks once for the calendar of a table's numbered weeks. Where nobody can be asked, a table that earlier releases read as ISO weeks stays

@@ -122,7 +122,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/v4/parse.ts'),
   '0x5babde58305e3b383d9ca960addfafa94803ed7991bf607e59abfe280ee8562b': () =>
     import('../../../../oracles/sources/series/v5/parse.ts'),
-  '0x51e6c6fb5051e481b2c29961620205b4e5b8f35712a193913fcba70b615e1d3c': () =>
+  '0x8c26cda92493153d4bf5eb4c3d0d201771d2ecfd39701b3228f417492eda6bb3': () =>
     import('../../../../oracles/sources/series/v6/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
@@ -158,7 +158,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/variables/v2/parse.ts'),
   '0x189546556cdca32af0ca42d8e322d8e2d728b877ef84dcc88e640a37be94ccd3': () =>
     import('../../../../oracles/sources/variables/v3/parse.ts'),
-  '0x04bb65cfb0e2292a215110bf044ab67f9cef8dff4115be5cf1a96aa55a25da0c': () =>
+  '0x4d2c807cbdf996b27fb0fc00197721a34e9b3180e11cf28e11514d9fc6bdfd3a': () =>
     import('../../../../oracles/sources/variables/v4/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),

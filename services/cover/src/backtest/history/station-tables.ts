@@ -60,7 +60,8 @@ export async function splitHistory(
   store?: BatchStore,
 ): Promise<ReadonlyMap<string, StationTable>> {
   const knowsWeeks = hasThirdReader(design.versions) || findSetting(design, 'weeks') !== null
-  const named = { ...namedColumns(design), place: findSetting(design, 'placeColumn'), knowsWeeks }
+  const weekColumn = findSetting(design, 'weeks') === null ? undefined : findSetting(design, 'time')?.split(',').at(-1)
+  const named = { ...namedColumns(design), place: findSetting(design, 'placeColumn'), knowsWeeks, weekColumn }
   const sheet = findSetting(design, 'sheet')
   const splitter = stationSplitter(
     named,

@@ -188,13 +188,12 @@ interface Rows {
 
 function findRows(
   text: string,
-  named: NamedColumns & { place?: string | null; knowsWeeks?: boolean },
+  named: NamedColumns & WeekColumns & { place?: string | null },
   tables: Tables,
   valueName = '',
 ): Rows | null {
   const byName = (names: readonly string[]) => formOf(names, named)?.stationAt ?? placeAt(names)
-  const place =
-    named.place ?? (headerIn(text, names => byName(names) !== null) ? null : placeByContent(text, named.knowsWeeks))
+  const place = named.place ?? (headerIn(text, names => byName(names) !== null) ? null : placeByContent(text, named))
   const column = (names: readonly string[]) =>
     place === null
       ? byName(names)
@@ -240,13 +239,22 @@ function headerIn(text: string, isHeader: (names: readonly string[]) => boolean)
 /** So much of a table has the first rows of its second place. */
 const SAMPLE = 4 * PIECE
 
-/** @param knowsWeeks a column such as `semana` is a part of the time, as it is to the design's reader */
-function placeByContent(text: string, knowsWeeks = false): string | null {
+interface WeekColumns {
+  /** A column such as `semana` is a part of the time, as it is to the design's reader. */
+  knowsWeeks?: boolean
+  /** The design says that this column numbers the weeks. */
+  weekColumn?: string | undefined
+}
+
+function placeByContent(text: string, { knowsWeeks, weekColumn }: WeekColumns): string | null {
   try {
     const table = readTable(text.slice(0, text.lastIndexOf('\n', SAMPLE) + 1))
     if (table === null) return null
     const times = knowsWeeks ? (findTimeFields(table.names) ?? []) : []
-    const names = table.names.map(name => (times.includes(name) && isWeekName(name) ? 'week' : name))
+    const isWeek = (name: string) =>
+      (times.includes(name) && isWeekName(name)) ||
+      (weekColumn !== undefined && plainName(name) === plainName(weekColumn))
+    const names = table.names.map(name => (isWeek(name) ? 'week' : name))
     return findPlaceColumn({ ...table, names })
   } catch (error) {
     throw refusalAsInputError(error)
