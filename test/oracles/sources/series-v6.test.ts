@@ -34,6 +34,7 @@ describe('the source series 4.0.0', () => {
       ['2014-W53', '2015-W01'],
       ['2014-53', '2015-01'],
       ['53/2014', '01/2015'],
+      ['2014.53', '01.2015'],
       ['2014-S53', 'SE 1/2015'],
     ].map(([a, b]) => `semana;n\n${a};7\n${b};8\n`),
     'N por semana\n\nepi year,month,week,note,n\r\n2014,12,53,"a,\nb ""c""",7\r\n2015,1,W01,,8\r\n',
@@ -68,6 +69,7 @@ describe('the source series 4.0.0', () => {
     const named = { 'tahun,minggu': 'tahun,minggu,n\n2015,1,7\n2015,2,8\n', period: 'period,n\n201501,7\n201502,8\n' }
     for (const [time, table] of Object.entries(named))
       expect(list(read(table, { time, weeks: 'mmwr' }))).to.equal('2015-01-04 7, 2015-01-11 8')
+    expect(() => read('period,n\n201512,7\n201513,8\n')).to.throw(/with time=, and add weeks=iso/)
     const months = read('year,mes,n\n2015,1,7\n2015,2,8\n', { time: 'year,mes', weeks: 'mmwr' })
     expect(list(months)).to.equal('2015-01 7, 2015-02 8')
     expect(months.understood).to.include('not read by numbers of weeks')

@@ -18,7 +18,15 @@ import {
   readFactor,
   suggestFactor,
 } from './numbers.ts'
-import { findTimeFields, MENTIONS_WEEKS, type ReadWeeks, readCalendar, readWeeks, WEEK_CALENDARS } from './weeks.ts'
+import {
+  findTimeFields,
+  MENTIONS_WEEKS,
+  type ReadWeeks,
+  readCalendar,
+  readWeeks,
+  WEEK_CALENDARS,
+  WEEK_CHOICES,
+} from './weeks.ts'
 
 export interface Prepared {
   bytes: Uint8Array
@@ -163,8 +171,16 @@ function withLongNumbers(draft: Draft, isVerbatim: boolean, stated: DecimalMark 
   }
 }
 
-/** Names the cause where the earlier readers blame something else: a column of times with an unknown name, or too many digits. */
+const LIKE_A_WEEK = /"\d{4}-?(?:1[3-9]|[2-4]\d|5[0-3])" is not a time/
+
+/** Names the cause where the earlier readers blame something else: weeks or a column of times with an unknown name, or too many digits. */
 export function explain(refusal: Refusal, { bytes, options }: Prepared): Refusal {
+  if (refusal.code === 'bad-date' && LIKE_A_WEEK.test(refusal.message))
+    return new Refusal(
+      'bad-date',
+      `${refusal.message}. If the table numbers its weeks, name their columns with time=, and add ${WEEK_CHOICES}`,
+      refusal.details,
+    )
   const [field] = listValueFields(options)
   if (field === undefined || !['no-column', 'implausible', 'bad-value'].includes(refusal.code)) return refusal
   if (refusal.code === 'no-column') return findUnknownTime(bytes, options) ?? refusal

@@ -68,8 +68,8 @@ const canNumberWeeks = (field: string): boolean =>
   !OTHER_PERIODS.includes(bare(field)) && !/\b(?:date|datum|fecha|data|time|timestamp)\b|month/.test(bare(field))
 
 const MARK = '(?:(?:w|s|se|wk|kw|sem|week|semana|semaine)\\.? ?)?'
-const YEAR_FIRST = new RegExp(`^(\\d{4})[-/ _]?${MARK}(\\d\\d?)$`)
-const YEAR_LAST = new RegExp(`^${MARK}(\\d\\d?)[-/ _](\\d{4})$`)
+const YEAR_FIRST = new RegExp(`^(\\d{4})[-/ _.]?${MARK}(\\d\\d?)$`)
+const YEAR_LAST = new RegExp(`^${MARK}(\\d\\d?)[-/ _.](\\d{4})$`)
 const NUMBER_ALONE = new RegExp(`^${MARK}(\\d\\d?)$`)
 const ISO_NOTATION = /^\d{4}[- ]?w\d\d?$/i
 

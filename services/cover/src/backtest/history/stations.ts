@@ -5,10 +5,11 @@ import { type Dialect, dialectOf, plainName } from '@nexus/kit/tables/dialect'
 import { readRecords } from '@nexus/kit/tables/records'
 import { bareExports } from '../../../../../oracles/shared/intake/exports.ts'
 import type { NamedColumns } from '../../../../../oracles/shared/intake/rain-columns.ts'
+import { excerpt, Refusal } from '../../../../../oracles/shared/refusal.ts'
 import { type Form, formOf, stationsForm } from '../../../../../oracles/shared/table/form.ts'
 import { PLACE_COLUMN } from '../../../../../oracles/shared/table/places.ts'
 import { findPlaceColumn, readTable } from '../../../../../oracles/shared/table/v2/place-column.ts'
-import { findTimeFields, isWeekName } from '../../../../../oracles/sources/series/v6/weeks.ts'
+import { findTimeFields, isWeekName, WEEK_CHOICES } from '../../../../../oracles/sources/series/v6/weeks.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { coordinateColumns } from './coordinates.ts'
 import { rowScanner } from './station-rows.ts'
@@ -246,6 +247,13 @@ interface WeekColumns {
   weekColumn?: string | undefined
 }
 
+/** Numbered places have a row in most years, and week 53 has not. */
+function areWeekNumbers(numbers: readonly number[]): boolean {
+  const count = (week: number) => numbers.filter(number => number === week).length
+  const isWeek = (number: number) => Number.isInteger(number) && number >= 1 && number <= 53
+  return numbers.every(isWeek) && count(53) > 0 && 2 * count(53) < count(52)
+}
+
 function placeByContent(text: string, { knowsWeeks, weekColumn }: WeekColumns): string | null {
   try {
     const table = readTable(text.slice(0, text.lastIndexOf('\n', SAMPLE) + 1))
@@ -255,7 +263,14 @@ function placeByContent(text: string, { knowsWeeks, weekColumn }: WeekColumns): 
       (times.includes(name) && isWeekName(name)) ||
       (weekColumn !== undefined && plainName(name) === plainName(weekColumn))
     const names = table.names.map(name => (isWeek(name) ? 'week' : name))
-    return findPlaceColumn({ ...table, names })
+    const place = findPlaceColumn({ ...table, names })
+    const at = names.findIndex(name => name.trim() === place)
+    if (knowsWeeks && place !== null && areWeekNumbers(table.rows.map(({ fields }) => Number(fields[at]))))
+      throw new Refusal(
+        'ambiguous-column',
+        `the column "${excerpt(place)}" counts from 1 to 52, and in a few years to 53. If these are weeks, name the columns of year and week, as in time=year,${excerpt(place)}, and add ${WEEK_CHOICES}. If they are places, add placeColumn="${excerpt(place)}"`,
+      )
+    return place
   } catch (error) {
     throw refusalAsInputError(error)
   }
