@@ -179,11 +179,7 @@ describe("a new design on an insurer's own table", () => {
     ])
     expect(named.status, named.stderr).to.equal(0)
     expect(paid(await backtest(stored('minggu')))).to.equal('2015 100 %')
-    writeFileSync(
-      join(folder, 'unnamed.json'),
-      JSON.stringify({ ...stored('minggu'), settings: { operation: 'sum', unit: 'cases', value: 'cases' } }),
-    )
-    const unnamed = await nexus(['cover', 'backtest', 'unnamed.json'], { cwd: folder })
+    const unnamed = await newOutbreak('unnamed', weekly('year,minggu', apart))
     expect(unnamed.stderr).to.include('time=year,minggu')
     expect([named, dated].map(({ stdout }) => stdout.includes('has no effect'))).to.deep.equal([false, true])
   })

@@ -24,6 +24,8 @@ export async function fitSeries(written: WrittenDesign, name: string, past: Past
     return await convert(written, name, past)
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
+    // The model series would misread these times too.
+    if (error.code === 'ambiguous-column' && error.details['param'] === 'time') throw error
     const note = `This design is no term sheet, so it pays nothing early, and a season with gaps may have no result (${error.message})`
     return { design: written, notes: [note] }
   }

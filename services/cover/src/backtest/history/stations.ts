@@ -269,6 +269,7 @@ function placeByContent(text: string, { knowsWeeks, weekColumn }: WeekColumns): 
       throw new Refusal(
         'ambiguous-column',
         `the column "${excerpt(place)}" counts from 1 to 52, and in a few years to 53. If these are weeks, name the columns of year and week, as in time=year,${excerpt(place)}, and add ${WEEK_CHOICES}. If they are places, add placeColumn="${excerpt(place)}"`,
+        { param: 'time' },
       )
     return place
   } catch (error) {
