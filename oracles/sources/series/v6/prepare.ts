@@ -18,7 +18,15 @@ import {
   readFactor,
   suggestFactor,
 } from './numbers.ts'
-import { findTimeFields, MENTIONS_WEEKS, type ReadWeeks, readCalendar, readWeeks, WEEK_CALENDARS } from './weeks.ts'
+import {
+  findTimeFields,
+  MENTIONS_WEEKS,
+  type ReadWeeks,
+  readCalendar,
+  readWeeks,
+  WEEK_CALENDARS,
+  WEEK_CHOICES,
+} from './weeks.ts'
 
 export interface Prepared {
   bytes: Uint8Array
@@ -37,6 +45,7 @@ interface Draft {
 }
 
 export const NOT_STATED_WEEKS = `${WEEK_CALENDARS.iso} (the table does not say)`
+export const UNUSED_WEEKS = 'not read by numbers of weeks'
 /** The widest bounds. A reader that has bounds takes no number within them for a code. */
 const UNBOUNDED = { min: '-999999999999999', max: '999999999999999' }
 
@@ -54,11 +63,11 @@ export function prepare(bytes: Uint8Array, all: Params, stated: DecimalMark | nu
   const read = withLongNumbers(dated, isVerbatim, stated)
   const { options, isScaled = false } = read
   const prepared = read.text === original ? bytes : encode(read.text)
-  return { bytes: prepared, options, weeks: dated.weeks ?? null, remark: describeWeeks(dated.weeks), isScaled }
+  return { bytes: prepared, options, weeks: dated.weeks ?? null, remark: describeWeeks(dated.weeks, weeks), isScaled }
 }
 
-function describeWeeks(weeks: ReadWeeks | undefined): string {
-  if (!weeks?.calendar) return ''
+function describeWeeks(weeks: ReadWeeks | undefined, option: unknown): string {
+  if (!weeks?.calendar) return readCalendar(option) === null ? '' : `; ${UNUSED_WEEKS}`
   return `; ${weeks.isAssumed ? NOT_STATED_WEEKS : WEEK_CALENDARS[weeks.calendar]}`
 }
 
@@ -115,9 +124,14 @@ function withWeeks(draft: Draft, option: unknown): Draft & { weeks?: ReadWeeks }
   if (opened === null) return draft
   const said = options['time'] ? textOf(options, 'time').split(',') : null
   const { names } = opened.document
-  const fields = said ?? findTimeFields(names)
+  const fields = said ?? findTimeFields(names, stated)
   const weeks =
-    fields && readWeeks(listCounted(opened, options), { fields, earlier: said ?? timeFields(names) }, stated)
+    fields &&
+    readWeeks(
+      listCounted(opened, options),
+      { fields, earlier: said ?? timeFields(names), isSaid: said !== null },
+      stated,
+    )
   if (!weeks) return draft
   const { field, edits } = weeks
   if (field === null) return { text, options, weeks }
@@ -157,8 +171,16 @@ function withLongNumbers(draft: Draft, isVerbatim: boolean, stated: DecimalMark 
   }
 }
 
-/** Names the cause where the earlier readers blame something else: a column of times with an unknown name, or too many digits. */
+const LIKE_A_WEEK = /"\d{4}-?(?:1[3-9]|[2-4]\d|5[0-3])" is not a time/
+
+/** Names the cause where the earlier readers blame something else: weeks or a column of times with an unknown name, or too many digits. */
 export function explain(refusal: Refusal, { bytes, options }: Prepared): Refusal {
+  if (refusal.code === 'bad-date' && LIKE_A_WEEK.test(refusal.message))
+    return new Refusal(
+      'bad-date',
+      `${refusal.message}. If the table numbers its weeks, name their columns with time=, and add ${WEEK_CHOICES}`,
+      refusal.details,
+    )
   const [field] = listValueFields(options)
   if (field === undefined || !['no-column', 'implausible', 'bad-value'].includes(refusal.code)) return refusal
   if (refusal.code === 'no-column') return findUnknownTime(bytes, options) ?? refusal

@@ -5,10 +5,11 @@ import { type Dialect, dialectOf, plainName } from '@nexus/kit/tables/dialect'
 import { readRecords } from '@nexus/kit/tables/records'
 import { bareExports } from '../../../../../oracles/shared/intake/exports.ts'
 import type { NamedColumns } from '../../../../../oracles/shared/intake/rain-columns.ts'
+import { excerpt, Refusal } from '../../../../../oracles/shared/refusal.ts'
 import { type Form, formOf, stationsForm } from '../../../../../oracles/shared/table/form.ts'
 import { PLACE_COLUMN } from '../../../../../oracles/shared/table/places.ts'
 import { findPlaceColumn, readTable } from '../../../../../oracles/shared/table/v2/place-column.ts'
-import { findTimeFields, isWeekName } from '../../../../../oracles/sources/series/v6/weeks.ts'
+import { findTimeFields, isWeekName, WEEK_CHOICES } from '../../../../../oracles/sources/series/v6/weeks.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { coordinateColumns } from './coordinates.ts'
 import { rowScanner } from './station-rows.ts'
@@ -188,13 +189,12 @@ interface Rows {
 
 function findRows(
   text: string,
-  named: NamedColumns & { place?: string | null; knowsWeeks?: boolean },
+  named: NamedColumns & WeekColumns & { place?: string | null },
   tables: Tables,
   valueName = '',
 ): Rows | null {
   const byName = (names: readonly string[]) => formOf(names, named)?.stationAt ?? placeAt(names)
-  const place =
-    named.place ?? (headerIn(text, names => byName(names) !== null) ? null : placeByContent(text, named.knowsWeeks))
+  const place = named.place ?? (headerIn(text, names => byName(names) !== null) ? null : placeByContent(text, named))
   const column = (names: readonly string[]) =>
     place === null
       ? byName(names)
@@ -240,14 +240,38 @@ function headerIn(text: string, isHeader: (names: readonly string[]) => boolean)
 /** So much of a table has the first rows of its second place. */
 const SAMPLE = 4 * PIECE
 
-/** @param knowsWeeks a column such as `semana` is a part of the time, as it is to the design's reader */
-function placeByContent(text: string, knowsWeeks = false): string | null {
+interface WeekColumns {
+  /** A column such as `semana` is a part of the time, as it is to the design's reader. */
+  knowsWeeks?: boolean
+  /** The design says that this column numbers the weeks. */
+  weekColumn?: string | undefined
+}
+
+/** Numbered places have a row in most years, and week 53 has not. */
+function areWeekNumbers(numbers: readonly number[]): boolean {
+  const count = (week: number) => numbers.filter(number => number === week).length
+  const isWeek = (number: number) => Number.isInteger(number) && number >= 1 && number <= 53
+  return numbers.every(isWeek) && count(53) > 0 && 2 * count(53) < count(52)
+}
+
+function placeByContent(text: string, { knowsWeeks, weekColumn }: WeekColumns): string | null {
   try {
     const table = readTable(text.slice(0, text.lastIndexOf('\n', SAMPLE) + 1))
     if (table === null) return null
     const times = knowsWeeks ? (findTimeFields(table.names) ?? []) : []
-    const names = table.names.map(name => (times.includes(name) && isWeekName(name) ? 'week' : name))
-    return findPlaceColumn({ ...table, names })
+    const isWeek = (name: string) =>
+      (times.includes(name) && isWeekName(name)) ||
+      (weekColumn !== undefined && plainName(name) === plainName(weekColumn))
+    const names = table.names.map(name => (isWeek(name) ? 'week' : name))
+    const place = findPlaceColumn({ ...table, names })
+    const at = names.findIndex(name => name.trim() === place)
+    if (knowsWeeks && place !== null && areWeekNumbers(table.rows.map(({ fields }) => Number(fields[at]))))
+      throw new Refusal(
+        'ambiguous-column',
+        `the column "${excerpt(place)}" counts from 1 to 52, and in a few years to 53. If these are weeks, name the columns of year and week, as in time=year,${excerpt(place)}, and add ${WEEK_CHOICES}. If they are places, add placeColumn="${excerpt(place)}"`,
+        { param: 'time' },
+      )
+    return place
   } catch (error) {
     throw refusalAsInputError(error)
   }
