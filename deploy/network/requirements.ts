@@ -216,12 +216,13 @@ async function checkDraws({ client, draws }: RequirementsOptions): Promise<Findi
   const chainId = await readChain(() => client.getChainId())
   // No chain is that slow. On a development chain, `nexus clock` mines the blocks that a draw waits for.
   if (draws.blockSeconds >= HOUR && isDevelopmentChain(chainId)) return [{ name: 'blocks', found }]
+  const isRegular = seconds > draws.blockSeconds * 0.75 && seconds < draws.blockSeconds * 1.5
   // There, contracts count one chain's blocks, and the history of hashes (EIP-2935) has the other's.
   if (await readChain(() => countsParentBlocks(client, chainId))) {
-    const problem = `this chain's contracts count the blocks of its parent chain, so arbiters cannot be drawn by blocks: set "draws" to "time" in the parameters`
-    return [{ name: 'blocks', found, problem }]
+    const problem = `this chain's contracts count the blocks of its parent chain, so a draw of arbiters by blocks can be foreseen: set "draws" to "time" in the parameters`
+    // Earlier releases deployed with a `blockTime` that fits, so that only gets a warning.
+    return [isRegular ? { name: 'blocks', found: `${found}. Warning: ${problem}` } : { name: 'blocks', found, problem }]
   }
-  const isRegular = seconds > draws.blockSeconds * 0.75 && seconds < draws.blockSeconds * 1.5
   const problem = `arbiters are to be drawn by blocks of ${draws.blockSeconds} s: set "draws" to "time" in the parameters, or "blockTime" to what the chain has`
   return [{ name: 'blocks', found, ...(isRegular ? {} : { problem }) }]
 }
