@@ -184,9 +184,9 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
     const fault = passingFaultOf(error, method)
     if (method === 'eth_sendRawTransaction') return fault === 'indexing' ? fault : undefined
     if (fault || !STATE_READS.has(method) || !isAbsentBlock(error)) return fault
-    // One node has just named this block as the head, and another lacks it.
+    // One node has just named this block as the head, and another lacks it. The last head that is known can be the other's.
     const asked = Number((params as unknown[])[1])
-    const isNew = endpoints.some(({ block }) => asked <= Number(block) && asked > Number(block) - MAX_LAG_BLOCKS)
+    const isNew = endpoints.some(({ block }) => block !== null && Math.abs(asked - Number(block)) <= MAX_LAG_BLOCKS)
     return isNew && /not found|unknown block/i.test(wordsOf(error)) ? 'behind' : undefined
   }
 

@@ -154,6 +154,18 @@ describe('passing faults of an endpoint', () => {
     expect(await client.getCode({ address: REGISTRY, blockNumber })).to.equal('0x60')
   })
 
+  it('waits for that state too if the node that is behind has named the last head', async () => {
+    const world = await start(80_000)
+    const { client } = world.connect()
+    const error = { code: -32_000, message: 'header not found' }
+    world.fault = method => (method === 'eth_getCode' && world.nowMs < 1_000 ? { error } : undefined)
+    const { send } = world.chain
+    const blockNumber = await client.getBlockNumber()
+    world.chain.send = async (method, params) => (method === 'eth_blockNumber' ? toHex(79_998) : send(method, params))
+    expect(await client.getBlockNumber({ cacheTime: 0 })).to.equal(79_998n)
+    expect(await client.getCode({ address: REGISTRY, blockNumber })).to.equal('0x60')
+  })
+
   describe('and the event cache', () => {
     const ANCHOR = toHex(400_000 - 64)
     async function startCached() {
