@@ -200,6 +200,7 @@ describeLedgers('payouts on chain', newLedger => {
         .all()
         .map(({ to }) => to),
     ).to.have.members(['+254712345021', '+254712345022', '+254712345023'])
+    for (const { person } of theirs.open().all()) expect(person, 'an ID that Stellar takes').to.match(/^[0-9a-f]{64}$/)
     for (const page of ['follow', 'send', 'report'])
       expect((await officer.get(`/imports/1/${page}`)).statusCode).to.equal(200)
     expect(desk.errors).to.deep.equal([])

@@ -49,7 +49,7 @@ export async function sharePayees({ store, vault }: PayoutDeps, provider: string
     if (!entry) continue
     const { name, to, bank, town, country, salt, at, consent, birthDate = '', nationality = '' } = entry
     await theirs.copy({
-      person: order.payee,
+      person: order.payee.slice(2), // Stellar takes 64 characters
       name,
       to,
       bank,
