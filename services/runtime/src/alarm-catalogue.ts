@@ -330,9 +330,9 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       level: 'warn',
     },
     'payments-held': {
-      when: "Stellar's platform does not take some payments, or their phone numbers have another person's verification value there. The others are paid.",
+      when: "Stellar's platform does not take some payments, or their phone numbers have another person's verification value there. Or a file is withheld for one payment, and nothing is known of its others.",
       remedy:
-        'Record each named payment as unpaid in `decisions.csv`. Correct the person with `nexus fiat import`, and order the payment again.',
+        'If a file is withheld, first ask the provider whether it has the file. Record each named payment that it lacks as unpaid in `decisions.csv`. Correct the person with `nexus fiat import`, and order the payment again.',
     },
     'run-waiting': {
       when: 'A payout run cannot go on: a list cannot be read or stored, or too few members have recomputed it. If it is not taken in time, it returns, and the money stays owed.',

@@ -42,7 +42,7 @@ export const unsealOptions = { out: optional('file', 'New file (default: the nam
 export const importOptions = {
   provider: required(
     'name',
-    'Who pays: mobile-money, bank, cash, or a file of your own (.json): a template, or the settings of a bank account',
+    'Who pays: mobile-money, bank, pawapay, stellar, cash, or a file of your own (.json): a template, or the settings of a bank account',
   ),
   purpose: optional('name', 'What is paid. Each person gets one payment for it (default: the name of the file)'),
   country: optional('code', 'Country of the phone numbers, such as UG (default: that of the template)'),

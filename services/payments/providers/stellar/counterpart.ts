@@ -2,14 +2,14 @@ import { setTimeout } from 'node:timers/promises'
 import { parseRetryAfter } from '@nexus/evidence/packs/retry-after'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { z } from 'zod'
-import { type Ask, type Counterpart, fileIdOf } from '../../src/formats/counterpart.ts'
+import { type Ask, type Counterpart, fileIdOf, IN_WITHHELD_FILE } from '../../src/formats/counterpart.ts'
 import { NO_HISTORY } from '../../src/store/history.ts'
 import { memoryNotes } from '../../src/store/notes.ts'
 import type { Memory } from '../../src/transfers/connections/provider.ts'
 import { isDone, type Outcome, statusReport } from '../../src/transfers/connections/status-report.ts'
 import { openDisbursements } from './disbursements.ts'
-import { FAULTS, type Fault, readRows } from './instructions.ts'
-import { isSettled, readFaults, sendFile } from './parts.ts'
+import { FAULTS, type Fault, type Row, readRows } from './instructions.ts'
+import { hasRest, isSettled, readFaults, sendFile } from './parts.ts'
 import { readPayments } from './payments.ts'
 
 /** The settings of each disbursement on a Stellar Disbursement Platform. Its dashboard and API show the IDs. */
@@ -69,19 +69,40 @@ export function stellarPlatform(
   const held = new Map<string, string>()
   const sending = { ask, platform, memory, onHeld: (payment: string, fault: Fault) => held.set(payment, FAULTS[fault]) }
 
+  /** Files that are not sent to their end, by their IDs. The first parts of a divided one may be paid already. */
+  const unfinished = new Map<string, Uint8Array>()
+
+  async function give(bytes: Uint8Array, currency: string | undefined): Promise<string | null> {
+    const name = fileIdOf(bytes)
+    unfinished.set(name, bytes)
+    const problem = await sendFile(sending, bytes, currency)
+    if (problem === null) unfinished.delete(name)
+    return problem
+  }
+
+  /** Nothing of this file is on the platform. If it is withheld, nothing else would tell people of its other payments. */
+  function holdLeftBehind(rows: readonly Row[]): null {
+    if (!rows.some(({ payment }) => isSettled(memory, payment))) return null
+    // A list by which a committee's member asks has no phones.
+    for (const { payment, phone } of rows) if (phone && !isSettled(memory, payment)) held.set(payment, IN_WITHHELD_FILE)
+    return null
+  }
+
   const reportOn = async (bytes: Uint8Array, known: ReadonlySet<string>) => {
     const name = fileIdOf(bytes)
     if (isDone(name, known)) return null
     const { whole, parts } = await platform.list(name)
     const all = whole ? [whole, ...parts] : parts
     const faults = readFaults(memory, name) ?? (parts.length > 0 ? new Map<string, Fault>() : undefined)
-    if (all.length === 0 && !faults) return null
-    const ids = readRows(bytes).map(({ payment }) => payment)
+    const rows = readRows(bytes)
+    if (all.length === 0 && !faults) return holdLeftBehind(rows)
+    const ids = rows.map(({ payment }) => payment)
     const found = await readPayments(ask, name, all, ids)
     // People have dealt with a held payment that is closed.
     const missing = ids.filter(id => !found.has(id) && !(faults && isSettled(memory, id)))
-    if (faults) for (const id of missing) sending.onHeld(id, faults.get(id) ?? 'other')
-    if (found.size === 0) return null
+    for (const id of faults ? missing : [])
+      if (faults?.has(id) || !unfinished.has(name)) sending.onHeld(id, faults?.get(id) ?? 'other')
+    if (found.size === 0) return faults ? null : holdLeftBehind(rows)
     const outcomes = [...found].map(([id, { amount, status }]) => {
       const end = ENDS[status] ?? 'open'
       return { id, amount, status, end }
@@ -89,10 +110,19 @@ export function stellarPlatform(
     return statusReport(name, outcomes, known, clock(), missing.length > 0)
   }
 
+  function* listFollowed(taken: Iterable<Uint8Array>) {
+    for (const bytes of taken) {
+      if (unfinished.size > 0) unfinished.delete(fileIdOf(bytes)) // it has been withheld since
+      yield bytes
+    }
+    for (const [name, bytes] of unfinished) if (readFaults(memory, name)) yield bytes
+  }
+
   return {
     checkCurrency: platform.checkCurrency,
     balance: async () => null, // its accounts are on the Stellar network
-    give: (_, bytes, currency) => sendFile(sending, bytes, currency),
+    give: (_, bytes, currency) => give(bytes, currency),
+    sendsRest: bytes => hasRest(memory, bytes),
     takeHeld() {
       const all = [...held].map(([payment, problem]) => ({ payment, problem }))
       held.clear()
@@ -100,7 +130,7 @@ export function stellarPlatform(
     },
     async *answers(known, taken) {
       let failure: NexusError | undefined
-      for (const bytes of taken()) {
+      for (const bytes of listFollowed(taken())) {
         const report = await reportOn(bytes, known).catch(error => {
           // A failure of one disbursement holds up no other, but one of the platform would only repeat.
           if (!(error instanceof NexusError) || error.code !== 'bank-unclear') throw error

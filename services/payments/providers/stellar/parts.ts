@@ -38,9 +38,27 @@ async function withhold({ memory }: Sending, name: string, faults: ReadonlyMap<R
   await memory.notes.set(noteKey(name), JSON.stringify(Object.fromEntries(all)))
 }
 
-/** Whether a payment must never leave, because it was decided or its order was returned. */
-export const isSettled = ({ history }: Memory, id: string): boolean =>
-  history.isClosed(id) || history.isReturned?.(id) === true
+/** Whether a payment must never leave, because it was paid or decided, or its order was returned. */
+export const isSettled = ({ history, isPaid }: Memory, id: string): boolean =>
+  history.isClosed(id) || history.isReturned?.(id) === true || isPaid?.(id) === true
+
+/** Only its own IDs tell which payments of a file the platform has. */
+const isDivisible = (rows: readonly Row[]): boolean =>
+  new Set(rows.map(({ payment }) => payment).filter(Boolean)).size === rows.length
+
+/**
+ * Whether a file with settled payments has others that can still go in parts. A file that people have decided on before it was divided has
+ * none: they may have paid it in another way.
+ */
+export function hasRest(memory: Memory, bytes: Uint8Array): boolean {
+  const rows = readRows(bytes)
+  if (!isDivisible(rows) || rows.every(({ payment }) => isSettled(memory, payment))) return false
+  const isDivided = readFaults(memory, fileIdOf(bytes)) !== undefined
+  return isDivided || !rows.some(({ payment }) => memory.history.isClosed(payment))
+}
+
+const mustNotStart = (name: string, { payment }: Row): string =>
+  `do not start ${name}: its payment ${payment} is paid, decided or returned. Delete that disbursement on the platform, and the others are sent again`
 
 const ENDED = new Set(['SUCCESS', 'FAILED', 'CANCELED'])
 
@@ -76,18 +94,22 @@ export async function sendFile(sending: Sending, bytes: Uint8Array, currency?: s
   const { name, rows } = file
   let { whole, parts } = await platform.list(name)
   if (parts.length > 0 || readFaults(memory, name)) return sendParts(sending, file)
+  const settled = rows.find(({ payment }) => isSettled(memory, payment))
+  if (settled && whole?.status === 'READY') return mustNotStart(name, settled)
   if (!whole || whole.status === 'DRAFT') {
-    // Only its own IDs tell which payments of a file the platform has.
-    const isDivisible = new Set(rows.map(({ payment }) => payment).filter(Boolean)).size === rows.length
+    const paid = rows.find(({ payment }) => memory.isPaid?.(payment))
+    if (paid)
+      return `nothing is sent: payment ${paid.payment} is paid, so this file has left in another way. Record each other payment as paid or unpaid`
+    if (settled) return divide(sending, file, new Map())
     const taken = await findTaken(sending, file, rows)
-    const hasRepeats = isDivisible && firstOfEachPhone(rows).length < rows.length
+    const hasRepeats = isDivisible(rows) && firstOfEachPhone(rows).length < rows.length
     const refused =
       taken.size > 0 || hasRepeats
         ? { problem: `nothing is sent: ${describeFaults(taken)}`, faults: taken }
         : await platform.upload({ ...file, bytes }, whole)
     if (refused) {
       const { problem, faults = new Map<Row, Fault>() } = refused
-      if (isDivisible && (hasRepeats || faults.size > 0) && faults.size < rows.length)
+      if (isDivisible(rows) && (hasRepeats || faults.size > 0) && faults.size < rows.length)
         return divide(sending, file, faults)
       // With a fault in every row, the connection may be wrong. So the file stays whole, and is offered again.
       for (const [{ payment }, fault] of faults) sending.onHeld(payment, fault)
@@ -116,13 +138,13 @@ async function divide(sending: Sending, file: File, faults: ReadonlyMap<Row, Fau
   return sendParts(sending, file)
 }
 
-/** The IDs of the payments in the parts that are no drafts. One that was overlooked would be paid twice, so each part is counted. */
+/** The part of each payment that is in one which is no draft. One that was overlooked would be paid twice, so each part is counted. */
 async function readPlaced(
   { ask }: Sending,
   { name, rows }: File,
   filled: readonly Disbursement[],
-): Promise<Set<string>> {
-  if (filled.length === 0) return new Set()
+): Promise<Map<string, string>> {
+  if (filled.length === 0) return new Map()
   const found = await readPayments(
     ask,
     name,
@@ -134,7 +156,7 @@ async function readPlaced(
     const count = byPart.get(name)?.length ?? 0
     if (count === 0 || count !== (total ?? count)) throw unclear(`all payments of ${name}`, 200)
   }
-  return new Set(found.keys())
+  return new Map([...found].map(([payment, { disbursement }]) => [payment, disbursement]))
 }
 
 async function sendParts(sending: Sending, file: File): Promise<string | null> {
@@ -149,11 +171,13 @@ async function sendParts(sending: Sending, file: File): Promise<string | null> {
       return whole.status !== 'READY' && filled.length === 0
         ? null
         : `this file goes in parts, but its own disbursement ${name} has payments too. Delete or pause that one, or people may be paid twice`
+    const placed = await readPlaced(sending, file, filled)
     for (const part of filled.filter(one => one.status === 'READY' && !offered.has(one.name))) {
       offered.add(part.name)
-      problem = (await platform.start(part, currency))?.problem ?? problem
+      const settled = rows.find(({ payment }) => placed.get(payment) === part.name && isSettled(memory, payment))
+      if (settled) problem = mustNotStart(part.name, settled)
+      else problem = (await platform.start(part, currency))?.problem ?? problem
     }
-    const placed = await readPlaced(sending, file, filled)
     const held = readFaults(memory, name)
     const rest = rows.filter(
       ({ payment }) => !placed.has(payment) && !held?.has(payment) && !isSettled(memory, payment),

@@ -32,6 +32,8 @@ export interface Counterpart {
   knows?(payment: string): Promise<boolean>
   /** What the last look for answers left there. */
   skipped?(): Skipped[]
+  /** Whether `give` may get a file that has closed or returned payments, because it sends only the others. */
+  sendsRest?(bytes: Uint8Array): boolean
   /** The held payments that `give` and `answers` have come across since it was last called. */
   takeHeld?(): HeldPayment[]
   /** Reports can change under their old names, and must be fetched again. */
@@ -75,6 +77,9 @@ export const unclear = (what: string, status: number): NexusError =>
   tryAgainError('bank-unclear', `the bank answered ${status} when asked for ${what}: nothing is known, ask again`, {
     status,
   })
+
+/** The problem of a payment that did not leave only because of another one. */
+export const IN_WITHHELD_FILE = 'the file is withheld for another payment in it, which was decided or returned'
 
 const MAX_NAMED = 20
 

@@ -18,6 +18,8 @@ export interface History {
   retryIds(id: string): string[]
   /** Whether the money of its order has gone back on chain, so that it may have been paid in another way. */
   isReturned?(id: string): boolean
+  /** Whether its order is taken on chain, and nothing is known of the payment. */
+  isUnanswered?(id: string): boolean
   /** The currency in which it was approved. */
   currency?(id: string): string | undefined
 }

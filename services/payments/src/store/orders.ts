@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Order } from '../formats/orders/order.ts'
+import { heardOf } from './heard.ts'
 import type { History } from './history.ts'
 import { ORDER_RECIPIENT } from './tables/shillings.ts'
 
@@ -77,6 +78,8 @@ export const orderOfPayment = (store: Store, payment: string): KnownOrder | unde
 export const withReturnedOrders = (history: History, store: Store): History => ({
   ...history,
   isReturned: id => orderOfPayment(store, id)?.state === 'returned',
+  isUnanswered: id =>
+    orderOfPayment(store, id)?.state === 'sent' && heardOf(store, id).every(({ said }) => said === 'unknown'),
 })
 /** Oldest first. @param where SQL */
 export const findOrders = (store: Store, where: string, ...values: (string | number)[]): KnownOrder[] =>

@@ -183,7 +183,7 @@ async function sync(run: Run): Promise<Synced> {
   for (const one of numbers) if (isFileRejected(store, one)) done.problems.push(`import ${one}: ${FILE_REJECTED}`)
   done.problems.push(...[...numbers].flatMap(one => describeHeld(store, one) ?? []))
   const held = describeHeldPayments(counterpart.takeHeld?.())
-  if (held) done.problems.push(held)
+  if (held) done.problems.push(`${held}. Record each as unpaid, correct its row, and import the list again`)
   done.others = unboundImports(store, connection).filter(one => !numbers.has(one))
   done.problems = [...new Set(done.problems)]
   if (done.problems.some(namesRepeatedPayment) || listPaidTwice(store).some(pair => !paidTwice.has(pair)))
@@ -247,7 +247,8 @@ async function handOver(run: Run, handover: Handover): Promise<void> {
   const provider = connectionProvider(options.connection)
   if (handover.state === 'begun' && !provider && isAnsweredFile(store, text))
     return keepHandover(store, { ...handover, state: 'taken' })
-  if (!sendsSingly(options.connection) && isClosedFile(ledgerHistory(store), text)) {
+  const isClosed = !sendsSingly(options.connection) && isClosedFile(ledgerHistory(store), text)
+  if (isClosed && !counterpart.sendsRest?.(Buffer.from(text))) {
     keepHandover(store, { ...handover, state: provider?.followsWithheld ? 'taken' : 'withheld' })
     return void done.problems.push(`${file}: ${CLOSED_FILE}`)
   }

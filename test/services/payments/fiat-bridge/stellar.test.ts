@@ -1,14 +1,20 @@
-import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { once } from 'node:events'
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { applyEvent } from '@nexus/payments/fiat-bridge/book'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { readPeople } from '@nexus/payments/people/lists/people'
 import { countStates, openLedger } from '@nexus/payments/store/ledger'
-import { openLink, readConnection } from '@nexus/payments/transfers/connections/connection'
+import { openCounterpart, openLink, readConnection } from '@nexus/payments/transfers/connections/connection'
 import { importPeople } from '@nexus/payments/transfers/import'
 import { approve, send } from '@nexus/payments/transfers/send'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
+import { NO_HISTORY } from '../../../../services/payments/src/store/history.ts'
+import { memoryNotes } from '../../../../services/payments/src/store/notes.ts'
 import { syncPayments } from '../../../../services/payments/src/transfers/sync.ts'
 import { at } from '../iso20022/bank-world.ts'
 import { type Listed, openStellarBridge, paymentId, type StellarWorld, startStellarWorld } from './stellar-world.ts'
@@ -138,6 +144,104 @@ describe('files for a Stellar Disbursement Platform', () => {
     applyEvent(bridge.store, 'OrderReturned', word(0), NOW)
     await bridge.work(4)
     expect(world.platform.disbursements).to.deep.equal([])
+  })
+
+  it('leave without an order that has been returned on chain, and pay the others', async () => {
+    await start()
+    for (const [n, one] of [ANN, BEN].entries()) await bridge.order(n, one)
+    await bridge.work(2)
+    applyEvent(bridge.store, 'OrderReturned', word(0), NOW)
+    await bridge.work(8)
+    expect([world.started(), reported(), alarm()]).to.deep.equal([[1], ['reportPaid 1'], undefined])
+  })
+
+  it('are not started with an order that has been returned, and pay the others once they are deleted there', async () => {
+    await start()
+    world.platform.account.isEmpty = true
+    for (const [n, one] of [ANN, BEN].entries()) await bridge.order(n, one)
+    await bridge.work(6)
+    applyEvent(bridge.store, 'OrderReturned', word(0), NOW)
+    world.platform.account.isEmpty = false
+    await bridge.work(3)
+    expect(world.platform.disbursements.map(({ status }) => status)).to.deep.equal(['READY'])
+    world.platform.disbursements.pop()
+    await bridge.work(8)
+    expect(world.started()).to.deep.equal([1])
+  })
+
+  const decideUnpaid = (n: number) =>
+    writeFileSync(
+      path.join(bankFolder(world.folder), 'decisions.csv'),
+      `payment,result,reason,by,approved by\n${paymentId(n)},unpaid,held,officer,manager\n`,
+    )
+  for (const [decided, paid] of [
+    [0, [1]],
+    [1, []],
+  ] as const)
+    it(`that wait for money ${decided ? 'start no part with a decided payment' : 'go on after a held payment is decided'}`, async () => {
+      await start()
+      world.platform.account.isEmpty = true
+      await bridge.order(0, ['x'.repeat(65), ANN[1], 'X'])
+      await bridge.order(1, BEN)
+      await bridge.work(8)
+      decideUnpaid(decided)
+      await bridge.work(1)
+      world.platform.account.isEmpty = false
+      await bridge.work(6)
+      expect(world.started()).to.deep.equal(paid)
+    })
+
+  it('report a paid part while the next one waits for money', async () => {
+    await start()
+    const { account, hooks } = world.platform
+    hooks.onChange = () => {
+      account.isEmpty = world.started().length > 0
+    }
+    lay(ANN, ANN)
+    await exchange()
+    const out = path.join(bankFolder(world.folder), 'out')
+    const reports = readdirSync(out).map(name => readFileSync(path.join(out, name), 'utf8'))
+    expect(world.started()).to.deep.equal([0])
+    expect(reports.join()).to.match(new RegExp(`${paymentId(0)},[\\d.]+,SUCCESS`))
+  })
+
+  it('name their other payments if they are withheld for a decided one', async () => {
+    await start({ verification: 'PIN' })
+    for (const [n, one] of [ANN, BEN].entries()) await bridge.order(n, one)
+    await bridge.work(5)
+    decideUnpaid(0)
+    await bridge.work(3)
+    expect(alarm()).to.match(new RegExp(`^1 payment is held, because the file is withheld .*: ${paymentId(1)}$`))
+  })
+
+  it('of a bank name their other payments too, until these are decided', async () => {
+    await start()
+    const bank = createServer((_, response) => response.writeHead(200).end('{"answers":[]}'))
+    await once(bank.listen(0, '127.0.0.1'), 'listening')
+    try {
+      for (const [n, one] of [ANN, BEN].entries()) await bridge.order(n, one)
+      await bridge.work(2)
+      const url = `http://127.0.0.1:${(bank.address() as AddressInfo).port}`
+      writeFileSync(path.join(world.folder, 'connection.json'), JSON.stringify({ url, tokenFile: 'token' }))
+      applyEvent(bridge.store, 'OrderReturned', word(0), NOW)
+      await bridge.work(2)
+      expect(alarm()).to.match(new RegExp(`^1 payment is held, because the file is withheld .*: ${paymentId(1)}$`))
+      decideUnpaid(1)
+      await bridge.work(2)
+      expect([bridge.calls.includes('giveBack 1'), alarm()]).to.deep.equal([true, undefined])
+    } finally {
+      bank.close()
+    }
+  })
+
+  it('do not leave if the ledger has one of their payments as paid in another way', async () => {
+    await start()
+    const memory = { notes: memoryNotes(), history: NO_HISTORY, isPaid: (id: string) => id === paymentId(1) }
+    const transport = httpTransport()
+    const problem = await openCounterpart(connection(), transport, Date.now, memory)
+      .give('payments-1.csv', Buffer.from(lay(ANN, BEN, ANN)))
+      .finally(() => transport.close())
+    expect([problem?.includes('has left in another way'), world.platform.disbursements]).to.deep.equal([true, []])
   })
 
   it("are refused with their lines and kinds of fault, and without people's data", async () => {

@@ -13,12 +13,13 @@ import {
   type Counterpart,
   fileIdOf,
   type HeldPayment,
+  IN_WITHHELD_FILE,
   type Skipped,
 } from '../../formats/counterpart.ts'
 import { checkName, NAME_TIMEOUT_MS, type NameCheck, type Named, UNKNOWN_NAME } from '../../formats/name-check.ts'
 import { watchmanSchema } from '../../people/sanctions/watchman.ts'
 import { yenteSchema } from '../../people/sanctions/yente.ts'
-import { type History, isClosedFile, NO_HISTORY } from '../../store/history.ts'
+import { type History, isClosedFile, NO_HISTORY, paymentIdsIn } from '../../store/history.ts'
 import { folderNotes } from '../../store/notes.ts'
 import { dayOfFile } from '../../store/waves.ts'
 import { readFileCurrency } from './file-currency.ts'
@@ -139,6 +140,7 @@ export function openLink(
     string,
     string,
   ]
+  const withheld = path.join(folder, 'withheld')
   const counterpart = openCounterpart(connection, transport, clock, {
     notes: folderNotes(folder),
     history,
@@ -157,6 +159,14 @@ export function openLink(
   function* takenFiles() {
     for (const name of namesIn(taken)) yield readFileSync(path.join(taken, name))
   }
+  const mustWithhold = (bytes: Uint8Array): boolean =>
+    provider?.withholds !== 'payment' && isClosedFile(history, bytes) && !counterpart.sendsRest?.(bytes)
+  /** A withheld file may have arrived without a reply. So its other payments are not given back until people have asked the bank. */
+  const listLeftBehind = (): HeldPayment[] =>
+    (history.isUnanswered ? namesIn(withheld) : [])
+      .flatMap(name => [...paymentIdsIn(readFileSync(path.join(withheld, name), 'latin1'))])
+      .filter(payment => history.isUnanswered?.(payment))
+      .map(payment => ({ payment, problem: IN_WITHHELD_FILE }))
   /** A file that the bank cannot take must not hold up the others. */
   const give = async (name: string) => {
     try {
@@ -187,8 +197,8 @@ export function openLink(
           done.waiting.push(name)
           continue
         }
-        if (provider?.withholds !== 'payment' && isClosedFile(history, readFileSync(path.join(incoming, name)))) {
-          await move(name, provider?.followsWithheld ? taken : path.join(folder, 'withheld'))
+        if (mustWithhold(readFileSync(path.join(incoming, name)))) {
+          await move(name, provider?.followsWithheld ? taken : withheld)
           done.withheld = [...(done.withheld ?? []), name]
           continue
         }
@@ -214,7 +224,7 @@ export function openLink(
       }
       const skipped = counterpart.skipped?.() ?? []
       if (skipped.length > 0) done.skipped = skipped
-      const held = counterpart.takeHeld?.() ?? []
+      const held = [...(counterpart.takeHeld?.() ?? []), ...listLeftBehind()]
       if (held.length > 0) done.held = held
       done.balance = await counterpart.balance()
       return done
