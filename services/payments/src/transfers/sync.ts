@@ -183,7 +183,7 @@ async function sync(run: Run): Promise<Synced> {
   for (const one of numbers) if (isFileRejected(store, one)) done.problems.push(`import ${one}: ${FILE_REJECTED}`)
   done.problems.push(...[...numbers].flatMap(one => describeHeld(store, one) ?? []))
   const held = describeHeldPayments(counterpart.takeHeld?.())
-  if (held) done.problems.push(`${held}. Record each as unpaid, correct its row, and import the list again`)
+  if (held) done.problems.push(`${held}. Record each as unpaid, correct its row, and import again with --retry`)
   done.others = unboundImports(store, connection).filter(one => !numbers.has(one))
   done.problems = [...new Set(done.problems)]
   if (done.problems.some(namesRepeatedPayment) || listPaidTwice(store).some(pair => !paidTwice.has(pair)))
