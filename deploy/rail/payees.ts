@@ -34,17 +34,30 @@ type Folder = Pick<LockedFolder, 'at' | 'has' | 'read' | 'write'>
 
 export const copyName = (hash: Hex): string => `${FOLDER}/${hash.slice(2, 14)}.json`
 
-/** @throws NexusError `bad-members`, `file-too-large` */
-export function readPayeeTable(folder: Folder, name: string): { payees: Household[]; warnings: string[] } {
+/**
+ * A row whose person has died or left refuses a new list. A list that was applied already goes on, and `departures` warns of such rows.
+ * @param copies of the lists that were applied
+ * @throws NexusError `bad-members`, `file-too-large`
+ */
+export function readPayeeTable(
+  folder: Folder,
+  name: string,
+  copies: readonly PayeeList[] = [],
+): { payees: Household[]; warnings: string[]; departures: string[] } {
   const refuse = (problem: string) => inputError('bad-members', `${name}: ${problem}`, { file: name })
   if (!folder.has(name) || !statSync(folder.at(name)).isFile())
     throw refuse('there is no such file beside the rail\'s file: add it, or correct "payees"')
   const warnings: string[] = []
+  const departures: string[] = []
   try {
-    const payees = readHouseholds(readLimited(folder.at(name), MAX_TABLE_BYTES), {
+    const bytes = readLimited(folder.at(name), MAX_TABLE_BYTES)
+    const payees = readHouseholds(bytes, {
       onWarning: ({ message }) => warnings.push(`${name}: ${message}`),
+      onExcluded: ({ message }) => departures.push(`${name}: ${message}. To leave them out, remove the rows and apply`),
     })
-    if (payees.length <= MAX_LISTED_MEMBERS) return { payees, warnings }
+    // Without `onExcluded`, the reader refuses those rows, each with its reason.
+    if (departures.length > 0 && !copies.some(copy => isSameList(copy.payees, payees))) readHouseholds(bytes)
+    if (payees.length <= MAX_LISTED_MEMBERS) return { payees, warnings, departures }
     throw refuse(`it has ${payees.length} accounts, and a plan takes at most ${MAX_LISTED_MEMBERS}: make several plans`)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error

@@ -95,18 +95,20 @@ async function planList(
   // The manager needs only the copy.
   if ((isSettled || isSameTable) && !folder.has(table)) return { items: [] }
 
-  const { payees, warnings } = await world.once(`payees ${table}`, async () => readPayeeTable(folder, table))
+  const { payees, warnings, departures } = await world.once(`payees ${table}`, async () =>
+    readPayeeTable(folder, table, copies),
+  )
   const same = copies.filter(copy => isSameList(copy.payees, payees))
   const isListOf = (hash: unknown) => same.some(copy => copy.hash === hash)
   const warn = (text: string) => ({ items: [warning(`${name}: ${text}`)] })
-  if (isListOf(votedHash)) return { items: [] }
+  if (isListOf(votedHash)) return { items: isSettled ? [] : departures.map(warning) }
   if (lastHash && isSameTable && !isSettled && !copies.some(({ hash }) => hash === lastHash))
     return warn(
       `${table} cannot be compared with the list of proposal ${last?.number}: get ${copyName(lastHash)} from its proposer. If that is lost, rename the table, also in "payees", and the members vote again`,
     )
   if (last && isUnderWay(last))
     return isListOf(lastHash)
-      ? { items: [] }
+      ? { items: departures.map(warning) }
       : warn(`${table} has changed since proposal ${last.number}: apply again once that is executed or has failed`)
   if (now >= salesEndAt)
     return warn(`${table} has changed, but the sales have ended: that holds only from the next year`)
@@ -127,7 +129,7 @@ async function planList(
     isDifference: true,
     isOutsideFile: true,
   }
-  const items: RailItem[] = [...warnings.map(warning), motion]
+  const items: RailItem[] = [...[...warnings, ...departures].map(warning), motion]
   if (!hash)
     items.push({
       kind: 'change',

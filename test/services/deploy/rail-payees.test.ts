@@ -48,6 +48,15 @@ describe("a plan's payees", () => {
     expect(readCopies(folder)).to.deep.equal([{ hash: second.hash, payees }])
   })
 
+  it('go on with a warning if an applied table marks one as deceased, and are refused in a new table', async () => {
+    const rows = payees.map(({ account, weight }, n) => `${account},${weight},${n === 1 ? 'deceased' : 'active'}`)
+    await folder.write('marked.csv', ['account,weight,status', ...rows].join('\n'))
+    const read = (applied: typeof payees) => readPayeeTable(folder, 'marked.csv', [{ hash: '0x', payees: applied }])
+    expect(read(payees).payees.map(({ weight }) => weight)).to.deep.equal([1n, 2n, 3n])
+    expect(read(payees).departures.join()).to.match(/^marked.csv: .*has died.*: 3\. /)
+    expect(() => read(payees.slice(1))).to.throw('line 3: "status" says "deceased"')
+  })
+
   it('are led to the import, if they have only phones', async () => {
     await folder.write('people.csv', 'id,name,phone,amount\n1,A,0712345001,10\n')
     expect(() => readPayeeTable(folder, 'people.csv')).to.throw(/people.csv: .*nexus fiat import --accounts/)

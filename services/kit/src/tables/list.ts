@@ -16,6 +16,8 @@ export interface ListOptions {
   sheet?: string | undefined
   /** The headers of columns that look like a status, and mean something else. */
   ignoreColumn?: readonly string[] | undefined
+  /** For a list that is in force already: rows whose person has died, has left or was refused count, and this gets the warning. */
+  onExcluded?: ((warning: ListWarning) => void) | undefined
   /** Gets further sheets, hidden rows and unknown statuses. The default is `printWarning`. */
   onWarning?: ((warning: ListWarning) => void) | undefined
 }
@@ -56,7 +58,7 @@ export const hasExtraCells = (fields: readonly string[], { names }: ListHeader):
 export function openList<Column extends string>(
   source: Uint8Array | Table,
   spec: ListSpec<Column>,
-  { sheet, ignoreColumn, onWarning = printWarning }: ListOptions = {},
+  { sheet, ignoreColumn, onExcluded, onWarning = printWarning }: ListOptions = {},
 ) {
   const findHeader = (text: string) => findColumns(text, spec.columns)
   const chosen =
@@ -82,7 +84,7 @@ export function openList<Column extends string>(
       if (chosen.hiddenRows.has(row.line)) hidden.push(row.line)
       try {
         const found = check?.findExclusion(row.fields, row.line)
-        if (found && spec.statuses === 'refuse') throw refuseStatus(row.line, found)
+        if (found && spec.statuses === 'refuse' && !onExcluded) throw refuseStatus(row.line, found)
         if (found) excluded.push(row.line)
         read(row)
       } catch (refusal) {
@@ -94,7 +96,8 @@ export function openList<Column extends string>(
     for (const warning of chosen.warnings) onWarning(warning)
     if (excluded.length > 0) {
       const message = `these rows say that their person has died, has left or was refused, and count like the others: ${formatLines(excluded)}`
-      onWarning({ code: 'unknown-status', message })
+      const warn = onExcluded ?? onWarning
+      warn({ code: 'unknown-status', message })
     }
     for (const { column, lines } of check?.listDoubts() ?? []) {
       const message = `"${column}" has an unknown status in these rows, which count like the others: ${formatLines(lines)}`
