@@ -48,6 +48,36 @@ describe('an insurer in Mozambique', () => {
     )
   })
 
+  it('pays nobody in silence who may have died or left', async () => {
+    const rows = [
+      'Ana;marido faleceu;não;sim;',
+      'Bento;não faleceu;;;',
+      'Carla;faleceu a 3 de Agosto;;;',
+      'Dino (falecido);;;;',
+      'Elsa;;sim;;',
+      'Fina;;;não;',
+      'Gil;recusou;;;',
+      'Hugo;falecido - pagar à viúva;;;',
+      'Inês;desistiu em maio;;;',
+      'João;mudou-se para Tete;;;',
+      'Lia;;;;03/08/2026',
+    ].map((cells, n) => `${n + 1};8412345${n + 10};100;${cells}`)
+    const { said } = await run(IMPORT, 'Código;Telefone;Valor;Nome;Observações;Óbito;Vivo?;Data do óbito', ...rows)
+    expect(said).to.contain('6 people')
+    expect(readFileSync(path.join(root, 'list-problems.csv'), 'utf8').match(/^\d+/gm)?.join()).to.equal('4,5,6,7,8')
+    expect(said).to.match(/"Observações" may say .*: 9\D.*11\n/)
+    expect(said).to.match(/"Data do óbito" may say .*: 12\n/)
+  })
+
+  it('reads any word for a death in the columns of the eligible and the deceased, unless told not to', async () => {
+    const rows = ['sim;N', 'falecido;', ';S', ';falecida'].map(
+      (cells, n) => `${n + 1};84123450${n};100;Ana ${'ABCD'[n]};${cells}`,
+    )
+    const { said } = await run(`${IMPORT} --dry-run`, 'Código;Telefone;Valor;Nome;Elegível;Falecido', ...rows)
+    expect(said).to.contain('1 person')
+    expect((await run(`${IMPORT} --dry-run --column excluded=`)).said).to.contain('2 people')
+  })
+
   it('exports no formula, whichever delimiter a spreadsheet takes', async () => {
     await run(IMPORT, 'id,name,phone,amount', '7;=1+1;,Ana Cossa,841234501,1500')
     await run('pay show 1 --out shown.csv')
@@ -107,6 +137,8 @@ describe("the signs of a list's own currency", () => {
       'MZN 1500 Kz',
       'MZN 2 mil',
       'MZN (15 MT)',
+      'AOA –1500 Kz',
+      'AOA Kz –1500',
     ])
       expect(readUnits(one.slice(4), one.slice(0, 3), '.'), one).to.equal('no-number')
   })
@@ -147,6 +179,8 @@ describe('the statuses of a list with accounts', () => {
         ['Eligible', 'yes', 'no'],
         ['deceased', 'no', 'yes'],
         ['Anything', 'fine', 'died in May'],
+        ['Falecido(a)', 'não', 'sim'],
+        ['Alive?', 'yes', 'no'],
       ]) {
         const table = list(header, `${cells[0]}`, `${cells[1]}`)
         expect(() => read(table, options), header).to.throw(`line 3: "${header}" says`)
@@ -154,7 +188,13 @@ describe('the statuses of a list with accounts', () => {
       }
       expect(read(list('Father', 'alive', 'deceased'), options)).to.have.length(2)
       expect(read(list('status', 'married', 'transferred'), options)).to.have.length(2)
-      expect(warnings).to.deep.equal(['"status" has an unknown status in these rows, which count like the others: 3'])
+      expect(read(list('note', 'husband died', 'died of malaria'), options)).to.have.length(2)
+      expect(read(list('died', '0', '1'), options), 'animals').to.have.length(2)
+      expect(warnings).to.deep.equal(
+        ['status', 'note', 'died'].map(
+          name => `"${name}" has an unknown status in these rows, which count like the others: 3`,
+        ),
+      )
     })
 
   it('are a question in a terminal, if a word is unknown', async () => {

@@ -34,7 +34,7 @@ const WITHDRAWN =
 
 const DATE_NUMBER = /^(\d*|በ?\d+(st|nd|rd|th|er)?)$/
 const DATE_WORDS = `in, on, since, last, this, year, month, sept, le, en, depuis, au, de, d, l, ce, cette, an, année, mois, dernier, dernière,
-  el, del, desde, este, año, mes, pasado, em, no, na, do, dia, ano, passado, tarehe, mnamo, tangu, mwezi, mwaka, wa, huu, jana, uliopita, في, يوم, بتاريخ, منذ, شهر, عام, سنة,
+  el, del, desde, este, año, mes, pasado, em, a, aos, no, na, do, dia, ontem, yesterday, hier, ayer, ano, passado, tarehe, mnamo, tangu, mwezi, mwaka, wa, huu, jana, uliopita, في, يوم, بتاريخ, منذ, شهر, عام, سنة,
   العام, الشهر, الماضي, ቀን, ወር, ዓመት, ዓ, ም, ባለፈው`
 /** Arabic countries and Ethiopia's calendar have their own names of months. */
 const MONTH_LOCALES = [...smsLanguages, 'ar-SY', 'ar-MA', 'ar-DZ', 'am-u-ca-ethiopic']
@@ -73,14 +73,14 @@ export const isOrdinaryStatus = (text: string): boolean =>
   text.trim() === '' || isPlaceholder(text.trim()) || isActive(text) || isUnrelated(text)
 
 export const isYes = wordSet(
-  'yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, sim, verdadeiro, ndiyo, ndio, نعم, አዎ',
+  'yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, sim, s, verdadeiro, ndiyo, ndio, نعم, አዎ',
 )
 export const isNo = wordSet('no, n, false, 0, non, faux, falso, não, hapana, لا, አይ, አይደለም')
 
 const isRefusal = wordSet(
   'rejected, refused, not approved, declined, suspended, ineligible, not eligible, excluded',
   'rejeté, rejetée, refusé, refusée, non approuvé, suspendu, inéligible, non éligible, rechazado, rechazada, no aprobado, suspendido, no elegible',
-  'rejeitado, rejeitada, recusado, recusada, reprovado, reprovada, indeferido, indeferida, não aprovado, não aprovada, suspenso, suspensa',
+  'rejeitado, rejeitada, recusado, recusada, recusou, reprovado, reprovada, indeferido, indeferida, não aprovado, não aprovada, suspenso, suspensa',
   'inelegível, não elegível, excluído, excluída, مرفوض, غير موافق عليه, موقوف, imekataliwa, amekataliwa, amesimamishwa, ውድቅ, የታገደ',
 )
 const isPutOff = wordSet(
@@ -99,7 +99,50 @@ export const isExclusion = (text: string): boolean =>
 
 const isRelative = wordSet(
   'spouse, husband, wife, father, mother, parent, parents, child, children, kin, conjoint, époux, épouse, père, mère, cónyuge, padre, madre',
-  'cônjuge, marido, esposo, esposa, pai, mãe, baba, mama, mume, mke, الأب, الأم, الزوج, الزوجة',
+  'cônjuge, marido, esposo, esposa, pai, mãe, filho, filha, filhos, son, daughter, baba, mama, mume, mke, الأب, الأم, الزوج, الزوجة',
 )
 /** "Deceased" under "Father" is not about the listed person. */
 export const isAboutRelative = (header: string): boolean => plainWords(header).split(' ').some(isRelative)
+
+const ANY_DEATH = new RegExp(DECEASED.source.replace('^', '(^| )'))
+const MOVED = /^(mudou|emigrou|abandonou|moved|relocated|emigrated|a demenage|se mudo|amehama)( |$)/
+const isDenial = wordSet('not, no, não, non, pas')
+/** A remark says in its beginning what it is about. */
+const MAX_REMARK_LENGTH = 300
+
+/** "Died, pay his son" may be about the listed person. "Husband died" and "not deceased" are not. */
+function mayBeDeparture(text: string): boolean {
+  const words = plainWords(text.slice(0, MAX_REMARK_LENGTH))
+  const death = ANY_DEATH.exec(words)
+  if (!death) return WITHDRAWN.test(words) || MOVED.test(words)
+  const before = words.slice(0, death.index).split(' ')
+  return !before.some(isRelative) && !isDenial(before.at(-1) ?? '')
+}
+
+export type StatusFinding = 'counts' | 'excluded' | 'unknown'
+
+const asksIfAlive = wordSet('alive, is alive, still alive, vivo, viva, vivo a, está vivo, vivant, en vie')
+const asksIfActive = wordSet('active, is active, activo, ativo, actif')
+
+/** Reads the cells of a column whose header is none of `STATUS_HEADERS`. */
+export function createRemarkRule(header: string): (text: string) => StatusFinding {
+  const ofText = (text: string): StatusFinding =>
+    isExclusion(text) ? 'excluded' : !/^(0x\w*|[\d\s.,+-]*)$/.test(text) && mayBeDeparture(text) ? 'unknown' : 'counts'
+  if (asksIfAlive(header)) return text => (isNo(text) ? 'excluded' : ofText(text))
+  if (asksIfActive(header)) return text => (isNo(text) ? 'unknown' : ofText(text))
+  const asksIfGone = isDepartureRemark(header)
+  const words = plainWords(header)
+  if (!asksIfGone && !ANY_DEATH.test(words) && !/\bdeath\b/.test(words)) return ofText
+  // A number can count dead animals, and a date of death can be that of the person whose heir is paid.
+  return text => {
+    if (isExclusion(text) || (asksIfGone && isYes(text) && text !== '1')) return 'excluded'
+    return text === '' || isPlaceholder(text) || isNo(text) ? 'counts' : 'unknown'
+  }
+}
+
+/** The remark in "Ana Cossa (falecida)" or "Ana Cossa - died in May", if it says that she has died or left. */
+export function findDepartureInName(name: string): string | undefined {
+  const [, bracketed, dashed] = /\(([^()]+)\)$| [-–] ([^-–]+)$/.exec(name.trim()) ?? []
+  const remark = bracketed ?? dashed
+  return remark !== undefined && isDepartureRemark(remark) ? remark : undefined
+}

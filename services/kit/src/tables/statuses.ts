@@ -1,18 +1,17 @@
 /** Finds the rows of a list whose person has died, has left or was refused. It drops none: the same table must give the same list. */
 import { excerpt, Refusal } from './refusal.ts'
 import {
+  createRemarkRule,
   isAboutRelative,
-  isExclusion,
   isHeld,
   isNo,
   isOrdinaryStatus,
   isYes,
   readDeparture,
   STATUS_HEADERS,
+  type StatusFinding,
 } from './status-words.ts'
 import { plainWords, wordSet } from './words.ts'
-
-type Finding = 'counts' | 'excluded' | 'unknown'
 
 const [isStatus, isEligible, isExcluded] = [
   wordSet(STATUS_HEADERS.status),
@@ -22,13 +21,13 @@ const [isStatus, isEligible, isExcluded] = [
 /** Statuses repeat, and names do not. */
 const MAX_KNOWN = 1_000
 
-function chooseRule(name: string): (text: string) => Finding {
+function chooseRule(name: string): (text: string) => StatusFinding {
   const header = name.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
   const isOut = (text: string) => isHeld(text) || readDeparture(text) !== undefined
   if (isStatus(header)) return text => (isOut(text) ? 'excluded' : isOrdinaryStatus(text) ? 'counts' : 'unknown')
   if (isEligible(header)) return text => (isNo(text) || isOut(text) ? 'excluded' : 'counts')
-  if (isExcluded(header)) return text => (isYes(text) || isOut(text) ? 'excluded' : 'counts')
-  return text => (isExclusion(text) ? 'excluded' : 'counts')
+  const ofRemark = createRemarkRule(header)
+  return isExcluded(header) ? text => (isYes(text) || isOut(text) ? 'excluded' : ofRemark(text)) : ofRemark
 }
 
 /**
@@ -49,7 +48,7 @@ export function createStatusCheck(names: readonly string[], read: readonly numbe
           name: excerpt(name.trim()),
           place,
           rule: chooseRule(name),
-          known: new Map<string, Finding>(),
+          known: new Map<string, StatusFinding>(),
           unknown: [] as number[],
         },
   )

@@ -107,6 +107,7 @@ export function splitAmount(text: string, own = ''): { number: string; codes: re
   const usual = unit === '' ? [] : readCurrency(unit.replace(SHORT_FRANC, 'franc'))
   const isOwn = unit !== '' && !usual.includes(own) && isOwnSign(unit, own, after.trim() !== '')
   const codes = isOwn ? [own] : usual
-  // (4,500 KES) and 4,500 KES- are negative.
-  return codes.length === 0 || /[()−-]/.test(unit) ? { number: bare, codes } : { number, codes }
+  // (4,500 KES) and 4,500 KES- are negative, and word processors make a dash of a minus.
+  const isNegative = /[()−-]/.test(unit) || /^[–—]|[–—]$/.test(before)
+  return codes.length === 0 || isNegative ? { number: bare, codes } : { number, codes }
 }

@@ -92,7 +92,7 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
   const cells = (column: Column) =>
     correction(column) === undefined ? places[column].map(place => clean(fields[place], column)) : [cell(column)]
   const held = (row: number): TableRow['held'] => {
-    const problem = review(fields)
+    const problem = review(fields, row)
     if (problem !== null) return { kind: 'not approved', problem }
     if (hiddenRows.has(row))
       return {
@@ -107,7 +107,7 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
   }
   return {
     header,
-    findWarnings: () => [...warnOfUnread(text, header, template, review.places), ...review.warnings],
+    findWarnings: () => [...warnOfUnread(text, header, template, review.places), ...review.listWarnings()],
     eachRow(visit) {
       visitRows(textTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
         if (leftOut.has(row)) return

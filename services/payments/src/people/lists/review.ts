@@ -1,8 +1,18 @@
+import { formatLines } from '@nexus/kit/tables/list'
+import { excerpt } from '@nexus/kit/tables/refusal'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { isAboutRelative, isExclusion, isHeld, isNo, isYes } from '@nexus/kit/tables/status-words'
+import {
+  createRemarkRule,
+  findDepartureInName,
+  isAboutRelative,
+  isHeld,
+  isNo,
+  isYes,
+  type StatusFinding,
+} from '@nexus/kit/tables/status-words'
 import { plainWords, wordSet } from '../../formats/letters.ts'
 import { headerKey } from './columns.ts'
-import type { Header } from './header.ts'
+import { type Header, NAME_PARTS } from './header.ts'
 import { findUsualStatus, isOrdinaryStatus, readDeparture } from './status.ts'
 
 /*
@@ -36,10 +46,11 @@ const MAX_KNOWN = 1_000
 
 export interface Review {
   /** Why a row's review or status keeps it from being paid, or null. */
-  (fields: readonly string[]): string | null
+  (fields: readonly string[], row: number): string | null
   /** The columns that it understands. */
   places: number[]
-  warnings: ListWarning[]
+  /** Call it after all rows were reviewed. */
+  listWarnings(): ListWarning[]
 }
 
 /** @param list the whole text, which shows the usual status */
@@ -79,9 +90,21 @@ export function reviewReader(header: Header, list = ''): Review {
   const understood = checks.map(({ place }) => place)
   // A column of any other name is a status where it has a word for death, departure or refusal.
   const read = new Set([...understood, ...Object.values(places).flat()])
-  const isHarmless = (text: string) => !isExclusion(text.trim())
   const others = [...names.keys()].filter(place => !read.has(place) && !isAboutRelative(names[place] ?? ''))
-  if (mapping.status !== '') for (const place of others) checks.push({ place, where: 'the list', passes: isHarmless })
+  const readsStatuses = mapping.status !== ''
+  // An officer who has chosen the column of the excluded, or none, has said that no other header means it.
+  const readsHeaders = mapping.excluded === undefined
+  const remarks = (readsStatuses ? [...places.eligible, ...places.excluded, ...others] : []).map(place => {
+    const rule = createRemarkRule(readsHeaders ? (names[place] ?? '') : '')
+    const known = new Map<string, StatusFinding>()
+    function find(text: string): StatusFinding {
+      const finding = known.get(text) ?? rule(text.trim())
+      if (known.size < MAX_KNOWN) known.set(text, finding)
+      return finding
+    }
+    return { place, name: names[place] ?? '', find, doubtful: new Set<number>() }
+  })
+  const namePlaces = readsStatuses ? [...places.name, ...NAME_PARTS.flatMap(part => places[part])] : []
   const verdicts = checks.map(({ place, where, passes }) => {
     const known = new Map<string, string | null>()
     return (fields: readonly string[]) => {
@@ -89,14 +112,32 @@ export function reviewReader(header: Header, list = ''): Review {
       let problem = known.get(text)
       if (problem !== undefined) return problem
       problem = passes(text) ? null : explain(text, where, names[place] ?? '', !is121 && places.status.includes(place))
-      if (problem && others.includes(place) && !isRemarks(names[place] ?? '')) problem += OTHER_MEANING
       if (known.size < MAX_KNOWN) known.set(text, problem)
       return problem
     }
   })
-  const review = (fields: readonly string[]) =>
-    verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null)
-  return Object.assign(review, { places: understood, warnings })
+  function reviewRemarks(fields: readonly string[], row: number): string | null {
+    for (const place of namePlaces) {
+      const remark = findDepartureInName(fields[place] ?? '')
+      if (remark) return explain(remark, 'the list', names[place] ?? '', false)
+    }
+    for (const { place, name, find, doubtful } of remarks) {
+      const text = fields[place] ?? ''
+      const finding = find(text)
+      if (finding === 'excluded') return explain(text, 'the list', name, false) + (isRemarks(name) ? '' : OTHER_MEANING)
+      if (finding === 'unknown') doubtful.add(row)
+    }
+    return null
+  }
+  const review = (fields: readonly string[], row: number) =>
+    verdicts.reduce<string | null>((found, verdict) => found ?? verdict(fields), null) ?? reviewRemarks(fields, row)
+  const listDoubts = () =>
+    remarks.flatMap(({ name, doubtful }): ListWarning[] => {
+      if (doubtful.size === 0) return []
+      const message = `"${excerpt(name)}" may say that a person has died or left, and does not hold these rows. Check them: ${formatLines([...doubtful])}`
+      return [{ code: 'unknown-status', message }]
+    })
+  return Object.assign(review, { places: understood, listWarnings: () => [...warnings, ...listDoubts()] })
 }
 
 /** The departure that `explain` has named, from a status or a remark. */
