@@ -163,6 +163,13 @@ describe('the core of payments', () => {
     expect([...loaded].filter(file => file.includes(`${path.sep}providers${path.sep}`))).to.deep.equal([])
   })
 
+  it('is imported by the providers only through that entry', () => {
+    const files = globSync('services/payments/providers/*/*.ts')
+    expect(files).to.include(path.normalize('services/payments/providers/pawapay/provider.ts'))
+    const bypassing = /from '(\.\.\/\.\.|@nexus\/payments\/(?!provider'))/
+    expect(files.filter(file => bypassing.test(readFileSync(file, 'utf8')))).to.deep.equal([])
+  })
+
   it('finds one cause for each failure code', () => {
     const all = listProviders().flatMap(({ failures = {} }) => Object.entries(failures))
     expect(new Set(all.map(String)).size).to.equal(new Map(all).size)

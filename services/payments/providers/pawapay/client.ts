@@ -1,8 +1,7 @@
 import { type NexusError, tryAgainError } from '@nexus/kit/errors'
+import { type Account, type Ask, unclear } from '@nexus/payments/provider'
 import { type Answer, jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type Ask, unclear } from '../../src/formats/counterpart.ts'
-import type { Account } from '../../src/transfers/connections/provider.ts'
 import { failureText } from './failures.ts'
 import { requestSigner, signingSchema } from './signing.ts'
 

@@ -1,19 +1,21 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
-import { jsonOf } from '@nexus/runtime/transport'
-import { type Ask, type Counterpart, fileIdOf } from '../../src/formats/counterpart.ts'
-import { currencyDecimals } from '../../src/formats/currency.ts'
-import { NO_HISTORY } from '../../src/store/history.ts'
-import { memoryNotes } from '../../src/store/notes.ts'
-import { failureCodeIn } from '../../src/transfers/connections/failure-code.ts'
-import type { Memory } from '../../src/transfers/connections/provider.ts'
 import {
+  type Ask,
   CONFIRMED_AFTER_MS,
+  type Counterpart,
+  currencyDecimals,
+  failureCodeIn,
+  fileIdOf,
   firstReportAt,
   isDone,
+  type Memory,
+  memoryNotes,
+  NO_HISTORY,
   type Outcome,
   statusReport,
-} from '../../src/transfers/connections/status-report.ts'
+} from '@nexus/payments/provider'
+import { jsonOf } from '@nexus/runtime/transport'
 import type { PawapaySettings } from './client.ts'
 import { type Row, rowsOf, wallets } from './messages.ts'
 import { createAccountCheck } from './own-account.ts'

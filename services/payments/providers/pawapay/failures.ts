@@ -1,4 +1,4 @@
-import type { FailureCause } from '../../src/transfers/connections/failure-causes.ts'
+import type { FailureCause } from '@nexus/payments/provider'
 
 const RETRY = 'import the list again with --retry'
 

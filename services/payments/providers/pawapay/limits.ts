@@ -1,5 +1,4 @@
-import type { Ask } from '../../src/formats/counterpart.ts'
-import type { PlannedPayment, StatedLimits } from '../../src/transfers/connections/provider.ts'
+import type { Ask, PlannedPayment, StatedLimits } from '@nexus/payments/provider'
 import { forEachRow } from './payouts.ts'
 import { amountProblem, boundsOf, findWallet, operationOf, readActiveConf, WALLET_PROBLEMS } from './phone-companies.ts'
 

@@ -1,5 +1,5 @@
+import { sentRows } from '@nexus/payments/provider'
 import { z } from 'zod'
-import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
 
 const failure = z.object({ failureCode: z.string() }).nullish()
 /** Answers of the Merchant API, version 2. */

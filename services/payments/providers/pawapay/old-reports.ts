@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { History } from '../../src/store/history.ts'
-import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
+import { type History, sentRows } from '@nexus/payments/provider'
 
 /**
  * Adds the refusals in the reports of a folder to what a ledger knows. Without a ledger, they are all that an earlier release left of them.

@@ -3,8 +3,7 @@
  * means nothing until then.
  */
 import { plainName } from '@nexus/kit/tables/dialect'
-import type { Ask } from '../../src/formats/counterpart.ts'
-import type { Notes } from '../../src/store/notes.ts'
+import type { Ask, Notes } from '@nexus/payments/provider'
 import { findPayout } from './payouts.ts'
 import { readActiveConf } from './phone-companies.ts'
 

@@ -1,5 +1,5 @@
+import type { PinPrompt } from '@nexus/payments/provider'
 import { z } from 'zod'
-import type { PinPrompt } from '../../src/transfers/connections/deposits.ts'
 
 /** pawaPay has given the short code with the channel, and with each step. */
 const variables = z.object({ shortCode: z.string().optional() }).nullish()

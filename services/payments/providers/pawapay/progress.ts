@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
+import type { Notes } from '@nexus/payments/provider'
 import { z } from 'zod'
-import type { Notes } from '../../src/store/notes.ts'
 
 const attempts = z.object({
   /** Noted before a request leaves, and cleared after its answer. */

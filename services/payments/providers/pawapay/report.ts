@@ -1,11 +1,8 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
+import { currencyDecimals, type Heard, hear, type Payment, sentRows, sourceOf } from '@nexus/payments/provider'
 import type { Store } from '@nexus/runtime/sqlite'
-import { currencyDecimals } from '../../src/formats/currency.ts'
-import { type Heard, hear, sourceOf } from '../../src/store/heard.ts'
-import type { Payment } from '../../src/store/ledger.ts'
-import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
 import { failureText } from './failures.ts'
 
 type Cell = (column: string) => string

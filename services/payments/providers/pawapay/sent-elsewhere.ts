@@ -1,5 +1,4 @@
-import type { Ask } from '../../src/formats/counterpart.ts'
-import type { History } from '../../src/store/history.ts'
+import type { Ask, History } from '@nexus/payments/provider'
 import { findPayout, forEachRow } from './payouts.ts'
 
 /** So many payments of a file are looked up, with their retries. */

@@ -1,11 +1,9 @@
 /** After https://docs.pawapay.io/v2/api-reference/finances/initiate-statement. */
 import { setTimeout } from 'node:timers/promises'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { type Account, type Statement, type StatementQuery, unclear } from '@nexus/payments/provider'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { unclear } from '../../src/formats/counterpart.ts'
-import type { Account } from '../../src/transfers/connections/provider.ts'
-import type { Statement, StatementQuery } from '../../src/transfers/connections/statement.ts'
 import { answerError, jsonBody, type PawapaySettings } from './client.ts'
 import { wallets } from './messages.ts'
 import { operationOf, readActiveConf } from './phone-companies.ts'

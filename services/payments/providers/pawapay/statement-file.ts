@@ -1,7 +1,12 @@
 import { createHash } from 'node:crypto'
 import { Refusal } from '@nexus/kit/tables/refusal'
-import { currencyDecimals } from '../../src/formats/currency.ts'
-import type { Movement, Statement, StatementQuery, Transfer } from '../../src/transfers/connections/statement.ts'
+import {
+  currencyDecimals,
+  type Movement,
+  type Statement,
+  type StatementQuery,
+  type Transfer,
+} from '@nexus/payments/provider'
 import { depositIdOf, refundIdOf } from './deposits.ts'
 import { payoutIdOf } from './payout-id.ts'
 import { DECIMALS, type Rows, readRows, type StatementRow } from './statement-rows.ts'

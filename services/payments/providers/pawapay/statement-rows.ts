@@ -10,8 +10,7 @@ import { tidy } from '@nexus/kit/tables/list'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import type { MovementKind, Statement } from '../../src/transfers/connections/statement.ts'
-import { replyText } from '../../src/transfers/replies/table.ts'
+import { type MovementKind, replyText, type Statement } from '@nexus/payments/provider'
 
 export const MAX_STATEMENT_BYTES = 256 * 1024 * 1024
 /** Of `change` and `balance`: a fee can be a fraction of a cent. */

@@ -1,12 +1,19 @@
 import { setTimeout } from 'node:timers/promises'
 import { parseRetryAfter } from '@nexus/evidence/packs/retry-after'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
+import {
+  type Ask,
+  type Counterpart,
+  fileIdOf,
+  IN_WITHHELD_FILE,
+  isDone,
+  type Memory,
+  memoryNotes,
+  NO_HISTORY,
+  type Outcome,
+  statusReport,
+} from '@nexus/payments/provider'
 import { z } from 'zod'
-import { type Ask, type Counterpart, fileIdOf, IN_WITHHELD_FILE } from '../../src/formats/counterpart.ts'
-import { NO_HISTORY } from '../../src/store/history.ts'
-import { memoryNotes } from '../../src/store/notes.ts'
-import type { Memory } from '../../src/transfers/connections/provider.ts'
-import { isDone, type Outcome, statusReport } from '../../src/transfers/connections/status-report.ts'
 import { openDisbursements } from './disbursements.ts'
 import { FAULTS, type Fault, type Row, readRows } from './instructions.ts'
 import { hasRest, isSettled, readFaults, sendFile } from './parts.ts'

@@ -1,8 +1,8 @@
 /** The requests that find, make, fill and start disbursements on the platform. */
 import { tryAgainError } from '@nexus/kit/errors'
+import { type Ask, fileIdOf, unclear } from '@nexus/payments/provider'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type Ask, fileIdOf, unclear } from '../../src/formats/counterpart.ts'
 import { type Fault, type Row, readRefusal } from './instructions.ts'
 import { PAGE } from './payments.ts'
 

@@ -1,7 +1,7 @@
 /** The rows of a file for the platform, which calls them instructions, and the faults that it finds in them. */
 import { csvLines } from '@nexus/kit/csv'
+import { sentRows } from '@nexus/payments/provider'
 import { z } from 'zod'
-import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
 
 export interface Row {
   /** In our file, whose header is line 1. */

@@ -4,9 +4,9 @@
  * Such a file is withheld for good, by a note and by the names of its parts on the platform, either of which is enough. Each part is a
  * disbursement of rows that the platform shows in no other part. So no stop, lost answer or lost folder puts a payment into two.
  */
+
+import { type Ask, fileIdOf, type Memory, unclear } from '@nexus/payments/provider'
 import { z } from 'zod'
-import { type Ask, fileIdOf, unclear } from '../../src/formats/counterpart.ts'
-import type { Memory } from '../../src/transfers/connections/provider.ts'
 import { type Disbursement, type Disbursements, partName } from './disbursements.ts'
 import { describeFaults, FAULTS, type Fault, type Row, readRows, writeRows } from './instructions.ts'
 import { readPayments, readStatuses, searchPayments } from './payments.ts'

@@ -1,9 +1,9 @@
 import { NexusError } from '@nexus/kit/errors'
 import { readRecords } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { type Ask, unclear } from '@nexus/payments/provider'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type Ask, unclear } from '../../src/formats/counterpart.ts'
 
 /** The largest page that the platform gives. */
 export const PAGE = 100

@@ -1,4 +1,4 @@
-import type { Provider } from '../../src/transfers/connections/provider.ts'
+import type { Provider } from '@nexus/payments/provider'
 import { type StellarSettings, stellarPlatform, stellarSchema } from './counterpart.ts'
 
 export const stellar: Provider<StellarSettings> = {

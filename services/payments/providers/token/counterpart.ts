@@ -1,6 +1,17 @@
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import {
+  type Ask,
+  type Counterpart,
+  currencyDecimals,
+  fileIdOf,
+  isDone,
+  type Outcome,
+  sentRows,
+  statusReport,
+  unclear,
+} from '@nexus/payments/provider'
 import { chainProfile } from '@nexus/runtime/chain-profiles'
 import { address } from '@nexus/runtime/config'
 import { readEvents } from '@nexus/runtime/events'
@@ -28,10 +39,6 @@ import {
   RpcRequestError,
 } from 'viem'
 import { z } from 'zod'
-import { type Ask, type Counterpart, fileIdOf, unclear } from '../../src/formats/counterpart.ts'
-import { currencyDecimals } from '../../src/formats/currency.ts'
-import { sentRows } from '../../src/transfers/connections/sent-rows.ts'
-import { isDone, type Outcome, statusReport } from '../../src/transfers/connections/status-report.ts'
 import { authorizationTypes, NO_END, nonceOf, tokenAbi } from './authorization.ts'
 
 export const tokenSchema = z

@@ -1,4 +1,4 @@
-import type { Provider } from '../../src/transfers/connections/provider.ts'
+import type { Provider } from '@nexus/payments/provider'
 import { type TokenSettings, tokenPayments, tokenSchema } from './counterpart.ts'
 
 /** The connection's URL is the JSON-RPC endpoint of a chain. */
