@@ -3,6 +3,7 @@
 import { appendFileSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { mergeSettings, type Settings } from '@nexus/deploy/apply/overlay'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
@@ -316,10 +317,18 @@ describe('an upgrade of the fifth release’s programme', function () {
     const [before, tokens] = await Promise.all([observer.readBalance('$ADMIN'), observer.readBalance('$SELLER')])
     const escrowed = await observer.readBalance(`${old.fiatOrders}`)
     expect((await apply()).left.changes).to.deep.equal([])
-    // Only what rounding has left of the farmers' payouts stays. Each of four operators returns its money for a dispute.
+    // Only what rounding has left of the farmers' payouts stays. Each of four operators returns its money for a dispute, and its fees.
+    const withdrawals = await observer.rpc.client.getContractEvents({
+      address: old.feedFees ?? expect.fail('the first generation has no FeedFees'),
+      abi: feedFeesAbi,
+      eventName: 'FeesWithdrawn',
+      fromBlock: 0n,
+      strict: true,
+    })
+    const fees = withdrawals.reduce((sum, { args }) => sum + args.assets, 0n)
     const rest = await observer.readBalance(`${old.fiatOrders}`)
     expect([escrowed >= 20_000n * USD, rest < USD]).to.deep.equal([true, true])
-    expect(await observer.readBalance('$ADMIN')).to.equal(before + tokens + escrowed - rest + 4n * 500n * USD)
+    expect(await observer.readBalance('$ADMIN')).to.equal(before + tokens + escrowed - rest + 4n * 500n * USD + fees)
     expect(JSON.parse(programme.read('node/node.json')).roles)
       .to.include.keys('payments-g2')
       .and.not.to.have.property('payments')
