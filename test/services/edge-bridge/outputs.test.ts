@@ -160,6 +160,22 @@ describe('An output on site', () => {
     expect(history()).to.deep.equal(['accepted', 'on', 'failed', 'off'])
   })
 
+  it("keeps its orders while a receiver repeats a warning's, and its relay is away", async () => {
+    const warning = (attempt: number) =>
+      order(0, { reason: { kind: 'warning', id: `0x${'ab'.repeat(32)}`, event: 'approved', attempt } })
+    await device.stop()
+    await output.step()
+    for (const attempt of [1, 2, 3]) {
+      expect(refusal(warning(attempt))).to.equal('modbus-unreachable')
+      await output.step()
+    }
+    await plug()
+    await output.step()
+    expect(refusal(warning(1))).to.equal('accepted')
+    await output.step()
+    expect(device.siren).to.equal(true)
+  })
+
   it('is switched off by a gateway that was killed while it was on', async () => {
     output.take(order(1))
     await output.step()

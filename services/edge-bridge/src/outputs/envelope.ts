@@ -12,6 +12,8 @@ interface Situation {
   now: number
   isStopped: boolean
   isBusy: boolean
+  /** Why the relay could not be reached at the last try. */
+  problem?: string | undefined
 }
 
 /** The limits of an output, and what is left of them. A gateway serves it at `/outputs`. */
@@ -38,7 +40,7 @@ export function findMaxSeconds(refusal: string): number | undefined {
 export function objectionTo(
   order: Order,
   config: OutputConfig,
-  { acts, gateway, now, isStopped, isBusy }: Situation,
+  { acts, gateway, now, isStopped, isBusy, problem }: Situation,
 ): { code: string; reason: string } | undefined {
   const { keys, maxSeconds, maxTimesADay, until } = config
   const refuse = (code: string, reason: string) => ({ code, reason })
@@ -52,5 +54,8 @@ export function objectionTo(
   if (order.seconds > maxSeconds) return refuse('too-long', `${order.seconds} s are more than ${maxSeconds} s`)
   if (countOrdersLeft(config, acts, now) === 0)
     return refuse('too-often', `there were ${maxTimesADay} orders in the last 24 hours`)
+  // A receiver repeats a warning's failed order at once, so a relay that is away for seconds would use up the orders of a day.
+  if (problem !== undefined && order.reason.kind === 'warning')
+    return refuse('modbus-unreachable', `its relay cannot be switched: ${problem}`)
   return isBusy ? refuse('busy', 'another order is under way') : undefined
 }

@@ -145,7 +145,7 @@ export function createOutput(
     }),
     take(wanted) {
       const id = orderId(wanted)
-      const situation = { acts, gateway, now: now(), isStopped, isBusy: order !== undefined || isOn }
+      const situation = { acts, gateway, now: now(), isStopped, isBusy: order !== undefined || isOn, problem }
       const objection = objectionTo(wanted, config, situation)
       if (objection?.code !== 'forged' && acts.wasAccepted(id)) return
       if (!objection) {

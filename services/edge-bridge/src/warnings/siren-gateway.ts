@@ -22,6 +22,8 @@ export const ORDER_SECONDS = 600
 export function followActs(transport: Transport, { gateway, key }: Siren): () => Promise<ActLog> {
   const byOrder = new Map<Hex, ActKind[]>()
   const stopped = new Set<string>()
+  const lastOn = new Map<string, Hex | null>()
+  const add = (id: Hex | null | undefined, act: ActKind) => id && byOrder.set(id, [...(byOrder.get(id) ?? []), act])
   let last = 0
   return async () => {
     for (;;) {
@@ -31,7 +33,10 @@ export function followActs(transport: Transport, { gateway, key }: Siren): () =>
         if (!isSigned(actBytes(act, previous), signature, key))
           throw new Error(`${gateway} has another key than we know`)
         if (act.sequence <= last) continue // a call beside this one has read it
-        if (act.orderId) byOrder.set(act.orderId, [...(byOrder.get(act.orderId) ?? []), act.act])
+        add(act.orderId, act.act)
+        if (act.act === 'on') lastOn.set(act.output, act.orderId)
+        // a gateway that has restarted switches off without knowing which order it cuts short
+        if (act.act === 'off' && !act.orderId) add(lastOn.get(act.output), 'failed')
         if (act.act === 'stopped') stopped.add(act.output)
         if (act.act === 'released') stopped.delete(act.output)
         last = act.sequence

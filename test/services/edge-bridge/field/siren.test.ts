@@ -8,7 +8,9 @@ import type { SignedAct } from '@nexus/edge-bridge/outputs/acts'
 import { signOrder, signRelease } from '@nexus/edge-bridge/outputs/order'
 import { listAlarms } from '@nexus/runtime/alarms'
 import type { Finding } from '@nexus/runtime/finding'
+import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
+import { followActs } from '../../../../services/edge-bridge/src/warnings/siren-gateway.ts'
 import { eventually, getJson } from '../../../support/process.ts'
 import { clockIn } from '../warnings/receiver.ts'
 import { openRiver, type River } from '../warnings/river.ts'
@@ -97,6 +99,23 @@ describe("The siren of the manual's example", () => {
     expect(await doctor()).to.include('warning: "siren" will sound for 60 s, not 180 s, for the evacuation')
     expect((await post(`${site.url}/orders`, order(site.key, 'siren', 61))).json['code']).to.equal('too-long')
     expect(await flood()).to.deep.equal(['for 30 s', 'for 60 s'])
+  })
+
+  it('sounds again at once when a restart of its gateway has cut it short', async () => {
+    await setUp()
+    await river.measure('ahero', '3.30')
+    await river.measure('sondu', '4.60')
+    await hasSounded(1)
+    await site.start()
+    await eventually('the siren again', async () => {
+      pass(1)
+      return (await sounded()).length >= 2 || undefined
+    })
+    const transport = httpTransport()
+    const siren = { ...WARNING.sirens[0], gateway: site.url, key: site.key }
+    const { byOrder } = await followActs(transport, siren)().finally(() => transport.close())
+    // without `failed`, the receiver would wait until the order's time is over
+    expect([...byOrder.values()][0]).to.deep.equal(['accepted', 'on', 'failed'])
   })
 
   it("has a drill that checks the evacuation's order, and sounds only the danger", async () => {
