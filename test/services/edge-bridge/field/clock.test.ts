@@ -1,7 +1,16 @@
 import { generateKeyPairSync } from 'node:crypto'
+import { deviceSchema } from '@nexus/edge-bridge/config'
 import { signOrder } from '@nexus/edge-bridge/outputs/order'
+import { createReceiver } from '@nexus/edge-bridge/receive'
+import { schema } from '@nexus/edge-bridge/schema'
+import { openSpool } from '@nexus/edge-bridge/spool'
+import { openTail } from '@nexus/edge-bridge/tail'
+import { openTotals } from '@nexus/edge-bridge/totals'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
+import { systemClock } from '@nexus/runtime/clock'
+import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { listDropped } from '../../../../services/edge-bridge/src/clock/dropped.ts'
 import { eventually, getJson } from '../../../support/process.ts'
 import { type Converter, DEV_EUI, MIDNIGHT, openConverter, openSite, post, type Site, TOKEN } from './site.ts'
 import { NETWORKS } from './uplinks.ts'
@@ -116,5 +125,26 @@ describe('A gateway that starts with a wrong clock', () => {
     expect(await send(2)).to.deep.equal([200, 200, 200])
     expect(await received(4)).to.deep.equal(['60 1', '90 1', '120 2', '150 2'])
     expect((await getJson<{ at: number }[]>(`${site.url}/acts`))?.at(-1)?.at).to.equal(site.time.now)
+  })
+})
+
+describe('A gateway with a new disk', () => {
+  it("lists as lost what its own clock has dated before the receiver's last reading", () => {
+    const id = `0x${'a1'.repeat(32)}` as const
+    const { privateKey: key } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+    const store = openStore(':memory:', schema)
+    const spool = openSpool(store)
+    const tail = openTail(store, spool, key)
+    const own = { tail, totals: openTotals(store), atomically: store.atomically }
+    const devices = [deviceSchema.parse({ name: 'ahero', id })]
+    const take = createReceiver({ spool, clock: systemClock, key, devices, own, requireRoom() {} })
+    for (const seconds of [-120, -60, 60])
+      take.takeMeasured('ahero', [{ metric: 'level', value: '1' }], { at: MIDNIGHT + seconds, clock: 1 })
+    tail.rebase(id, { sequence: 7, hash: `0x${'b2'.repeat(32)}`, at: MIDNIGHT })
+    expect(spool.headOf(id)).to.include({ sequence: 8, at: MIDNIGHT + 60 })
+    const lost = listDropped(store, id)
+    expect(lost).to.have.length(1)
+    expect(lost[0]).to.include({ dropped: 2, last: 7, from: MIDNIGHT - 120, to: MIDNIGHT - 60 })
+    store.close()
   })
 })
