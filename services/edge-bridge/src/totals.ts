@@ -103,6 +103,8 @@ const MAX_UNSEEN_SECONDS = 60
 /** Of a counter whose last time is not known: an earlier release did not store it. */
 const UNKNOWN_PAUSE = 86_400
 const MAX_FAILED_SECONDS = 5_400
+/** So many mm count with a join if the amount before is unknown. */
+const MAX_UNCHECKED_RISE = 1
 
 /** @param amendments without them, earlier amounts stay as they are, and a rollover counts with the total after it */
 export const openTotals = (store: Store, amendments?: Amendments): Totals => ({
@@ -210,7 +212,7 @@ function follow(step: Step, before: Known): string | null | undefined {
   const amount = between(before.total, total)
   // After a reset, only the next total can be the old count that the device has restored.
   const fall = before.wasReset && amount !== undefined ? NO_FALL : lastFall(before, Number(total), at, kind)
-  if (hasRejoined(before, step.join) && mayBeReset(before, total, amount)) {
+  if (hasRejoined(before, step.join) && (mayBeReset(before, total, amount) || mayBeExchanged(before, amount))) {
     voidDoubtful(step, before)
     return remember(step, { amount: null, pause: before.pause, fall, wasReset: true })
   }
@@ -247,6 +249,12 @@ const mayBeReset = (before: Known, total: string, amount: string | undefined): b
   (Number(amount) > 0 &&
     Number(before.total) > 0 &&
     fitsRainAround(Number(total), [Number(amount), Number(before.amount)]))
+
+/** A gauge that takes the place of another joins too, with a count of its own. So a rise must fit the rain before it. */
+const mayBeExchanged = (before: Known, amount: string | undefined): boolean =>
+  before.amount === null
+    ? Number(amount) > MAX_UNCHECKED_RISE
+    : !fitsRainAround(Number(amount), [Number(before.amount)])
 
 /** The amount if the counter has rolled over on its way to this total. Undefined if a spike or a dip is more likely. */
 function findWrapped({ rollover }: Step, before: Known, total: string): string | undefined {

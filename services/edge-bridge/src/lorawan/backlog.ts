@@ -3,10 +3,13 @@ import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Dated, Dating } from './dating.ts'
+import type { Rhythm } from './rhythm.ts'
+import type { Uplink } from './uplink.ts'
 
 export const backlogsMigration = 'CREATE TABLE backlogs (device TEXT PRIMARY KEY, state TEXT NOT NULL) STRICT'
 
 export interface Backlog extends Dating {
+  rhythm: Rhythm
   /** The late uplinks of the last day. Times are unix seconds. */
   report?: { from: number; to: number; late: number; undatable: number }
 }
@@ -16,9 +19,15 @@ const ALARM_SECONDS = DAY
 
 export function loadBacklog(store: Store, device: string): Backlog {
   const row = store.get<{ state: string }>('SELECT state FROM backlogs WHERE device = ?', device)
-  if (!row) return { offsets: [], waiting: [] }
+  if (!row) return { offsets: [], waiting: [], rhythm: {} }
   const state = JSON.parse(row.state) as Backlog // as `saveBacklog` wrote it
-  return { ...state, waiting: state.waiting.map(one => ({ ...one, payload: Buffer.from(one.payload) })) }
+  const revive = <T extends Uplink>(one: T): T => ({ ...one, payload: Buffer.from(one.payload) })
+  const { overdue } = state.rhythm
+  return {
+    ...state,
+    waiting: state.waiting.map(revive),
+    rhythm: { ...state.rhythm, overdue: overdue && revive(overdue) },
+  }
 }
 
 export const saveBacklog = (store: Store, device: string, state: Backlog): void =>
@@ -36,7 +45,7 @@ export function countLate(state: Backlog, { kind, uplink }: Dated, since: number
 
 /** Raises or clears the alarm by what is stored, so that it outlasts a restart. @param now time of the device's last reading */
 export function reportBacklog(store: Store, device: string, now: number): void {
-  const { report, waiting } = loadBacklog(store, device)
+  const { report, waiting, rhythm } = loadBacklog(store, device)
   const parts: string[] = []
   if (report && now - report.to < ALARM_SECONDS) {
     const { from, to, late, undatable } = report
@@ -47,6 +56,7 @@ export function reportBacklog(store: Store, device: string, now: number): void {
   }
   if (waiting.length > 0)
     parts.push(`an uplink of "${device}" waits for the next, since its radio gateway's time is not the server's`)
+  if (rhythm.overdue) parts.push(`an uplink of "${device}" waits for the next, since it came later than it was due`)
   if (parts.length === 0) clearAlarm('uplink-backlog', device)
   else raiseAlarm({ code: 'uplink-backlog', subject: device, message: parts.join('; ') })
 }

@@ -21,6 +21,7 @@ import { countFields, reportFields } from './fields.ts'
 import type { Frames } from './frames.ts'
 import { followUplink, rememberLoss, rememberRefused, reportLoss } from './losses.ts'
 import { isRemembered, rememberUplink } from './repeats.ts'
+import { checkRhythm } from './rhythm.ts'
 import { FIRST_NETWORKS, fieldOf, isOtherEvent, MAX_LATE_SECONDS, parseUplink, UNDATED, type Uplink } from './uplink.ts'
 
 export interface UplinkDeps {
@@ -90,7 +91,8 @@ function takeInOrder(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDev
   const head = spool.headOf(id)
   const dropped: number[] = []
   let refusal: NexusError | undefined
-  for (const { kind, uplink } of dateUplink(state, received, head.at)) {
+  const dated = dateUplink(state, received, head.at).flatMap(one => checkRhythm(state.rhythm, one))
+  for (const { kind, uplink } of dated) {
     const since = spool.headOf(id).at
     let isTaken = kind !== 'undatable'
     try {

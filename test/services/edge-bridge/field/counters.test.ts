@@ -15,7 +15,7 @@ import {
   type Site,
   TOKEN,
 } from './site.ts'
-import { iso, NETWORKS } from './uplinks.ts'
+import { type Frame, iso, NETWORKS } from './uplinks.ts'
 
 /** Two days of hourly totals. */
 const HOURS = Array.from({ length: 51 }, (_, n) => n - 1)
@@ -167,6 +167,7 @@ describe('A rain counter', () => {
   for (const [title, tips] of Object.entries({
     'to 0': (hour: number) => (hour < 10 ? 12 : hour === 10 ? 0 : 25),
     'that rain hides': (hour: number) => (hour < 10 ? 12 : 25),
+    'or a spare gauge with a higher count': (hour: number) => (hour < 10 ? 4_000 : 4_090),
     'that looks like a rollover': (hour: number) => (65_500 + 8 * clamp(hour - 5, 10)) % 65_536,
   }))
     it(`takes a rejoin for a reset ${title}`, async () => {
@@ -237,6 +238,45 @@ describe('A rain counter', () => {
           radioAt: timeAt(hour) + (hour < 10 ? -7_200 : hour < 21 ? IN_2012 : hour < 30 ? 0 : -900),
         }))
         expect((await site.readings()).map(({ at }) => at)).to.deep.equal(HOURS.map(timeAt))
+        expect(alarmText('uplink-backlog')).to.equal(undefined)
+      })
+
+      for (const [title, value, settings] of [
+        ['totals', tips, RAIN],
+        ['amounts', (hour: number) => tips(hour) - tips(hour - 1), { metric: 'rain', scale: 0.2 }],
+      ] as const)
+        it(`leaves out a backlog of ${title} without the radio's times, also over a restart: ${network}`, async () => {
+          const unstamped = (frame: Frame) =>
+            JSON.parse(JSON.stringify(form({ ...frame, radioAt: frame.serverAt })), (key, found) =>
+              key === 'gwTime' || key === 'rx_metadata' ? undefined : found,
+            )
+          byRadio(settings, DEV_EUI, network)
+          for (const hour of HOURS) {
+            if ([-1, 19, 25].includes(hour)) await site.start()
+            await sendUplink(hour, value(hour), { serverAt: serverAt(hour) }, unstamped)
+          }
+          expect(await site.days()).to.deep.equal([null, null])
+          expect(alarmText('uplink-backlog')).to.include('12 were left out')
+          expect((await site.device())?.lost[0]).to.include({ dropped: 12 })
+        })
+
+      for (const hours of [-2, 3])
+        it(`leaves out a backlog from where its radio clock shifts by ${hours} h: ${network}`, async () => {
+          await play(hour => ({
+            serverAt: serverAt(hour),
+            radioAt: timeAt(hour + (isKept(hour) && hour > 20 ? hours : 0)),
+          }))
+          expect(await site.days()).to.deep.equal([null, null])
+          expect(alarmText('uplink-backlog')).to.include('were left out')
+        })
+
+      it(`loses nothing of a device that has only paused: ${network}`, async () => {
+        byRadio({ metric: 'level' }, DEV_EUI, network)
+        await site.start()
+        const hours = [0, 1, 2, 3, 9, 10, 11]
+        for (const [counter, hour] of hours.entries())
+          await sendUplink(hour, 1, { counter }, form as typeof NETWORKS.chirpstack)
+        expect((await site.readings()).map(({ at }) => at)).to.deep.equal(hours.map(timeAt))
         expect(alarmText('uplink-backlog')).to.equal(undefined)
       })
 

@@ -129,7 +129,15 @@ async function play(input: Input, seed: number, folder: string) {
       rejoin:
         gauge.count > 100 &&
         gauge.count < RANGE - 50 &&
-        (() => Object.assign(gauge, { join: gauge.join + 1, counter: 0 })),
+        (() => {
+          // rain that sets in with a join cannot be told from another gauge's count
+          if ((rain[step + 2] ?? 0) >= 3 * (rain[step + 1] ?? 0) && rain[step + 2]) touched.add(step)
+          Object.assign(gauge, { join: gauge.join + 1, counter: 0 })
+        }),
+      'exchange under the same name':
+        input in NETWORKS &&
+        isMidRange &&
+        loses(() => Object.assign(gauge, { count: gauge.count + 60, join: gauge.join + 1, counter: 0 })),
       spike:
         isMidRange &&
         loses(() => {
