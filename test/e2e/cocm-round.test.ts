@@ -45,7 +45,7 @@ describe("rounds that pay Gitcoin's cluster match", () => {
     expect(await refusal({ ...cocm, guard: teller.address })).to.include('two different accounts')
     expect(await refusal({ ...cocm, guard: undefined })).to.include('guard is missing')
     expect(await refusal({ ...cocm, variant: 'linear' })).to.include('remove teller')
-    expect(await refusal({ ...cocm, payoutUntil: world.day(REVIEW_END + 21) })).to.include(
+    expect(await refusal({ ...cocm, payoutUntil: world.day(REVIEW_END + 27) })).to.include(
       'can become final as late as',
     )
     expect(await refusal(cocm, '--as-calls')).to.include(`nexus round teller --teller ${teller.address}`)

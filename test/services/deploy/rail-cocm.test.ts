@@ -50,7 +50,10 @@ describe("a rail's round that pays the cluster match (long)", () => {
 
   it('is refused if the members could not void a post in time', async () => {
     const refusal = async (changes: object) => (await write(changes).then(() => clerk.tryApply())).error().message
-    expect(await refusal({ windowDays: 2 })).to.include('must be at least 3')
+    // The vote takes two days and an hour, and a member needs a day to notice the post.
+    expect(await refusal({ windowDays: 3 })).to.include('The days of its window must be at least 4')
+    const { timelock: teller } = await clerk.show()
+    expect(await refusal({ teller, guard: ben.address, postDays: 3 })).to.include('days to post must be at least 4')
     expect(await refusal({ guard: (await clerk.show()).treasury })).to.include('could never post or void')
   })
 

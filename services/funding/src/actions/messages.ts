@@ -210,7 +210,7 @@ export const say = defineMessages('round', {
     'The cluster match needs its part of the pool, a teller and a guard. For the plain match, give none of them.',
   sameGuard: 'The teller and the guard must be two different accounts.',
   postTooLate:
-    'The last post can become final as late as {time}. Let the payments end after that, or give teller and guard fewer days.',
+    'The last post can become final as late as {time}. The reviewer then needs time to forfeit milestones. Let the payments end at least {days} days later, or give teller and guard fewer days.',
   tellerVotes: 'The teller is a rail, which needs time to vote. Its days to post must be at least {days}.',
   guardVotes: 'The guard is a rail, which needs time to vote. The days of its window must be at least {days}.',
   railCannotAct: 'The contract {account} of a rail could never post or void. For the members, name {timelock}.',

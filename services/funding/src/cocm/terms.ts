@@ -21,6 +21,11 @@ export interface PostingChoice {
   windowDays?: number | undefined
 }
 
+/** The reviewer's least time to forfeit a milestone, which she can do only once the match is final. */
+const FORFEIT_DAYS = 7
+/** The time in which a member notices a post, or its replacement, and proposes the vote. */
+const NOTICE_DAYS = 1
+
 const badTerms = (reason: Message) => refusal('bad-terms', reason)
 
 /** @throws Refusal `bad-terms` */
@@ -32,7 +37,7 @@ export function choosePosting(choice: PostingChoice): Posting {
 }
 
 /**
- * The fields that make a round pay COCM. The last post must be final before `payoutUntil`, or no milestone could be forfeited.
+ * The fields that make a round pay COCM.
  * @throws Refusal `bad-terms`
  */
 export function createCocmTerms(
@@ -42,15 +47,17 @@ export function createCocmTerms(
 ) {
   const posting = choosePosting(choice)
   const lastFinalAt = reviewUntil + posting.postSeconds + posting.windowSeconds
-  if (lastFinalAt >= payoutUntil) throw badTerms(say('postTooLate', { time: { at: lastFinalAt } }))
+  if (lastFinalAt + FORFEIT_DAYS * DAY > payoutUntil)
+    throw badTerms(say('postTooLate', { time: { at: lastFinalAt }, days: FORFEIT_DAYS }))
   const results = placeTellerResults(posting).address
   return { variant: 'cocm', results, postedParameter: BigInt(cocmBps), posting } as const
 }
 
-/** A rail acts only by a vote and its consent, so its time as teller or guard must be longer than both. @throws Refusal `bad-terms` */
+/** A rail acts only by a vote and its consent, so its time as teller or guard must leave room for both. @throws Refusal `bad-terms` */
 function requireTimeForVote(role: 'teller' | 'guard', posting: Posting, voteSeconds: number): void {
-  if ((role === 'teller' ? posting.postSeconds : posting.windowSeconds) > voteSeconds) return
-  throw badTerms(say(`${role}Votes`, { days: Math.floor(voteSeconds / DAY) + 1 }))
+  const days = Math.ceil(voteSeconds / DAY) + NOTICE_DAYS
+  const seconds = role === 'teller' ? posting.postSeconds : posting.windowSeconds
+  if (seconds < days * DAY) throw badTerms(say(`${role}Votes`, { days }))
 }
 
 /** The number of the NVM's class for consents. */
