@@ -19,11 +19,8 @@ export function root(x: bigint): bigint {
     return over < 0n ? r - 1n : over > 2n * r ? r + 1n : r
   }
   let best = step(x, Number.isFinite(near) ? BigInt(Math.floor(near)) : 1n << BigInt(x.toString(16).length * 2))
-  for (;;) {
-    const next = step(x, best)
-    if (next >= best) return best
-    best = next
-  }
+  while (best * best > x) best = step(x, best)
+  return best
 }
 
 const step = (x: bigint, guess: bigint): bigint => (guess + x / guess) >> 1n

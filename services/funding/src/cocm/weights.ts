@@ -46,32 +46,58 @@ function computeLinks(project: number, donors: readonly Donor[]): Map<number, bi
 
 const assetsTo = (project: number, gifts: Donor): bigint => gifts.find(gift => gift.project === project)?.assets ?? 0n
 
+/** A donor's distances from the projects that are linked to hers. From any other project, it is 1. */
+interface Distances {
+  projects: Uint32Array
+  distances: BigUint64Array
+}
+
+/** The distances that are kept, at 12 bytes each. Further ones are computed again for each of the donor's projects. */
+const MAX_KEPT = 10_000_000
+
+function rememberDistances(links: readonly Map<number, bigint>[]): (gifts: Donor) => Distances {
+  const kept = new Map<Donor, Distances>()
+  const sums = links.map((): bigint | undefined => undefined)
+  let count = 0
+  return gifts => {
+    const known = kept.get(gifts)
+    if (known) return known
+    const linked: number[] = []
+    for (const { project, part } of gifts)
+      for (const [other, link] of links[project] ?? []) {
+        if (sums[other] === undefined) linked.push(other)
+        sums[other] = (sums[other] ?? 0n) + part * link
+      }
+    const found = { projects: new Uint32Array(linked), distances: new BigUint64Array(linked.length) }
+    for (const [n, other] of linked.entries()) {
+      found.distances[n] = ONE - ((sums[other] ?? 0n) >> PLACES)
+      sums[other] = undefined
+    }
+    count += linked.length
+    if (count <= MAX_KEPT) kept.set(gifts, found)
+    return found
+  }
+}
+
 /**
  * The weight of one project. Only the other projects of its donors can form a pair that counts, so each of those gets a
  * place, and all tables are as small as their number.
  */
-function computeWeight(project: number, donors: readonly Donor[], links: readonly Map<number, bigint>[]): bigint {
+function computeWeight(project: number, donors: readonly Donor[], distancesOf: (gifts: Donor) => Distances): bigint {
   const places = new Map<number, number>()
   for (const gifts of donors)
     for (const { project: other } of gifts) if (other !== project && !places.has(other)) places.set(other, places.size)
   const size = places.size
   const sides = Array.from({ length: size }, () => new Array<bigint>(size).fill(0n))
-  const nearLinks = new Map(
-    [project, ...places.keys()].map(from => {
-      const row = [...(links[from] ?? [])].flatMap(([to, link]) => {
-        const place = places.get(to)
-        return place === undefined ? [] : [{ place, link }]
-      })
-      return [from, row]
-    }),
-  )
   const distances = new Array<bigint>(size)
   for (const gifts of donors) {
     if (gifts.length === 1) continue
-    distances.fill(0n)
-    for (const { project: from, part } of gifts)
-      for (const { place, link } of nearLinks.get(from) ?? []) distances[place] = (distances[place] ?? 0n) + part * link
-    for (let h = 0; h < size; h++) distances[h] = ONE - ((distances[h] ?? 0n) >> PLACES)
+    distances.fill(ONE)
+    const near = distancesOf(gifts)
+    for (const [n, other] of near.projects.entries()) {
+      const place = places.get(other)
+      if (place !== undefined) distances[place] = near.distances[n] ?? ONE
+    }
     const others = gifts.flatMap(({ project: other, part }) => {
       const place = places.get(other)
       return place === undefined ? [] : [{ place, part }]
@@ -94,5 +120,6 @@ export function cocmWeights(byProject: GiftsByProject): bigint[] {
   const donorsOf = byProject.map((): Donor[] => [])
   for (const gifts of listDonors(byProject)) for (const { project } of gifts) donorsOf[project]?.push(gifts)
   const links = donorsOf.map((donors, project) => computeLinks(project, donors))
-  return donorsOf.map((donors, project) => computeWeight(project, donors, links))
+  const distancesOf = rememberDistances(links)
+  return donorsOf.map((donors, project) => computeWeight(project, donors, distancesOf))
 }
