@@ -10,7 +10,12 @@ import {MatchLeaf} from "../../../contracts/funding/posted/IMatchResult.sol";
 import {ITellerResults} from "../../../contracts/funding/posted/ITellerResults.sol";
 import {Gift} from "../../../contracts/funding/rounds/Gift.sol";
 import {IIdentityGate} from "../../../contracts/funding/rounds/IIdentityGate.sol";
-import {IQuadraticRound, RoundStatus, RoundTerms} from "../../../contracts/funding/rounds/IQuadraticRound.sol";
+import {
+    FORFEITS_TO_FUNDERS,
+    IQuadraticRound,
+    RoundStatus,
+    RoundTerms
+} from "../../../contracts/funding/rounds/IQuadraticRound.sol";
 import {IRoundFactory} from "../../../contracts/funding/rounds/IRoundFactory.sol";
 import {MatchVariant} from "../../../contracts/funding/rounds/MatchFormula.sol";
 import {Artifact} from "../Artifact.sol";
@@ -20,13 +25,12 @@ interface IMintable is IERC20 {
 }
 
 /// @notice A round of five projects, of which one is disqualified, with a cap of 40 %. Teller, guard and a stranger each
-/// try every call, with sound and unsound amounts, while time passes.
+/// try every call, with sound and unsound amounts, while time passes. Meanwhile projects leave, the pool grows and is
+/// refunded, milestones are released and forfeited, and the round may be cancelled.
 /// @dev Keeps its own record of the standing post, and predicts from it whether each call succeeds.
 contract TellerHandler is CommonBase, StdUtils {
     uint32 public constant PROJECTS = 5;
     uint32 public constant DISQUALIFIED = 2;
-    uint256 public constant POOL = 1_000_003;
-    uint256 public constant CAP = 400_001;
     uint256 public constant GIFT = 700;
     uint32 private constant POST_SECONDS = 10 days;
     uint32 private constant WINDOW_SECONDS = 3 days;
@@ -37,11 +41,16 @@ contract TellerHandler is CommonBase, StdUtils {
     IQuadraticRound public immutable round;
     ITellerResults public immutable results;
     IMintable public immutable asset;
+    IRoundFactory private immutable _factory;
     RoundTerms private _terms;
 
     string public broken;
     uint256 public finalAt; // 0: no post stands
     uint96[] private _standing;
+    uint256 public pool = 1_000_003;
+    bool public isCancelled;
+    mapping(uint256 project => bool) public isRemoved;
+    mapping(uint256 project => bool) private _isForfeited;
 
     constructor() {
         asset = IMintable(Artifact.deploy("TestStablecoin.sol:TestStablecoin", abi.encode("Asset", "AST", 6)));
@@ -54,7 +63,7 @@ contract TellerHandler is CommonBase, StdUtils {
         uint40 now_ = uint40(block.timestamp);
         _terms.asset = asset;
         _terms.variant = MatchVariant.Pairwise;
-        _terms.capBps = 4_000;
+        _terms.capBps = 4_000 + FORFEITS_TO_FUNDERS;
         _terms.applyUntil = now_ + 1 days;
         _terms.contributeFrom = now_ + 2 days;
         _terms.contributeUntil = now_ + 3 days;
@@ -67,7 +76,8 @@ contract TellerHandler is CommonBase, StdUtils {
         _terms.results = results;
         _terms.postedParameter = 1e4;
         _terms.milestoneBps = [3333, 6667];
-        round = IQuadraticRound(IRoundFactory(factory).openRound(_terms));
+        _factory = IRoundFactory(factory);
+        round = IQuadraticRound(_factory.openRound(_terms));
         _fill();
     }
 
@@ -79,12 +89,13 @@ contract TellerHandler is CommonBase, StdUtils {
             round.review(recipient(i), keccak256("dossier"), true, 0);
             gifts[i] = Gift.wrap((i << 224) | GIFT);
         }
-        asset.mint(address(this), POOL + PROJECTS * GIFT);
+        asset.mint(address(this), pool + PROJECTS * GIFT);
         asset.approve(address(round), type(uint256).max);
-        round.fundPool(POOL);
+        round.fundPool(pool);
         vm.warp(_terms.contributeFrom);
         round.contribute(keccak256("attestation"), gifts);
         round.disqualify(DISQUALIFIED, 0);
+        isRemoved[DISQUALIFIED] = true;
         vm.warp(_terms.contributeUntil);
     }
 
@@ -101,20 +112,20 @@ contract TellerHandler is CommonBase, StdUtils {
         for (uint256 i = 0; i < amounts.length; ++i) {
             uint256 assets =
                 flaw == 2
-                    ? CAP
+                    ? cap()
                     : flaw == 3
                         ? 0
-                        : uint256(keccak256(abi.encode(sizes, i))) % (CAP + 1);
-            if (i == DISQUALIFIED) assets = flaw == 4 ? 1 : 0;
-            if (flaw == 5) assets = i == 0 ? CAP + 1 : 0;
+                        : uint256(keccak256(abi.encode(sizes, i))) % (cap() + 1);
+            if (isRemoved[i]) assets = flaw == 4 ? 1 : 0;
+            if (flaw == 5) assets = i == 0 ? cap() + 1 : 0;
             amounts[i] = uint96(assets);
             total += assets;
         }
-        bool isSound = amounts.length == PROJECTS && flaw != 4 && flaw != 5 && total <= POOL;
+        bool isSound = amounts.length == PROJECTS && flaw != 4 && flaw != 5 && total <= pool;
         bool isNew = finalAt == 0 || keccak256(abi.encode(amounts)) != keccak256(abi.encode(_standing));
         bool isOpen = block.timestamp >= _terms.reviewUntil && block.timestamp < _deadline() && !_isFinal();
         address caller = _caller(seed, TELLER, GUARD);
-        bool allowed = caller == TELLER && isSound && isNew && isOpen;
+        bool allowed = caller == TELLER && isSound && isNew && isOpen && !isCancelled;
         vm.prank(caller);
         try results.post(address(round), amounts) {
             if (!allowed) broken = "a post that was not allowed";
@@ -151,6 +162,42 @@ contract TellerHandler is CommonBase, StdUtils {
         vm.warp(to);
     }
 
+    /// @dev None of this may work from the end of the review, when a post can rely on the projects and the pool.
+    function changeRound(uint256 seed) external {
+        uint32 project = uint32((seed >> 8) % PROJECTS);
+        bool isDone;
+        if (seed % 3 == 0) {
+            uint256 assets = 1 + ((seed >> 8) % 500_000);
+            asset.mint(address(this), assets);
+            isDone = _try(address(this), abi.encodeCall(round.fundPool, (assets)));
+            if (isDone) pool += assets;
+        } else {
+            isDone =
+                seed % 3 == 1
+                    ? _try(address(this), abi.encodeCall(round.disqualify, (project, 0)))
+                    : _try(recipient(project), abi.encodeCall(round.leaveRound, (project)));
+            if (isDone) isRemoved[project] = true;
+        }
+        if (isDone && block.timestamp >= _terms.reviewUntil) broken = "the round changed after its review";
+    }
+
+    /// @dev Cancelling ends most other calls, so it is rare.
+    function settle(uint256 seed) external {
+        uint32 project = uint32((seed >> 8) % PROJECTS);
+        uint256 kind = seed % 32;
+        if (kind == 31) {
+            try _factory.cancelRound(address(round), 0) {
+                isCancelled = true;
+            } catch {}
+        } else if (kind % 3 == 0) {
+            _try(STRANGER, abi.encodeCall(round.refundPool, (address(this))));
+        } else if (kind % 3 == 1) {
+            _try(address(this), abi.encodeCall(round.release, (project, 0)));
+        } else if (_try(address(this), abi.encodeCall(round.forfeit, (project, _line(project), new bytes32[](0), 0)))) {
+            _isForfeited[project] = true;
+        }
+    }
+
     function conclude() public {
         bool isOpen = round.status() == RoundStatus.Open;
         vm.prank(STRANGER);
@@ -168,12 +215,9 @@ contract TellerHandler is CommonBase, StdUtils {
         }
     }
 
-    /// @dev The line claims the whole pool, which must not matter.
     function collect(uint256 seed) public {
         uint32 project = uint32(seed % PROJECTS);
-        MatchLeaf memory leaf;
-        (leaf.project, leaf.matched) = (project, POOL);
-        try round.collectMatch(project, recipient(project), leaf, new bytes32[](0)) {} catch {}
+        try round.collectMatch(project, recipient(project), _line(project), new bytes32[](0)) {} catch {}
         try round.collectContributed(project, 0, recipient(project)) {} catch {}
     }
 
@@ -181,9 +225,11 @@ contract TellerHandler is CommonBase, StdUtils {
     function finish() external {
         vm.warp(block.timestamp + 40 days);
         conclude();
-        for (uint256 i = 0; i < PROJECTS; ++i) collect(i);
-        round.refund(DISQUALIFIED, address(this), 0);
-        if (round.unmatched() != 0) round.refundPool(address(this));
+        for (uint32 i = 0; i < PROJECTS; ++i) {
+            collect(i);
+            if (isCancelled || isRemoved[i]) round.refund(i, address(this), 0);
+        }
+        if (round.refundablePool(address(this)) != 0) round.refundPool(address(this));
     }
 
     function hasFailed() public view returns (bool) {
@@ -191,11 +237,26 @@ contract TellerHandler is CommonBase, StdUtils {
     }
 
     function matchOf(uint256 project) external view returns (uint256) {
-        return _isFinal() ? _standing[project] : 0;
+        uint256 matched = _isFinal() ? _standing[project] : 0;
+        return _isForfeited[project] ? (matched * _terms.milestoneBps[0]) / 1e4 : matched;
+    }
+
+    function cap() public view returns (uint256) {
+        return (pool * 4) / 10;
     }
 
     function recipient(uint256 i) public pure returns (address) {
         return address(uint160(0xca110000 + i));
+    }
+
+    /// @dev The line claims the whole pool, which must not matter.
+    function _line(uint32 project) private view returns (MatchLeaf memory leaf) {
+        (leaf.project, leaf.matched) = (project, pool);
+    }
+
+    function _try(address caller, bytes memory data) private returns (bool isDone) {
+        vm.prank(caller);
+        (isDone, ) = address(round).call(data);
     }
 
     function _caller(uint256 seed, address entitled, address other) private pure returns (address) {
@@ -223,12 +284,14 @@ contract TellerResultsInvariantTest is Test {
         vm.warp(1_700_000_000);
         _handler = new TellerHandler();
         targetContract(address(_handler));
-        bytes4[] memory actions = new bytes4[](5);
+        bytes4[] memory actions = new bytes4[](7);
         actions[0] = _handler.post.selector;
         actions[1] = _handler.voidPost.selector;
         actions[2] = _handler.warp.selector;
         actions[3] = _handler.conclude.selector;
         actions[4] = _handler.collect.selector;
+        actions[5] = _handler.changeRound.selector;
+        actions[6] = _handler.settle.selector;
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
@@ -256,12 +319,39 @@ contract TellerResultsInvariantTest is Test {
         check_ROUND_18_everyTokenCanLeave();
     }
 
+    function test_theHandlerGetsToAForfeit() public {
+        _handler.changeRound(3);
+        _handler.changeRound(1 << 8); // disqualifies project 1
+        _handler.changeRound((4 << 8) + 1); // project 4 leaves
+        assertTrue(_handler.pool() > 1_000_003 && _handler.isRemoved(1) && _handler.isRemoved(4));
+        _postUntilFinal();
+        _handler.conclude();
+        uint256 matched = _handler.matchOf(0);
+        _handler.settle(0);
+        _handler.settle(2);
+        assertLt(_handler.matchOf(0), matched);
+        invariant_all();
+    }
+
+    function test_aRoundThatIsCancelledAfterAFinalPostRefundsEverything() public {
+        _postUntilFinal();
+        _handler.settle(31);
+        assertTrue(_handler.isCancelled());
+        invariant_all();
+    }
+
+    function _postUntilFinal() private {
+        _handler.warp(1);
+        for (uint256 sizes = 0; _handler.finalAt() == 0; ++sizes) _handler.post(6 << 8, sizes);
+        vm.warp(_handler.finalAt());
+    }
+
     /// @dev INV-ROUND-16
     function check_ROUND_16_matchesGoToAcceptedProjectsWithinTheCap() internal view {
         for (uint256 i = 0; i < _handler.PROJECTS(); ++i) {
             uint256 paid = _handler.asset().balanceOf(_handler.recipient(i));
-            assertEq(paid, i == _handler.DISQUALIFIED() ? 0 : _handler.GIFT() + _handler.matchOf(i));
-            assertLe(paid, _handler.GIFT() + _handler.CAP());
+            assertEq(paid, _handler.isCancelled() || _handler.isRemoved(i) ? 0 : _handler.GIFT() + _handler.matchOf(i));
+            assertLe(paid, _handler.GIFT() + _handler.cap());
         }
     }
 

@@ -1,9 +1,11 @@
 /** The attacks on TellerResults, and its gas. test/solidity/funding/TellerResults.invariant.t.sol tries its calls in any order. */
+import type { ActionContext } from '@nexus/actions/action'
 import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
 import { placeTellerResults } from '@nexus/chain/teller-results'
+import { acceptApplication } from '@nexus/funding/actions/projects'
 import { hashAmounts } from '@nexus/funding/cocm/post'
 import { expect } from 'chai'
-import { type Address, toHex, zeroHash } from 'viem'
+import { type Address, createPublicClient, custom, getAddress, toHex, zeroHash } from 'viem'
 import {
   connection,
   DAY,
@@ -139,9 +141,59 @@ describe('TellerResults', () => {
     await expect(r.round.refundPool(r.funder)).to.changeTokenBalance(ethers, r.usd, r.funder, POOL)
   })
 
-  it('keeps the gas of a post for as many projects as a round may accept within one transaction (long)', async () => {
-    const { w, terms, asTeller } = await deployResults()
-    const r = await open(w, terms)
+  it('returns the pool if the round is cancelled after its post is final', async () => {
+    const { asTeller, r, round } = await networkHelpers.loadFixture(reviewed)
+    await to(r.terms.reviewUntil)
+    await asTeller.post(round, right)
+    await networkHelpers.time.increase(WINDOW_SECONDS)
+    await r.factory.connect(r.canceller).cancelRound(round, REASON)
+    await expect(r.round.adoptResult()).to.be.revertedWithCustomError(r.round, 'Rounds_WrongStatus')
+    await expect(r.round.refundPool(r.funder)).to.changeTokenBalance(ethers, r.usd, r.funder, POOL)
+  })
+
+  it('keeps the posts of two rounds apart, of which one has no project and one has one', async () => {
+    const { w, terms, results, asTeller, asGuard } = await deployResults()
+    const [empty, lone] = [await open(w, terms), await open(w, terms)]
+    for (const { round, funder } of [empty, lone]) await round.connect(funder).fundPool(POOL)
+    await lone.round.connect(w.stranger).applyAsProject(REASON, '')
+    await lone.round.connect(w.reviewer).review(w.stranger, REASON, true, REASON)
+    await to(lone.terms.reviewUntil)
+    await asTeller.post(empty.round, [])
+    await asTeller.post(lone.round, [1n])
+    const root = hashAmounts((await lone.round.getAddress()) as Address, [1n]) // ethers types it as text
+    await expect(asGuard.voidPost(empty.round, root, REASON)).to.be.revertedWithCustomError(
+      results,
+      'Teller_NoSuchPost',
+    )
+    await asGuard.voidPost(lone.round, root, REASON)
+    await asTeller.post(lone.round, [CAP])
+    await networkHelpers.time.increase(WINDOW_SECONDS)
+    for (const [{ round }, left] of [
+      [empty, POOL],
+      [lone, POOL - CAP],
+    ] as const) {
+      await round.adoptResult()
+      await expect(round.refundPool(w.funder)).to.changeTokenBalance(ethers, w.usd, w.funder, left)
+    }
+  })
+
+  it('keeps the gas of a post for as many projects as a round may accept within one transaction, and refuses one more (long)', async () => {
+    const { w, terms, results } = await deployResults()
+    // Only at this address does the round count as a COCM round.
+    const [teller, guard] = [getAddress(w.compliance.address), getAddress(w.attester.address)]
+    const { address } = placeTellerResults({ teller, guard, postSeconds: POST_SECONDS, windowSeconds: WINDOW_SECONDS })
+    await networkHelpers.setCode(address, await ethers.provider.getCode(results))
+    const asTeller = await ethers.getContractAt('TellerResults', address, w.compliance)
+    const r = await open(w, { ...terms, results: address })
+    const client = createPublicClient({ transport: custom(connection.provider, { retryCount: 0 }) })
+    const manifest = { funding: { factory: w.factory.target }, deployedAtBlock: 0 }
+    const context = { chain: { client, manifest } } as unknown as ActionContext // it reads nothing else
+    const round = getAddress(await r.round.getAddress())
+    const tryAccepting = () =>
+      acceptApplication.prepare(context, { round, applicant: guard, dossier: zeroHash, reason: 'It fits' }).then(
+        () => 'accepted',
+        error => error.code,
+      )
     await r.round.connect(r.funder).fundPool(POOL)
     const send = (from: string, data: string) =>
       connection.provider.request({
@@ -150,6 +202,7 @@ describe('TellerResults', () => {
       })
     const application = r.round.interface.encodeFunctionData('applyAsProject', [REASON, ''])
     for (let n = 0; n < MAX_POSTED_PROJECTS; n++) {
+      if (n === MAX_POSTED_PROJECTS - 1) expect(await tryAccepting()).to.equal('accepted')
       const applicant = toHex(0x10000 + n, { size: 20 })
       await networkHelpers.impersonateAccount(applicant)
       await networkHelpers.setBalance(applicant, 10n ** 18n)
@@ -159,6 +212,7 @@ describe('TellerResults', () => {
         r.round.interface.encodeFunctionData('review', [applicant, REASON, true, zeroHash]),
       )
     }
+    expect(await tryAccepting()).to.equal('too-many-projects')
     await to(r.terms.reviewUntil)
     const amounts = Array.from({ length: MAX_POSTED_PROJECTS }, (_, n) => POOL / 1_000n + BigInt(n))
     const { gasUsed = MAX_TRANSACTION_GAS } = (await (await asTeller.post(r.round, amounts)).wait()) ?? {}

@@ -81,6 +81,14 @@ describe('the cluster match (COCM)', () => {
     expect(match('cocm', [])).to.deep.equal(PROJECTS.map(() => 0))
   })
 
+  it('shares nothing among no projects, and gives a lone project the pool up to its cap', () => {
+    const pool = { poolAssets: 1_000n, capBps: null, cocmBps: 10_000n }
+    const byProject = [new Map([4n, 9n].entries())]
+    expect(matchCocm({ ...pool, byProject: [] })).to.deep.equal([])
+    expect(matchCocm({ ...pool, byProject })).to.deep.equal([1_000n])
+    expect(matchCocm({ ...pool, byProject, capBps: 4_000 })).to.deep.equal([400n])
+  })
+
   it('does not stop a ring that also gives to decoys', () => {
     const decoys = ['bridge', 'clinic', 'garden', 'library', 'school', 'wells']
     const baskets = [...HONEST, ...[...decoys, ...decoys].map(decoy => ({ radio: 5, [decoy]: 5 }))]
