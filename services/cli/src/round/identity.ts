@@ -198,7 +198,7 @@ export const revoke = transaction({
       text: rows('Revoke an attestation', [['attestation', attestation]]),
       json: { attestation },
       nextStep:
-        'Its donations still count. In each open round, run `nexus round strike ROUND ACCOUNT` before the middle of the review. A COCM round needs no strike.',
+        'In a plain round, its donations still count: run `nexus round strike ROUND ACCOUNT` before the middle of the review. A COCM round needs no strike.',
     }
   },
 })
