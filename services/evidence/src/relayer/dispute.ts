@@ -115,14 +115,15 @@ export function watchAnchors(deps: WatchDeps) {
         ...(value === undefined ? sold : await listAtStake(head, sold, anchor.value, BigInt(value))),
         ...(repeat ? listFeedStakes(anchor, contradiction) : []),
       ]
-      const excuse = repeat && isExcused(contradiction, sold) ? contradiction.drift : undefined
+      const known = findCovers?.isUnknown ? null : sold
+      const excuse = repeat && isExcused(anchor, contradiction, known, rules) ? contradiction.drift : undefined
       const isFalse =
         contradiction && !excuse && isLie(anchor, contradiction, covers, rules, findingHolds.get(anchor.configVersion))
       if (reason && isFalse) lies.push({ ...anchor, reason })
       else if (isFinal(state) && checker.wasTried(aepId)) checker.forget(aepId)
-      else if (repeat && excuse === 'gone') unchecked.push({ ...anchor, reason: describeGone(anchor, repeat) })
-      else if (excuse === 'within') {
-        if (findCovers?.isUnknown) unchecked.push({ ...anchor, reason: `${reason}; ${COVERS_UNKNOWN}` })
+      else if (excuse) {
+        if (!known) unchecked.push({ ...anchor, reason: `${reason}; ${COVERS_UNKNOWN}` })
+        else if (repeat && excuse === 'gone') unchecked.push({ ...anchor, reason: describeGone(anchor, repeat) })
       } else if (verdict === 'revised')
         unchecked.push({
           ...anchor,

@@ -1,6 +1,8 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import { disputesSchema } from '@nexus/evidence/relayer/config'
 import { examine } from '@nexus/evidence/relayer/operator/doctor/doctor'
 import { scopeConfigSchema } from '@nexus/evidence/scope/config'
@@ -8,7 +10,7 @@ import { roleId } from '@nexus/governance/powers/roles'
 import { accounts } from '@nexus/practice/local/accounts'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
-import type { Hex } from 'viem'
+import { type Hex, zeroHash } from 'viem'
 import { releases } from '../../../releases/releases.ts'
 import { startCluster } from './support/cluster.ts'
 import { startNetwork } from './support/village.ts'
@@ -248,12 +250,13 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       await w.clock.moveBy(Math.round(0.6 * w.challengeSeconds))
       await w.pass(5)
     }
-    beforeEach(async () => {
-      const repeat = { feed: w.village.feed, period: 'day', firstDay: '2020-01-01', dueAfterDays: 0, tolerance: '0.5' }
+    async function agree(dueAfterDays = 0) {
+      const repeat = { feed: w.village.feed, period: 'day', firstDay: '1970-01-01', dueAfterDays, tolerance: '0.5' }
       const scope = scopeConfigSchema.parse({ repeats: { 'village-rain': repeat } })
       await w.restart({ scope, disputes: disputesSchema.parse({ confirmMs: 90_000 }) })
       w.source.isLive = true
-    })
+    }
+    beforeEach(() => agree())
 
     it('lets revisions within it pass without a bond, a hold or an alarm, also when more follow', async () => {
       const revised = [await w.anchor({ ...UNSOLD, value: 5n }), await w.anchor({ ...UNSOLD, day: 0, value: -1n })]
@@ -270,6 +273,32 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       await returnLate()
       expect(await outcome(aepId)).to.equal('anchored evidence-not-checked')
       expect(w.alarms()['evidence-not-checked']).to.match(/feed village-rain has no value .* will not dispute/)
+    })
+
+    it('takes no window for dropped that is no period of the feed', async () => {
+      await w.fund(1)
+      const lie = await w.anchor({ ...UNSOLD, day: 5, seconds: 2 * 86_400, value: 315n })
+      await returnLate()
+      expect(await w.states(lie)).to.deep.equal(['disputed'])
+    })
+
+    it('takes no period for dropped that the source is still to publish', async () => {
+      await agree(9_000)
+      await w.fund(1)
+      const lie = await w.anchor({ ...UNSOLD, day: 3, value: 315n })
+      await returnLate()
+      expect(await w.states(lie)).to.deep.equal(['disputed'])
+    })
+
+    it('applies it to no sold cover because the covers cannot be read: it raises an alarm, and disputes at last', async () => {
+      await w.fund(1)
+      const lie = await w.anchor({ day: 1, isShown: true, value: 314n })
+      w.source.areCoversDown = true
+      await returnLate()
+      expect(await outcome(lie)).to.equal('anchored evidence-not-checked')
+      await w.clock.moveBy(Math.round(0.2 * w.challengeSeconds))
+      await w.pass()
+      expect(await outcome(lie)).to.equal('disputed false-evidence')
     })
 
     const attacks = {
@@ -302,6 +331,21 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       w.source.rain = null
       await returnLate()
       expect(await w.holds()).to.have.length(1)
+    })
+
+    // The last test, because it closes the committee.
+    it('has the signers of a lie beyond it slashed, although no cover is sold', async () => {
+      await w.fund(1)
+      const lie = await w.anchor({ ...UNSOLD, value: 6n })
+      await returnLate()
+      await w.rule(lie, 'void')
+      const bonds = { address: w.manifest.operatorBonds ?? '0x', abi: evidenceBondsAbi } as const
+      await w.rpc.send(accounts.governor, { ...bonds, functionName: 'declareCulpable', args: [lie, zeroHash] })
+      const report = await anchoredReport(w.rpc.client, w.manifest, lie)
+      await w.rpc.send(accounts.keeper, { ...bonds, functionName: 'accuseCulpable', args: [report] })
+      const slashed = await w.rpc.client.getContractEvents({ ...bonds, eventName: 'BondSlashed', fromBlock: 0n })
+      const signers = accounts.operators.slice(0, 5).map(({ address }) => address)
+      expect(slashed.map(({ args }) => args.operator)).to.have.members(signers)
     })
   })
 })

@@ -37,7 +37,7 @@ export const describeGone = ({ from }: WatchedAnchor, { feed, period }: Repeat):
   `the API of the feed ${feed.source.dataset} has no value for the ${period} of ${formatUtcSeconds(from).slice(0, 10)}. It may have dropped that period since the signers read it, so the relayer will not dispute`
 
 export const COVERS_UNKNOWN =
-  "that is within the feed's tolerance, which applies only if no cover is sold, and the sold covers cannot be read"
+  'a revision of the API excuses that only if no cover is sold, and the sold covers cannot be read. Unless they can, the relayer will dispute in the last quarter of the challenge window. Run `nexus node doctor`'
 
 /** @returns a function that replaces the alarms about anchored evidence */
 export function createDisputeAlarms(service = 'relayer'): (findings: Findings) => void {

@@ -18,7 +18,7 @@ import { withRecordsOf } from '../signed-records.ts'
 import { openState, type PackRecord } from '../state.ts'
 import type { AnyPackStore } from '../store.ts'
 import { compareAnchor, isLive, MAX_SKEW_SECONDS } from './compare.ts'
-import { judgeDrift } from './drift.ts'
+import { judgeDrift, mayBeDropped } from './drift.ts'
 import type { ListEditions } from './editions.ts'
 import { openGapLedger } from './gaps.ts'
 import { type Contradiction, openLedger } from './ledger.ts'
@@ -247,6 +247,7 @@ export function createChecker(deps: CheckerDeps) {
     if (!isConfirmed) attempt.nextAtMs = Math.min(attempt.nextAtMs, confirmAtMs)
     const repeat = isLater ? feeds?.findRepeat?.(anchor.feedId) : undefined
     let drift = repeat && judgeDrift(repeat, value, merged.result, before?.drift)
+    if (repeat && drift === 'gone' && !mayBeDropped(repeat, anchor, merged.dataset, now)) drift = 'beyond'
     // The tolerance is for the value. It excuses no level that our data do not bear out.
     if (drift === 'within' && before?.drift !== drift && anchor.eql > findMaxLevel(anchor, feed, merged))
       drift = 'beyond'

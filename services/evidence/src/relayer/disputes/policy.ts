@@ -44,12 +44,19 @@ export function isLie(
 
 /**
  * INV-REL-19: whether a revision of a repeating feed's API excuses a contradiction. It never does in a window with a sold cover.
- * @param sold all sold covers of the anchor's window
+ * @param sold all sold covers of the anchor's window. Null if they cannot be read: the excuse then ends with the last quarter of the
+ * challenge window, because one may be sold
  */
-export const isExcused = (
+export function isExcused(
+  { finalAt, state }: Pick<Lie, 'finalAt' | 'state'>,
   { drift, isPackShown }: Pick<Contradiction, 'drift' | 'isPackShown'>,
-  sold: readonly unknown[],
-): boolean => sold.length === 0 && isPackShown === true && (drift === 'within' || drift === 'gone')
+  sold: readonly unknown[] | null,
+  { now, challengeSeconds }: Rules,
+): boolean {
+  // A dispute moves `finalAt` away, which must not bring the excuse back.
+  const isUnsold = sold ? sold.length === 0 : state !== 'disputed' && finalAt - now > challengeSeconds / 4
+  return isUnsold && isPackShown === true && (drift === 'within' || drift === 'gone')
+}
 
 /** Contracts read a repeating feed, so it counts as a cover does: for a level that is too high, and for a value beyond its tolerance. */
 export const listFeedStakes = (

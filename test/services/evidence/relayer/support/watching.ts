@@ -27,10 +27,19 @@ interface Source {
   rain: string | null
   isLive: boolean
   isDown: boolean
+  /** Whether the chain's endpoint fails to list the sold covers. */
+  areCoversDown: boolean
   licence: string
   requests: number
 }
-const HEALTHY: Source = { rain: '31.5', isLive: false, isDown: false, licence: ORIGIN.licence, requests: 0 }
+const HEALTHY: Source = {
+  rain: '31.5',
+  isLive: false,
+  isDown: false,
+  areCoversDown: false,
+  licence: ORIGIN.licence,
+  requests: 0,
+}
 
 export type Watching = Awaited<ReturnType<typeof startWatching>>
 
@@ -74,6 +83,9 @@ export async function startWatching(cluster: Network) {
     const time = { ...systemClock, nowMs: () => nowMs }
     const identity = { clock: time, random: Math.random, log, life, account, privateKey: signDigest, signer, operator }
     const parts = openParts({ ...config, ...changes }, { obtain }, identity)
+    const { sold } = parts.unpaid
+    parts.unpaid.sold = (...args) =>
+      source.areCoversDown ? Promise.reject(tryAgainError('covers-unknown', 'status 503')) : sold(...args)
     return { life, parts, loop: createDisputeLoop(parts) }
   }
   let relayer = open()
@@ -117,14 +129,21 @@ export async function startWatching(cluster: Network) {
       }
     },
     /** Day 1 is the cover's. A pack that is shown is in the relayer's archive. */
-    async anchor({ value = 0n, day = 1, eql = 1, isProvisional = false, isShown = false }): Promise<Hex> {
+    async anchor({
+      value = 0n,
+      day = 1,
+      seconds = DAY,
+      eql = 1,
+      isProvisional = false,
+      isShown = false,
+    }): Promise<Hex> {
       const aepRoot = keccak256(toHex(++sequence))
       const to = village.from + day * DAY
       const report = {
         feedId: village.feedId,
         aepRoot,
         value,
-        from: to - DAY,
+        from: to - seconds,
         to,
         sequence,
         eql,
