@@ -93,7 +93,15 @@ interface Part {
 
 function listParts(name: string, entry: FeedEntry): Part[] {
   const first = `${name}-${sha256Hex(canonicalBytes(fixedFields(entry))).slice(2, 10)}`
-  return listAddresses(entry).map((own, n) => {
+  const addresses = listAddresses(entry)
+  const readings = addresses.map(({ url, column, settings }) =>
+    sha256Hex(canonicalBytes({ url, column: column ?? '', settings })),
+  )
+  if (new Set(readings).size < readings.length)
+    throw refuse(
+      'its "url" lists one address twice, so that API alone would decide the median: name three different ones',
+    )
+  return addresses.map((own, n) => {
     const signal = describeEntry(name, own)
     const variable = n === 0 ? signal.variable : `${signal.variable}_${n + 1}`
     return { entry: own, signal, variable, dataset: datasetOfAddress(first, n), options: {} }
@@ -166,7 +174,8 @@ export interface CompiledFeed {
 
 /**
  * @param now by the chain's clock
- * @param isLocked whether the network has the feed already, in earlier contracts. Its range then refuses no upgrade
+ * @param locked if the network has the feed already, in earlier contracts. Its range then refuses no upgrade. With `feed`, it keeps
+ * that specification, so the same rows give the same values at both addresses
  * @throws NexusError; a retryable one if the source is down
  */
 export async function compileFeed(
@@ -174,7 +183,7 @@ export async function compileFeed(
   name: string,
   entry: FeedEntry,
   now: number,
-  isLocked = false,
+  locked?: { feed?: FeedSpec | undefined },
 ): Promise<CompiledFeed> {
   const { period, licence = 'none' } = entry
   const parts = listParts(name, entry)
@@ -190,7 +199,8 @@ export async function compileFeed(
   const from = listPeriods({ period, firstDay: A_MONDAY }, since, since)[0]?.from ?? since
   const window = { from, to: now - (now % DAY) }
   const inputs: ObtainedInput[] = []
-  for (const part of parts) {
+  if (locked?.feed) inputs.push(...(await obtainSource({ ...asking, feed: locked.feed, window })).inputs)
+  for (const part of locked?.feed ? [] : parts) {
     const pages = (await obtainSource({ ...asking, feed: specify(catalogue, entry, [part]), window })).inputs
     part.options = await findOptions(catalogue, part.signal, pages).catch(error => {
       if (parts.length > 1 && error instanceof NexusError) error.message = `${part.entry.url}: ${error.message}`
@@ -198,9 +208,9 @@ export async function compileFeed(
     })
     inputs.push(...pages)
   }
-  const feed = specify(catalogue, entry, parts)
-  const { adapter, options } = feed.source
-  const { dataset } = await parseInputs({ source: catalogue.source(adapter), options, inputs })
+  const feed = locked?.feed ?? specify(catalogue, entry, parts)
+  const { adapter, codeHash, options } = feed.source
+  const { dataset } = await parseInputs({ source: catalogue.source(adapter, codeHash), options, inputs })
   const { observations } = dataset
   if (observations.length === 0) throw refuse(NO_ROWS)
   for (const { variable } of parts) {
@@ -209,7 +219,7 @@ export async function compileFeed(
   }
   const origin = (signal.calendar === 'week' && observations[0]?.time.slice(0, 10)) || A_MONDAY
   const problem = findRangeProblem(entry, (await readLongHistory(asking, feed, now)) ?? dataset, origin)
-  if (problem?.isFatal && !isLocked) throw refuse(problem.text)
+  if (problem?.isFatal && !locked) throw refuse(problem.text)
   const obtain = [url, ...otherUrls].some(one => one.includes('{')) ? undefined : async () => inputs
   for (const window of listPeriods({ period, firstDay: origin }, since, now).slice(0, -1).reverse()) {
     const produced = await produceAep({ ...asking, feed, window, sequence: 1, obtain }).catch(unlessUnpublished)

@@ -8,6 +8,7 @@ import {
   DEFAULT_DECIMALS,
   EXACT_DECIMALS,
   largestOf,
+  roundsToZero,
   sizeOf,
   sizeText,
   stepOf,
@@ -24,6 +25,8 @@ import type { FeedEntry } from './schema.ts'
 const [MIN_ROOM, QUIET_ROOM] = [2n, 10n]
 /** An address with dates is asked for so many days of history. */
 const HISTORY_DAYS = 366
+/** A deployed feed gets only a warning, which is not worth a long wait. */
+const DEPLOYED_TIMEOUT_MS = 10_000
 const A_MONDAY = '1970-01-05'
 
 type Entry = Pick<FeedEntry, 'period' | 'aggregate' | 'decimals' | 'settings'>
@@ -103,9 +106,22 @@ export async function checkDeployedRange(
   const { feed, url, licence, period, firstDay, dueAfterDays } = request
   const { dataset: first, sources } = toRepeatSettings(request)
   const access = { kind: 'http', baseUrl: url, licence, login: entry.login, loginFile: entry.loginFile } as const
-  const asking = { catalogue, sources: { ...sources, [first]: access }, clock: { nowSeconds: () => now } }
+  const asking = {
+    catalogue,
+    sources: { ...sources, [first]: access },
+    clock: { nowSeconds: () => now },
+    timeoutMs: DEPLOYED_TIMEOUT_MS,
+  }
   const today = now - (now % DAY)
   const since = today - (dueAfterDays + (period === 'month' ? 62 : 14)) * DAY
   const dataset = (await readLongHistory(asking, feed, now)) ?? (await readRows(asking, feed, since, today))
-  return findRangeProblem(entry, dataset, firstDay)
+  const problem = findRangeProblem(entry, dataset, firstDay)
+  // To state the default decimals, or to remove them, changes no deployed feed.
+  if (roundsToZero(feed) === (entry.decimals !== undefined)) return problem
+  if (roundsToZero(feed)) {
+    const text = `it was deployed with "decimals": ${DEFAULT_DECIMALS}, so a tiny value is still signed as 0`
+    return { text: problem ? `${text}, and ${problem.text}` : text, isFatal: false }
+  }
+  const text = `${problem?.text}. Although it states "decimals", a value that would round to 0 is not signed`
+  return problem?.text.includes('round to 0') ? { ...problem, text } : problem
 }

@@ -39,12 +39,16 @@ export const planFeeds: Step = async world => {
   const entries = file.generations?.[generationOf(manifest)]?.retired ? {} : (file.feeds ?? {})
   const locked = new Map(Object.entries(folder.lock.feeds ?? {}))
   const items: Item[] = []
+  const deployed: [FeedEntry, RepeatRequest][] = []
   for (const [name, entry] of Object.entries(entries)) {
     const known = locked.get(name)
     const isDeployed = known && (await world.client.getCode({ address: known.contract }))
     requireAmount(world, name, entry)
-    items.push(...(await (isDeployed ? planDeployed(world, entry, known) : planNew(world, name, entry))))
+    items.push(...(isDeployed ? planDeployed(world, entry, known) : await planNew(world, name, entry)))
+    if (isDeployed) deployed.push([entry, known.request])
   }
+  // All at once: APIs that hang must not hold up an urgent apply, one after the other.
+  items.push(...(await Promise.all(deployed.map(one => warnOfRange(world, ...one)))).flat())
   items.push(...warnOfFewDisputes(world, Object.keys(entries).length))
   for (const [name, known] of locked) if (!Object.hasOwn(entries, name)) items.push(...planEnd(world, known))
   return items
@@ -120,15 +124,11 @@ async function warnOfRange({ file, folder, now }: World, entry: FeedEntry, reque
   return text ? [warning(`feeds.${request.name}: ${text}`)] : []
 }
 
-async function planDeployed(world: World, entry: FeedEntry, known: LockedFeed): Promise<Item[]> {
+function planDeployed(world: World, entry: FeedEntry, known: LockedFeed): Item[] {
   const { entry: fixed, request, contract } = known
   const changed = listDifferences(fixed, fixedFields(entry))
   if (changed.length === 0)
-    return [
-      ...planEdits(world, entry, known),
-      ...planRequest(world, withTolerance(request, entry)),
-      ...(await warnOfRange(world, entry, request)),
-    ]
+    return [...planEdits(world, entry, known), ...planRequest(world, withTolerance(request, entry))]
   throw badNetwork(
     world.fileName,
     `feeds.${request.name}: ${changed.join(', ')} cannot change, because contracts may read this feed at ${getAddress(contract)}. Put it back as ${names.lock} has it, and add the new feed under another name`,
@@ -136,17 +136,20 @@ async function planDeployed(world: World, entry: FeedEntry, known: LockedFeed): 
 }
 
 /** An upgrade deploys each feed anew, with a lock of its own. */
-function isLocked({ fileName, manifest }: World, name: string): boolean {
+function findEarlier({ fileName, manifest }: World, name: string): LockedFeed | undefined {
   const root = openFolder(path.dirname(fileName))
   const generations = Array.from({ length: generationOf(manifest) - 1 }, (_, n) => openGenerationFolder(root, n + 1))
-  return generations.some(({ lock }) => lock.feeds?.[name])
+  return generations.map(({ lock }) => lock.feeds?.[name]).findLast(Boolean)
 }
 
 async function planNew(world: World, name: string, entry: FeedEntry): Promise<Item[]> {
   const { compileFeed } = await import('../feeds/compile.ts')
   const loginFile = entry.loginFile && world.folder.at(entry.loginFile)
+  const earlier = findEarlier(world, name)
+  const isSame = earlier && listDifferences(earlier.entry, fixedFields(entry)).length === 0
+  const locked = earlier && { feed: isSame ? earlier.request.feed : undefined }
   try {
-    const compiled = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now, isLocked(world, name))
+    const compiled = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now, locked)
     const request = withTolerance(compiled.request, entry)
     return [
       planContract(world, entry, request, compiled.sample),

@@ -57,7 +57,7 @@ describe("the numbers of a network's own feed", () => {
   const entryOf = (fields: object) => feedsSchema.valueType.parse({ url, column: 'value', period: 'day', ...fields })
   function compile(served: string, fields: object = {}, name = 'token', isLocked = false) {
     answer = served
-    return compileFeed(catalogue, name, entryOf(fields), NOW, isLocked)
+    return compileFeed(catalogue, name, entryOf(fields), NOW, isLocked ? {} : undefined)
   }
   const refusal = (served: string, fields?: object) =>
     compile(served, fields).then(
@@ -111,6 +111,32 @@ describe("the numbers of a network's own feed", () => {
     expect(await checkDeployedRange(catalogue, entryOf({}), request, NOW)).to.equal(undefined)
     answer = days('91000000000')
     expect((await checkDeployedRange(catalogue, entryOf({}), request, NOW))?.text).to.include('"decimals": 5')
+  })
+
+  it('warns that a deployed feed rounds as it did, whether its entry now states the default decimals or not', async () => {
+    const [plain, stated] = [await compile(days('1', '2')), await compile(days('1', '2'), { decimals: 8 })]
+    const check = async ({ request }: typeof plain, fields: object) =>
+      (await checkDeployedRange(catalogue, entryOf(fields), request, NOW))?.text
+    expect([await check(stated, { decimals: 8 }), await check(plain, { decimals: 8 })]).to.deep.equal([
+      undefined,
+      undefined,
+    ])
+    expect(await check(stated, {})).to.include('still signed as 0')
+    answer = days('1', '4.69e-9')
+    expect(await check(plain, { decimals: 8 })).to.include('is not signed')
+  })
+
+  it('keeps its specification in new contracts, so a code that it took for missing does not become a value', async () => {
+    const { feed: today } = (await compile(days('25', '26'))).request
+    const options = Object.entries(today.source.options).filter(([name]) => !name.endsWith('.verbatim'))
+    const feed = { ...today, source: { ...today.source, options: Object.fromEntries(options) } }
+    answer = days('24', '25', '26', '25', '26', '-9999')
+    const { request, sample } = await compileFeed(catalogue, 'token', entryOf({}), NOW, { feed })
+    expect([feedIdOf(request.feed), sample]).to.deep.equal([feedIdOf(feed), '26'])
+  })
+
+  it('is no median of one address that is listed twice', async () => {
+    expect(await refusal(days('1', '2'), { url: [url, `${url}/b`, { url, column: 'value' }] })).to.include('twice')
   })
 
   it('signs a true 0, and no later value that would round to 0 or is too large', async () => {

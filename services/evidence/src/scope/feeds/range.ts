@@ -18,6 +18,10 @@ export const AMPLE_ROOM = 1_000n
  */
 export const ROUNDED_EDITION = `, rounded to ${DEFAULT_DECIMALS} decimals`
 
+/** Whether the feed's owner has chosen its decimals, and so accepts that a tiny value becomes 0. */
+export const roundsToZero = ({ decimals, datasetVersion }: FeedSpec): boolean =>
+  decimals !== DEFAULT_DECIMALS || datasetVersion.includes(ROUNDED_EDITION)
+
 const OUT_OF_RANGE = 'its value is not signed'
 
 export const stepOf = (decimals: number): bigint => 10n ** BigInt(EXACT_DECIMALS - decimals)
@@ -72,7 +76,7 @@ export async function explainOutOfRange(
   const size = sizeOf(BigInt(scaled)) * stepOf(feed.decimals)
   if (size > largestOf(feed.decimals))
     return explain(size, `${trimDecimal(unscaleDecimal(BigInt(scaled), feed.decimals))} is too large for ${has}`)
-  if (size > 0n || feed.decimals !== DEFAULT_DECIMALS || feed.datasetVersion.includes(ROUNDED_EDITION)) return undefined
+  if (size > 0n || roundsToZero(feed)) return undefined
   const exact = await measureSmall(feed, computed, recompute)
   return exact === 0n ? undefined : explain(exact, `a size of ${sizeText(exact)} would round to 0 with ${has}`)
 }
