@@ -8,6 +8,7 @@ import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { testToken } from '@nexus/practice/local/faucet'
@@ -318,13 +319,18 @@ describe('the demo, played without a wallet', function () {
     }
   })
 
-  it('an operator collects the fees of that season', async () => {
+  it('the keeper sends an operator the fees of that season', async () => {
+    const query = {
+      abi: feedFeesAbi,
+      eventName: 'FeesWithdrawn',
+      args: { account: players.operator.address },
+      fromBlock: 0n,
+    } as const
+    const sent = await eventually('the fees', async () => (await deps.client.getContractEvents(query))[0])
+    expect(Number(sent.args.assets)).to.be.above(0)
     await playAs('Operator')
-    const before = await balanceOf(players.operator)
-    await press('Collect the fees')
+    await page.getByText('No fees wait.').first().waitFor()
     await inspect('operator')
-    await sendDialog()
-    expect(await balanceOf(players.operator)).to.be.above(before)
   })
 
   describe('next year, when operators lie', () => {
