@@ -25,6 +25,8 @@ describe('a table of payees', () => {
         ['Ben', ben, '80'],
       ],
     }),
+    'with subtotals': `address,amount\n${ana},1200.5\nSubtotal,1200.5\n${ben},80\nSubtotal,80\nTotal,1280.5`,
+    'with its payer, and numbers beside the amounts': `Paid from,${dai.address}\nPayee,Address,Amount,Hours\nAna,${ana},1200.5,160\nBen,${ben},80,12`,
     'for an airdrop': `token_type,token_address,receiver,amount,id\nerc20,${usd.address},${ana},1200.5,\nerc20,${usd.address},${ben},80,`,
   }
   for (const [name, text] of Object.entries(saved))
@@ -42,7 +44,27 @@ describe('a table of payees', () => {
     'is no amount': `address,amount\n${ana},`,
     'more than 6 decimals': `address,amount\n${ana},0.1234567`,
     'the total differs from the sum of the rows, which is 5 USDC': `address,amount\n${ana},5\nTotal,6`,
-    'Split it into 2 tables of up to 64 rows': `address,amount\n${`${ana},5\n`.repeat(65)}`,
+    'Split it into 2 tables of up to 64 rows': `address,amount\n${Array.from({ length: 65 }, (_, n) => `${ana},${n + 1}\n`).join('')}`,
+    'line 1: this payee is above the header': `Ana,${ana},5\nName,Address,Amount\nOtto,${ben},6`,
+    '"Salary" and "Amount" can each hold the amounts': `Address,Salary,Amount\n${ana},1000,700`,
+    '"Address" and "Wallet" can each hold the accounts': `Address,Wallet,Amount\n${ana},${ben},5`,
+    'line 2: a comma may have split': `address,amount,note\n${ana},1,200.50,\n${ben},80,`,
+    'line 3: a comma may have split': `address,amount,note\n${ana},80\n${ben},12,50`,
+    '"2.500" can be a whole number': `address\tamount\n${ana}\t2.500\n${ben}\t800`,
+    '"3.500" can be a whole number': `address;amount\n${ana};1,500\n${ben};3.500`,
+    'line 3: it repeats the payment of line 2': `address,amount\n${ana},5\n${ana},5.00`,
+    'line 3: the total differs': `name,address,amount\nAna,${ana},5\nSum,,7\nBen,${ben},6`,
+    '"ben.eth" is no account': `address,amount,note\nben.eth,5,total\n${ana},5,`,
+    'choose one of "March", "April"': workbook({
+      March: [
+        ['Address', 'Amount'],
+        [ana, '5'],
+      ],
+      April: [
+        ['Address', 'Amount'],
+        [ana, '6'],
+      ],
+    }),
   }
   for (const [message, text] of Object.entries(refused))
     it(`is refused with: ${message}`, () => expect(() => read(text)).to.throw(message))

@@ -3,7 +3,8 @@ import { type Asset, amountText } from '@nexus/actions/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { accountOf } from '@nexus/kit/tables/account'
-import { columnName } from '@nexus/kit/tables/header'
+import { isZip } from '@nexus/kit/tables/archive'
+import { columnName, headerCandidates, type NamedHeader } from '@nexus/kit/tables/header'
 import { formatLines, hasExtraCells, type ListRow, openList, tidy } from '@nexus/kit/tables/list'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
@@ -16,16 +17,23 @@ const MAX_ROWS = 10_000
 const ACCOUNT_NAMES = ['address', 'wallet address', 'wallet', 'account', 'receiver', 'recipient', 'to', 'payee']
 const UNIT_IN_HEADER = /\s*(?:\((.+)\)|\[(.+)\]| in (\S+))$/i
 
+const AMOUNT_NAMES = ['amount', 'value', 'sum', 'salary']
+const ADDRESS = /^0x[\da-f]{40}$/i
+const TOTAL = /^(grand |sub-?)?(total|sum):?$/i
+
+const withoutUnit = (field: string): string => columnName(field.trim().replace(UNIT_IN_HEADER, ''))
+
 const columns = {
   account: { names: ACCOUNT_NAMES, ifMissing: 'there is no column of accounts: call it "address"' },
   amount: {
-    names: ['amount', 'value', 'sum', 'salary'],
-    spellings: [(field: string) => columnName(field.trim().replace(UNIT_IN_HEADER, ''))],
+    names: AMOUNT_NAMES,
+    spellings: [withoutUnit],
     ifMissing: 'there is no column of amounts: call it "amount"',
   },
   token: { names: ['token address', 'token', 'asset', 'currency', 'symbol', 'unit'] },
 }
 type Row = ListRow<keyof typeof columns>
+type Header = NamedHeader<keyof typeof columns>
 
 export interface PayeeTableOptions {
   /** The tokens that rows can name. */
@@ -44,15 +52,15 @@ function splitAmount(text: string): { value: string; unit: string | undefined } 
   return before && after ? { value: text, unit: undefined } : { value, unit: before ?? after }
 }
 
-/** Where cells are separated by semicolons, 1.500 usually means 1500. */
-function findDecimalMark(rows: readonly Row[], delimiter: string): DecimalMark {
+/** In much of the world, 1.500 means 1500. Only a workbook stores its numbers alike everywhere. */
+function findDecimalMark(rows: readonly Row[], isLocal: boolean): DecimalMark {
   const cells = rows.map(({ line, cell }) => ({ line, value: splitAmount(cell('amount')).value }))
   const marked = cells.filter(({ value }) => /[.,]/.test(value))
-  const [first] = marked
-  if (first && delimiter === ';' && marked.every(({ value }) => /^[1-9]\d{0,2}\.\d{3}$/.test(value)))
+  const first = marked.find(({ value }) => value.includes('.'))
+  if (first && isLocal && marked.every(({ value }) => /^[1-9]\d{0,2}[.,]\d{3}$/.test(value)))
     throw refuse(
       first.line,
-      `"${first.value}" can be a whole number or a decimal: write it without the point, or with two decimals`,
+      `"${first.value}" can be a whole number or a decimal: write it without the point, or with two or four decimals`,
     )
   return decimalMarkOf(cells)
 }
@@ -73,14 +81,56 @@ function chooseToken({ tokens, token }: PayeeTableOptions, named: readonly strin
 }
 
 const isTotal = ({ cell, fields }: Row): boolean =>
-  !/^0x/i.test(cell('account')) && fields.some(field => /^(grand )?(total|sum):?$/i.test(tidy(field)))
+  (cell('account') === '' || TOTAL.test(cell('account'))) && fields.some(field => TOTAL.test(tidy(field)))
+
+/** Sorting a sheet can move its header below some payees, who would then count as its title. */
+function requireHeaderFirst(text: string, { headerLine, delimiter, places }: Header): void {
+  const cellOf = (fields: readonly string[], column: 'account' | 'amount') => tidy(fields[places.get(column) ?? -1])
+  for (const above of headerCandidates(text)) {
+    if (above.headerLine >= headerLine) return
+    const isPayee = ADDRESS.test(cellOf(above.fields, 'account')) && /\d/.test(cellOf(above.fields, 'amount'))
+    if (above.delimiter === delimiter && isPayee)
+      throw refuse(above.headerLine, `this payee is above the header: move line ${headerLine} to the top`)
+  }
+}
+
+/** Of a gross and a net amount, or an old and a new account, only the treasurer knows which is meant. */
+function requireClearColumns({ names, headerLine }: Header, rows: readonly Row[]): void {
+  const rivals = {
+    amounts: names.filter(name => AMOUNT_NAMES.includes(withoutUnit(name))),
+    accounts: names.filter(
+      (name, n) => ACCOUNT_NAMES.includes(columnName(name)) && rows.some(({ fields }) => ADDRESS.test(tidy(fields[n]))),
+    ),
+  }
+  for (const [what, found] of Object.entries(rivals)) {
+    const list = found.map(name => `"${excerpt(name)}"`).join(' and ')
+    if (found.length > 1) throw refuse(headerLine, `${list} can each hold the ${what}: rename all but the right one`)
+  }
+}
+
+/** Without quotes, `1,200.50` spills into the next column. The row is then longer than the header, or than another payee's. */
+function hasSplitAmount({ fields }: Row, { delimiter, places, names }: Header, rows: readonly Row[]): boolean {
+  const place = places.get('amount') ?? -1
+  if (delimiter !== ',' || !/^\d+(\.\d{3})*,(\d{1,3}|\d{3}\.\d+)$/.test(fields.slice(place, place + 2).join()))
+    return false
+  return fields.length > names.length || rows.some(other => !isTotal(other) && other.fields.length < fields.length)
+}
+
+const sumOf = (payments: readonly Payment[]): bigint => payments.reduce((sum, { assets }) => sum + assets, 0n)
 
 function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (message: string) => void): Payment[] {
-  const listOptions = { sheet: options.sheet, onWarning: ({ message }: { message: string }) => warn(message) }
-  const { header, eachRow, readRows } = openList(bytes, { noun: 'payees', maxRows: MAX_ROWS, columns }, listOptions)
+  const onWarning = ({ message }: { message: string }) => warn(message)
+  const listOptions = { sheet: options.sheet, asksForSheet: true, onWarning }
+  const { table, header, eachRow, readRows } = openList(
+    bytes,
+    { noun: 'payees', maxRows: MAX_ROWS, columns },
+    listOptions,
+  )
+  requireHeaderFirst(table.start, header)
   const rows: Row[] = []
   eachRow(row => rows.push({ ...row, fields: [...row.fields] }))
-  const mark = findDecimalMark(rows, header.delimiter)
+  requireClearColumns(header, rows)
+  const mark = findDecimalMark(rows, !isZip(bytes) || header.delimiter === ';')
   const amountHeader = header.names[header.places.get('amount') ?? -1] ?? ''
   const headerUnit = UNIT_IN_HEADER.exec(amountHeader.trim())?.slice(1).find(Boolean)
   const hasTokenColumn = header.places.get('token') !== -1
@@ -98,19 +148,16 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
   const payments: Payment[] = []
   const lines = new Map<string, number>()
   const unchecked: number[] = []
+  const rowsSeen = new Map<string, number>()
+  const totals: { row: Row; count: number }[] = []
   let last: Asset | undefined
   readRows(row => {
     const { line, cell, fields } = row
     if (hasExtraCells(fields, header))
       throw refuse(line, 'it has more cells than the header: put an amount with a comma in quotes')
-    if (isTotal(row)) {
-      const token = last
-      if (!token || payments.some(({ asset }) => asset !== token.address) || payments.length !== rows.length - 1)
-        return warn(`line ${line} is a total, and is neither paid nor checked`)
-      const sum = payments.reduce((all, { assets }) => all + assets, 0n)
-      if (readAssets(row, token) === sum) return
-      throw refuse(line, `the total differs from the sum of the rows, which is ${amountText(sum, token)}`)
-    }
+    if (hasSplitAmount(row, header, rows))
+      throw refuse(line, 'a comma may have split its amount: put the amount in quotes, and give each row all its cells')
+    if (isTotal(row)) return void totals.push({ row, count: payments.length })
     const to = getAddress(accountOf(cell('account'), line))
     // Other programs mean the chain's own currency by an empty cell.
     if (hasTokenColumn && cell('token') === '') throw refuse(line, 'the token is empty: fill it in')
@@ -118,6 +165,9 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
     const token = chooseToken(options, named, line)
     const assets = readAssets(row, token)
     if (assets <= 0n) throw refuse(line, 'the amount must be more than 0: correct it, or remove the row')
+    const twin = rowsSeen.get(`${to} ${token.address} ${assets}`)
+    if (twin) throw refuse(line, `it repeats the payment of line ${twin}: remove it, or add both up in one row`)
+    rowsSeen.set(`${to} ${token.address} ${assets}`, line)
     const earlier = lines.get(`${to} ${token.address}`)
     if (earlier) warn(`lines ${earlier} and ${line} pay the same account, and both are paid`)
     lines.set(`${to} ${token.address}`, line)
@@ -125,6 +175,17 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
     if (cell('account') !== to) unchecked.push(line)
     last = token
   })
+  // A total stands for all rows, or for those since the total before it. Anything else may be a payee without an account.
+  for (const [n, { row, count }] of totals.entries()) {
+    const token = last
+    if (!token || payments.some(({ asset }) => asset !== token.address)) {
+      warn(`line ${row.line} is a total, and is neither paid nor checked`)
+      continue
+    }
+    const [all, part] = [sumOf(payments), sumOf(payments.slice(totals[n - 1]?.count, count))]
+    if (![all, part].includes(readAssets(row, token)))
+      throw refuse(row.line, `the total differs from the sum of the rows, which is ${amountText(part || all, token)}`)
+  }
   if (unchecked.length > 0)
     warn(
       `these lines have an address without a checksum, so a typing error would go unnoticed: ${formatLines(unchecked)}`,

@@ -13,6 +13,8 @@ const MAX_BAD_ROWS = 1_000
 export interface ListOptions {
   /** The sheet of a workbook, if several have a list. */
   sheet?: string | undefined
+  /** Refuses a workbook in which several sheets have a list, unless `sheet` names one. By default the first is read. */
+  asksForSheet?: boolean | undefined
   /** Gets further sheets and hidden rows. The default is `printWarning`. */
   onWarning?: ((warning: ListWarning) => void) | undefined
 }
@@ -47,13 +49,13 @@ export const hasExtraCells = (fields: readonly string[], { names }: ListHeader):
 export function openList<Column extends string>(
   source: Uint8Array | Table,
   spec: RowLimit & { columns: Columns<Column> },
-  { sheet, onWarning = printWarning }: ListOptions = {},
+  { sheet, asksForSheet, onWarning = printWarning }: ListOptions = {},
 ) {
   const findHeader = (text: string) => findColumns(text, spec.columns)
   const chosen =
     'visitRecords' in source
       ? { text: source.start, header: findHeader(source.start), hiddenRows: new Set<number>(), warnings: [] }
-      : chooseSheet(source, { findHeader, sheet })
+      : chooseSheet(source, { findHeader, sheet, asksForSheet })
   const table = 'visitRecords' in source ? source : textTable(chosen.text)
   const header = requireColumns(chosen.header, spec.columns)
 
