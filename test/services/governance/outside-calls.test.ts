@@ -49,6 +49,14 @@ describe('the proposer’s reading of a call', () => {
     expect(readBySignature('Vote yes', deposit)).to.equal(undefined)
   })
 
+  it('lets no text pass for an argument, and hides no field', () => {
+    const memo = encodeFunctionData({ abi: parseAbi(['function pay(string)']), args: ['a", assets: 1'] })
+    expect(readBySignature('pay(string memo)', memo)).to.equal('pay(memo: "a\\", assets: 1")')
+    const nested = encodeFunctionData({ abi: parseAbi(['function pay(((address),uint8))']), args: [[[to], 1]] })
+    expect(readBySignature('pay(((address to) payee,uint8 n) order)', nested)).to.include(to)
+    expect(readBySignature('pay(((address to) __proto__,uint8 n) order)', nested)).to.equal(undefined)
+  })
+
   it('reaches the voters wherever the reason is, and publishes no private reason', () => {
     const calls = parseCalls([{ to, function: DEPOSIT, args: ['400', to] }], [])
     for (const rationaleUri of [undefined, '', 'https://trust.example/7', 'https://trust.example/#7']) {

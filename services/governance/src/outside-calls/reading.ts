@@ -30,13 +30,16 @@ export function parseSignature(text: string): AbiFunction | undefined {
 export function readBySignature(signature: string, data: Hex): string | undefined {
   const item = parseSignature(signature)
   const called = item && functionCalled([item], data)
-  if (!item || !called) return undefined
+  // A field of this name would vanish from the text of its tuple.
+  if (!item || !called || /\b__proto__\b/.test(signature)) return undefined
   try {
     if (encodeFunctionData({ abi: [item], args: called.args }) !== data.toLowerCase()) return undefined
   } catch {
     return undefined // a value is out of its type's range
   }
-  const args = item.inputs.map(({ name, type }, n) => `${name || type}: ${plainText(called.args[n])}`)
+  // In quotes, a text cannot pass for further arguments.
+  const values = called.args.map((one, n) => plainText(item.inputs[n]?.type === 'string' ? JSON.stringify(one) : one))
+  const args = item.inputs.map(({ name, type }, n) => `${name || type}: ${values[n]}`)
   return `${item.name}(${args.join(', ')})`
 }
 
