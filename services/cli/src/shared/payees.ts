@@ -2,17 +2,16 @@
 import type { Asset } from '@nexus/actions/asset'
 import { type EarlierTable, findTable, type Payment } from '@nexus/governance/treasury/payments'
 import { inputError } from '@nexus/kit/errors'
-import { flag, type Input, optional } from './fields.ts'
+import { asPayee, flag, type Input, optional } from './fields.ts'
 import { readBytes } from './files.ts'
 import { reading } from './network.ts'
 
 export const tableOptions = {
-  table: {
-    ...optional('file', 'Table of up to 64 payees, as CSV or a workbook, with the columns "address" and "amount"'),
-    isPayee: true as const,
-  },
-  sheet: optional('name', 'With --table: the sheet of the workbook'),
-  repeat: optional('id', 'Pay the table of this earlier vote again, or "last" for the newest that was paid'),
+  table: asPayee(
+    optional('file', 'Table of up to 64 payees, as CSV or a workbook, with the columns "address" and "amount"'),
+  ),
+  sheet: asPayee(optional('name', 'With --table: the sheet of the workbook')),
+  repeat: asPayee(optional('id', 'Pay the table of this earlier vote again, or "last" for the newest that was paid')),
   again: flag(
     'Confirm payments that are open already, or were made this month. With --safe: start a new transaction, although an owner has approved the same calls before',
   ),
@@ -29,6 +28,8 @@ export async function readTableOptions(
   { table, sheet, repeat }: Input<typeof tableOptions>,
   { readHistory, ...tokens }: TableSource,
 ): Promise<readonly Payment[]> {
+  if (table === undefined && (sheet ?? tokens.token) !== undefined)
+    throw inputError('usage', '--repeat pays the same tokens and amounts again: leave out --sheet and --token')
   if (table === undefined) return reading(async () => findTable(await readHistory(), repeat ?? 'last'))
   if (repeat !== undefined) throw inputError('usage', 'give either --table or --repeat')
   const { readPayeeTable } = await import('@nexus/governance/treasury/payee-table')
