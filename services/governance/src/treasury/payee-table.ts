@@ -108,12 +108,15 @@ function requireClearColumns({ names, headerLine }: Header, rows: readonly Row[]
   }
 }
 
-/** Without quotes, `1,200.50` spills into the next column. The row is then longer than the header, or than another payee's. */
-function hasSplitAmount({ fields }: Row, { delimiter, places, names }: Header, rows: readonly Row[]): boolean {
+/** Without quotes, `1,200.50` spills into the next column. The row is then too long, or has the only number in that column. */
+function hasSplitAmount({ line, fields }: Row, { delimiter, places, names }: Header, rows: readonly Row[]): boolean {
   const place = places.get('amount') ?? -1
-  if (delimiter !== ',' || !/^\d+(\.\d{3})*,(\d{1,3}|\d{3}\.\d+)$/.test(fields.slice(place, place + 2).join()))
-    return false
-  return fields.length > names.length || rows.some(other => !isTotal(other) && other.fields.length < fields.length)
+  const [amount = '', next = ''] = fields.slice(place)
+  if (delimiter !== ',' || !/^\d+(\.\d{3})*$/.test(amount) || !/^(\d{1,3}|\d{3}\.\d+)$/.test(next)) return false
+  const others = rows.filter(other => other.line !== line && !isTotal(other))
+  const hasNumber = (other: Row) => /^[\d.]+$/.test(tidy(other.fields[place + 1]))
+  if (fields.length > names.length || others.some(other => other.fields.length < fields.length)) return true
+  return others.length > 0 && !others.some(hasNumber)
 }
 
 const sumOf = (payments: readonly Payment[]): bigint => payments.reduce((sum, { assets }) => sum + assets, 0n)
@@ -155,8 +158,8 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
     const { line, cell, fields } = row
     if (hasExtraCells(fields, header))
       throw refuse(line, 'it has more cells than the header: put an amount with a comma in quotes')
-    if (hasSplitAmount(row, header, rows))
-      throw refuse(line, 'a comma may have split its amount: put the amount in quotes, and give each row all its cells')
+    if (!isZip(bytes) && hasSplitAmount(row, header, rows))
+      throw refuse(line, 'a comma may have split its amount: put the amount in quotes, or write it like 1200.00')
     if (isTotal(row)) return void totals.push({ row, count: payments.length })
     const to = getAddress(accountOf(cell('account'), line))
     // Other programs mean the chain's own currency by an empty cell.
