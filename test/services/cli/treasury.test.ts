@@ -196,6 +196,8 @@ describe('the treasuries of the seats and of a rail (long)', () => {
     expect(await run(spend)).to.include('which is still open: 2')
     const proposalId = BigInt(JSON.parse(readFileSync(path.join(folder, 'wages.json'), 'utf8')).proposalId)
     await testing.passProposal(client, { manifest, proposalId })
+    expect(await run('rail show --csv wages.csv')).to.include('is no export of movements')
+    write('rail.csv', readFileSync(path.join(folder, 'safe.csv'), 'utf8'))
     await run('rail show --csv rail.csv')
     expect(
       readRows('rail.csv')
@@ -238,6 +240,21 @@ describe('the treasuries of the seats and of a rail (long)', () => {
     expect(await run('rail show'))
       .to.include('holds 40 nxUSD, outside the treasury')
       .and.include('the proposer’s reading: deposit(assets: 40000000')
+  })
+
+  it('repeat no table of a rail in another token than it was paid in', async () => {
+    const asset = getAddress(`0x${'dd'.repeat(20)}`)
+    await cheat('hardhat_setCode', asset, await chain.getCode({ address: token }))
+    const budget = { asset, assets: '5000000000', periodSeconds: 0 }
+    write('budget.json', JSON.stringify([{ contract: 'RailTreasury', function: 'setBudget', args: [budget] }]))
+    expect(await run('rail propose --calls budget.json --description Token --out token.json --yes')).to.include(
+      'setBudget',
+    )
+    const proposalId = BigInt(JSON.parse(readFileSync(path.join(folder, 'token.json'), 'utf8')).proposalId)
+    await testing.passProposal(client, { manifest, proposalId })
+    expect(await run('rail spend --repeat last --again --description Again --dry-run')).to.include(
+      `this takes the token ${token}`,
+    )
   })
 
   it('pay a salary that a later decision stops, as the manual says', async () => {

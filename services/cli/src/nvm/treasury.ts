@@ -7,9 +7,9 @@ import {
 } from '@nexus/governance/treasury/statement'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { optional, optionalList } from '../shared/fields.ts'
-import { writeBytes } from '../shared/files.ts'
 import { reading } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
+import { writeMovements } from '../shared/payees.ts'
 import { query } from '../shared/query.ts'
 import { parseWhole } from './options.ts'
 
@@ -38,7 +38,7 @@ export const treasury = query({
     const statement = await reading(() =>
       readSafeStatement(network, { tokens: listTokens(network, more), limit, fromBlock }),
     )
-    if (csv) await writeBytes(csv, new TextEncoder().encode(safeMovementsCsv(statement.movements)))
+    if (csv) await writeMovements(csv, safeMovementsCsv(statement.movements))
     return statement
   },
   text({ safe, balances, movements, total, fromBlock, toBlock }, { csv }) {

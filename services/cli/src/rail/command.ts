@@ -15,9 +15,9 @@ import type { Command } from 'commander'
 import type { Hex } from 'viem'
 import { action, build, group } from '../shared/define.ts'
 import { oneOf, optional, orName, required } from '../shared/fields.ts'
-import { writeBytes } from '../shared/files.ts'
 import { look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
+import { writeMovements } from '../shared/payees.ts'
 import { withProjectNames } from '../shared/project-names.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -85,7 +85,7 @@ const show = query({
     const written: string[] = []
     if (input.csv) {
       const { movements, fromBlock, toBlock } = await readMovements(network, rail, tokens, Number.POSITIVE_INFINITY)
-      await writeBytes(input.csv, new TextEncoder().encode(railMovementsCsv(movements)))
+      await writeMovements(input.csv, railMovementsCsv(movements))
       written.push(`${input.csv} has the transfers of ${tokens.join(', ')} in the blocks ${fromBlock} to ${toBlock}.`)
     }
     return {

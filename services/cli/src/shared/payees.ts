@@ -1,9 +1,10 @@
-/** The options by which a decision or a proposal pays a table of payees. */
+/** The options by which a decision or a proposal pays a table of payees, and the export of what was paid. */
+import { existsSync } from 'node:fs'
 import type { Asset } from '@nexus/actions/asset'
 import { type EarlierTable, findTable, type Payment } from '@nexus/governance/treasury/payments'
 import { inputError } from '@nexus/kit/errors'
 import { asPayee, flag, type Input, optional } from './fields.ts'
-import { readBytes } from './files.ts'
+import { readBytes, writeBytes } from './files.ts'
 import { reading } from './network.ts'
 
 export const tableOptions = {
@@ -36,4 +37,12 @@ export async function readTableOptions(
   const { payments, warnings } = readPayeeTable(await readBytes(table), { ...tokens, sheet })
   for (const warning of warnings) process.stderr.write(`warning: ${table}: ${warning}\n`)
   return payments
+}
+
+/** It replaces an earlier export, but no other file, such as a table of payees. @throws NexusError `file-exists` */
+export async function writeMovements(file: string, csv: string): Promise<void> {
+  const earlier = existsSync(file) ? `${await readBytes(file, 2 ** 28)}` : ''
+  if (earlier !== '' && !/^\W*time\W+amount\W+token\W+counterparty/.test(earlier))
+    throw inputError('file-exists', `${file} exists, and is no export of movements: choose another name`, { file })
+  await writeBytes(file, new TextEncoder().encode(csv))
 }

@@ -46,10 +46,23 @@ export const readExecutedProposals = ({ client, manifest }: Network, { governor 
     strict: true,
   })
 
-/** The proposals that consist of payments, oldest first. @param asset of the present budget: a call of `spend` names none */
+/** The proposals that consist of payments, oldest first. @param asset of the present budget, for those that are not paid: a call of `spend` names none */
 export async function readRailTables(network: Network, rail: Rail, asset: Address): Promise<EarlierTable[]> {
   const { client } = network
   const [created, executed] = await Promise.all([createdProposals(network, rail), readExecutedProposals(network, rail)])
+  const paid = await readEvents(client, {
+    address: rail.treasury,
+    abi: railTreasuryAbi,
+    eventName: 'TreasuryPaid',
+    fromBlock: BigInt(network.manifest.deployedAtBlock),
+    strict: true,
+  })
+  function assetOf(id: bigint): Address {
+    const execution = executed.find(({ args }) => args.proposalId === id)
+    if (!execution) return asset
+    const { transactionHash, logIndex } = execution
+    return paid.findLast(log => log.transactionHash === transactionHash && log.logIndex < logIndex)?.args.token ?? asset
+  }
   async function readState(id: bigint) {
     const execution = executed.find(({ args }) => args.proposalId === id)
     if (execution) return Number((await client.getBlock({ blockNumber: execution.blockNumber })).timestamp)
@@ -60,7 +73,7 @@ export async function readRailTables(network: Network, rail: Rail, asset: Addres
   return created
     .map(({ proposalId, calls }) => ({
       id: `${proposalId}`,
-      payments: spendingIn(network, rail, calls).map(row => ({ ...row, asset })),
+      payments: spendingIn(network, rail, calls).map(row => ({ ...row, asset: assetOf(proposalId) })),
       readState: () => readState(proposalId),
     }))
     .filter(({ payments }) => payments.length > 0)
