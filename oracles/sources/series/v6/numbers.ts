@@ -99,5 +99,5 @@ export function keepDigits(text: string, mark: DecimalMark): string | null {
 export function suggestFactor(text: string): string | null {
   const number = /^-?\d+(?:\.\d+)?$/.test(text) ? readScaled(text) : null
   if (number === null || write(number) !== null) return null
-  return `1e-${9 * Math.ceil((countWhole(number) - 10) / 9)}`
+  return `1e-${9 * Math.floor((countWhole(number) - 2) / 9)}`
 }

@@ -77,7 +77,10 @@ export function openParts(
   const screening = template.screening === undefined ? undefined : keep('screening', openScreening(template.screening))
   const screen = screening && createScreen(store, screening, () => clock.nowMs())
   const reportClock = createReportClock(chainId)
-  const delivery = keep('delivery', openDelivery(config.payments, log, undefined, withReturnedOrders(history, store), reportClock.nowMs))
+  const delivery = keep(
+    'delivery',
+    openDelivery(config.payments, log, undefined, withReturnedOrders(history, store), reportClock.nowMs),
+  )
   const signing = { client: chain.client, chainId, contract: fiatOrders }
   const guard =
     witness &&
