@@ -122,7 +122,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/v4/parse.ts'),
   '0x5babde58305e3b383d9ca960addfafa94803ed7991bf607e59abfe280ee8562b': () =>
     import('../../../../oracles/sources/series/v5/parse.ts'),
-  '0xe9b1205bcafc2bc2c7cf5a3b77c67b78ac7db16d4682fb7d2fe20aa02547a114': () =>
+  '0xbd8df240880b077e2eca311bb2169b6119d966ae1a573a12ba9752df4de117b1': () =>
     import('../../../../oracles/sources/series/v6/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
@@ -158,7 +158,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/variables/v2/parse.ts'),
   '0x189546556cdca32af0ca42d8e322d8e2d728b877ef84dcc88e640a37be94ccd3': () =>
     import('../../../../oracles/sources/variables/v3/parse.ts'),
-  '0x40edca9cf247eca068d0cf297790e9a6c6f7b332447954c4a895d6e3c64b7d10': () =>
+  '0x077dc73e42bad90af57c5de6c45b0006c7477bcdbdfadd9f5082954296cca79b': () =>
     import('../../../../oracles/sources/variables/v4/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),

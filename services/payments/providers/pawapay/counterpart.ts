@@ -47,9 +47,10 @@ export function pawaPay(
   ask: Ask,
   { country, companyName }: PawapaySettings,
   clock: () => number = Date.now,
-  { notes, history, isPaid, reportClock = clock }: Memory = { notes: memoryNotes(), history: NO_HISTORY },
+  { notes, history, isPaid, reportFiles, reportClock = clock }: Memory = { notes: memoryNotes(), history: NO_HISTORY },
 ): Counterpart {
-  const account = createAccountCheck(ask, notes, companyName)
+  // Only a member of the committee needs the proof, and it has a folder. In a ledger, the payment's ID would outlast its erasure.
+  const account = createAccountCheck(ask, reportFiles ? notes : memoryNotes(), companyName)
   const paid = new Map<string, Outcome>()
   const askedAt = new Map<string, number>()
   const isPast = (at: number) => clock() - at >= CONFIRMED_AFTER_MS
