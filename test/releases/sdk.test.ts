@@ -20,7 +20,9 @@ function writeCaller({ exports, declarations }: Sdk): string[] {
   const declared = Object.values(declarations).join('\n')
   const checks = exports.flatMap(({ name, kind, entry = '' }) => {
     if (kind === 'type') {
-      const type = new RegExp(`\\b(?:interface|type) ${name}<\\w+>`).test(declared) ? `${name}<string>` : name
+      const type = new RegExp(`\\b(?:interface|type) ${name}<\\w+(?: extends string)?>`).test(declared)
+        ? `${name}<string>`
+        : name
       return [`None<Lost<Old${entry}.${type}, New${entry}.${type}>>`]
     }
     const [was, now] = ['Old', 'New'].map(side => `Calls<typeof ${side}${entry}.${name}>`)

@@ -16,6 +16,12 @@ const corrections: readonly { releases: string[]; line: RegExp; fields: RegExp }
     line: /^cover (new|price) new-(sun|wind)/,
     fields: /^(\.design)?\.versions\.\w+\.series /,
   },
+  // These designs are made anew, with the reader that asks for a calendar of weeks. All their figures are the same.
+  {
+    releases: ['seventh'],
+    line: /^cover (new|price) new-(sun|wind)/,
+    fields: /^(\.design)?\.versions\.sources\.variables /,
+  },
   // The column was an older form of COCM, and not Gitcoin's. It moves no money.
   { releases: ['seventh'], line: /^round report/, fields: /\.cocmAssets was / },
   // It did not find these.

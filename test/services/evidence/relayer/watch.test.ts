@@ -256,6 +256,11 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       await w.restart({ scope, disputes: disputesSchema.parse({ confirmMs: 90_000 }) })
       w.source.isLive = true
     }
+    // An operator holds its committee once, and a test above has used that hold.
+    before(async () => {
+      await w.stop()
+      w = await startWatching(await startCluster('watch'))
+    })
     beforeEach(() => agree())
 
     it('lets revisions within it pass without a bond, a hold or an alarm, also when more follow', async () => {
