@@ -8,17 +8,18 @@ if [ $# -gt 0 ] && [ "$*" != --deep ]; then
 fi
 has() { PATH=$PATH:/usr/sbin command -v "$1" > /dev/null; }
 
-# The web pages are tested in Chromium, files for banks with xmllint and OpenSSH, gateways with Mosquitto, code for boards with Mbed TLS, workbooks with LibreOffice, and the public log with Go.
+# The web pages are tested in Chromium, files for banks with xmllint and OpenSSH, gateways with Mosquitto, code for boards with Mbed TLS, workbooks with LibreOffice, metrics with Prometheus, and the public log with Go.
 packages=()
 has chromium-headless-shell || has chromium || has google-chrome || packages+=(chromium-headless-shell)
 has soffice || packages+=(libreoffice-calc-nogui)
 has xmllint || packages+=(libxml2-utils)
+has promtool || packages+=(prometheus)
 [ -x /usr/sbin/sshd ] || packages+=(openssh-server)
 has mosquitto_pub || packages+=(mosquitto mosquitto-clients)
 has cc && [ -e /usr/include/mbedtls/ecdsa.h ] || packages+=(gcc libc6-dev libmbedtls-dev)
 has go && [ -e /usr/share/gocode/src/golang.org/x/mod ] || packages+=(golang-go golang-golang-x-mod-dev)
 if [ $# -gt 0 ]; then
-  for name in prometheus prometheus-alertmanager buildah debootstrap pgbouncer nginx; do has $name || packages+=("$name"); done
+  for name in prometheus-alertmanager buildah debootstrap pgbouncer nginx; do has $name || packages+=("$name"); done
   # An old Chromium, as on a phone that gets no updates.
   /usr/bin/python3 -c 'import PyQt6.QtWebEngineWidgets' 2> /dev/null || packages+=(python3-pyqt6.qtwebengine)
   has systemd-analyze || packages+=(systemd)
