@@ -33,10 +33,15 @@ export function writeContractTypes(folder: string): void {
   const abis = contracts.map(
     ({ contractName, abi }) => `export const ${abiName(contractName)} = ${JSON.stringify(abi)}`,
   )
-  write(join(folder, 'abis/index.js'), `${abis.join('\n')}\n`)
+  // The package has most ABIs as modules already, and a second copy would take 600 kB.
+  const exported = contracts.map(({ contractName }, n) => {
+    const module = `services/chain/generated/abi/${contractName}.js`
+    return existsSync(join(folder, module)) ? `export { ${abiName(contractName)} } from '../${module}'` : abis[n]
+  })
+  write(join(folder, 'abis/index.js'), `${exported.join('\n')}\n`)
   write(
     join(folder, 'abis/index.d.ts'),
-    toDeclaration(abis.map(line => `${line} as const\n`).join('')).replace(/\n +/g, ' '),
+    toDeclaration(abis.map(line => `${line} as const\n`).join('')).replace(/\n +|(?<=:) /g, ''),
   )
   writeTypechain(contracts, join(folder, 'typechain'))
 }
@@ -61,7 +66,7 @@ function writeTypechain(contracts: readonly Artifact[], folder: string): void {
     const contract = parse(abi, name, extractDocumentation('{}'))
     const inputs = generateInputTypes(contract.constructor[0]?.inputs ?? [], { useStructs: false })
     const typings = codegenContractTypings(contract, { node16Modules: true })
-    write(join(folder, `${name}.d.ts`), toDeclaration(typings))
+    write(join(folder, `${name}.d.ts`), toDeclaration(typings).replace(/^ +/gm, ''))
     code.push(
       `import ${name} from '../services/chain/generated/artifacts/${name}.json' with { type: 'json' }`,
       `export const ${name}__factory = /* @__PURE__ */ factory(abis.${abiName(name)}, ${name})`,

@@ -64,6 +64,7 @@ const PARSED = [
   'node_modules/vega-datasets/datapackage.json',
   'standards/*.schema.json',
   'standards/vectors/*.json',
+  'subgraph/generated/built/*/*.json',
 ]
 
 // `npm ci`, `npm pack` and `nexus node prepare` each ask for a build, which takes minutes.
