@@ -36,7 +36,10 @@ export function writeContractTypes(folder: string): void {
   // The package has most ABIs as modules already, and a second copy would take 600 kB.
   const exported = contracts.map(({ contractName }, n) => {
     const module = `services/chain/generated/abi/${contractName}.js`
-    return existsSync(join(folder, module)) ? `export { ${abiName(contractName)} } from '../${module}'` : abis[n]
+    const name = abiName(contractName)
+    const hasIt =
+      existsSync(join(folder, module)) && readFileSync(join(folder, module), 'utf8').includes(`const ${name} =`)
+    return hasIt ? `export { ${name} } from '../${module}'` : abis[n]
   })
   write(join(folder, 'abis/index.js'), `${exported.join('\n')}\n`)
   write(

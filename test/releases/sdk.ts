@@ -20,7 +20,7 @@ export const listEntries = (root: string): string[] =>
 
 export const listContracts = (dist: string): string[] =>
   ['abis', 'typechain'].flatMap(
-    entry => readFileSync(path.join(dist, entry, 'index.js'), 'utf8').match(/(?<=^export const )\w+/gm) ?? [],
+    entry => readFileSync(path.join(dist, entry, 'index.js'), 'utf8').match(/(?<=^export (?:const|\{) )\w+/gm) ?? [],
   )
 
 /** @param root a checkout whose `dist` is built */
