@@ -90,7 +90,10 @@ describe('the runner of all checks', () => {
   it('has costs only for tests that exist', () => {
     const { measured, estimated } = JSON.parse(readFileSync('scripts/check/costs.json', 'utf8'))
     const known = listSteps('usual').flatMap(({ name, tests = [] }) => [name, ...tests.map(nameTest)])
-    const names = Object.keys({ ...measured, ...estimated }).map(name => name.replace(/ \((long|deep|start)\)/g, ''))
+    // A step comes and goes with the costs of its files, so the cost of its start may outlast it.
+    const names = Object.keys({ ...measured, ...estimated })
+      .filter(name => !name.endsWith(' (start)'))
+      .map(name => name.replace(/ \((long|deep)\)/g, ''))
     expect(
       names.filter(name => !known.includes(name)),
       'remove them from scripts/check/costs.json',
