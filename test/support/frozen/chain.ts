@@ -1,0 +1,1 @@
+export { startLocalSuite as startFrozenSuite } from '../deployed-chain.ts'
