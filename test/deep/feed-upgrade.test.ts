@@ -25,9 +25,9 @@ describe('a feed of the seventh release', function () {
     JSON.parse(await folder.run(`feed show --address ${folder.read('network.lock.json').feeds.diesel.contract} --json`))
 
   before(async function () {
-    skipWithout(this, commits.seventh)
+    skipWithout(this, commits.v7)
     root = mkdtempSync(path.join(tmpdir(), 'nexus-seventh-'))
-    layRelease(commits.seventh, path.join(root, 'release'))
+    layRelease(commits.v7, path.join(root, 'release'))
     execFileSync(process.execPath, ['scripts/compat.mjs'], { cwd: path.join(root, 'release') }) // as its installation does
     api = await startOwnApi()
     api.publish(startsAt, '1501.4')

@@ -220,7 +220,7 @@ describe('the Helm chart, with the values of a node that has every service', () 
     }
     const monitors = await cluster.list<Monitor>('monitoring.coreos.com/v1/podmonitors')
     // No pod is a node, and the indexer may not run. test/releases/surface.test.ts makes sure that they still serve these.
-    const released = Object.keys(JSON.parse(readFileSync('test/releases/third/surface/metrics.json', 'utf8')))
+    const released = Object.keys(JSON.parse(readFileSync('test/releases/v3/surface/metrics.json', 'utf8')))
     const served = new Set(released.filter(name => /^nexus_(node|indexer)_/.test(name)))
     for (const name of RUNNING) {
       const pod = await podOf(name)

@@ -29,27 +29,27 @@ import { deliver } from '../services/evidence/relayer/support/cluster.ts'
 import { sealed } from '../services/evidence/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
-const NODES = ['third', 'fourth', 'fifth', 'sixth', 'seventh', 'today'] as const
-const MEMBERS = ['first', 'second', ...NODES] as const
+const NODES = ['v3', 'v4', 'v5', 'v6', 'v7', 'today'] as const
+const MEMBERS = ['v1', 'v2', ...NODES] as const
 type Member = (typeof MEMBERS)[number]
 
 const FOLDERS = {
-  first: 'run/operators/0',
-  second: 'second',
-  third: 'third/relayer',
-  fourth: 'fourth/relayer',
-  fifth: 'fifth/relayer',
-  sixth: 'sixth/relayer',
-  seventh: 'seventh/relayer',
+  v1: 'run/operators/0',
+  v2: 'v2',
+  v3: 'v3/relayer',
+  v4: 'v4/relayer',
+  v5: 'v5/relayer',
+  v6: 'v6/relayer',
+  v7: 'v7/relayer',
   today: 'today/relayer',
 }
 const OTHER_CONFIGS = [
-  'third/node.json',
-  'fourth/node.json',
-  'fifth/node.json',
-  'sixth/node.json',
-  'seventh/node.json',
-  'third/keeper/keeper.json',
+  'v3/node.json',
+  'v4/node.json',
+  'v5/node.json',
+  'v6/node.json',
+  'v7/node.json',
+  'v3/keeper/keeper.json',
   'run/observatory/observatory.json',
 ]
 const CLI = 'services/cli/src/main.ts'
@@ -63,7 +63,7 @@ const JANUARY = seconds('2012-01-01')
 describe('a committee with an operator of each release', function () {
   this.bail(true)
   const life = createLifecycle(silentLog)
-  const { due = [], later } = storedRun(releaseNamed('first'))
+  const { due = [], later } = storedRun(releaseNamed('v1'))
   let root: string
   let clock: ChainClock
   let events: ChainEvents
@@ -90,21 +90,21 @@ describe('a committee with an operator of each release', function () {
   async function enrol(rpc: LocalRpc, rpcUrl: string, registry: Hex) {
     const network = ['--rpc', rpcUrl, '--manifest', 'run/manifest.json']
     const ports = await freePorts(2 * NODES.length + 2)
-    const first = read(configOf('first'))
+    const first = read(configOf('v1'))
     for (const member of MEMBERS)
-      urls.set(member, `http://127.0.0.1:${member === 'first' ? first.listen.port : ports.pop()}`)
-    await nexus('second', 'operator', 'init', '--dir', 'second', '--url', `${urls.get('second')}`, ...network)
+      urls.set(member, `http://127.0.0.1:${member === 'v1' ? first.listen.port : ports.pop()}`)
+    await nexus('v2', 'operator', 'init', '--dir', 'v2', '--url', `${urls.get('v2')}`, ...network)
     for (const member of NODES) {
       await nexus(member, 'node', 'add', 'relayer', '--dir', member, '--url', `${urls.get(member)}`, ...network)
       edit(`${member}/node.json`, { listen: { port: ports.pop() } })
     }
-    await nexus('third', 'node', 'add', 'keeper', '--dir', 'third', '--port', `${ports.pop()}`, ...network)
-    await nexus('third', 'node', 'add', 'observatory', '--dir', 'third', '--config', 'run/observatory/observatory.json')
+    await nexus('v3', 'node', 'add', 'keeper', '--dir', 'v3', '--port', `${ports.pop()}`, ...network)
+    await nexus('v3', 'node', 'add', 'observatory', '--dir', 'v3', '--config', 'run/observatory/observatory.json')
 
     const announced = { address: registry, abi: evidenceRegistryAbi, eventName: 'ConfigurationAnnounced' } as const
     const [before] = await rpc.client.getContractEvents({ ...announced, fromBlock: 0n, strict: true })
     const committee = MEMBERS.map((member): { member: Member; operator: Hex; pqPublicKeyHash: Hex } => {
-      if (member !== 'first') return { member, ...read(`${FOLDERS[member]}/operator.json`) }
+      if (member !== 'v1') return { member, ...read(`${FOLDERS[member]}/operator.json`) }
       const seat = before?.args.operators.indexOf(accounts.operators[0]?.address ?? '0x') ?? -1
       const [operator = '0x', pqPublicKeyHash = '0x'] = [before?.args.operators[seat], before?.args.pqKeyHashes[seat]]
       return { member, operator, pqPublicKeyHash }
@@ -117,23 +117,23 @@ describe('a committee with an operator of each release', function () {
       const { attestation, packs } = first
       edit(configOf(member), { peers, sources, attestation, packs, chain: quickChain(configOf(member)) })
     }
-    edit('third/keeper/keeper.json', { chain: quickChain('third/keeper/keeper.json') })
+    edit('v3/keeper/keeper.json', { chain: quickChain('v3/keeper/keeper.json') })
     edit('run/observatory/observatory.json', { relayers: [...urls.values()] })
-    const keeper: Hex = `0x${read('third/keeper/keystore.json').address}`
+    const keeper: Hex = `0x${read('v3/keeper/keystore.json').address}`
     for (const to of [keeper, ...committee.map(({ operator }) => operator)])
       await rpc.walletOf(accounts.deployer).sendTransaction({ to, value: 10n ** 19n })
     return committee.sort((a, b) => (BigInt(a.operator) < BigInt(b.operator) ? -1 : 1))
   }
 
   function serviceOf(member: Member): Service {
-    const isNode = member !== 'first' && member !== 'second'
+    const isNode = member !== 'v1' && member !== 'v2'
     const url = isNode ? `http://127.0.0.1:${read(`${member}/node.json`).listen.port}` : `${urls.get(member)}`
     const args = isNode ? ['node', 'run', '--dir', at(member)] : ['relayer', '--config', at(configOf(member))]
     const service = serviceProcess({ name: member, url, args, logFile: at(`${member}.log`), crashing: [] })
     life.add(member, service.stop)
     const oldEntry =
-      member === 'first'
-        ? [at('first-release/oracles/relayer/src/relayer.mjs'), at(configOf(member))]
+      member === 'v1'
+        ? [at('v1-release/oracles/relayer/src/relayer.mjs'), at(configOf(member))]
         : [cliOf(member), ...args]
     services.set(member, { service, oldEntry })
     return service
@@ -148,10 +148,10 @@ describe('a committee with an operator of each release', function () {
     for (const commit of Object.values(commits)) skipWithout(this, commit)
     root = mkdtempSync(path.join(tmpdir(), 'nexus-committee-'))
     for (const [name, commit] of Object.entries(commits)) layRelease(commit, at(`${name}-release`))
-    const released = layRelayer(at('first-release'))
+    const released = layRelayer(at('v1-release'))
     const catalogue = loadCatalogue(released.packs, released.code)
     feed = feedSpecOfDataset(catalogue, 'vega-seattle-weather', 'rain-sum-extreme', { days: 1 })
-    await layRunFolder(releaseNamed('first'), at('run'))
+    await layRunFolder(releaseNamed('v1'), at('run'))
     const chain = await spawnLocalChain({ journal: at('run/chain.jsonl'), port: read('run/ports.json').chain })
     life.add('chain', () => chain.stop())
     const rpc = localRpc(chain.url)
@@ -219,26 +219,25 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first three releases, the sixth, the seventh and today's", () =>
-    anchorWithout('fourth', 'fifth'))
+  it("anchors with the first three releases, the sixth, the seventh and today's", () => anchorWithout('v4', 'v5'))
 
-  it('anchors without the third and the sixth release', () => anchorWithout('third', 'sixth'))
+  it('anchors without the third and the sixth release', () => anchorWithout('v3', 'v6'))
 
-  it('anchors without the sixth release, while the second is upgraded', () => upgrade('second', 'sixth'))
+  it('anchors without the sixth release, while the second is upgraded', () => upgrade('v2', 'v6'))
 
-  it('anchors while the first is upgraded', () => upgrade('first', 'second'))
+  it('anchors while the first is upgraded', () => upgrade('v1', 'v2'))
 
-  it("anchors while the third's node is upgraded", () => upgrade('third', 'first'))
+  it("anchors while the third's node is upgraded", () => upgrade('v3', 'v1'))
 
-  it("anchors while the fourth's node is upgraded", () => upgrade('fourth', 'third'))
+  it("anchors while the fourth's node is upgraded", () => upgrade('v4', 'v3'))
 
-  it("anchors while the fifth's node is upgraded", () => upgrade('fifth', 'fourth'))
+  it("anchors while the fifth's node is upgraded", () => upgrade('v5', 'v4'))
 
-  it("anchors while the sixth's node is upgraded", () => upgrade('sixth', 'fifth'))
+  it("anchors while the sixth's node is upgraded", () => upgrade('v6', 'v5'))
 
-  it("anchors while the seventh's node is upgraded", () => upgrade('seventh', 'sixth'))
+  it("anchors while the seventh's node is upgraded", () => upgrade('v7', 'v6'))
 
-  it('anchors with only the upgraded operators', () => anchorWithout('today', 'second'))
+  it('anchors with only the upgraded operators', () => anchorWithout('today', 'v2'))
 
   it('measures and pays later covers, with the upgraded observatory and keeper', async () => {
     const { windowFrom, windowTo, payouts } = later ?? expect.fail('the first release left no later covers')

@@ -23,7 +23,7 @@ describe('an agent that others wrote, before its mandate is signed', () => {
   let chain: LocalChain
   before(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-rehearsal-'))
-    await layRunFolder(releaseNamed('second'), folder)
+    await layRunFolder(releaseNamed('v2'), folder)
     chain = await spawnLocalChain({ journal: runLayout(folder).journal })
   })
   after(async () => {

@@ -14,7 +14,7 @@ import { readSection } from '../support/page-section.ts'
 
 function codeIn(heading: string, language: string): string {
   const [, code] =
-    new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection('test/releases/fourth/tutorial.md', heading)) ?? []
+    new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection('test/releases/v4/tutorial.md', heading)) ?? []
   return code ?? expect.fail(`"${heading}" has no ${language} block`)
 }
 

@@ -3,12 +3,12 @@ import { cpSync, globSync, mkdirSync, readdirSync, readFileSync, symlinkSync } f
 import path from 'node:path'
 
 export const commits = {
-  second: '0595fed',
-  third: '9cab0683',
-  fourth: '4c773cb4',
-  fifth: 'fbe19d79',
-  sixth: '18410996',
-  seventh: '9a1426f7',
+  v2: '0595fed',
+  v3: '9cab0683',
+  v4: '4c773cb4',
+  v5: 'fbe19d79',
+  v6: '18410996',
+  v7: '9a1426f7',
 } as const
 
 /** Skips the tests of a hook's suite in a clone that lacks a commit. */

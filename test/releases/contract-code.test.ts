@@ -5,13 +5,13 @@ import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { bytesToHex, hexToBytes, sha256 } from 'viem'
 import { layoutOf } from './contract-code.ts'
-import { recorded, releases } from './releases.ts'
+import { ordinalOf, recorded, releases } from './releases.ts'
 
 describe('the code of released contracts', () => {
   for (const release of releases)
-    it(`is recorded for every contract of the ${release.name} release`, () => {
+    it(`is recorded for every contract of release ${release.name}`, () => {
       const withAbi = Object.keys(recorded<object>(release, 'surface/abis.json')).map(line => line.split(':')[0])
-      const withCode = releasedContracts().filter(contract => contract.release === release.name)
+      const withCode = releasedContracts().filter(contract => contract.release === ordinalOf(release))
       expect(new Set(withCode.map(({ artifact }) => artifact))).to.deep.equal(new Set(withAbi))
     })
 

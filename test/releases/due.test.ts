@@ -20,7 +20,7 @@ import { layRunFolder } from './run-folder.ts'
 describe("a pool of the fourth release, whose chain is cut off after a cover's evidence", () => {
   it("pays the holder the same amount through today's keeper", () =>
     inFolder({}, async folder => {
-      await layRunFolder(releaseNamed('fourth'), folder)
+      await layRunFolder(releaseNamed('v4'), folder)
       const at = (name: string) => path.join(folder, name)
       const read = (name: string) => readFileSync(at(name), 'utf8')
       const { aeps, policies }: Outcome = JSON.parse(read('outcome.json'))

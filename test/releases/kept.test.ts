@@ -33,7 +33,7 @@ async function replay(release: Release, workplace: Workplace, { files, results }
 }
 
 for (const release of releases)
-  describe(`what users kept from the ${release.name} release`, () => {
+  describe(`what users kept from release ${release.name}`, () => {
     it(`their files give the same results${isLater(release) ? ' (long)' : ''}`, async () => {
       const kept = readRecord<Kept>(release, 'files')
       await inFolder(kept.files, cwd => replay(release, { run: nexus, cwd }, kept))

@@ -16,8 +16,8 @@ const ACME = 'test/services/payments/acme'
 const PAWAPAY = 'services/payments/providers/pawapay'
 
 /** Their manuals named pawaPay's client as the example. The first two releases had no page on providers. */
-const BEFORE_ACME = ['third', 'fourth', 'fifth'] as const
-const WITH_ACME = ['sixth', 'seventh'] as const
+const BEFORE_ACME = ['v3', 'v4', 'v5'] as const
+const WITH_ACME = ['v6', 'v7'] as const
 
 /** These manuals had their readers call the client from `connection.ts`. Today that call stands in a `provider.ts`. */
 const describeClient = (name: string, schemaFile: string) => `
@@ -26,7 +26,7 @@ import { pawapaySchema } from './${schemaFile}'
 export const ${name} = {
   title: '${name}',
   settings: pawapaySchema,
-  withholds: '${name === 'third' ? 'file' : 'payment'}',
+  withholds: '${name === 'v3' ? 'file' : 'payment'}',
   payouts: ({ ask, settings, clock }, memory) => pawaPay(ask, settings, clock, memory),
 }`
 
@@ -55,7 +55,7 @@ describe('the example provider of a manual (long)', () => {
     layCheckout(at('checkout'))
     for (const release of BEFORE_ACME) {
       copy(release, PAWAPAY)
-      const schemaFile = release === 'third' ? 'counterpart.ts' : 'client.ts'
+      const schemaFile = release === 'v3' ? 'counterpart.ts' : 'client.ts'
       writeFileSync(providers(release, 'provider.ts'), describeClient(release, schemaFile))
     }
     for (const release of WITH_ACME) copy(release, ACME)

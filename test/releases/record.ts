@@ -10,6 +10,7 @@ import { text } from 'node:stream/consumers'
 import { recordContractCode } from './contract-code.ts'
 import { recordEvidenceCode } from './evidence-code.ts'
 import { recordChain, recordFiles } from './kept/record.ts'
+import { ordinalOf, releaseAt } from './releases.ts'
 import { keepRunFolder } from './run-folder.ts'
 import { recordSdk } from './sdk.ts'
 import { recordStoredRun } from './stored-run.ts'
@@ -20,7 +21,8 @@ import { fileOf, importerIn } from './surface/resolve.ts'
 const [name, checkout, ...only] = process.argv.slice(2)
 if (!name || !checkout) throw new Error('use: node test/releases/record.ts NAME CHECKOUT')
 const root = path.resolve(checkout)
-const folder = path.join(import.meta.dirname, name)
+const release = releaseAt(name)
+const { folder } = release
 
 const main = fileOf(importerIn(root), '@nexus/cli/main') ?? ''
 const nexus: Run = async (args, cwd) => {
@@ -31,8 +33,8 @@ const nexus: Run = async (args, cwd) => {
 }
 
 mkdirSync(path.join(folder, 'surface'), { recursive: true })
-if (only.length === 0) await recordEvidenceCode(name, root)
-if (only.length === 0 || only.includes('contracts')) recordContractCode(name, root)
+if (only.length === 0) await recordEvidenceCode(ordinalOf(release), root)
+if (only.length === 0 || only.includes('contracts')) recordContractCode(ordinalOf(release), root)
 for (const [kind, { factsOf }] of Object.entries(kinds)) {
   if (only.length > 0 && !only.includes(kind)) continue
   const facts = Object.entries(await factsOf({ root, nexus }))
@@ -46,5 +48,5 @@ if (only.length === 0) {
   recordStoredRun({ folder }, run)
 }
 for (const [kind, record] of Object.entries({ files: recordFiles, chain: recordChain, sdk: recordSdk }))
-  if (only.length === 0 || only.includes(kind)) await record({ name, folder }, root)
+  if (only.length === 0 || only.includes(kind)) await record(release, root)
 process.exit() // modules that commands load may keep the process running

@@ -3,14 +3,32 @@ import path from 'node:path'
 
 /** A release: its folder here has all that was recorded of it. */
 export interface Release {
-  /** As in "the first release". */
+  /** The name of its folder, such as `v3`. */
   name: string
+  /** The version of the formats that it stores. */
+  version: number
   folder: string
 }
 
+/** Describes the release of a folder, whether or not it has been recorded yet. */
+export function releaseAt(name: string): Release {
+  if (!/^v\d+$/.test(name)) throw new Error(`"${name}" names no release: give its format version, such as v8`)
+  return { name, version: Number(name.slice(1)), folder: path.join(import.meta.dirname, name) }
+}
+
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
+
+/** Gives the word for a release in the product's lists of released code, whose messages say "of the third release". */
+export function ordinalOf({ name, version }: Release): string {
+  const ordinal = ORDINALS[version - 1]
+  if (!ordinal) throw new Error(`${name} has no ordinal: add it in test/releases/releases.ts`)
+  return ordinal
+}
+
 export const releases: readonly Release[] = readdirSync(import.meta.dirname, { withFileTypes: true })
-  .filter(entry => entry.isDirectory() && existsSync(path.join(import.meta.dirname, entry.name, 'surface')))
-  .map(({ name }) => ({ name, folder: path.join(import.meta.dirname, name) }))
+  .filter(({ name }) => /^v\d+$/.test(name) && existsSync(path.join(import.meta.dirname, name, 'surface')))
+  .map(({ name }) => releaseAt(name))
+  .sort((a, b) => a.version - b.version)
 
 /** A JSON file of a release. */
 export const recorded = <T>(release: Release, file: string): T =>
@@ -23,4 +41,4 @@ export function releaseNamed(name: string): Release {
 }
 
 /** `npm test` runs the slow tests of the first release, and leaves those of later ones to `test:more`. */
-export const isLater = ({ name }: Release): boolean => name !== 'first'
+export const isLater = ({ version }: Release): boolean => version > 1

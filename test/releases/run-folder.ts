@@ -7,7 +7,7 @@ import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
 import { freePorts } from '@nexus/runtime/ports'
 import type { Release } from './releases.ts'
 
-export const fixture = (file: string) => path.join(import.meta.dirname, 'first/fixture', file)
+export const fixture = (file: string) => path.join(import.meta.dirname, 'v1/fixture', file)
 
 export const fixtureFiles = (file: string): Map<string, Uint8Array> =>
   unzipPack(new Uint8Array(brotliDecompressSync(readFileSync(fixture(file)))))

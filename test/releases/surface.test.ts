@@ -14,7 +14,7 @@ describe('everything that callers of a release use still works', () => {
       const names = new Set(surfaces.flatMap(({ was }) => Object.keys(was)))
       const now = await factsOf({ root, nexus: (args, cwd) => nexus(args, { cwd }), recorded: [...names] })
       const found = surfaces.flatMap(({ release, was }) =>
-        objections(was, now).map(text => `the ${release.name} release: ${text}`),
+        objections(was, now).map(text => `release ${release.name}: ${text}`),
       )
       expect(found, `\n${found.join('\n')}\n${advice}\n`).to.have.length(0)
     })

@@ -33,7 +33,7 @@ export type OldEndpoint = Awaited<ReturnType<OldNetwork['serve']>>
 
 /** @param days on each, a holder passes on one unit of a cover. The demo itself lies in the first range. */
 export async function startOldNetwork({ days = 300 } = {}) {
-  const release = releaseNamed('sixth')
+  const release = releaseNamed('v6')
   const folder = await mkdtemp(path.join(tmpdir(), 'nexus-old-network-'))
   await layRunFolder(release, folder)
   const manifest = { ...readManifest(path.join(folder, 'manifest.json')), publicStores: [] as string[] }

@@ -8,7 +8,7 @@ import { commits, layRelease, skipWithout } from '../../releases/checkout.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../../support/process.ts'
 
 /** The release before this one, of which gateways, boards and receivers are in the field. */
-const RELEASE = commits.second
+const RELEASE = commits.v2
 const cli = 'services/cli/src/main.ts'
 type Version = 'old' | 'new'
 

@@ -21,7 +21,7 @@ import { expect } from 'chai'
 import { encodeFunctionData, type Hex, keccak256, stringToHex, zeroHash } from 'viem'
 import { openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { findHearingNotices } from '../../../services/governance/src/watch/hearings.ts'
-import { releases } from '../../releases/releases.ts'
+import { releaseNamed, releases } from '../../releases/releases.ts'
 import { layRunFolder, storedManifest } from '../../releases/run-folder.ts'
 import { anchorReport } from '../../services/cli/anchor-report.ts'
 import { nexus } from '../../support/nexus.ts'
@@ -55,7 +55,7 @@ async function noticesOfHearings(rpc: string, manifest: string): Promise<string[
 }
 
 for (const release of withoutHearings)
-  describe(`the network of the ${release.name} release`, () => {
+  describe(`the network of release ${release.name}`, () => {
     const { at, url } = useStoredNetwork(release)
 
     it('rules on evidence as before, until its institutions choose hearings', async () => {
@@ -146,7 +146,7 @@ for (const release of withoutHearings)
   })
 
 describe('the network of the fifth release', () => {
-  const { at, url } = useStoredNetwork(releases.find(({ name }) => name === 'fifth') ?? expect.fail())
+  const { at, url } = useStoredNetwork(releaseNamed('v5'))
 
   it('hears a final pack by its own rules, and its seats are told that a finding acts at once', async () => {
     const rpc = localRpc(url())

@@ -18,9 +18,9 @@ describe('meters, and a receiver of the third release', () => {
   let root: string
   const stops: (() => unknown)[] = []
   before(function () {
-    skipWithout(this, commits.third)
+    skipWithout(this, commits.v3)
     root = mkdtempSync(path.join(tmpdir(), 'nexus-old-receiver-'))
-    layRelease(commits.third, path.join(root, 'release'))
+    layRelease(commits.v3, path.join(root, 'release'))
   })
   after(async () => {
     for (const stop of stops) await stop()

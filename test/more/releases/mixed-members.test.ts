@@ -11,11 +11,11 @@ describe("a payment committee whose quorum needs the sixth release's member (dee
   let w: RunsBridge
   let old: Service
   before(async function () {
-    skipWithout(this, commits.sixth)
+    skipWithout(this, commits.v6)
     w = await startRunsBridge(100, { isMarked: true })
     const { file } = w.world
     const [url = ''] = w.urls
-    layRelease(commits.sixth, file('sixth'))
+    layRelease(commits.v6, file('sixth'))
     await w.stopMember()
     const config = {
       ...w.firstConfig,

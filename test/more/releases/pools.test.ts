@@ -130,7 +130,7 @@ describe("the network of the third release, with today's pools beside its own", 
 
   before(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'nexus-added-pools-'))
-    await layRunFolder(releaseNamed('third'), folder)
+    await layRunFolder(releaseNamed('v3'), folder)
     const { chain: port } = JSON.parse(readFileSync(at('ports.json'), 'utf8'))
     const chain = await spawnLocalChain({ journal: at('chain.jsonl'), port })
     stops.push(() => chain.stop())

@@ -17,7 +17,7 @@ describe('the programme that the fifth release left in mid-season', function () 
   let observer: Observer
 
   before(async () => {
-    programme = await openProgramme(releaseNamed('fifth'))
+    programme = await openProgramme(releaseNamed('v5'))
     observer = observe(programme)
   })
   after(() => programme?.close())

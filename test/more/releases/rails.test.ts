@@ -10,7 +10,7 @@ import { localRpc } from '@nexus/practice/local/rpc'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { expect } from 'chai'
 import { type Address, erc20Abi, zeroHash } from 'viem'
-import { releases } from '../../releases/releases.ts'
+import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder } from '../../releases/run-folder.ts'
 import { nexus } from '../../support/nexus.ts'
 
@@ -25,7 +25,7 @@ describe('the rail of the third release', () => {
   const layout = runLayout(folder)
   let chain: LocalChain
   before(async () => {
-    await layRunFolder(releases.find(({ name }) => name === 'third') ?? expect.fail('no such release'), folder)
+    await layRunFolder(releaseNamed('v3'), folder)
     chain = await spawnLocalChain({ journal: layout.journal })
   })
   after(async () => {

@@ -32,7 +32,7 @@ describe('a funding round of the first release, with the commands of now', () =>
   before(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'nexus-release-1-'))
     const layout = runLayout(folder)
-    await layRunFolder(releaseNamed('first'), folder)
+    await layRunFolder(releaseNamed('v1'), folder)
     manifestFile = layout.manifest
     chain = await spawnLocalChain({ journal: layout.journal })
   })

@@ -65,7 +65,7 @@ describe('an upgrade of the fifth release’s programme', function () {
   }
 
   before(async () => {
-    programme = await openProgramme(releaseNamed('fifth'))
+    programme = await openProgramme(releaseNamed('v5'))
     observer = observe(programme)
     // Twice the services share one practice chain, which cannot answer each of them every second.
     const chain = { pollMs: 3_000, idleMs: 12_000, timeoutMs: 120_000 }

@@ -113,7 +113,7 @@ export const withChains: readonly Use[] = [
     loads: ['@safe-global/protocol-kit', LOCAL_CHAIN],
     async run(user) {
       const { nexus, read, write } = user
-      const chain = await startRelease('second', user)
+      const chain = await startRelease('v2', user)
       expect(await nexus(`deploy verify ${chain}`))
         .to.contain('is WindowRegistry of the second release')
         .and.to.contain('a Safe 1.5')
@@ -127,7 +127,7 @@ export const withChains: readonly Use[] = [
     loads: ['hyparquet', 'hyparquet-writer'],
     async run(user) {
       const { at, nexus } = user
-      await nexus(`report parquet --out tables ${await startRelease('second', user)}`)
+      await nexus(`report parquet --out tables ${await startRelease('v2', user)}`)
       expect(await duckdb(`SELECT sum(assets) > 0 FROM '${at('tables/payouts.parquet')}'`)).to.deep.equal([[true]])
       await duckdb(
         `COPY (SELECT DATE '2001-01-01' + range::INT AS date, 2.5 AS rain_mm FROM range(31)) TO '${at('rain.parquet')}'`,
@@ -142,13 +142,13 @@ export const withChains: readonly Use[] = [
     reads: ['vega-datasets'],
     async run(user) {
       const { at, edit, nexus, read, start, until, write } = user
-      await startRelease('second', user)
+      await startRelease('v2', user)
       const bucket = await startBucket(user)
       write('operators/0/s3.json', { AccessKeyId: 'TEST-KEY', SecretAccessKey: 'worth-nothing' })
       const s3 = { url: bucket.url, region: 'eu-west-1', credentialsFile: 's3.json' }
       edit('operators/0/relayer.json', { publish: { publicUrl: bucket.url, s3 } })
       start('relayer --config operators/0/relayer.json')
-      const second = releaseNamed('second')
+      const second = releaseNamed('v2')
       const pack = `packs/${storedRun(second).packs[0]?.aepId}.zip`
       const { bytes, authorization } = await until('the upload', async () => bucket.objects.get(`/${pack}`))
       expect(authorization).to.match(/^AWS4-HMAC-SHA256 Credential=TEST-KEY\/\d{8}\/eu-west-1\/s3\//)
@@ -174,7 +174,7 @@ export const withChains: readonly Use[] = [
     skipReason: programs.kind === 'unavailable' ? programs.reason : undefined,
     async run(user) {
       const { edit, nexus, read, start, until } = user
-      await nexus(`indexer init --dir subgraph ${await startRelease('first', user)}`)
+      await nexus(`indexer init --dir subgraph ${await startRelease('v1', user)}`)
       await nexus('indexer export --manifest manifest.json --network sepolia')
       for (const [name, text] of createProject(JSON.parse(read('manifest.json')), 'sepolia').files)
         expect(read(`nexus-subgraph/${name}`), name).to.equal(text)

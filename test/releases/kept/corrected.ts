@@ -3,29 +3,29 @@ import type { Release } from '../releases.ts'
 /** Results that a later release changed on purpose. Add one only if the old result was wrong, and list it in CHANGELOG.md. */
 const corrections: readonly { releases: string[]; line: RegExp; fields: RegExp }[] = [
   // It gave no result on weekday data. The third release's record has the right one.
-  { releases: ['fourth'], line: /^cover backtest (weekdays\.json|ports\.json|port\.csv)/, fields: /./ },
+  { releases: ['v4'], line: /^cover backtest (weekdays\.json|ports\.json|port\.csv)/, fields: /./ },
   // A missing day counted as dry, so that losing it paid. Its certificates still check.
-  { releases: ['second'], line: /^cover backtest (gaps|fallback|spell)\.json/, fields: /./ },
+  { releases: ['v2'], line: /^cover backtest (gaps|fallback|spell)\.json/, fields: /./ },
   // A run without a stored file takes the newest model.
-  { releases: ['first', 'second'], line: /^index run/, fields: /^\.(version|codeHash) / },
+  { releases: ['v1', 'v2'], line: /^index run/, fields: /^\.(version|codeHash) / },
   // These designs are made anew. Their premium paid for neither capital nor operators. Stored designs keep their price.
-  { releases: ['third', 'fourth'], line: /^cover price new-/, fields: /^\.(expectedLoss|premium|loadings|method)\b/ },
+  { releases: ['v3', 'v4'], line: /^cover price new-/, fields: /^\.(expectedLoss|premium|loadings|method)\b/ },
   // These designs are made anew, and as term sheets: under `series`, a gap cancelled a certain payout. All their figures are the same.
   {
-    releases: ['fifth', 'sixth'],
+    releases: ['v5', 'v6'],
     line: /^cover (new|price) new-(sun|wind)/,
     fields: /^(\.design)?\.versions\.\w+\.series /,
   },
   // These designs are made anew, with the reader that asks for a calendar of weeks. All their figures are the same.
   {
-    releases: ['seventh'],
+    releases: ['v7'],
     line: /^cover (new|price) new-(sun|wind)/,
     fields: /^(\.design)?\.versions\.sources\.variables /,
   },
   // The column was an older form of COCM, and not Gitcoin's. It moves no money.
-  { releases: ['seventh'], line: /^round report/, fields: /\.cocmAssets was / },
+  { releases: ['v7'], line: /^round report/, fields: /\.cocmAssets was / },
   // It did not find these.
-  { releases: ['third'], line: /^(nvm show|deploy verify)/, fields: /\.(rationale|name) was null/ },
+  { releases: ['v3'], line: /^(nvm show|deploy verify)/, fields: /\.(rationale|name) was null/ },
 ]
 
 export const isCorrected = ({ name }: Release, line: string, change: string): boolean =>

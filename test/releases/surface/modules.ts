@@ -16,7 +16,7 @@ const packageIn = (folder: string): Package => JSON.parse(readFileSync(path.join
 
 /** The import paths that the record of a checkout promises. Up to the seventh release, these were all that its packages exported. */
 export function pathsOf(root: string): string[] {
-  if (!existsSync(path.join(root, 'test/releases/seventh'))) return listExportedPaths(root)
+  if (!existsSync(path.join(root, 'test/releases/v7'))) return listExportedPaths(root)
   const isPublic = listPublicPaths(root)
   return listExportedPaths(root).filter(name => isPublic.has(name))
 }

@@ -108,7 +108,7 @@ describe('questions to nexus mcp (long)', () => {
 
   before(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-questions-'))
-    await layRunFolder(releaseNamed('third'), folder)
+    await layRunFolder(releaseNamed('v3'), folder)
     outcome = JSON.parse(await readFile(path.join(folder, 'outcome.json'), 'utf8'))
     tokyo = outcome.policies.find(({ name }: Json) => name === 'Tokyo earthquake')
     const rpc = await new Promise<string>((resolve, reject) => {

@@ -29,7 +29,7 @@ describe('commands on an old chain', () => {
 
   before(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-old-chain-'))
-    await layRunFolder(releaseNamed('third'), folder)
+    await layRunFolder(releaseNamed('v3'), folder)
     manifest = { ...readManifest(path.join(folder, 'manifest.json')), publicStores: [] } // nobody has an index
     chain = await spawnLocalChain({ journal: path.join(folder, 'chain.jsonl') })
     lastReal = Number(await ask('eth_blockNumber'))

@@ -16,7 +16,7 @@ const figuresOf = ({ figures }: Report): Record<string, number> =>
 
 describe('nexus report (long)', () => {
   it('accounts for all money of earlier pools and policies, and counts disputes and complaints', async () => {
-    const release = releaseNamed('second')
+    const release = releaseNamed('v2')
     const folder = await mkdtemp(path.join(tmpdir(), 'nexus-report-'))
     await layRunFolder(release, folder)
     const chain = await spawnLocalChain({ journal: path.join(folder, 'chain.jsonl') })

@@ -91,8 +91,8 @@ describe('the register', () => {
   })
 
   // The first release had no vaults.
-  for (const release of releases.filter(({ name }) => name !== 'first'))
-    it(`has the vaults of the ${release.name} release whole, with each salt and spelling (long)`, async () => {
+  for (const release of releases.filter(({ version }) => version > 1))
+    it(`has the vaults of release ${release.name} whole, with each salt and spelling (long)`, async () => {
       const files = [...runFolderFiles(release)].filter(([name]) => name.includes('/vaults/'))
       for (const [name, bytes] of files) {
         mkdirSync(path.dirname(at(name)), { recursive: true })

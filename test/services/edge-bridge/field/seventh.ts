@@ -10,14 +10,14 @@ let loaded: Promise<{ startBridge: typeof startBridge }> | undefined
 function load() {
   const root = mkdtempSync(path.join(tmpdir(), 'nexus-seventh-'))
   process.once('exit', () => rmSync(root, { recursive: true, force: true }))
-  layRelease(commits.seventh, path.join(root, 'release'))
+  layRelease(commits.v7, path.join(root, 'release'))
   return import(pathToFileURL(path.join(root, 'release/services/edge-bridge/src/bridge.ts')).href)
 }
 
 /** Gives a suite the gateway of the seventh release. Its code is laid down once for all suites. */
 export function useSeventhRelease(): { startBridge: typeof startBridge } {
   before(function () {
-    skipWithout(this, commits.seventh)
+    skipWithout(this, commits.v7)
   })
   return {
     async startBridge(config, deps) {

@@ -11,7 +11,7 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { type Hex, zeroHash } from 'viem'
-import { releases } from '../../../releases/releases.ts'
+import { releaseNamed } from '../../../releases/releases.ts'
 import { startCluster } from './support/cluster.ts'
 import { startNetwork } from './support/village.ts'
 import { BOND, startWatching, type Watching } from './support/watching.ts'
@@ -29,7 +29,7 @@ describe('a relayer with the contracts, configuration and database of the fourth
   after(() => w?.stop())
 
   it('disputes all seven copies of a lie, and not the truth among them', async () => {
-    w = await startWatching(await startNetwork(releases.find(({ name }) => name === 'fourth')))
+    w = await startWatching(await startNetwork(releaseNamed('v4')))
     await w.fund(8)
     const all = [await w.anchor({ value: 315n }), ...(await anchorCopies(w))]
     await w.pass()

@@ -60,8 +60,8 @@ function remember(config: Config) {
 describe('the migration into the book', () => {
   const { at } = useFolder()
 
-  for (const release of releases.filter(({ name }) => name !== 'first'))
-    it(`keeps the bridges and vaults of the ${release.name} release whole (long)`, () => {
+  for (const release of releases.filter(({ version }) => version > 1))
+    it(`keeps the bridges and vaults of release ${release.name} whole (long)`, () => {
       const files = [...runFolderFiles(release)].filter(([name]) => name.startsWith('payments/'))
       for (const [name, bytes] of files) {
         mkdirSync(path.dirname(at(name)), { recursive: true })
@@ -84,7 +84,7 @@ describe('the migration into the book', () => {
     const file = () => at('node/payments/bridge.json')
     let config: Config
     beforeEach(() => {
-      unpackFolder(path.join(releaseNamed('fifth').folder, archiveOf('programme')), at())
+      unpackFolder(path.join(releaseNamed('v5').folder, archiveOf('programme')), at())
       config = readBridgeConfig(file())
     })
 

@@ -244,7 +244,7 @@ describe('backups', () => {
 
   describe('of earlier releases (long)', () => {
     for (const release of releases)
-      it(`restore a relayer of the ${release.name}, which stays bound to what it signed and reads its original source`, async () => {
+      it(`restore a relayer of release ${release.name}, which stays bound to what it signed and reads its original source`, async () => {
         const files = runFolderFiles(release)
         const database = files.get('operators/0/relayer.db') ?? new Uint8Array()
         const config = JSON.parse(new TextDecoder().decode(files.get('operators/0/relayer.json')))

@@ -11,14 +11,14 @@ import { releaseNamed } from '../../releases/releases.ts'
 
 describe('the programme that the seventh release left in mid-season', function () {
   this.bail(true)
-  finishSeason('seventh', [])
+  finishSeason('v7', [])
 })
 
 /** Opens a network of one system for a suite, and checks that today's code reads it as the release did. */
 function useNetwork(part: Part): () => Opened {
   let network: Opened
   before(async () => {
-    network = await openPart(releaseNamed('seventh'), part)
+    network = await openPart(releaseNamed('v7'), part)
   })
   after(() => network?.close())
 
