@@ -17,7 +17,6 @@ import { listCosts, recordRun } from './check/record.ts'
 import { runSteps, splitShards, sumSeconds } from './check/schedule.ts'
 import { BUILD, listSteps, omitCiTests, type Step, usesMocha } from './check/steps.ts'
 import { CI_SECONDS, root } from './check/tiers.ts'
-import './compat.mjs'
 import { killAll, listTree, readChildSeconds, readIdleSeconds } from './processor-time.ts'
 
 const logs = path.join(root, '.nexus', 'check')

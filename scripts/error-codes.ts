@@ -1,5 +1,5 @@
-/** Lists the error codes that the SDK can throw, and the errors of the contracts, as types. `npm run exports` writes them. */
-import { globSync, readFileSync } from 'node:fs'
+/** Lists the error codes that the SDK can throw, and the errors of the contracts, as types. `npm run error-codes` writes them. */
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 
@@ -20,7 +20,7 @@ const renderUnion = (name: string, members: readonly string[]) =>
     .map(member => `  | '${member}'\n`)
     .join('')}`
 
-/** The SDK imports the present list, so a code stays in it when nothing throws it any more: callers keep compiling. */
+/** The SDK imports the present list, so a code stays in it until somebody deletes it there. */
 export function renderErrorCodes(): string {
   const entries = globSync(['services/lib/src/{index,testing}.ts', 'oracles/**/*.ts'])
   const files = new Set(entries.map(file => path.resolve(file)))
@@ -37,3 +37,5 @@ export function renderErrorCodes(): string {
     renderUnion('ContractErrorName', capture(abis.join(), CONTRACT_ERROR)),
   ].join('\n')
 }
+
+if (import.meta.main) writeFileSync(ERROR_CODES_FILE, renderErrorCodes())

@@ -9,7 +9,6 @@ import {
   run,
   say,
 } from '../services/runtime/src/install.mjs'
-import './compat.mjs'
 
 /** npm 10, which comes with Node 20 and 22, drops the fields `libc` from the lock file. If that is the only change, this undoes it. */
 function restoreLockFile() {

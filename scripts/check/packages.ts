@@ -10,7 +10,7 @@ interface Package {
   tests: string[]
 }
 
-const services = readdirSync(path.join(root, 'services')).filter(name => name !== 'compat')
+const services = readdirSync(path.join(root, 'services'))
 
 export const PACKAGES: Record<string, Package> = {
   ...Object.fromEntries(services.map(name => [name, { sources: [`services/${name}`], tests: [`services/${name}`] }])),
@@ -19,7 +19,7 @@ export const PACKAGES: Record<string, Package> = {
   deploy: { sources: ['deploy'], tests: ['services/deploy'] },
   oracles: { sources: ['oracles', 'packs'], tests: ['oracles'] },
   project: { sources: ['scripts'], tests: ['project'] },
-  releases: { sources: ['services/compat'], tests: ['releases'] },
+  releases: { sources: [], tests: ['releases'] },
 }
 
 export const findPackageTests = (name: string): string[] =>

@@ -19,7 +19,7 @@ const READS: Record<string, string[]> = {
   'scripts/file-state.ts': [], // hashes all sources for the name of a cache
   'services/evidence/src/packs/catalogue.ts': ['packs/**/!(*.md)', 'oracles/**/*.ts'],
   'services/governance/src/nips/installed.ts': ['standards/*.md'],
-  'test/dapp/support/messages.ts': ['{dapp,services/compat/adapters/dapp}/**/*.json'],
+  'test/dapp/support/messages.ts': ['dapp/**/*.json'],
   'test/dapp/support/recorded-run.ts': ['dapp/**/!(*.md)', 'services/kit/data/*', 'test/dapp/fixture/*.br'],
   'test/project/affected.test.ts': [],
   'test/project/architecture.test.ts': ['docs/where.md', '{contracts,dapp,deploy,oracles,services}/**/*'],
@@ -76,7 +76,7 @@ function memoize<T>(compute: (key: string) => T): (key: string) => T {
 const findAll = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(groups => `${groups.at(-1)}`)
 
 function readExports(root: string): Map<string, string> {
-  const manifests = globSync('{services/*,services/compat/packages/*,dapp,deploy,subgraph}/package.json', { cwd: root })
+  const manifests = globSync('{services/*,deploy,subgraph}/package.json', { cwd: root })
   return new Map(
     manifests.flatMap(manifest => {
       const { name, exports = {} } = JSON.parse(readFileSync(path.join(root, manifest), 'utf8'))
@@ -106,13 +106,14 @@ function findCommands(file: string, code: string, imports: readonly string[]): s
 export function openReferences(root: string, folder = ''): FindNeeds {
   const stat = (file: string) => (existsSync(path.join(root, file)) ? statSync(path.join(root, file)) : undefined)
   const exported = readExports(root)
+  const patterns = [...exported].filter(([name]) => name.endsWith('*'))
   const sources = globSync('{contracts,test/mocks}/**/*.sol', { cwd: root })
   const contracts = new Map(sources.map(file => [basename(file, '.sol'), file]))
 
   function resolve(from: string, specifier: string): string {
     if (specifier.startsWith('.')) return join(dirname(from), specifier)
-    const [, name, subpath] = /^(@nexus\/[^/]+)\/(.+)/.exec(specifier) ?? []
-    return exported.get(specifier) ?? exported.get(`${name}/*`)?.replace('*', `${subpath}`) ?? specifier
+    const pattern = patterns.find(([name]) => specifier.startsWith(name.slice(0, -1)))
+    return exported.get(specifier) ?? pattern?.[1].replace('*', specifier.slice(pattern[0].length - 1)) ?? specifier
   }
 
   /** The product finds its files through `import.meta`. Its other paths, and all names of pages, are texts for people. */

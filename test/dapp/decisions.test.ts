@@ -5,9 +5,9 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { assessmentHash, nameAssessment } from '@nexus/governance/assessment'
 import { readOpened } from '@nexus/governance/decisions'
 import { accounts } from '@nexus/practice/local/accounts'
-import { chainClock } from '@nexus/practice/local/clock'
 import { type OpenDecision, type Seats, seats } from '@nexus/practice/local/nvm'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
 import type { BrowserContext, Page } from 'playwright-core'
 import {

@@ -10,11 +10,11 @@ import { feedSpecOfDataset } from '@nexus/evidence/packs/feed-spec'
 import type { Hex } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
-import { type ChainClock, chainClock } from '@nexus/practice/local/clock'
 import { type ChainEvents, chainEvents } from '@nexus/practice/local/events'
 import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { DAY, seconds } from '@nexus/practice/local/scenario'
 import { createLifecycle } from '@nexus/runtime/lifecycle'
+import { type ChainClock, chainClock } from '@nexus/runtime/localchain/clock'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { silentLog } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
@@ -110,7 +110,7 @@ describe('a committee with an operator of each release', function () {
       return { member, operator, pqPublicKeyHash }
     })
     const sources = structuredClone(first.sources) as Record<string, { path: string }> // all are files
-    for (const source of Object.values(sources)) source.path = at(`${FOLDERS.first}/${source.path}`)
+    for (const source of Object.values(sources)) source.path = at(`${FOLDERS.v1}/${source.path}`)
     const quickChain = (name: string) => ({ ...read(name).chain, confirmations: 1, pollMs: 250 })
     for (const [n, member] of MEMBERS.entries()) {
       const peers = committee.toSpliced(n, 1).map(peer => ({ operator: peer.operator, url: urls.get(peer.member) }))

@@ -18,8 +18,8 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { post } from '@nexus/practice/indexer/json-rpc'
 import { findPrograms } from '@nexus/practice/indexer/platform'
-import { until } from '@nexus/practice/indexer/poll'
 import { type Indexer, type IndexerOptions, startIndexer } from '@nexus/practice/indexer/start'
+import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { NEXUS } from '@nexus/practice/local/stack'
 import { keepRunning } from '@nexus/runtime/keep-running'
@@ -55,7 +55,11 @@ describe('the indexer’s processes', () => {
   let options: IndexerOptions
 
   const noneLeft = () =>
-    until('all processes to end', WITHIN_MS, async () => (processesOf(options.dataDir).length === 0 ? true : undefined))
+    until(async () => processesOf(options.dataDir).length === 0 || undefined, {
+      what: 'all processes to end',
+      withinMs: WITHIN_MS,
+      everyMs: 100,
+    })
   async function start(extra: Partial<IndexerOptions> = {}): Promise<Indexer> {
     const outcome = await startIndexer({ ...options, ...extra })
     assert.equal(outcome.kind, 'started')
@@ -119,7 +123,7 @@ describe('the indexer’s processes', () => {
     const parent = spawnParent()
     const running = (program: RegExp) => async () =>
       processesOf(options.dataDir).some(p => program.test(p)) ? true : undefined
-    await until('graph-node to be there', WITHIN_MS, running(/bin\/gnd /), 5)
+    await until(running(/bin\/gnd /), { what: 'graph-node to be there', withinMs: WITHIN_MS, everyMs: 5 })
     parent.kill('SIGKILL')
     await noneLeft()
   })
@@ -135,8 +139,9 @@ describe('the indexer’s processes', () => {
     const indexer = await start()
     const before = processesOf(options.dataDir)
     await assert.rejects(startIndexer(options), { code: 'indexer-busy', exitCode: 75 })
-    await until('the refused one to end', WITHIN_MS, async () =>
-      processesOf(options.dataDir).filter(p => /main\.ts/.test(p)).length === 1 ? true : undefined,
+    await until(
+      async () => (processesOf(options.dataDir).filter(p => /main\.ts/.test(p)).length === 1 ? true : undefined),
+      { what: 'the refused one to end', withinMs: WITHIN_MS, everyMs: 100 },
     )
     assert.deepEqual(
       processesOf(options.dataDir).filter(p => /bin\//.test(p)),
@@ -202,7 +207,11 @@ describe('the indexer’s processes', () => {
     } finally {
       await node.stop()
     }
-    await until('all processes to end', WITHIN_MS, async () => processesOf(dir).length === 0 || undefined)
+    await until(async () => processesOf(dir).length === 0 || undefined, {
+      what: 'all processes to end',
+      withinMs: WITHIN_MS,
+      everyMs: 100,
+    })
   })
 
   it('start over on a chain that begins like the last one and goes on differently', async () => {

@@ -13,16 +13,15 @@ import { type Indexer, startIndexer } from '@nexus/practice/indexer/start'
 import { accounts } from '@nexus/practice/local/accounts'
 import { handOver } from '@nexus/practice/local/governance/hand-over'
 import { runLayout } from '@nexus/practice/local/layout'
-import { deployReleased } from '@nexus/practice/local/released/deployment'
 import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
+import { directoryOf } from '../../dapp/src/chain/directory.ts'
 import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
 import { findCovers, recentPayouts } from '../../dapp/src/home/read.ts'
 import { coversOfSubgraph, payoutsOfSubgraph } from '../../dapp/src/home/subgraph.ts'
 import { recordsOfSubgraph } from '../../dapp/src/operators/subgraph.ts'
 import { readRails } from '../../dapp/src/rail/opened.ts'
-import { newestRounds } from '../../dapp/src/round/newest.ts'
 import { readCommittedArtifact } from '../../scripts/build/committed-artifacts.ts'
 import { deployNexus } from '../../services/lib/src/testing/deploy-nexus.ts'
 import { playCovers } from '../subgraph/covers.ts'
@@ -49,6 +48,7 @@ import { playRuns } from '../subgraph/runs.ts'
 import { playSeasons } from '../subgraph/seasons.ts'
 import { FEED, RAMP, story } from '../subgraph/story.ts'
 import { withFirstBonds } from '../support/first-bonds.ts'
+import { deployReleased } from '../support/frozen/deployment.ts'
 
 /** The GraphQL selection that asks for a row of the same shape. */
 function selection(row: Row): string {
@@ -253,11 +253,11 @@ describe('the subgraph beside a local chain', () => {
     const config = readConfig({ rpcUrls: [chain.url], manifest })
     const byChain = await openSuite(config)
     const byBoth = await openSuite({ ...config, subgraph: indexer.graphqlUrl })
-    const rounds = await newestRounds(byChain)
+    const rounds = (await directoryOf(byChain).rounds({ limit: 5 })).rows
     const rails = await readRails(byChain)
     const operators = await operatorRecords(byChain)
     for (const list of [rounds, rails, operators]) assert.notEqual(list.length, 0)
-    assert.deepEqual(await newestRounds(byBoth), rounds)
+    assert.deepEqual((await directoryOf(byBoth).rounds({ limit: 5 })).rows, rounds)
     assert.deepEqual(await readRails(byBoth), rails)
     assert.deepEqual(await recordsOfSubgraph(byBoth), operators)
   })

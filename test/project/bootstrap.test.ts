@@ -131,23 +131,6 @@ describe('bringing the right Node', () => {
     })
   })
 
-  it('writes the old import paths during an install, without waiting for that install', () => {
-    const write = (name: string, text: string) => writeFileSync(path.join(folder, name), text)
-    mkdirSync(path.join(folder, 'services/compat'))
-    copyFileSync('scripts/compat.mjs', path.join(folder, 'scripts/compat.mjs'))
-    write('services/compat/map.json', '{"packages":{},"paths":{"runtime/old":"hello.mjs"}}')
-    write('services/runtime/package.json', '{"name":"runtime"}')
-    write('package.json', '{"workspaces":["services/*"]}')
-    write('npm.cjs', "Atomics.wait = () => process.exit(1); import('./scripts/compat.mjs')")
-    const { status, stderr } = spawnSync(process.execPath, [path.join(folder, 'scripts/bootstrap.mjs'), 'hello.mjs'], {
-      env: { ...process.env, npm_execpath: path.join(folder, 'npm.cjs') },
-      encoding: 'utf8',
-    })
-    expect(status, stderr).to.equal(0)
-    const stub = readFileSync(path.join(folder, 'services/runtime/.compat/old.ts'), 'utf8')
-    expect(stub).to.include("export * from '../../../hello.mjs'")
-  })
-
   it('updates a lock file that npm ci refuses', () => {
     const npm = path.join(folder, 'npm.cjs')
     writeFileSync(npm, 'process.exit(1)')

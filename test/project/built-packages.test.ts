@@ -32,10 +32,9 @@ describe('packages as the npm package has them', () => {
 describe('the short way to a module', () => {
   it("ends where Node's own does, for every export", () => {
     const { resolve } = createRequire(import.meta.url)
-    const specifiers = globSync('services/*/package.json').flatMap(file => {
-      const { name, exports } = JSON.parse(readFileSync(file, 'utf8'))
-      return Object.keys(exports).flatMap(entry => (entry.includes('*') ? [] : path.posix.join(name, entry)))
-    })
+    const specifiers = globSync('services/*/src/**/*.ts').map(file =>
+      file.replace(/^services(.*?)\/src(.*)\.ts$/, '@nexus$1$2'),
+    )
     expect(specifiers).to.include('@nexus/kit/errors')
     expect(specifiers.filter(one => fileURLToPath(import.meta.resolve(one)) !== resolve(one))).to.deep.equal([])
   })

@@ -55,12 +55,12 @@ describe('a checkout', () => {
       })
     const prepare = (...flags: string[]) =>
       run(process.execPath, [...flags, 'scripts/prepare.mjs'], { npm_command: 'install' }).stdout
-    const bootstrap = () => run(process.execPath, ['scripts/bootstrap.mjs', 'scripts/compat.mjs']).stderr
+    const bootstrap = () => run(process.execPath, ['scripts/bootstrap.mjs', 'scripts/nothing.mjs']).stderr
 
     beforeEach(() => {
       for (const name of ['scripts/prepare.mjs', 'scripts/bootstrap.mjs', 'services/runtime/src/install.mjs'])
         copy(name)
-      for (const name of ['scripts/compat.mjs', 'node_modules/mocha/index.js', 'node_modules/.bin/mocha'])
+      for (const name of ['scripts/nothing.mjs', 'node_modules/mocha/index.js', 'node_modules/.bin/mocha'])
         write(name, '')
       for (const name of ['package-lock.json', 'node_modules/.package-lock.json']) write(name, lockWith())
       write('scripts/package.ts', "console.log('build', ...process.argv.slice(2))")
@@ -94,7 +94,7 @@ describe('a checkout', () => {
       expect(realpathSync(at('node_modules/.bin/node'))).to.equal(at(fetched))
 
       rmSync(at('node_modules/.bin/node')) // as after an install on a newer Node
-      run(process.execPath, ['--require', './old.cjs', 'scripts/bootstrap.mjs', 'scripts/compat.mjs'])
+      run(process.execPath, ['--require', './old.cjs', 'scripts/bootstrap.mjs', 'scripts/nothing.mjs'])
       expect(realpathSync(at('node_modules/.bin/node'))).to.equal(at(fetched))
     })
 

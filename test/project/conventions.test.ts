@@ -5,6 +5,7 @@ import path from 'node:path'
 import { commands, jobs } from '@nexus/cli/commands'
 import { leavesOf } from '@nexus/cli/reference'
 import { expect } from 'chai'
+import { ERROR_CODES_FILE, renderErrorCodes } from '../../scripts/error-codes.ts'
 import { nexus } from '../support/nexus.ts'
 
 const read = (file: string) => readFileSync(file, 'utf8')
@@ -74,7 +75,7 @@ describe('the command line', () => {
 describe('calls that move or approve a token', () => {
   const sources = ['{services,deploy,dapp/src,dapp/cell}/**/*.{ts,tsx}']
   /** These use only the test token. */
-  const isPractice = (file: string) => /^services\/(practice|compat\/adapters\/practice|lib\/src\/testing)\//.test(file)
+  const isPractice = (file: string) => /^services\/(practice|lib\/src\/testing)\//.test(file)
   const find = (pattern: RegExp) => grep(pattern, ...sources).filter(file => !isPractice(file))
 
   it("are built in one module, because viem's ABI fails on a token that returns nothing", () => {
@@ -89,31 +90,15 @@ describe('the packages', () => {
   const folders = globSync('services/*/package.json').map(file => path.dirname(file))
 
   it('have the same layout', () => {
-    const common = [
-      'package.json',
-      'README.md',
-      'node_modules',
-      'src',
-      '.compat',
-      'generated',
-      'frozen',
-      'data',
-      'providers',
-    ]
+    const common = ['package.json', 'README.md', 'node_modules', 'src', 'generated', 'frozen', 'data', 'providers']
     const others = folders.flatMap(folder =>
       readdirSync(folder).flatMap(name => (common.includes(name) ? [] : `${folder}/${name}`)),
     )
-    expect(others.sort()).to.deep.equal([
-      'services/evidence/packs',
-      'services/practice/indexer-programs',
-      'services/runtime/localchain',
-    ])
+    expect(others.sort()).to.deep.equal(['services/practice/indexer-programs'])
   })
 
-  it('export by list', () => {
-    const { status, stderr } = node('scripts/exports.ts', '--check')
-    expect(status, stderr).to.equal(0)
-    expect(grep(/: "\.\/(?!\.compat\/)[^"]*\*/, '{services/**,dapp,deploy,subgraph}/package.json')).to.deep.equal([])
+  it('throw only the codes that the SDK lists', () => {
+    expect(read(ERROR_CODES_FILE), 'run `npm run error-codes`').to.equal(renderErrorCodes())
   })
 
   it('import only lower layers', () => {
@@ -138,17 +123,8 @@ describe('the packages', () => {
     }
   })
 
-  it('import no script, and no old name of a release', () => {
+  it('import no script', () => {
     expect(grep(/from '[./]+scripts\//, 'services/**/*.ts')).to.deep.equal([])
-    const { packages, paths } = JSON.parse(read('services/compat/map.json'))
-    const old = [...Object.keys(packages).map(name => `'${name}/`), ...Object.keys(paths).map(name => `'${name}'`)]
-    const sources = ['{services/*/src,dapp/src,dapp/cell,deploy}/**/*.{ts,tsx}', 'scripts/**/*.ts']
-    expect(grep(new RegExp([...old, "from '[^']*compat/"].join('|')), ...sources)).to.deep.equal([])
-  })
-
-  it('keep old names in services/compat only', () => {
-    const patterns = ['{services,dapp,deploy}/**/released/**/*.ts', 'services/*/src/**/package.json']
-    expect(globSync(patterns, { exclude: ['**/node_modules'] })).to.deep.equal([])
   })
 })
 

@@ -36,7 +36,6 @@ describe('a failure with --bail (long)', () => {
     for (const part of ['scripts', 'test/support/measure-files.ts', 'test/support/name-failures.ts'])
       cpSync(part, at(part), { recursive: true })
     for (const part of ['node_modules', 'services', 'package.json']) symlinkSync(path.resolve(part), at(part))
-    writeFileSync(at('scripts/compat.mjs'), '')
   })
   after(() => rmSync(folder, { recursive: true }))
 

@@ -13,7 +13,7 @@ export const releasedCode = (): Released =>
 
 /** Adds the code of a release to `packs/released.json`: all that its feeds can name and no earlier release had. */
 export async function recordEvidenceCode(release: string, root: string): Promise<void> {
-  const module = await load<{ loadCatalogue: () => Catalogue }>(root, '@nexus/packs/catalogue')
+  const module = await load<{ loadCatalogue: () => Catalogue }>(root, '@nexus/evidence/packs/catalogue')
   if (!module) throw new Error(`${root} has no @nexus/packs/catalogue: is it installed?`)
   const catalogue = module.loadCatalogue()
   const [models, sources] = [catalogue.models(), catalogue.sources()]

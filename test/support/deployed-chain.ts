@@ -4,13 +4,13 @@ import path from 'node:path'
 import { writeManifest } from '@nexus/chain/manifest'
 import type { DeploymentParameters } from '@nexus/deploy/deploy'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { chainClock } from '@nexus/practice/local/clock'
 import type { RunLayout } from '@nexus/practice/local/layout'
-import { deployReleased } from '@nexus/practice/local/released/deployment'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { chainClock } from '@nexus/runtime/localchain/clock'
 import { type LocalChain, type LocalChainOptions, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { spawnAnvil } from './anvil.ts'
 import { withFirstPools } from './first-pools.ts'
+import { deployReleased } from './frozen/deployment.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const kept = path.join(root, '.nexus', 'test-chains')

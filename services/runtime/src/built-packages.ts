@@ -1,10 +1,10 @@
 /**
  * Finds the modules that Nexus imports, quickly. Import this before anything else.
  *
- * - Node reads a package's whole list of exports for each import, which is more than half of a service's start. Here each list is read once.
+ * - Node looks for a package and follows its link at each import, which is a quarter of a command's start. Here a path leads straight to its file.
  * - A checkout imports others' packages as the npm package does: from `dist/node_modules`, where `npm ci` has built each into few files.
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import module, { type ResolveFnOutput } from 'node:module'
 
 const root = new URL('../../../', import.meta.url)
@@ -26,18 +26,9 @@ function memoize<T>(compute: (key: string) => T): (key: string) => T {
   }
 }
 
-const readExports = memoize((folder): Record<string, unknown> | undefined => {
-  const file = new URL('package.json', folder)
-  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).exports : undefined
-})
-
-/** Exports with patterns or conditions are left to Node. */
-const findExport = memoize(specifier => {
-  const [, name, entry] = /^@nexus\/([^/]+)(\/.*)$/.exec(specifier) ?? []
-  const folder = `${root.href}services/${name}/`
-  const target = name && readExports(folder)?.[`.${entry}`]
-  return typeof target === 'string' ? new URL(target, folder).href : undefined
-})
+/** Applies the pattern by which each package exports its modules. A path that leads to no file is left to Node. */
+const findExport = (specifier: string) =>
+  specifier.replace(/^@nexus\/([^/]+)\/(.*)/, (_, name, entry) => `${root.href}services/${name}/src/${entry}.ts`)
 
 const isOwnModule = memoize(url => url.endsWith(own.ending) && isSource(url) && existsSync(new URL(url)))
 const packages = new Map<string, ResolveFnOutput>()

@@ -11,12 +11,12 @@ import { type CoverTerms, coverHash, coverStruct } from '@nexus/cover/terms/cove
 import { type DistributionList, distributionList } from '@nexus/cover/terms/distribution/list'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { SEASON_POOL } from '@nexus/practice/local/released/deployment'
-import { suite } from '@nexus/practice/local/released/suite'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { type Cover, scenario } from '@nexus/practice/local/scenario'
 import type { Address, Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
+import { SEASON_POOL } from '../../support/frozen/deployment.ts'
+import { suite } from '../../support/frozen/suite.ts'
 import type { RecordedRun } from './recorded-run.ts'
 
 export const PREMIUM = 12_000_000_000n

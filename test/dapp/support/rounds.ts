@@ -4,9 +4,9 @@ import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { easAbi, residentSchemaId } from '@nexus/funding/chain/eas'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { chainClock } from '@nexus/practice/local/clock'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { ownArtifact } from '@nexus/runtime/create2'
+import { chainClock } from '@nexus/runtime/localchain/clock'
 import {
   encodeAbiParameters,
   type Hex,

@@ -5,16 +5,16 @@ import { fileOf, importerIn, load } from './resolve.ts'
 
 /** The database of each program: the module that has its migrations, and their name there. */
 const databases = {
-  relayer: ['@nexus/relayer/state', 'migrations'],
-  observatory: ['@nexus/observatory/state', 'migrations'],
-  keeper: ['@nexus/keeper/keeper', 'migrations'],
-  'fund-watch': ['@nexus/funding/watch/watcher', 'migrations'],
+  relayer: ['@nexus/evidence/relayer/state', 'migrations'],
+  observatory: ['@nexus/evidence/observatory/state', 'migrations'],
+  keeper: ['@nexus/payout/keeper/keeper', 'migrations'],
+  'fund-watch': ['@nexus/funding/legacy/watch/watcher', 'migrations'],
   'edge-bridge': ['@nexus/edge-bridge/schema', 'schema'],
-  'fiat-bridge': ['@nexus/fiat-bridge/bridge', 'bridgeMigrations'],
-  'fiat-member': ['@nexus/fiat-bridge/member', 'memberMigrations'],
-  payments: ['@nexus/payments/ledger', 'migrations'],
-  sms: ['@nexus/sms/outbox', 'outboxMigrations'],
-  'gas-payer': ['@nexus/payments/passkeys/gas-payer', 'migrations'],
+  'fiat-bridge': ['@nexus/payments/bridge/bridge', 'bridgeMigrations'],
+  'fiat-member': ['@nexus/payments/bridge/member', 'memberMigrations'],
+  payments: ['@nexus/payments/store/ledger', 'migrations'],
+  sms: ['@nexus/payments/store/outbox', 'outboxMigrations'],
+  'gas-payer': ['@nexus/payments/payouts/passkeys/gas-payer', 'migrations'],
 } as const
 export type DatabaseName = keyof typeof databases
 

@@ -5,15 +5,15 @@ import { importsOf } from './sources.ts'
 
 /** The programs that answer HTTP, and the module that each begins with. */
 const programs = {
-  relayer: '@nexus/relayer/main',
-  observatory: '@nexus/observatory/main',
-  keeper: '@nexus/keeper/main',
-  'fund-watch': '@nexus/funding/watch/main',
+  relayer: '@nexus/evidence/relayer/main',
+  observatory: '@nexus/evidence/observatory/main',
+  keeper: '@nexus/payout/keeper/main',
+  'fund-watch': '@nexus/funding/legacy/watch/main',
   'edge-bridge': '@nexus/edge-bridge/main',
-  'fiat-bridge': '@nexus/fiat-bridge/bridge',
-  'fiat-member': '@nexus/fiat-bridge/member',
-  'web application': '@nexus/local/web-application',
-  'rail documents': '@nexus/local/rail-documents',
+  'fiat-bridge': '@nexus/payments/bridge/bridge',
+  'fiat-member': '@nexus/payments/bridge/member',
+  'web application': '@nexus/practice/local/web-application',
+  'rail documents': '@nexus/practice/local/rail-documents',
 }
 
 /** `server.get<{ … }>('/packs/:name', …` */

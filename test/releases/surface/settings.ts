@@ -6,10 +6,10 @@ import { load } from './resolve.ts'
 
 /** Documents that users write for a program to read: each with its name, its module, and the name of its schema there. */
 const written = [
-  ['relayer', '@nexus/relayer/config', 'relayerSchema'],
-  ['observatory', '@nexus/observatory/config', 'observatorySchema'],
-  ['keeper', '@nexus/keeper/config', 'keeperSchema'],
-  ['fund-watch', '@nexus/funding/watch/config', 'watchSchema'],
+  ['relayer', '@nexus/evidence/relayer/config', 'relayerSchema'],
+  ['observatory', '@nexus/evidence/observatory/config', 'observatorySchema'],
+  ['keeper', '@nexus/payout/keeper/config', 'keeperSchema'],
+  ['fund-watch', '@nexus/funding/legacy/watch/config', 'watchSchema'],
   ['feed', '@nexus/kit/feed', 'feedSpecSchema'],
 ] as const
 

@@ -4,11 +4,11 @@ import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
 import { writeManifest } from '@nexus/chain/manifest'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from '@nexus/practice/local/accounts'
-import { suite } from '@nexus/practice/local/released/suite'
 import { scenario } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import { Interface, id } from 'ethers'
 import type { Abi } from 'viem'
+import { suite } from '../../support/frozen/suite.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { deployer, governor, sponsor, keeper: stranger } = accounts

@@ -1,5 +1,5 @@
+import { findConsentNotices } from '@nexus/governance/legacy/watch/consents'
 import { GRANT } from '@nexus/governance/powers/signatures'
-import { findConsentNotices } from '@nexus/governance/watch/rail'
 import { accounts } from '@nexus/practice/local/accounts'
 import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'

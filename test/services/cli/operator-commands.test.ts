@@ -60,12 +60,4 @@ describe('the commands of operators', () => {
       'invalid --committee "last": expected a whole number',
     ])
   })
-
-  it('are still built by the functions that earlier releases exported', async () => {
-    const { end } = await import('@nexus/cli/feed/fees/end')
-    const { signCheck } = await import('@nexus/cli/station/register/check')
-    const { bond } = await import('@nexus/cli/operator/bonds/post')
-    expect([end, signCheck, bond].map(build => build().name())).to.deep.equal(['end-budget', 'sign-check', 'bond'])
-    expect(bond().helpInformation()).to.match(/^Usage: bond \[options\] \[file\.\.\.]/)
-  })
 })

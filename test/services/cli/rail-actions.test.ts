@@ -1,6 +1,6 @@
+import { findConsentNotices } from '@nexus/governance/legacy/watch/consents'
 import { planAction } from '@nexus/governance/rail/actions/plan'
 import { findRail } from '@nexus/governance/rail/read'
-import { findConsentNotices } from '@nexus/governance/watch/rail'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds } from '@nexus/practice/local/scenario'
 import { readOrThrow } from '@nexus/runtime/alerts/watcher'

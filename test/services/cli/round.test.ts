@@ -1,6 +1,4 @@
-import { execFile } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
-import { promisify } from 'node:util'
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { parseCalls } from '@nexus/governance/calls-file'
@@ -10,7 +8,6 @@ import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
-import { compileCache, quickly } from '../../support/process.ts'
 import { posterOn } from '../funding/watch/liar.ts'
 import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
@@ -154,20 +151,6 @@ describe('nexus round', () => {
     await writeFile(world.file('torn.ballot'), '{"version":1}')
     const torn = await world.nexus(stranger, 'round', 'relay', world.file('torn.ballot'), ...world.on, '--yes')
     expect([torn.status, torn.error().code]).to.deep.equal([2, 'bad-ballot'])
-  })
-
-  it('donates through the handler that a release exported, with its arguments and options', async () => {
-    const round = await opened({}, projects.slice(0, 2))
-    const [, rpc, , manifest] = world.on
-    const options = { rpc, manifest, keyEnv: 'THE_KEY', yes: true, json: true, attestation: await world.attest(cem) }
-    const args = JSON.stringify([round, ['0=3 nxUSD', '1=4 nxUSD'], options])
-    const program = `import { give } from '@nexus/cli/round/give'; await give(...${args})`
-    const before = await world.balance(cem.address)
-    await promisify(execFile)(process.execPath, [...quickly, '--input-type=module', '-e', program], {
-      cwd: import.meta.dirname,
-      env: { ...compileCache, THE_KEY: cem.privateKey },
-    })
-    expect(before - (await world.balance(cem.address))).to.equal(7n * UNIT)
   })
 
   it('refuses gifts with a reason, and says what a person lacks', async () => {

@@ -1,4 +1,4 @@
-import { noticesOf } from '@nexus/governance/watch/notices'
+import { noticesOf } from '@nexus/governance/legacy/watch/notices'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'

@@ -10,7 +10,7 @@ import { createMetrics } from '@nexus/runtime/metrics'
 import { createServer, type FastifyInstance } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { addApprovalPage } from '../../../services/payments/src/desk/approval-page.ts'
+import { addDesk } from '../../../services/payments/src/desk/desk.ts'
 
 const DAY_MS = 86_400_000
 
@@ -31,7 +31,7 @@ describe('the page on which people approve payments', () => {
     server = createServer(silentLog, createMetrics('test'), {
       ...{ mostBodyBytes: 10_000, requestTimeoutMs: 60_000, mostConnections: 9, readiness: () => ({ ready: true }) },
     })
-    addApprovalPage(server, { withLedger: work => work(ledger), now: time })
+    addDesk(server, { withLedger: work => work(ledger), now: time })
   })
   afterEach(async () => {
     await server.close()

@@ -5,13 +5,13 @@ import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { createEndpoints } from '@nexus/runtime/endpoints'
-import { eventFiles } from '@nexus/runtime/event-files'
 import { type EventClient, readEvents } from '@nexus/runtime/events'
 import { explainFailure } from '@nexus/runtime/failures'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { type Address, createPublicClient, erc20Abi, http } from 'viem'
 import { openEventTable } from '../../../services/runtime/src/event-table.ts'
+import { eventFiles } from './event-files.ts'
 import { account, type ModelChain, modelChain } from './support/model-chain.ts'
 
 const [POOL, BOOK, TOKEN] = [account(0xa1), account(0xa2), account(0xa3)]
@@ -76,7 +76,7 @@ describe('events', () => {
       logBlocks,
       checksEvents: true,
       cache: {
-        ...(kept === 'table' ? { table: openEventTable(cacheFolder, warn) } : { store: eventFiles(cacheFolder, warn) }),
+        ...(kept === 'table' ? { table: openEventTable(cacheFolder, warn) } : { store: eventFiles(cacheFolder) }),
         contracts: [POOL, BOOK],
         sharedScan,
         deployedAtBlock: 0,

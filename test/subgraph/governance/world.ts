@@ -1,8 +1,8 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Account } from '@nexus/practice/local/accounts'
-import type { ChainClock } from '@nexus/practice/local/clock'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
+import type { ChainClock } from '@nexus/runtime/localchain/clock'
 import { keccak256, stringToHex } from 'viem'
 
 export const DAY = 86_400

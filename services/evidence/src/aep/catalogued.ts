@@ -10,7 +10,7 @@ interface CataloguedCode {
   codeFiles: CodeBundle['files']
 }
 
-/** The part of the catalogue of `@nexus/packs` that sealing needs. */
+/** The part of the catalogue of packs that sealing needs. */
 export interface CodeCatalogue {
   packs(): readonly {
     id: string

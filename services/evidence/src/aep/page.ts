@@ -10,7 +10,7 @@ import type { OpenedPack } from './pack.ts'
 import { STYLE } from './page-style.ts'
 import { parseSeconds } from './time.ts'
 
-/** A payout formula as the chart needs it; a `Formula` of `@nexus/terms` is one. */
+/** A payout formula as the chart needs it; a `Formula` of a cover's terms is one. */
 export interface PageFormula {
   readonly xDecimals: number
   readonly knots: readonly { readonly x: bigint; readonly below: bigint; readonly at: bigint; readonly above: bigint }[]

@@ -1,11 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { requirePackOnSale } from '@nexus/cover/marketplace/sale'
+import { planAcceptance } from '@nexus/cover/onchain/pools/accept'
 import { planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
-import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
 import { planOpening, requireInTime } from '@nexus/cover/onchain/pools/open'
 import { parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { assetOfPool, coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { planAcceptance } from '@nexus/cover/onchain/pools/seller'
+import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
+import { checkPacks } from '@nexus/cover/sale/check-sale'
+import { requireNoRefusal } from '@nexus/cover/sale/findings'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -189,8 +190,8 @@ describe('opening pools and selling covers (long)', () => {
       const checks = [
         requireWithinBonds(network, asset, BigInt(plan), SUM_ASSETS),
         requireWithinBonds(network, asset, BigInt(plan), USD),
-        requirePackOnSale(network, market.cover('lake')),
-        requirePackOnSale(network, sound),
+        checkPacks(network, market.cover('lake')).then(requireNoRefusal),
+        checkPacks(network, sound).then(requireNoRefusal),
       ]
       const codes = await Promise.all(checks.map(failure))
       expect(codes).to.deep.equal(['plans-exceed-bonds', 'no error', 'pack-suspended', 'no error'])

@@ -8,9 +8,9 @@ import { text } from 'node:stream/consumers'
 import { type RelayerConfig, readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { createOperator } from '@nexus/evidence/relayer/operator/create'
 import { examine } from '@nexus/evidence/relayer/operator/doctor/doctor'
-import { checkDisk } from '@nexus/evidence/relayer/operator/doctor/machine'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
 import type { Hex } from '@nexus/kit/canonical'
+import { checkFreeSpace } from '@nexus/runtime/doctor/machine'
 import { createSharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Finding } from '@nexus/runtime/finding'
 import { openStore } from '@nexus/runtime/sqlite'
@@ -229,7 +229,7 @@ describe('nexus operator doctor', () => {
   })
 
   it('finds a full disk', () => {
-    expect(checkDisk(config, 2 ** 60).state).to.equal('bad')
+    expect(checkFreeSpace([path.dirname(config.databaseFile), config.storeDir], 2 ** 60).state).to.equal('bad')
   })
 
   it('finds a source that does not answer while packs wait, and a copy that is gone', async () => {

@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { coverIdOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { openWatch } from '@nexus/governance/legacy/watch/watch'
 import { readWatchConfig } from '@nexus/governance/watch/config'
-import { openWatch } from '@nexus/governance/watch/watch'
 import {
   createOffers,
   getCover,

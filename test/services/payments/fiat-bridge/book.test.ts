@@ -1,4 +1,5 @@
-import { bookMigration, countsOf, createBook, ordersIn } from '@nexus/payments/fiat-bridge/book'
+import { createBook } from '@nexus/payments/bridge/legacy/follow'
+import { bookMigration, countsOf, ordersIn } from '@nexus/payments/store/orders'
 import type { Chain } from '@nexus/runtime/chain'
 import { followMigration } from '@nexus/runtime/follow'
 import { openStore } from '@nexus/runtime/sqlite'

@@ -1,4 +1,5 @@
-import { bookMigration, createBook } from '@nexus/payments/fiat-bridge/book'
+import { createBook } from '@nexus/payments/bridge/legacy/follow'
+import { bookMigration } from '@nexus/payments/store/orders'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { headOf } from '@nexus/runtime/chain'
 import { transactionsSchema } from '@nexus/runtime/config'

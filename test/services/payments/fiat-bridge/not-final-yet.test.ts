@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { createBook } from '@nexus/payments/fiat-bridge/book'
+import { createBook } from '@nexus/payments/bridge/legacy/follow'
 import { createVaultKey } from '@nexus/payments/people/vault/vault'
 import { startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { clearAlarm } from '@nexus/runtime/alarms'

@@ -25,8 +25,8 @@ import { type FeedSpec, feedSpecBytes } from '@nexus/kit/feed'
 import { packHeader, type Report, reportDigest } from '@nexus/kit/report'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { chainClock } from '@nexus/practice/local/clock'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { chainClock } from '@nexus/runtime/localchain/clock'
 import { SigningKey } from 'ethers'
 import {
   type Abi,

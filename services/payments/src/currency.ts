@@ -1,2 +1,0 @@
-// Providers that were written by an earlier manual import this path. New ones import `@nexus/payments/provider`.
-export * from './formats/currency.ts'
