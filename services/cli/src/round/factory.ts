@@ -172,7 +172,7 @@ export const cancel = transaction({
 
 export const hold = transaction({
   description:
-    'Suspend the payouts of a project for up to 30 days (180 in rounds of earlier versions). Possible once per project. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
+    'Suspend the payouts of a project for up to 30 days. Possible once per project. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
   example: `${EXAMPLE_ROUND} 0 --until 2026-06-30T00:00:00Z --reason "sanctions check" --rpc $RPC_URL --as-calls`,
   args: { round: roundArgument, project: projectArgument },
   options: {

@@ -184,7 +184,7 @@ export const refundPool = transaction({
 
 export const leftover = transaction({
   description:
-    'Send what projects forfeited to the commons or the funders, as the terms say; in rounds of the first release, also what is left of the matching pool. Anyone can do this.',
+    'Send what projects forfeited to the commons or the funders, as the terms say. Anyone can do this.',
   example: `${EXAMPLE_ROUND}`,
   args: { round: roundArgument },
   plan: ({ round }, deps) =>

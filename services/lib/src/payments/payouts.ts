@@ -203,7 +203,7 @@ export function approveOrders(client: Client, parameters: OrderParameters & Appr
   return signAs('approver', client, parameters)
 }
 
-/** Sends approved orders to the escrow, and reads what became of all. Any account can; only the approver on a contract of an earlier release. */
+/** Sends approved orders to the escrow, and reads what became of all. Any account can. */
 export function sendOrders(
   client: Client,
   parameters: OrderParameters,
