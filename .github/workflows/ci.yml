@@ -15,6 +15,11 @@ concurrency:
 
 jobs:
   test:
+    name: npm run ${{ matrix.tier }}
+    strategy:
+      fail-fast: false # A failure in one tier does not hide those of the other.
+      matrix:
+        tier: [test, 'test:more']
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -26,4 +31,5 @@ jobs:
         with:
           node-version-file: .node-version
           cache: npm
-      - run: .ci/run
+      - run: scripts/install-tools.sh
+      - run: npm run ${{ matrix.tier }} -- --bail

@@ -92,7 +92,7 @@ function listStaticSteps(): UnpricedStep[] {
     {
       name: 'lint: TypeScript',
       run: [bin('@biomejs/biome/bin/biome'), 'check', '--error-on-warnings', '--no-errors-on-unmatched'],
-      lints: { all: ['.'], files: /\.(tsx?|mjs)$|^nexus$/, settings: 'biome.json' },
+      lints: { all: ['.'], files: /\.(m?[jt]s|tsx)$|^nexus$/, settings: 'biome.json' },
     },
   ]
   const inputs = ['scripts/build.ts', 'hardhat.config.ts']
