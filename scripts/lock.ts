@@ -4,6 +4,9 @@
  * npm leaves out of the lock file those optional platform packages (Hardhat's native engine, the linter's binary, …) that
  * the registry in use did not serve, and then `npm ci` stops with "Missing: … from lock file", here or elsewhere. Each such
  * entry is added from what its parent pins and what its name says about system, processor and C library.
+ *
+ * The `overrides` of package.json replace dependencies that Nexus never loads by `empty-package.tgz`, which has only a
+ * package.json. It must be an archive: npm looks for a folder below the package that depends on it, and links to nothing.
  */
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { hash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
@@ -141,6 +142,25 @@ describe('the checkout', () => {
     )
     expect(readFileSync('docs/how-to/kubernetes.md', 'utf8')).to.include(`nexus:${version} `)
     expect(/^## (\d.*)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1]).to.equal(version)
+  })
+
+  it('replaces unused dependencies by an empty package of its own', () => {
+    const archive = 'scripts/empty-package.tgz'
+    const tar = (...args: string[]) => execFileSync('tar', ['-f', archive, ...args], { encoding: 'utf8' })
+    expect(tar('-tz')).to.equal('package/package.json\n')
+    expect(JSON.parse(tar('-xzO'))).to.have.all.keys('name', 'version', 'private', 'license', 'description')
+
+    const { overrides } = JSON.parse(readFileSync('package.json', 'utf8'))
+    // A value that begins with $ names one of our own dependencies.
+    const replacements = Object.values(overrides)
+      .flatMap(Object.values)
+      .filter(value => !value.startsWith('$'))
+    expect([...new Set(replacements)]).to.deep.equal([`file:${archive}`])
+
+    const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
+    const locked = Object.values(packages).filter(({ resolved }) => resolved === `file:${archive}`)
+    const integrity = `sha512-${hash('sha512', readFileSync(archive), 'base64')}`
+    expect(locked.map(entry => entry.integrity)).to.deep.equal(replacements.map(() => integrity))
   })
 
   for (const [file, native] of [
