@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { collectGifts, signPeriods } from './alone.ts'
+import { postMatch, signPeriods } from './alone.ts'
 import { packFolder } from './archive.ts'
 import { readFacts } from './facts.ts'
 import { archiveOf, factsOf, type Part } from './files.ts'
@@ -15,7 +15,7 @@ const [name, checkout, work] = process.argv.slice(2)
 if (!name || !checkout || !work) throw new Error('use: node test/releases/programme/record.ts NAME CHECKOUT FOLDER')
 
 const stories: [Part, (user: User) => Promise<object>][] = [
-  ['round', collectGifts],
+  ['round', postMatch],
   ['feed', signPeriods],
   ['programme', async user => readFacts(user, await reachMidSeason(user))],
 ]
