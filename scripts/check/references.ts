@@ -26,7 +26,8 @@ const READS: Record<string, string[]> = {
   'test/project/docs.test.ts': ['**/*'],
   'test/project/natspec.test.ts': ['contracts/**/*'],
   'test/project/site.test.ts': ['**/*'],
-  'test/releases/surface/kinds.ts': ['{dapp,deploy,services,subgraph}/**/!(*.md)'],
+  'test/releases/current.ts': ['{deploy,services}/**/!(*.md)', 'test/releases/current/*'],
+  'test/releases/surface/kinds.ts': ['{dapp,deploy,services}/**/!(*.md)'],
   'test/services/cli/manual-commands.test.ts': ['**/*.md'],
   'test/support/deployed-chain.ts': [], // hashes all sources for the name of a cache
   'test/support/installed.ts': [

@@ -219,9 +219,9 @@ describe('the Helm chart, with the values of a node that has every service', () 
       spec: { selector: { matchLabels: Record<string, string> }; podMetricsEndpoints: [{ port: string }] }
     }
     const monitors = await cluster.list<Monitor>('monitoring.coreos.com/v1/podmonitors')
-    // No pod is a node, and the indexer may not run. test/releases/surface.test.ts makes sure that they still serve these.
-    const released = Object.keys(JSON.parse(readFileSync('test/releases/v3/surface/metrics.json', 'utf8')))
-    const served = new Set(released.filter(name => /^nexus_(node|indexer)_/.test(name)))
+    // No pod is a node, and the indexer may not run. test/releases/current.test.ts makes sure that they still serve these.
+    const recorded = readFileSync('test/releases/current/metrics.txt', 'utf8')
+    const served = new Set<string>(recorded.match(/^nexus_(?:node|indexer)_\w+/gm))
     for (const name of RUNNING) {
       const pod = await podOf(name)
       for (const { spec } of monitors.filter(({ spec }) => matches(pod, spec.selector.matchLabels))) {

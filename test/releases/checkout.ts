@@ -20,14 +20,6 @@ export function skipWithout(context: Mocha.Context, commit: string): void {
 
 const PARTS = ['package.json', 'services', 'oracles', 'standards', 'packs', 'deploy', 'scripts', 'test/support']
 
-/** A file as a release had it. */
-export const readReleased = (commit: string, file: string): string =>
-  execFileSync('git', ['show', `${commit}:${file}`], { encoding: 'utf8' })
-
-/** The files that a release had at or below these paths. */
-export const listReleased = (commit: string, ...paths: string[]): string[] =>
-  execFileSync('git', ['ls-tree', '-r', '--name-only', commit, ...paths], { encoding: 'utf8' }).match(/.+/g) ?? []
-
 /** Lays down the sources of a release, with the packages of this checkout in place of its own. */
 export function layRelease(commit: string, folder: string): void {
   mkdirSync(folder)

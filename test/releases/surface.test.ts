@@ -1,18 +1,17 @@
 import path from 'node:path'
 import { expect } from 'chai'
-import { nexus } from '../support/nexus.ts'
 import { recorded, releases } from './releases.ts'
 import { type Facts, objections } from './surface/fact.ts'
 import { kinds } from './surface/kinds.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
-describe('everything that callers of a release use still works', () => {
+describe('the formats and addresses of every release still hold', () => {
   for (const [kind, { title, factsOf, advice }] of Object.entries(kinds))
     it(title, async () => {
       const surfaces = releases.map(release => ({ release, was: recorded<Facts>(release, `surface/${kind}.json`) }))
       const names = new Set(surfaces.flatMap(({ was }) => Object.keys(was)))
-      const now = await factsOf({ root, nexus: (args, cwd) => nexus(args, { cwd }), recorded: [...names] })
+      const now = await factsOf({ root, recorded: [...names] })
       const found = surfaces.flatMap(({ release, was }) =>
         objections(was, now).map(text => `release ${release.name}: ${text}`),
       )

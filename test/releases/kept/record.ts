@@ -21,7 +21,7 @@ async function runAll(workplace: Workplace, lines: readonly string[]): Promise<R
   return results
 }
 
-export function readFiles(folder: string, isWanted: (name: string) => boolean): Files {
+function readFiles(folder: string, isWanted: (name: string) => boolean): Files {
   const names = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
     .map(entry => path.relative(folder, path.join(entry.parentPath, entry.name)))

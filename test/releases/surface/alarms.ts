@@ -14,11 +14,11 @@ export function alarmsOf(root: string): Facts {
       const code = field('code') ?? field('kind')
       if (!field('subject') || !code) continue
       for (const name of stringsOf(ts.isPropertyAssignment(code) ? code.initializer : code.name))
-        found[name] = { is: 'the code of an alarm' }
+        found[name] = { is: 'alarm' }
     }
   // The payment bridge's alarms all have one subject, which a function adds.
   for (const { text } of sourcesOf(root))
     for (const [, name = ''] of text.matchAll(/\bsetAlarm\(\s*(?:\w+|\{[^}]*\}),\s*'([a-z-]+)'/g))
-      found[name] = { is: 'the code of an alarm' }
+      found[name] = { is: 'alarm' }
   return found
 }

@@ -5,8 +5,8 @@ import type { Ran } from '../../support/nexus.ts'
 import { fixture } from '../run-folder.ts'
 import type { Fact, Facts } from './fact.ts'
 
-/** Runs `nexus` of the release that is looked at, in a folder. */
-export type Run = (args: readonly string[], cwd: string) => Promise<Ran>
+/** Runs `nexus` in a folder. */
+type Run = (args: readonly string[], cwd: string) => Promise<Ran>
 
 export const terms = {
   version: 1,
@@ -50,7 +50,6 @@ const documents: Readonly<Record<string, readonly string[]>> = {
   'aep prove': ['aep', 'prove', 'rain.zip', '--claim', 'claim/index'],
   'aep show': ['aep', 'show', 'rain.zip', '--terms', 'terms.json'],
   'payout quote': ['payout', 'quote', '--terms', 'terms.json', '--value', '6.4'],
-  'policy terms': ['policy', 'terms', '--terms', 'terms.json'],
   'fund match': ['fund', 'match', '--variant', 'linear', '--input', 'round.csv', '--budget', '100000000'],
   'fund collusion': ['fund', 'collusion', '--input', 'round.csv', '--budget', '100000000'],
 }
@@ -81,13 +80,13 @@ export async function documentsOf(run: Run): Promise<Facts> {
     for (const [name, args] of Object.entries(documents)) {
       const { status, stdout, stderr } = await run([...args, '--json'], folder)
       if (stdout === '') throw new Error(`nexus ${args.join(' ')} printed no document: ${stderr}`)
-      found[`${name}: exit status`] = { is: `${status}` }
+      found[`${name}, exit status`] = { is: `${status}` }
       describe(JSON.parse(stdout), name, found)
     }
     for (const [name, args] of Object.entries(refusals)) {
       const { status, stderr } = await run(args, folder)
       const error = JSON.parse(stderr.trim().split('\n').at(-1) ?? '')
-      found[`refusal of ${name}: exit status and code`] = { is: `${status} ${error.code}` }
+      found[`refusal of ${name}, exit status and code`] = { is: `${status} ${error.code}` }
       describe(error, `refusal of ${name}`, found)
     }
     return found

@@ -3,14 +3,13 @@ import path from 'node:path'
 import { z } from 'zod'
 import { type Declared, declaredSchemas } from './declared-schemas.ts'
 import type { Fact, Facts } from './fact.ts'
-import { pathsOf } from './modules.ts'
 import { fileOf, importerIn } from './resolve.ts'
 import { fieldsOf } from './schema-fields.ts'
 import type { Schema } from './settings.ts'
 import { type Source, sourcesOf } from './sources.ts'
 
 /**
- * The fields of every schema in the code, and of the JSON schemas in `standards/`: `@nexus/runtime/node/config nodeSchema.endpoints`.
+ * The fields of every schema in the code, and of the JSON schemas in `standards/`: `./FILE nodeSchema.endpoints`.
  * A recorded schema may have moved, or have another name by now.
  */
 export async function schemasOf(root: string, recorded?: readonly string[]): Promise<Facts> {
@@ -36,7 +35,6 @@ export async function schemasOf(root: string, recorded?: readonly string[]): Pro
  * more or less at any time.
  */
 function nameDocuments(root: string, declared: readonly Declared[], sources: readonly Source[]): Map<string, Declared> {
-  const importPaths = new Map(pathsOf(root).map(name => [fileOf(importerIn(root), name), name]))
   const isDocument = ({ file, constant }: Declared) => {
     const isExported = sources.some(one => one.file === file && one.text.includes(`export const ${constant} `))
     const users = sources.filter(one =>
@@ -49,7 +47,7 @@ function nameDocuments(root: string, declared: readonly Declared[], sources: rea
   return new Map(
     declared
       .filter(one => isDocument(one) && !isPart(one))
-      .map(one => [`${importPaths.get(one.file) ?? `./${path.relative(root, one.file)}`} ${one.constant}`, one]),
+      .map(one => [`./${path.relative(root, one.file)} ${one.constant}`, one]),
   )
 }
 
