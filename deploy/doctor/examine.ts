@@ -2,7 +2,6 @@ import { reading } from '@nexus/actions/reading'
 import { leavesOut, type System } from '@nexus/chain/systems'
 import { NexusError } from '@nexus/kit/errors'
 import { type Finding, unknown } from '@nexus/runtime/finding'
-import type { Address } from 'viem'
 import type { Network } from '../network/network.ts'
 import { checkBrakes } from './brakes.ts'
 import {
@@ -44,8 +43,8 @@ const checks: Readonly<Record<string, Check>> = {
 export const examineNetwork = async (network: Network): Promise<Finding[]> =>
   (await Promise.all([runChecks(network, checks), checkWeaknesses(network)])).flat()
 
-/** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. Released callers name the deployer. */
-export async function examineBeforeHandOver(network: Network, _deployer: Address): Promise<Finding[]> {
+/** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. */
+export async function examineBeforeHandOver(network: Network): Promise<Finding[]> {
   const findings = await runChecks(network, {
     committee: [checkCommittee, 'oracle'],
     credentials: [checkAccredited, 'oracle'],

@@ -74,7 +74,7 @@ export async function planHandOver(
       isDone,
     }),
   )
-  const missing = admins.includes(admin) ? await examineBeforeHandOver(network, admin) : []
+  const missing = admins.includes(admin) ? await examineBeforeHandOver(network) : []
   const { timestamp } = await reading(() => client.getBlock())
   if (!isDone) for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, Number(timestamp))
   const disputes = await reading(() => readPresentDisputeBond(client, manifest, bond))

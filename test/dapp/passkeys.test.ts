@@ -1,7 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { findDistribution } from '@nexus/cover/onchain/distribution/read'
-import { claimOf, claimText, distributionList } from '@nexus/cover/terms/distribution/list'
+import { claimOf, claimText, createList } from '@nexus/cover/terms/distribution/list'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { startLocalGasPayer } from '@nexus/practice/local/gas-payer'
 import { expect } from 'chai'
@@ -151,7 +151,7 @@ describe('people with a passkey and no wallet', () => {
       weight: 1n,
       salt: `0x${'5a'.repeat(32)}` as const,
     }))
-    const list = distributionList(place.asset, (await pools.clock.nowSeconds()) + 365 * DAY, entries)
+    const list = createList(place.asset, (await pools.clock.nowSeconds()) + 365 * DAY, entries)
     const { holder } = await findDistribution({ client: pools.rpc.client, manifest: run.manifest }, list.terms)
     await place.mint(holder, 600n * USD)
     const before = await place.balanceOf(account)

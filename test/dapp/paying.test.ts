@@ -1,11 +1,12 @@
 import { findDistribution } from '@nexus/cover/onchain/distribution/read'
-import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import { createList } from '@nexus/cover/terms/distribution/list'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { Browser, FrameLocator, Page } from 'playwright-core'
 import { type Address, concat, encodeFunctionData, erc20Abi, getAddress, type Hex, keccak256 } from 'viem'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
+import { listText } from '../support/list-text.ts'
 import { launchChromium } from './support/chromium.ts'
 import { startEns } from './support/ens.ts'
 import { addFingerprintSensor } from './support/passkey.ts'
@@ -98,7 +99,7 @@ describe('paying on the web pages', () => {
 
   it('buys one cover for a list in the studio, and opens its distribution', async () => {
     const entries = [{ account: newAccount().toLowerCase() as Hex, weight: 1n, salt: keccak256('0x') }]
-    const list = distributionList(site.token, seconds('2020-01-01'), entries)
+    const list = createList(site.token, seconds('2020-01-01'), entries)
     await open(`${url}/#/studio/members/${site.coverId}`)
     await page.locator('input[inputmode=decimal]').fill('600')
     const file = { name: 'list.json', mimeType: 'application/json', buffer: Buffer.from(listText(list)) }

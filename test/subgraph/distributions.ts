@@ -1,7 +1,7 @@
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import type { Manifest } from '@nexus/chain/manifest'
-import { claimOf, distributionList } from '@nexus/cover/terms/distribution/list'
+import { claimOf, createList } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
 import { accounts } from '@nexus/practice/local/accounts'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
@@ -14,7 +14,7 @@ export async function openList({ client, send }: LocalRpc, manifest: Manifest, c
   const entries = people.slice(0, 3).map(({ address }, i) => ({
     ...{ account: address, weight: BigInt(i + 1), salt: `0x${'5a'.repeat(32)}` as Hex },
   }))
-  const list = distributionList(Object.values(manifest.assets)[0] as Hex, claimsEndAt, entries)
+  const list = createList(Object.values(manifest.assets)[0] as Hex, claimsEndAt, entries)
   const terms = { ...list.terms, root: BigInt(list.terms.root) }
   const factory = { address: manifest.distributions, abi: distributionFactoryAbi } as const
   const address = await client.readContract({ ...factory, functionName: 'addressOf', args: [terms] })

@@ -16,8 +16,6 @@ import type { Suite } from '../chain/open.ts'
 import { loadPlaces } from '../index/places.ts'
 import { isVerdict } from './summary.ts'
 
-export type { AnchorState as EvidenceState }
-
 /** Another measurement of the same time. */
 export interface Revision {
   aepId: Hex

@@ -1,4 +1,4 @@
-import { seatsOf } from '@nexus/governance/awaited-votes'
+import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { readSeats } from '@nexus/governance/seats'
 import type { Address } from 'viem'
 import { Card } from '../ui/layout.tsx'

@@ -4,8 +4,6 @@ import { contractOf, type FiatOrder, ordersIn, stateOf } from '../receipt/orders
 import { type Group, groupOf, groups, MAX_SHOWN } from './groups.ts'
 import type { Summed } from './sums.ts'
 
-export { type Group, groups, MAX_SHOWN }
-
 /** An order, and since when it is where it is: unix seconds. */
 export type Aged = FiatOrder & { since: number }
 
@@ -58,6 +56,3 @@ export async function readOverview(suite: Suite): Promise<{ listed: Listed[]; un
   )
   return { listed, uncountedRuns: runs?.uncountedRuns ?? 0 }
 }
-
-export const readPayments = async (suite: Suite): Promise<Listed[] | null> =>
-  (await readOverview(suite))?.listed ?? null

@@ -1,4 +1,3 @@
-import type { MessageKey } from '../words/messages.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
 import type en from './words/en.json'
 
@@ -7,5 +6,3 @@ export type PaymentMessages = typeof en
 const load = textsIn<keyof PaymentMessages>(language => import(`./words/${language}.json`))
 
 export const usePaymentWords = () => usePageWords(load)
-
-export type PaymentKey = keyof PaymentMessages | MessageKey

@@ -15,8 +15,6 @@ export interface Stops {
   past: readonly EmergencyView[]
 }
 
-export { policyBookAbi as pausableAbi } from '@nexus/chain/abi/PolicyBook'
-
 export async function readStops(suite: Suite): Promise<Stops> {
   const [parts, past, { timestamp }] = await Promise.all([
     listStoppableParts(suite),

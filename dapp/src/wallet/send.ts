@@ -7,8 +7,6 @@ import type { Suite } from '../chain/open.ts'
 import { failureOf, isUnknownChain, WalletChainError } from './failure.ts'
 import type { SentOrder } from './sent.ts'
 
-export { WalletChainError } from './failure.ts'
-
 /** A connector of wagmi, or a passkey account. */
 export interface Wallet {
   info: { uuid: string; name: string }

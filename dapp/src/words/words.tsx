@@ -19,9 +19,9 @@ import {
   STORED_LANGUAGE,
   showIn,
 } from './language.ts'
-import type { MessageKey, Messages, Say, Values } from './messages.ts'
+import type { MessageKey, Messages, Say } from './messages.ts'
 
-export type { Language, MessageKey, Values }
+export type { Language, MessageKey }
 export { languages }
 
 const loadShared = async (language: Language): Promise<Messages> => (await import(`./${language}.json`)).default

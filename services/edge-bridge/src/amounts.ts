@@ -24,9 +24,6 @@ export type Conversion = Pick<z.infer<typeof conversionSchema>, 'scale' | 'offse
 
 export const decimalsOf = (text: string): number => text.split('.')[1]?.length ?? 0
 
-/** Without the noise of floats: 12.3, not 12.299999999999999. */
-export const decimalText = (value: number): string => value.toFixed(MAX_DECIMALS).replace(/\.?0+$/, '')
-
 /** text × scale + offset, exactly. */
 export function applyScale(text: string, scale: string, offset: string): string {
   const decimals = Math.max(decimalsOf(text) + decimalsOf(scale), decimalsOf(offset))
@@ -49,10 +46,4 @@ export function shortestFloat(value: number): number {
   let digits = 1
   while (digits < 9 && Math.fround(Number(value.toPrecision(digits))) !== value) digits++
   return Number(value.toPrecision(digits))
-}
-
-/** Only scales a number; null if the sensor has none. Readings go through `convertValue`. */
-export function convert(number: number, { scale, offset, missing }: Conversion, max = 2 ** 32): string | null {
-  if (!(Math.abs(number) <= max) || missing.includes(number)) return null // 3.4e38 is no measurement
-  return applyScale(significantText(number), scale, offset).replace(/(?<=\.\d{9})\d+/, '')
 }

@@ -38,17 +38,6 @@ const refusalSchema = z.object({ code: z.string(), message: z.string(), details:
 const stateSchema = z.object({ now: z.number(), key: z.string().optional() })
 const MAX_ANSWER_BYTES = 10_000
 
-/**
- * Sends what is waiting, device by device. A refusal stops only the device that it is about, and raises an alarm.
- * @returns the seconds by which the receiver's clock is ahead of ours, or undefined if nothing was sent
- * @throws NexusError `peer-unreachable`, `peer-timeout`, `peer-answer-too-long`
- */
-export async function sendWaiting(deps: SendDeps, signal?: AbortSignal): Promise<number | undefined> {
-  const { aheadSeconds, problems } = await trySending(deps, { isOver: () => signal?.aborted === true })
-  for (const [device, { message }] of problems) reportNotTaken({ device, subject: device, why: message })
-  return aheadSeconds
-}
-
 interface Attempt {
   /** By which the receiver's clock is ahead of ours, if it has told them. */
   aheadSeconds: number | undefined
@@ -58,7 +47,10 @@ interface Attempt {
   problems: Map<Hex, Problem>
 }
 
-/** As `sendWaiting`, for a caller that has other paths to try before it raises an alarm. */
+/**
+ * Sends what is waiting, device by device. A refusal stops only the device that it is about, and the caller raises its alarm.
+ * @throws NexusError `peer-unreachable`, `peer-timeout`, `peer-answer-too-long`
+ */
 export async function trySending(
   deps: SendDeps,
   { isOver, skips }: { isOver: () => boolean; skips?: (device: Hex) => boolean },

@@ -3,8 +3,6 @@ import { decodeBody, encodeBody, METRICS, type Metric, type Reading } from '@nex
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
 
-export { driftsMigration, migrations } from './spool-schema.ts'
-
 /** Acknowledged readings are kept for this long, so that a device that repeats one is not counted twice. */
 const KEPT_SECONDS = 30 * 86_400
 

@@ -136,8 +136,6 @@ export function csvRoundReader(limits: RoundLimits = ROUND_LIMITS, amounts: Amou
   }
 }
 
-export const parseJsonRound = (text: string, limits?: RoundLimits): Round => readJsonRound(text, limits).round
-
 /** Reads a round from the text of a JSON document. @throws NexusError (exit 2) with the line */
 export function readJsonRound(
   text: string,

@@ -115,5 +115,3 @@ export function contractNamed(contracts: readonly Named[], name: string): Named 
 export const eventsAndErrorsAbi: Abi = eachOnce(...Object.values<Abi>(abis)).filter(
   ({ type }) => type === 'error' || type === 'event',
 )
-
-export { eventsAndErrorsAbi as speechAbi }

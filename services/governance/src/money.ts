@@ -73,8 +73,6 @@ export function listPayers(
 export const moneyOf = (calls: readonly DecodedCall[]): Moved[] =>
   listPayers(calls, undefined).map(({ moved }) => moved)
 
-export const ETHER: Unit = { symbol: 'ETH', decimals: 18 }
-
 type TokenReader = Parameters<typeof assetAt>[0]
 
 /** The unit of the chain's own currency. */

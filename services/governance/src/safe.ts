@@ -12,7 +12,7 @@ import {
 import type { Call } from './call.ts'
 import { approvalOf, approvalsAbi, guardSlots, multiSendAbi, safeAbi } from './safe-abi.ts'
 
-export { approvalOf, approvalsAbi, guardSlots, multiSendAbi, safeAbi }
+export { approvalOf, approvalsAbi, guardSlots, safeAbi }
 
 /** A call in a transaction that a Safe's owners sign. Only the migration of an old Safe is a delegate call. */
 export interface SafeCall extends Call {

@@ -2,8 +2,6 @@ import { createHash } from 'node:crypto'
 import canonicalize from 'canonicalize'
 import { inputError } from './errors.ts'
 
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }
-
 /** RFC 8785 text of a value. @throws NexusError `not-canonical` for what JSON cannot hold (NaN, lone surrogates, …). */
 export function canonicalJson(value: unknown): string {
   try {

@@ -111,9 +111,3 @@ export function packAttestation(operators: readonly Hex[], signed: ReadonlyMap<H
     signatures: `0x${[...signatures, ...others].map(bytes => bytes.slice(2)).join('')}`.toLowerCase() as Hex,
   }
 }
-
-/** The signatures of an attestation, each with the index of its operator. */
-export function unpackAttestation({ signers, signatures }: Attestation): { index: number; signature: Hex }[] {
-  const indices = Array.from({ length: 32 }, (_, i) => i).filter(i => (signers >>> i) & 1)
-  return indices.map((index, k) => ({ index, signature: `0x${signatures.slice(2 + 128 * k, 2 + 128 * (k + 1))}` }))
-}

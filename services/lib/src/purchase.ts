@@ -29,10 +29,6 @@ export type PurchaseParameters = WriteParameters &
 export const preparePurchase = async (client: Client, parameters: PurchaseParameters, list?: DistributionTerms) =>
   planCover(await connectSender(client, parameters), parameters, list)
 
-/** As in the fourth release, it leaves the verdict on the measurement to its caller. */
-export const planCoverPurchase = (sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) =>
-  planCover(sender, { allowUnmeasured: true, ...parameters }, list)
-
 async function planCover(sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) {
   const { sumInsuredAssets, holder, households } = parameters
   if (holder !== undefined && (households !== undefined || list))
@@ -60,10 +56,6 @@ export type GroupPurchaseParameters = WriteParameters &
 /** Plans a purchase for members, and refuses it as `buyForMembers` does. */
 export const prepareGroupPurchase = async (client: Client, parameters: GroupPurchaseParameters) =>
   planMembers(await connectSender(client, parameters), parameters)
-
-/** As in the fourth release, it leaves the verdict on the measurement to its caller. */
-export const planMembersPurchase = (sender: Sender, parameters: GroupPurchaseParameters) =>
-  planMembers(sender, { allowUnmeasured: true, ...parameters })
 
 async function planMembers(sender: Sender, parameters: GroupPurchaseParameters) {
   if (!Array.isArray(parameters.members))

@@ -1,5 +1,5 @@
 /** A key that never leaves a device. A program reaches it. */
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { type Hex, hexToBytes, keccak256, type LocalAccount } from 'viem'
@@ -7,11 +7,8 @@ import { parseConfig } from './parse-config.ts'
 import { completeSignature, createAccount } from './signer/account.ts'
 import { deviceSchema } from './signer/schema.ts'
 
-/** 65 bytes: r, s and v. */
-export type SignDigest = (digest: Hex) => Hex
-
 /** Services give an account: it works with every signer, and never blocks the process. */
-export type SigningKey = LocalAccount | Hex | SignDigest
+export type SigningKey = LocalAccount | Hex
 
 type Failure = Error & { stderr?: Buffer; killed?: boolean }
 
@@ -54,16 +51,6 @@ export function openDevice(json: unknown, file: string, pin: string) {
     })
   }
 
-  const signDigest: SignDigest = digest => {
-    let answer: Uint8Array
-    try {
-      answer = execFileSync(program, args, { ...options, input: hexToBytes(digest), stdio: 'pipe' })
-    } catch (cause) {
-      throw explain(cause as Failure) // as child_process throws it
-    }
-    return complete(answer, digest)
-  }
-
   const account = createAccount(publicKey, { signHash, signData: data => signHash(keccak256(data)) })
-  return { account, publicKey: hexToBytes(publicKey), signDigest }
+  return { account, publicKey: hexToBytes(publicKey) }
 }

@@ -31,14 +31,6 @@ export type ReadCached = (filter: EventFilter, blocks: Blocks) => Promise<readon
 const VERSION = 1
 const FIRST_STEP_BLOCKS = 2_000_000n
 
-/**
- * Answers requests for events from a cache, and asks the endpoint only for the blocks that are not in it. Only blocks that the chain
- * calls final are cached. Every answer first compares the entry's anchor with the chain.
- */
-export function createEventCache(source: EventSource, options: EventCacheOptions): ReadCached {
-  return openEventCache(source, options).read
-}
-
 export interface EventCache {
   read: ReadCached
   /** Estimates, without a request, from which block to which `read` would scan. */

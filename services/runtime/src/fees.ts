@@ -108,4 +108,3 @@ export function bumpFees(
 export { withMargin } from './gas-margin.ts'
 
 // The names in releases.
-export { bumpFees as offerFor, type FeeData as Market, readFeeData as readMarket }

@@ -1,10 +1,9 @@
 import { createPrivateKey } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile, readLimited } from '@nexus/kit/read-file'
-import { secp256k1 } from '@noble/curves/secp256k1.js'
-import { bytesToHex, hexToBytes } from 'viem'
+import { hexToBytes } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
-import { openDevice, type SignDigest } from './device-key.ts'
+import { openDevice } from './device-key.ts'
 import { requirePrivate } from './private-file.ts'
 import { decryptKey } from './secret-storage.ts'
 import { openRemote } from './signer/remote.ts'
@@ -52,8 +51,6 @@ export interface OpenKey {
   account: Account
   /** Uncompressed, 65 bytes. */
   publicKey: Uint8Array
-  /** @deprecated It blocks the process, and no remote signer has it: use `account`. */
-  signDigest: SignDigest
 }
 
 /**
@@ -63,16 +60,8 @@ export interface OpenKey {
 export async function openKey(files: KeystoreFiles): Promise<OpenKey> {
   const device = deviceIn(files.keystoreFile)
   if (device === undefined) {
-    const { account, privateKey } = await unlockKeystore(files)
-    const key = hexToBytes(privateKey)
-    return {
-      account,
-      publicKey: hexToBytes(account.publicKey),
-      signDigest(digest) {
-        const signed = secp256k1.sign(hexToBytes(digest), key, { prehash: false, format: 'recovered' })
-        return bytesToHex(Uint8Array.of(...signed.subarray(1), 27 + (signed[0] ?? 0)))
-      },
-    }
+    const { account } = await unlockKeystore(files)
+    return { account, publicKey: hexToBytes(account.publicKey) }
   }
   return openExternal(device, files.keystoreFile, readPassphrase(files.passphraseFile))
 }

@@ -1,6 +1,7 @@
-import { packAttestation, packHeader, reportDigest, unpackAttestation } from '@nexus/kit/report'
+import { packAttestation, packHeader, reportDigest } from '@nexus/kit/report'
 import { expect } from 'chai'
 import type { EvidenceRegistry } from '../../../types/ethers-contracts/index.ts'
+import { unpackAttestation } from '../../support/reference/attestation.ts'
 import {
   anchor,
   anyValue,

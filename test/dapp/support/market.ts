@@ -8,7 +8,7 @@ import { quoteDocument } from '@nexus/cover/legacy/policy/quote-file'
 import { findDistribution } from '@nexus/cover/onchain/distribution/read'
 import { NO_LIMIT } from '@nexus/cover/terms/covers/formula'
 import { type CoverTerms, coverHash, coverStruct } from '@nexus/cover/terms/covers/terms'
-import { type DistributionList, distributionList } from '@nexus/cover/terms/distribution/list'
+import { createList, type DistributionList } from '@nexus/cover/terms/distribution/list'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { localRpc } from '@nexus/practice/local/rpc'
@@ -93,7 +93,7 @@ export function market({ rpcUrl, manifest }: RecordedRun) {
 
     /** Households with these weights, whose cover has paid `assets`. */
     async households(weights: readonly bigint[], assets: bigint): Promise<DistributionList> {
-      const list = distributionList(
+      const list = createList(
         asset,
         (await now()) + 365 * DAY,
         weights.map((weight, n) => ({

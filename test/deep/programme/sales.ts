@@ -7,7 +7,7 @@ import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
 import { factoryOf, structOf } from '@nexus/cover/onchain/distribution/read'
 import { productIdOf, productOf } from '@nexus/cover/onchain/pools/product'
-import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import { createList } from '@nexus/cover/terms/distribution/list'
 import { encodeFormula } from '@nexus/cover/terms/formula'
 import { parseTerms } from '@nexus/cover/terms/terms'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
@@ -20,6 +20,7 @@ import type { Call, LocalRpc } from '@nexus/practice/local/rpc'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
 import { encodeFunctionData, maxUint256, toHex } from 'viem'
+import { listText } from '../../support/list-text.ts'
 import { COVER_ASSETS, type District, FULL_PAYOUT_TENTHS_MM, WINDOW } from './districts.ts'
 
 const COVERS_PER_POOL = 100
@@ -142,7 +143,7 @@ export async function sellCovers(rpc: LocalRpc, manifest: Manifest, districts: r
   await chainClock(request).moveTo(SALES_START_AT)
   const sales: Sale[] = []
   for (const offer of offered) {
-    const list = distributionList(asset, CLAIMS_END_AT, offer.district.households)
+    const list = createList(asset, CLAIMS_END_AT, offer.district.households)
     const holder = await client.readContract({ ...factory, functionName: 'holderOf', args: [structOf(list.terms)] })
     calls.push({ ...pools, functionName: 'buy', args: [offer.coverId, COVER_ASSETS, holder] })
     sales.push({ ...offer, list: listText(list) })

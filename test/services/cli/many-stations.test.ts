@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { describePlace } from '@nexus/cli/cover/backtest/print'
 import { expect } from 'chai'
 import fc from 'fast-check'
-import { placesDocument } from '../../../services/cli/src/cover/backtest/print.ts'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
 import { withNewestReaders } from '../../../services/cover/src/backtest/earlier-code.ts'
 import { memoryStore, StationSorter } from '../../../services/cover/src/backtest/history/station-store.ts'
@@ -145,8 +145,8 @@ describe('tables of many stations', () => {
       const place = { ...design, name: table.name, station: table.name }
       alone.push(await backtestPlace(withNewestReaders(study), { place, table }))
     }
-    const { places: found } = placesDocument(places, [])
-    const expected = placesDocument(alone, []).places
+    const found = places.map(describePlace)
+    const expected = alone.map(describePlace)
     expect(found).to.have.length(expected.length)
     for (const [n, place] of found.entries()) expect(place, names[n]).to.deep.equal(expected[n])
     const sum = days.slice(0, 59).reduce((total, _, n) => total + Number(rainOf(4, n)), 0)
@@ -155,7 +155,7 @@ describe('tables of many stations', () => {
     // as a file that is too large to be read at once
     const large = { ...study, bytes: study.bytes.subarray(0, 500), parts: [file] }
     expect(await backtestSinglePlace(large)).to.equal(null)
-    expect(placesDocument(await backtestPlaces(large, () => {}), []).places).to.deep.equal(expected)
+    expect((await backtestPlaces(large, () => {})).map(describePlace)).to.deep.equal(expected)
     const fifth = await backtestSinglePlace({ ...large, design: { ...design, settings: [`station=${names[4]}`] } })
     expect(fifth?.expectedLoss).to.deep.equal(places[4]?.report?.expectedLoss)
     const nobody = { ...large, design: { ...design, settings: ['station=Nowhere'] } }

@@ -5,7 +5,7 @@
 import { createPrivateKey } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { schema } from '@nexus/edge-bridge/schema'
-import { sendWaiting } from '@nexus/edge-bridge/send'
+import { trySending } from '@nexus/edge-bridge/send'
 import { openSpool } from '@nexus/edge-bridge/spool'
 import { signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
@@ -46,10 +46,10 @@ if (role === 'bridge') {
       const heads = verifyBatch(batch, { key: publicKeyOf(key), head, now: Date.now() / 1_000 })
       spool.add(batch, heads, { at: 0, aheadSeconds: null })
       onStep()
-      await sendWaiting(deps).catch(() => {}) // the readings wait
+      await trySending(deps, { isOver: () => false }).catch(() => {}) // the readings wait
     }
     await until(async () => {
-      await sendWaiting(deps)
+      await trySending(deps, { isOver: () => false })
       return spool.waiting().length === 0
     })
     store.close()

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { type RunningBridge, startBridge } from '@nexus/edge-bridge/bridge'
 import { type BridgeConfig, bridgeSchema, readBridgeConfig } from '@nexus/edge-bridge/config'
-import { decodeRegisters } from '@nexus/edge-bridge/modbus/value'
+import { convertValue } from '@nexus/edge-bridge/intake/convert'
+import { decodeNumber } from '@nexus/edge-bridge/modbus/value'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
 import type { Batch } from '@nexus/evidence/stations/signed/batch'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
@@ -132,17 +133,17 @@ describe('A bridge that reads registers by Modbus', () => {
 
   it('computes exactly', () => {
     const form = { type: 'float32', firstWord: 'high', scale: '1', offset: '0', missing: [] } satisfies Parameters<
-      typeof decodeRegisters
+      typeof decodeNumber
     >[1]
     const float = (value: number, change = {}) => {
       const bytes = Buffer.alloc(4)
       bytes.writeFloatBE(value)
-      return decodeRegisters(bytes, { ...form, ...change })
+      return convertValue(decodeNumber(bytes, form), { metric: 'temperature', ...change }).value
     }
     expect(float(293.15, { offset: '-273.15' })).to.equal('20.00')
     expect(float(0.1, { scale: '0.001' })).to.equal('0.0001')
     expect(float(-1 / 3)).to.equal('-0.33333334')
     for (const none of [Number.NaN, Number.POSITIVE_INFINITY, 3.4e38]) expect(float(none)).to.equal(null)
-    expect(decodeRegisters(Buffer.alloc(2), form)).to.equal(null)
+    expect(decodeNumber(Buffer.alloc(2), form)).to.equal(null)
   })
 })

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { schema } from '@nexus/edge-bridge/schema'
-import { type SendDeps, sendWaiting } from '@nexus/edge-bridge/send'
+import { type SendDeps, trySending } from '@nexus/edge-bridge/send'
 import { openSpool } from '@nexus/edge-bridge/spool'
 import { signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
 import { type Batch, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
@@ -49,7 +49,8 @@ describe('A thin line', () => {
         close() {},
       },
     }
-    for (let attempt = 0; attempt < 6 && spool.waiting().length > 0; attempt++) await sendWaiting(deps).catch(() => {})
+    for (let attempt = 0; attempt < 6 && spool.waiting().length > 0; attempt++)
+      await trySending(deps, { isOver: () => false }).catch(() => {})
     expect(spool.waiting()).to.deep.equal([])
     expect(taken.reduce((sum, count) => sum + count, 0)).to.equal(READINGS)
     expect(nowMs).to.be.lessThan(10 * 60_000)

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { openOwnClock } from '@nexus/edge-bridge/own-clock'
 import { createReceiver } from '@nexus/edge-bridge/receive'
 import { schema } from '@nexus/edge-bridge/schema'
-import { sendWaiting } from '@nexus/edge-bridge/send'
+import { trySending } from '@nexus/edge-bridge/send'
 import { openSpool } from '@nexus/edge-bridge/spool'
 import { openTail } from '@nexus/edge-bridge/tail'
 import { countersOf, openTotals } from '@nexus/edge-bridge/totals'
@@ -97,5 +97,5 @@ export async function exchange(
     own,
     receiver: { url: 'http://receiver', key: receiver.ownKey },
   }
-  await sendWaiting(deps)
+  await trySending(deps, { isOver: () => false })
 }

@@ -2,7 +2,7 @@ import { mkdtemp, rm, truncate, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { FILE_LIMITS, readRoundFile } from '@nexus/funding/file'
-import { csvRoundReader, parseJsonRound } from '@nexus/funding/input'
+import { csvRoundReader, readJsonRound } from '@nexus/funding/input'
 import type { Round } from '@nexus/funding/round'
 import type { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
@@ -15,7 +15,7 @@ function csv(text: string | Uint8Array): Round {
   reader.push(typeof text === 'string' ? new TextEncoder().encode(text) : text)
   return reader.end()
 }
-const json = (document: unknown): Round => parseJsonRound(JSON.stringify(document))
+const json = (document: unknown): Round => readJsonRound(JSON.stringify(document)).round
 
 /** The refusal, which must be one of the caller's input. */
 function refusalOf(act: () => unknown): { code: string; message: string; line: unknown } {
@@ -221,7 +221,7 @@ describe('a round that cannot be read', () => {
   ]
   for (const [what, text, code, line] of refusedJson)
     it(`is refused with line ${line}, as JSON: ${what}`, () => {
-      const refusal = refusalOf(() => parseJsonRound(text))
+      const refusal = refusalOf(() => readJsonRound(text))
       expect([refusal.code, refusal.line], refusal.message).to.deep.equal([code, line])
     })
 })

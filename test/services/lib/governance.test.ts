@@ -3,7 +3,6 @@ import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
 import { noticesOf } from '@nexus/governance/legacy/watch/notices'
 import { readWatched } from '@nexus/governance/legacy/watch/read'
-import { requireContractOwner } from '@nexus/governance/nvm/holder'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import * as sdk from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -104,11 +103,6 @@ describe('the governance actions of the SDK', () => {
     await mint(safe, 1_000_000_000n)
   })
   after(() => world?.stop())
-
-  it("refuse a key as the Safe of a seat, by the fourth release's check", async () => {
-    const error = await failure(requireContractOwner(await network(), 0))
-    expect([error.code, error.details['owner']]).to.deep.equal(['not-a-safe', holder(0).address])
-  })
 
   describe('for a decision', () => {
     const pause = [{ contract: 'EvidenceRegistry', function: 'pause', args: [3600n] }]

@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { offersOnFeed } from '@nexus/cover/onchain/pools/offers-on-feed'
-import { readOutcome } from '@nexus/cover/onchain/pools/packs'
 import { encodeOpening } from '@nexus/cover/onchain/pools/pool-terms'
 import { readOpening } from '@nexus/cover/onchain/pools/read'
 import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
@@ -39,6 +38,7 @@ import { offerAnswer } from '../../../services/cli/src/mcp/tools/pool-cover.ts'
 import { checkListCases, commandRead, sheetOption } from '../../support/list-cases.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms, failure, poolHelpers } from './pool-fixtures.ts'
+import { readOutcome } from './read-outcome.ts'
 
 const { governor: donor, keeper: opener, sponsor: cooperative, underwriter: manager, depositors, operators } = accounts
 const [investor] = depositors

@@ -1,8 +1,8 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { writeManifest } from '@nexus/chain/manifest'
-import { findSettlementPacks } from '@nexus/cover/onchain/pools/packs'
-import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import { findPacksOrStep } from '@nexus/cover/onchain/pools/packs'
+import { createList } from '@nexus/cover/terms/distribution/list'
 import {
   buyCover,
   cancelCover,
@@ -30,6 +30,7 @@ import { createClient, erc20Abi, type Hex, http, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { openAssistant } from '../../support/assistant.ts'
 import { deployEarlier } from '../../support/earlier-code.ts'
+import { listText } from '../../support/list-text.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms } from './pool-fixtures.ts'
 
@@ -209,7 +210,7 @@ describe('the SDK for pools and covers', () => {
     await buyCover(client, { manifest, coverId: march, sumInsuredAssets: 500n * USD, allowUnmeasured: true })
 
     const entries = [{ account: governor.address.toLowerCase() as Hex, weight: 1n, salt: zeroHash }]
-    const listUntil = (day: string) => JSON.parse(listText(distributionList(token, seconds(day), entries)))
+    const listUntil = (day: string) => JSON.parse(listText(createList(token, seconds(day), entries)))
     expect(await refused({ households: listUntil('2018-02-05') })).to.equal('claims-end-early')
     const households = listUntil('2020-01-01')
     const { holder } = await buyCover(client, {
@@ -277,10 +278,8 @@ describe('the SDK for pools and covers', () => {
     await measure('2018-02-11', 190n) // too late to count
     const due = await describeCover(february)
     expect([due.reading?.aepId, due.next?.kind]).to.deep.equal([first, 'settle'])
-    // The fourth release gave the packs as an array, and the fifth in a field.
-    const shown = await findSettlementPacks({ client: world.rpc.client, manifest }, february)
-    expect(shown[0]?.aepId).to.equal(first)
-    expect([...shown]).to.deep.equal(shown.packs)
+    const shown = await findPacksOrStep({ client: world.rpc.client, manifest }, february)
+    expect(shown.packs?.[0]?.aepId).to.equal(first)
     const highest = await describeCover(anyReading)
     expect([highest.reading?.aepId, highest.next?.kind]).to.deep.equal([progress, 'settle'])
 

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { findDistribution } from '@nexus/cover/onchain/distribution/read'
-import { claimLines, distributionList } from '@nexus/cover/terms/distribution/list'
+import { claimLines, createList } from '@nexus/cover/terms/distribution/list'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import {
   claimShare,
@@ -202,7 +202,7 @@ describe('the SDK for funding rounds and distributions', () => {
       weight,
       salt: zeroHash,
     }))
-    const list = distributionList(asset, (await world.clock.nowSeconds()) + 30 * DAY, households)
+    const list = createList(asset, (await world.clock.nowSeconds()) + 30 * DAY, households)
     const [first, second] = [...claimLines(list)].map(line => ({ manifest, claim: JSON.parse(line) }))
     if (!first || !second) throw new Error('a claim is missing')
     expect(await codeOf(claimShare(as(stranger), first))).to.equal('nothing-paid')

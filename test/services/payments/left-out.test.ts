@@ -16,7 +16,7 @@ import { erasePayouts } from '../../../services/payments/src/payouts/record.ts'
 import { approvePayouts } from '../../../services/payments/src/payouts/sign.ts'
 import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
 import { recordLimits, toLimits } from '../../../services/payments/src/policies/shillings/minimum.ts'
-import { listOrders, listPending } from '../../../services/payments/src/store/batches.ts'
+import { eachOrder, listPending } from '../../../services/payments/src/store/batches.ts'
 import { hear } from '../../../services/payments/src/store/heard.ts'
 import { paymentsOf } from '../../../services/payments/src/store/ledger.ts'
 import { addOrder } from '../../../services/payments/src/store/orders.ts'
@@ -94,7 +94,7 @@ describe('people whom a run leaves out (long)', () => {
   }
   function orderOf(name: string) {
     const { id, row } = paymentsOf(w.store, number).find(({ person }) => person === name) ?? expect.fail(name)
-    return { ...(listOrders(w.store, number)[row - 1] ?? expect.fail()), paymentId: id }
+    return { ...([...eachOrder(w.store, number)][row - 1] ?? expect.fail()), paymentId: id }
   }
   /** Writes what the bridge would of the provider's answers. */
   function answer(name: string, reason: string, words: Word[] = ['refused', 'refused']): void {

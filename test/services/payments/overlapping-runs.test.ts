@@ -5,7 +5,7 @@ import { linesRootOf } from '../../../services/cover/src/runs/run.ts'
 import { listGroupOfficers } from '../../../services/governance/src/officers/duties.ts'
 import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
 import { planRecovery } from '../../../services/payments/src/payouts/late-orders.ts'
-import { listOrders, listPending } from '../../../services/payments/src/store/batches.ts'
+import { eachOrder, listPending } from '../../../services/payments/src/store/batches.ts'
 import { paymentsOf } from '../../../services/payments/src/store/ledger.ts'
 import { addOrder } from '../../../services/payments/src/store/orders.ts'
 import { openDesk, type TestBrowser } from './desk-world.ts'
@@ -38,7 +38,7 @@ describe('a line that is still open when the next phase is paid (long)', () => {
     await w.useWallet(officer, number, 'sign')
     await w.useWallet(approver, number, 'approve')
     await desk.background.run()
-    const [{ line = expect.fail(), ...known } = expect.fail()] = listOrders(w.store, number)
+    const [{ line = expect.fail(), ...known } = expect.fail()] = [...eachOrder(w.store, number)]
     return { ...known, line, paymentId: paymentsOf(w.store, number)[0]?.id ?? expect.fail() }
   }
   const replacedBy = ({ paymentId }: typeof first) =>

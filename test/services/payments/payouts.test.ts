@@ -25,7 +25,7 @@ import { reviewImport } from '@nexus/payments/payouts/review/review'
 import { reviewOrderFile } from '@nexus/payments/payouts/review-file'
 import { eraseFromRegister } from '@nexus/payments/people/register/erase'
 import { listPayees } from '@nexus/payments/people/register/payees'
-import { listOrders, requireBatch } from '@nexus/payments/store/batches'
+import { eachOrder, requireBatch } from '@nexus/payments/store/batches'
 import { openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import { ordersAt } from '@nexus/payments/store/onchain/contract'
 import { knownOrders } from '@nexus/payments/store/onchain/known-orders'
@@ -36,7 +36,6 @@ import { expect } from 'chai'
 import { mnemonicToAccount } from 'viem/accounts'
 import { writeContract } from 'viem/actions'
 import { say } from '../../../services/governance/src/officers/messages.ts'
-import { signOwedOrders } from '../../../services/payments/src/payouts/legacy/draft.ts'
 import { exclude } from '../../../services/payments/src/people/register/exclusions.ts'
 import { readHistory } from '../../../services/payments/src/people/register/history.ts'
 import { compileCache } from '../../support/process.ts'
@@ -44,6 +43,7 @@ import { openDesk } from './desk-world.ts'
 import { describeLedgers } from './ledgers.ts'
 import { startPayouts } from './payouts-world.ts'
 import { programme } from './programme-world.ts'
+import { signOwedOrders } from './sign-owed.ts'
 
 const THREE = ['1,Ann Moraa,0712345021', '2,Ben Kiptoo,0712345022', '3,Cara Njeri,0712345023']
 const now = () => new Date().toISOString()
@@ -109,7 +109,7 @@ describeLedgers('payouts on chain', newLedger => {
         { ...w.terms, wholeUnits: true },
         { rate: '129.50', by: 'Olive', at: now() },
       )
-      return listOrders(store, number).map(({ order }) => [order.amount, order.assets])
+      return [...eachOrder(store, number)].map(({ order }) => [order.amount, order.assets])
     }
     // 2,000 / 129.5 = 15.4440154…, and 1,999 / 129.5 = 15.4362934…
     await give(0, 15_444_015n)

@@ -2,7 +2,7 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSyn
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { describeLedger } from '@nexus/payments/accounts/report/describe'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { createVaultKey } from '@nexus/payments/people/vault/vault'
 import { recordDepartures } from '@nexus/payments/store/journal/journal'
 import { restartJournal } from '@nexus/payments/store/journal/payments'

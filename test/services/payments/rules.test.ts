@@ -4,9 +4,15 @@ import { readTemplate } from '@nexus/payments/formats/template'
 import { invite, join } from '@nexus/payments/store/approvers'
 import { hear } from '@nexus/payments/store/heard'
 import { importOf, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
-import { approveImport, checkApproval, rejectImport, rejectionReason } from '@nexus/payments/transfers/approval'
+import {
+  approveImport,
+  checkApproval,
+  markApproved,
+  rejectImport,
+  rejectionReason,
+} from '@nexus/payments/transfers/approval'
 import { currentRules, rulesHistory } from '@nexus/payments/transfers/rules/adopt'
-import { approve, markApproved, send } from '@nexus/payments/transfers/send'
+import { approve, send } from '@nexus/payments/transfers/send'
 import type { Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { MONTHLY_LIMIT, noon, programme } from './programme-world.ts'

@@ -9,17 +9,14 @@ import { importOf, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import { importPeople } from '@nexus/payments/transfers/import'
 import { decideHit, hitsWarning, listHits } from '@nexus/payments/transfers/screening/hits'
 import { screenBeforeSend, screenImport } from '@nexus/payments/transfers/screening/screen-import'
+import { decidePayee, screenPayees } from '@nexus/payments/transfers/screening/screen-payees'
 import { approve, send } from '@nexus/payments/transfers/send'
-import { type Listed, serveSanctions } from '@nexus/practice/sandbox/sanctions'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import {
-  createScreen,
-  decidePayee,
-  screeningsMigration,
-  screenPayees,
-} from '../../../services/payments/src/bridge/screen.ts'
+import { createScreen, screeningsMigration } from '../../../services/payments/src/bridge/screen.ts'
 import { watchman } from '../../../services/payments/src/people/sanctions/watchman.ts'
+import type { Listed } from '../../support/sandbox/sanctions.ts'
+import { serveSanctions } from '../../support/sandbox/sanctions.ts'
 import { at } from './iso20022/bank-world.ts'
 
 const later = (days: number) => new Date(Date.parse(at) + days * 86_400_000).toISOString()

@@ -7,8 +7,8 @@ import { openLink, readConnection } from '@nexus/payments/transfers/connections/
 import { decideUpload, sftpFolders, sftpSchema } from '@nexus/payments/transfers/connections/sftp'
 import { approve } from '@nexus/payments/transfers/send'
 import { type SyncOptions, syncPayments } from '@nexus/payments/transfers/sync'
-import { serveSftp } from '@nexus/practice/sandbox/sftp-server'
 import { expect } from 'chai'
+import { serveSftp } from '../../support/sandbox/sftp-server.ts'
 import { sshdSkipReason, startSshd } from '../../support/sshd.ts'
 import { iban, importForBank } from './iso20022/bank-world.ts'
 

@@ -45,12 +45,12 @@ describe('a key in a device (long)', () => {
   it('says what is wrong with the device', async () => {
     const digest = `0x${'12'.repeat(32)}` as const
     writePin('0000')
-    const { signDigest } = await openKey(files())
-    expect(() => signDigest(digest)).to.throw('did not sign: wrong PIN')
+    const refusal = async () =>
+      (await openKey(files())).account.sign({ hash: digest }).catch((error: Error) => error.message)
+    expect(await refusal()).to.contain('did not sign: wrong PIN')
     writePin('1234')
     describeDevice({ publicKey: new SigningKey(`0x${'47'.repeat(32)}`).publicKey, command: [process.execPath, device] })
-    const other = await openKey(files())
-    expect(() => other.signDigest(digest)).to.throw('did not sign with the public key')
+    expect(await refusal()).to.contain('did not sign with the public key')
     describeDevice({ publicKey: '0x12', command: ['x'] })
     const refused = await openKey(files()).catch((error: Error) => error.message)
     expect(refused).to.contain('publicKey: an uncompressed secp256k1 key')

@@ -8,7 +8,7 @@ import { type CoverQuote, coverQuoteTypedData } from '@nexus/cover/legacy/cover/
 import { policyIdOf } from '@nexus/cover/legacy/policy/quote'
 import { NO_LIMIT } from '@nexus/cover/terms/covers/formula'
 import { type CoverTerms, coverHash, coverStruct } from '@nexus/cover/terms/covers/terms'
-import { distributionList } from '@nexus/cover/terms/distribution/list'
+import { createList } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
 import { accounts } from '@nexus/practice/local/accounts'
 import type { HouseholdsOutcome } from '@nexus/practice/local/outcome'
@@ -50,7 +50,7 @@ export function households(rpc: LocalRpc, manifest: Manifest, suite: Suite) {
   }))
 
   const listOf = (parts: readonly Cover[]) =>
-    distributionList(asset, Math.max(...parts.map(({ to }) => seconds(to))) + 730 * DAY, entries)
+    createList(asset, Math.max(...parts.map(({ to }) => seconds(to))) + 730 * DAY, entries)
 
   /** Publishes the parts, and a cover that pays for each of them. */
   async function publish(parts: readonly Cover[]): Promise<CoverTerms> {

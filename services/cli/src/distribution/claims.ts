@@ -2,8 +2,6 @@ import { type DistributionList, type ListView, readList } from '@nexus/cover/ter
 import { MAX_LIST_BYTES, readListFile } from '@nexus/cover/terms/distribution/list-file'
 import { parseJson, readBytes, sizeOf } from '../shared/files.ts'
 
-export { MAX_LIST_BYTES }
-
 export const listIn = async (file: string): Promise<DistributionList> =>
   readList(parseJson(file, (await readBytes(file, MAX_LIST_BYTES)).toString('utf8')))
 

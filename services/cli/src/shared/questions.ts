@@ -1,8 +1,8 @@
 import { createInterface } from 'node:readline/promises'
-import type { Question, Questions } from '@nexus/cover/design/questions'
+import type { Questions } from '@nexus/cover/design/questions'
 import { inputError, NexusError } from '@nexus/kit/errors'
 
-export type { Question, Questions }
+export type { Questions }
 
 /** Asks on the terminal until the answer is of use. Without a terminal, an option that is missing is an error. */
 export function terminalQuestions(input: NodeJS.ReadStream, output: NodeJS.WriteStream): Questions {

@@ -8,8 +8,6 @@ import type { z } from 'zod'
 import { designPackSchema } from './design-schema.ts'
 import type { Pack, PackTemplate } from './manifest.ts'
 
-export { designPackSchema }
-
 /** The ID of a pack that its author tries from a folder. */
 export const UNPUBLISHED: Hex = `0x${'00'.repeat(32)}`
 

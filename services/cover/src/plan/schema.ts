@@ -123,6 +123,5 @@ export type Plan = z.infer<typeof schema>
 export type PlanSource = Plan['sources'][string]
 export type PlanCondition = Plan['conditions'][string]
 export type PlanPhase = Plan['phases'][number]
-export type PlanMessage = z.infer<typeof message>
 /** As a file has it, without defaults. */
 export type WrittenPlan = z.input<typeof schema>

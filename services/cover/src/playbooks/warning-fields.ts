@@ -13,7 +13,6 @@ export const WATCHED = {
   temperature: { unit: '°C', variable: 'tmax' },
 } as const
 export const watchedSchema = z.enum(['level', 'temperature'])
-export type Watched = z.infer<typeof watchedSchema>
 
 /** In the unit of what is watched. */
 export const levelSchema = z.string().regex(/^-?\d{1,6}(\.\d{1,9})?$/, 'a level such as "3.20"')
@@ -61,7 +60,6 @@ const messageSchema = z.strictObject({
   text: sms,
   instruction: text(5_000).optional(),
 })
-export type WarningMessage = z.infer<typeof messageSchema>
 
 /** By language; the first one is for people without a language. */
 const languages = z

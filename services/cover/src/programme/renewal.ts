@@ -22,7 +22,6 @@ import {
   type ProgrammeInput,
   type ProgrammePool,
   priceOffers,
-  requireOnePool,
 } from './programme.ts'
 import { numberedFile, poolCapacity, splitEvenly } from './split.ts'
 
@@ -136,11 +135,6 @@ export async function renewPools(renewals: Renewals, studies: readonly Study[], 
     return { ...built, pool, expiringFile: renewal.expiringFile, changes: changes.splice(0, own.length) }
   })
   return { ...review, pools, notes: [...review.notes, ...notes] }
-}
-
-/** The same for a programme that must fit one pool. @throws NexusError `too-many-offers` */
-export async function renewProgramme(renewal: Renewal, studies: readonly Study[], file: string, onPlace?: OnPlace) {
-  return requireOnePool(await renewPools([renewal], studies, file, onPlace))
 }
 
 /** A place stays in its pool, whose investors may roll over. New places fill the last pool, and then further ones on its terms. */

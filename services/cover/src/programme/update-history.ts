@@ -5,7 +5,6 @@ import { namedSource } from '@nexus/evidence/packs/named-sources'
 import type { Asking } from '@nexus/evidence/packs/read-named'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { tableBytes } from '../backtest/history/stations.ts'
-import { openCheckpoint } from '../backtest/node/checkpoint.ts'
 import { hashFiles, readStart, splitLargeHistory } from '../backtest/node/history-files.ts'
 import type { OnPlace } from '../backtest/study.ts'
 import type { Design } from '../design/design.ts'
@@ -28,14 +27,6 @@ export async function keepingCopy(path: string, update: () => Promise<unknown>):
   await written.sync().finally(() => written.close())
   await update()
   return `Fetched the latest data into ${path}. Earlier certificates need the file as it was: ${copy}`
-}
-
-/** It replaces only a table as `cover new` writes it, and only if no row is lost. @returns notes for the seller */
-export async function updateNamedHistory(design: Design, given: Asking): Promise<string[]> {
-  const notes = await updateResumably(design, given)
-  const path = historyPath(design)
-  if (path !== null) openCheckpoint(path).remove()
-  return notes
 }
 
 /** The same, but the history's checkpoint stays: a renewal that is interrupted while it prices need not fetch again. */

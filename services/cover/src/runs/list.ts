@@ -244,18 +244,3 @@ export function verifyRecord<T>(format: ListFormat<T>, root: ListRoot, record: N
   const hash = sha256Of(concatBytes([putNode(new Cursor(new Uint8Array(NODE_BYTES)), top).bytes, tail]))
   return number === record.number && tail[0] === format.kind && isSameNode({ ...top, hash }, root)
 }
-
-export function memoryLists(...lists: List[]): ListStore {
-  const blobs = new Map<Hex, Uint8Array>()
-  function add({ head, chunks }: List): void {
-    for (const blob of [head, ...chunks]) blobs.set(sha256Of(blob), blob)
-  }
-  lists.forEach(add)
-  return { get: async hash => blobs.get(hash), publish: async list => add(list) }
-}
-
-/** A source that also has these lists, which may not be published yet. */
-export function withLists(source: ListSource, ...lists: List[]): ListSource {
-  const own = memoryLists(...lists)
-  return { get: async hash => (await own.get(hash)) ?? source.get(hash) }
-}

@@ -1,5 +1,5 @@
 import type { Clause } from '@nexus/evidence/packs/clauses'
-import { type WrittenFeed as FeedFile, parseFeed, writtenFeedSchema } from '@nexus/evidence/packs/feed-file'
+import { type WrittenFeed as FeedFile, writtenFeedSchema } from '@nexus/evidence/packs/feed-file'
 import { inputError } from '@nexus/kit/errors'
 import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
 import { explainIssues } from '@nexus/kit/issues'
@@ -17,14 +17,6 @@ export interface FeedCatalogue {
   unitOf(feed: FeedSpec): string | null
   /** The clauses that packs add to the wording of a cover on this feed. */
   listClauses?(feed: FeedSpec): Clause[]
-}
-
-/**
- * Reads a feed specification as people write it, or takes it from terms that name one.
- * @throws NexusError `bad-feed`
- */
-export function readFeed(json: unknown, catalogue: FeedCatalogue): FeedSpec {
-  return parseFeed(json, feed => completeWith(catalogue, feed))
 }
 
 /** Our catalogue also supplies a version and decimals. A caller's own may not, so its answer is checked. */

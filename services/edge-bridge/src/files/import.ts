@@ -16,8 +16,6 @@ import { addProblem, type NewValue, scanFolder } from './scan.ts'
 import { type FileState, saveState, stateOf } from './states.ts'
 import { saveLastValues } from './unit-steps.ts'
 
-export { filesMigration } from './states.ts'
-
 export interface ImportDeps {
   takeMeasured: Receiver['takeMeasured']
   /** Whether the device has a reading of this time. */

@@ -4,8 +4,6 @@ import { tryAgainError } from '@nexus/kit/errors'
 import { ModbusTCPClient, UserRequestError } from 'jsmodbus'
 import type { ModbusAddress } from './config.ts'
 
-export { inTurn } from './line.ts'
-
 /**
  * Works with a device over a connection of its own, so that a late answer to an earlier question can't be taken for a new one.
  * @param signal closes the connection at once, and its reason is thrown

@@ -1,4 +1,4 @@
-import { type Conversion, convert, MAX_NUMBER, shortestFloat } from '../amounts.ts'
+import { type Conversion, shortestFloat } from '../amounts.ts'
 import { type ModbusRegister, registersOf } from './config.ts'
 
 type Form = Conversion & Pick<ModbusRegister, 'type' | 'firstWord' | 'bit'>
@@ -47,12 +47,6 @@ export function findOtherOrder(bytes: Buffer, { type, firstWord }: Form): number
   if (!type.startsWith('float') || bytes.length !== 2 * registersOf(type)) return undefined
   const other = numberOf(inOrder(bytes, firstWord === 'low' ? 'high' : 'low'), type)
   return !isOrdinary(numberOf(inOrder(bytes, firstWord), type)) && isOrdinary(other) ? other : undefined
-}
-
-/** As `decodeNumber`, with scale and offset. */
-export function decodeRegisters(bytes: Buffer, form: Form): string | null {
-  const max = form.type.endsWith('64') ? MAX_NUMBER - 1 : undefined
-  return convert(decodeNumber(bytes, form) ?? Number.NaN, { ...form, missing: [] }, max)
 }
 
 function numberOf(bytes: Buffer, type: ModbusRegister['type']): number {

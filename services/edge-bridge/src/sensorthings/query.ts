@@ -2,8 +2,6 @@ import { inputError } from '@nexus/kit/errors'
 import { notSupported } from './errors.ts'
 import { type Filter, parseFilter } from './filter.ts'
 
-export { isNotSupported, NOT_SUPPORTED, notSupported } from './errors.ts'
-
 /** A query for a list. Times in unix seconds: only observations have one. */
 export interface Query extends Shape {
   top: number

@@ -4,7 +4,6 @@ import {
   seconds,
   tableSchema,
   text,
-  type WarningMessage,
   warningFields,
   watchedSchema,
 } from '@nexus/cover/playbooks/warning-fields'
@@ -17,8 +16,6 @@ const publicKey = z
   .regex(/^0x[0-9a-fA-F]{128}$/, 'a P-256 public key: 0x and 128 hex digits')
   .transform(key => key.toLowerCase() as `0x${string}`)
 const point = z.tuple([z.number().min(-90).max(90), z.number().min(-180).max(180)])
-
-export type Message = WarningMessage
 
 const personSchema = z.strictObject({
   /** Shown on the page of the gauges: better an office than a person. */

@@ -1,1 +1,1 @@
-export { escapeHtml, html, Markup, nothing } from '@nexus/kit/markup'
+export { html, Markup, nothing } from '@nexus/kit/markup'

@@ -30,8 +30,8 @@ export interface DeriveInput {
   refused?: ReadonlyMap<SoldWindow, string>
   /** The observatory's own sources and code. */
   own: Scope
-  /** Knows the sources' delays. Released callers leave it out, and get only the newest cumulative window. */
-  catalogue?: Catalogue | undefined
+  /** Knows the sources' delays. */
+  catalogue: Catalogue
   members: readonly Member[]
   quorum: number
   /** By the chain's clock. */
@@ -96,7 +96,7 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     const isFree = agreeing.filter(({ scope }) => isListed(scope, cover)).length >= quorum
     const maxPerDay = maxPerDayOf(agreeing, quorum)
     if (cover.interimSeconds !== undefined) {
-      const delays = input.catalogue && findDelaysSeconds(input.catalogue, feed)
+      const delays = findDelaysSeconds(input.catalogue, feed)
       for (const job of listInterimJobs(name, feed, cover, now, input.listAnchored?.(cover) ?? [], delays))
         interim.push({ job, isFree, maxPerDay })
     }

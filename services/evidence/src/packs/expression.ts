@@ -14,13 +14,12 @@ export const EXPRESSION = 'expression'
 
 export const isExpressionResult = (result: IndexResult): result is ExpressionResult => 'notBefore' in result
 
-/** Released callers pass only a feed's model. */
-export type FeedModel = Pick<FeedSpec, 'model'> & Partial<Pick<FeedSpec, 'params'>>
+export type FeedModel = Pick<FeedSpec, 'model' | 'params'>
 
 const rules = new WeakMap<FeedSpec['params'], Rule>()
 
 /** Null for another model. Strangers write feeds, so also null for one that the model refuses: measuring it says why. */
-function askRule<T>({ model, params = {} }: FeedModel, ask: (rule: Rule) => T): T | null {
+function askRule<T>({ model, params }: FeedModel, ask: (rule: Rule) => T): T | null {
   if (model !== EXPRESSION) return null
   try {
     const rule = rules.get(params) ?? readAnyRule(params)

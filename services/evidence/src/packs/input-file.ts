@@ -2,8 +2,6 @@ import { open, stat } from 'node:fs/promises'
 import { inputError } from '@nexus/kit/errors'
 import { MAX_INPUT_BYTES, tooLarge } from './limits.ts'
 
-export { tooLarge } from './limits.ts'
-
 /** A file's bytes. Its size is looked at first, and no more than the limit is read even if it grows meanwhile. */
 export async function readInputFile(path: string, maxBytes = MAX_INPUT_BYTES): Promise<Uint8Array> {
   const unreadable = (cause: unknown): never => {

@@ -3,7 +3,6 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'
 import type { DatasetEntry } from './manifest.ts'
-import { findMirror, toMirror } from './mirrors.ts'
 import type { Choice, Service, Variable } from './service.ts'
 
 export type NamedSource = DatasetEntry & { service: Service }
@@ -163,13 +162,6 @@ export function choicesInLink({ id, options, service }: Described, link: string)
   const found = readPlaceholders({ address }, { address: link }, service.choices)
   if (found !== null) return found
   throw badChoice('address', `"${link}" is not an address of ${id}, which has the form ${address}`)
-}
-
-/** The options with which a mirror is asked instead of the publisher. The feed keeps the publisher's address. */
-export function atMirror(source: NamedSource, options: Params, mirror: string | null): Params {
-  const { address } = options
-  if (typeof address !== 'string') return options
-  return { ...options, address: toMirror(findMirror({ baseUrl: mirror }, publisherUrl(source)), address) }
 }
 
 const asFolder = (url: string): string => url.replace(/\/?$/, '/')

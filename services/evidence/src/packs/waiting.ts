@@ -33,8 +33,6 @@ export interface Review {
   isWrong: boolean
 }
 
-export const waitingFor = async (input: WaitingInput): Promise<readonly string[]> => (await review(input)).waitingFor
-
 /**
  * Looks at a reading before it is sealed. A cover is measured by the code that it was sold with, so newer code never stops its feed: it can
  * only make it wait for what is still to come, and for a limited time.

@@ -1,9 +1,7 @@
-import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { isFinal } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
 import type { Agenda } from '@nexus/runtime/agenda'
-import { createBatchReader } from '@nexus/runtime/batch-reader'
 import { type Head, headOf } from '@nexus/runtime/chain'
 import { errorFields } from '@nexus/runtime/log'
 import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
@@ -21,7 +19,7 @@ import {
 } from './disputes/alarms.ts'
 import { watchBonds } from './disputes/bonds.ts'
 import { type CheckerDeps, createChecker } from './disputes/checker.ts'
-import { type Contracts, openContracts } from './disputes/contracts.ts'
+import type { Contracts } from './disputes/contracts.ts'
 import {
   isAtStake,
   isExcused,
@@ -202,29 +200,5 @@ export function watchAnchors(deps: WatchDeps) {
       }))
       agenda = describeDisputeAgenda({ anchors: checked, lies, blocked, rules, startedAtMs, confirmMs: deps.confirmMs })
     },
-  }
-}
-
-/** `watchAnchors` for a caller that knows the dispute contract. @returns a function that does one pass */
-export function createDisputes(deps: DisputeDeps): () => Promise<undefined> {
-  const { chain, database, contract } = deps
-  let watch: ReturnType<typeof watchAnchors> | undefined
-  return async () => {
-    if (!watch) {
-      const head = await headOf(chain)
-      const registry = await createBatchReader(chain, head).read<Hex>({
-        address: contract,
-        abi: disputeBondAbi,
-        functionName: 'registry',
-      })
-      const contracts = openContracts(chain, database, {
-        registry,
-        fromBlock: Number(head.number),
-        preferred: contract,
-      })
-      watch = watchAnchors({ ...deps, contracts })
-    }
-    await watch.step()
-    return undefined
   }
 }

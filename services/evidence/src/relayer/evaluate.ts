@@ -41,8 +41,6 @@ export type Verdict =
   /** Nothing is known against the pack, and nothing can be said for it now. */
   | { kind: 'not-now'; error: NexusError }
 
-export { MOST_SEQUENCES_AHEAD }
-
 /** An own copy younger than this is used without asking the source again. */
 const REUSE_MS = 600_000
 

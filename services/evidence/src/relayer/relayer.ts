@@ -6,10 +6,10 @@ import { createLog } from '@nexus/runtime/log'
 import { mlDsaSigner } from '../aep/receipt.ts'
 import type { RelayerConfig } from './config.ts'
 import { startLoops } from './loops.ts'
-import { openParts, type RelayerDeps, type RelayerStep } from './parts.ts'
+import { openParts, type RelayerDeps } from './parts.ts'
 import { serve } from './serve.ts'
 
-export type { RelayerDeps, RelayerStep }
+export type { RelayerDeps }
 
 export interface RunningRelayer {
   url: string

@@ -34,11 +34,6 @@ export const relayer = {
     const { examineFollowing } = await import('../network/doctor.ts')
     return examineFollowing(relayerFollower, readRelayerConfig(file), config => examine(config, shared))
   },
-  backup: {
-    kind: 'own',
-    copy: async (file, to): Promise<string> => (await import('./operator/backup.ts')).backUp(file, to),
-    restore: async (from, to): Promise<string> => (await import('./operator/backup.ts')).restore(from, undefined, to),
-  },
   files,
   beside: [operatorFiles.registration, operatorFiles.card, adoptedFile(operatorFiles.database)],
   markCopy: async file => (await import('./operator/mark-copy.ts')).markCopy(file),

@@ -20,10 +20,7 @@ export interface ReportDomain {
 /** An operator's signature of a report: 64 bytes, EIP-2098. @param key the private key, or what signs with it */
 export async function signReport({ chainId, registry }: ReportDomain, report: Report, key: SigningKey): Promise<Hex> {
   const signer = typeof key === 'string' ? privateKeyToAccount(key) : key
-  const signature =
-    typeof signer === 'function'
-      ? signer(reportDigest(chainId, registry, report))
-      : await signer.signTypedData(reportTypedData(chainId, registry, report))
+  const signature = await signer.signTypedData(reportTypedData(chainId, registry, report))
   return serializeCompactSignature(signatureToCompactSignature(parseSignature(signature)))
 }
 

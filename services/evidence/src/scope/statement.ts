@@ -37,7 +37,7 @@ export async function signStatement(fields: Omit<Statement, 'type'>, key: Signin
   const statement = { type: TYPE, ...fields }
   const bytes = canonicalBytes(statement)
   const signer = typeof key === 'string' ? privateKeyToAccount(key) : key
-  const signature = typeof signer === 'function' ? signer(sha256Hex(bytes)) : await signBytes(signer, bytes)
+  const signature = await signBytes(signer, bytes)
   return canonicalBytes({ statement, signature })
 }
 

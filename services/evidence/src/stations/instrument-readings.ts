@@ -7,8 +7,6 @@ import { type ColumnOfValue, cellsOfColumn, unitOfColumn } from './instrument-va
 import type { Metric } from './signed/reading.ts'
 import { toSignedUnit, type Unit } from './units.ts'
 
-export type { ColumnOfValue }
-
 /** Which column is what. It is asked once and kept. */
 export interface ColumnMap extends TimeMap {
   /** Loggers stamp the end of an interval, people often its beginning. */

@@ -12,7 +12,7 @@ import { readSoundRecords } from './lines.ts'
 import { type FlagColumn, findFlagColumns } from './quality.ts'
 import { timestampReader } from './timestamps.ts'
 
-export type { FileSummary, Reading, ReadSettings }
+export type { Reading }
 
 /** Codes of loggers for a broken sensor, such as 7999, -9999 and 999.9. No interval has so much rain. */
 const CODES_FROM = 999

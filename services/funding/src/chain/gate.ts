@@ -16,13 +16,10 @@ import {
 } from 'viem'
 import { inChunks, readEach } from '../chunks.ts'
 import { type IndexerChain, listIndexed } from '../indexer/find.ts'
-import { easAbi, unregisteredSchemaId } from './eas.ts'
+import { easAbi } from './eas.ts'
 import type { RoundsOnChain } from './terms.ts'
 
 export const attestationsAbi = easAbi
-
-/** @deprecated EAS refuses this ID. `readAttestationService` gives the right one for each service. */
-export const attestationSchema = unregisteredSchemaId
 
 /** Whose attestations an identity check accepts, and of what form. */
 export interface Gate {

@@ -45,15 +45,6 @@ export const unpackRuling = (word: number): Ruling => ({
   remedies: remedyNames(word >> 4),
 })
 
-/** The result of a panel's rulings: each question as more than half of those who revealed have it; a tie is not more than half. */
-export function majorityOf(rulings: readonly number[]): number {
-  const isMost = (has: (word: number) => boolean) => 2 * rulings.filter(has).length > rulings.length
-  if (!isMost(word => unpackRuling(word).upheld)) return 0
-  const quarters = [4, 3, 2, 1].find(most => isMost(word => unpackRuling(word).quarters >= most)) ?? 0
-  const remedies = names.filter(name => isMost(word => unpackRuling(word).remedies.includes(name)))
-  return packRuling({ upheld: true, quarters, remedies })
-}
-
 export function rulingText(word: number): string {
   const { upheld, quarters, remedies } = unpackRuling(word)
   if (!upheld) return 'dismissed'

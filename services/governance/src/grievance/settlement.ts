@@ -1,4 +1,4 @@
-import { type Address, encodePacked, type Hex, hashTypedData, keccak256, stringToBytes } from 'viem'
+import { type Address, encodePacked, type Hex, keccak256, stringToBytes } from 'viem'
 
 export interface Settlement {
   caseId: bigint
@@ -26,9 +26,6 @@ export const settlementData = (chainId: number, rail: Address, message: Settleme
     primaryType: 'Settlement',
     message,
   }) as const
-
-export const settlementDigest = (chainId: number, rail: Address, message: Settlement): Hex =>
-  hashTypedData(settlementData(chainId, rail, message))
 
 /** A salted hash of a text or a file: what is on chain of a claim, an answer or an exhibit. Without the salt a short text could be guessed. */
 export const saltedHash = (content: string | Uint8Array, salt: Hex): Hex => {

@@ -1,7 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { type Address, type Hex, hashTypedData } from 'viem'
-import type { Network } from '../contracts.ts'
-import { requireSeat, type SeatView } from '../seats.ts'
+import { type Hex, hashTypedData } from 'viem'
+import type { SeatView } from '../seats.ts'
 import type { Signer } from '../signed-file.ts'
 import type { TypedData } from '../signing/signature.ts'
 
@@ -71,12 +70,4 @@ export async function findTypedData(
     if (!asked) throw error
   })
   return asked
-}
-
-/** Reads the owner of a seat, which must be a contract such as a Safe. @throws NexusError `not-a-safe` */
-export async function requireContractOwner(network: Network, seatId: number): Promise<Address> {
-  const { owner } = await requireSeat(network, seatId)
-  if (await network.client.getCode({ address: owner })) return owner
-  const message = `seat ${seatId} belongs to ${owner}, which is a key and not a Safe: vote with that key`
-  throw inputError('not-a-safe', message, { seatId, owner })
 }

@@ -32,8 +32,6 @@ import { findVerdictPack } from './runs/verdicts.ts'
 import { startSelling } from './selling.ts'
 import { sparingly } from './sparingly.ts'
 
-export { bridgeMigrations } from './migrations.ts'
-
 const BOOK_CHECK_MS = 30_000
 
 export interface Running {

@@ -104,7 +104,7 @@ export function unconfirmedOf(
  * @param anchored the feed's last number on chain. An old or empty database may have forgotten any up to it
  * @returns whether this one may be signed
  */
-function claimReport(
+export function claimReport(
   store: Store,
   { feedId, sequence, aepRoot }: Pick<Report, 'feedId' | 'sequence' | 'aepRoot'>,
   anchored = -1,
@@ -118,9 +118,6 @@ function claimReport(
   )
   return signed?.aep_id === aepRoot
 }
-
-export const claimSequence = (store: Store, answers: Answers): boolean =>
-  claimReport(store, { ...answers, aepRoot: aepIdOf(answers) })
 
 /** The IDs of orders and runs in a file that people keep. It is read each time, so that they need not restart anything. */
 const unpaidIn = (file: string | undefined): Set<string> =>

@@ -12,7 +12,6 @@ import { verdictPackSchema } from './runs/protocol.ts'
 import { planUnpaidLines, planVerdict } from './runs/unpaid.ts'
 
 export { planRecovery } from '../payouts/late-orders.ts'
-export { planAnswers, planUnpaid }
 
 /**
  * Asks the payment committee to sign that payments were not made, and plans the call that anchors this.

@@ -7,7 +7,6 @@ import type { Screening } from '../people/sanctions/screening.ts'
 import type { KeptCheck, VaultEntry } from '../people/vault/types.ts'
 
 export { screeningsMigration } from '../store/tables/bridge.ts'
-export { decidePayee, type PayeeHit, screenPayees } from '../transfers/screening/screen-payees.ts'
 
 const findDecision = ({ sanctions }: VaultEntry, found: readonly string[]) =>
   findAnswer(sanctions?.decisions ?? [], found)

@@ -12,7 +12,7 @@ import { recordLeftOut } from '../store/left-out.ts'
 import { ordersAt } from '../store/onchain/contract.ts'
 import { draftPayouts } from './draft.ts'
 import { followOrders, type PayoutDeps } from './follow.ts'
-import { type OwedPayout, type PayoutTerms, readOwedPayouts } from './owed.ts'
+import type { OwedPayout, PayoutTerms } from './owed.ts'
 import { dropBatch, recordBatch } from './record.ts'
 import { hasBlockedSource } from './runs/group-checks.ts'
 import { withLines } from './runs/lines.ts'
@@ -40,9 +40,6 @@ export async function listBlockedBatches({ store, network }: PayoutDeps): Promis
   }
   return blocked
 }
-
-export const listOwedPayouts = async (deps: PayoutDeps, terms: PayoutTerms): Promise<OwedPayout[]> =>
-  (await readOwedPayouts(deps, terms)).owed
 
 export interface Preparation {
   /** The day's rate: units of the currency for one token, such as `129.50`. Money with a published rate needs none. */

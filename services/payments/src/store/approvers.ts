@@ -47,14 +47,6 @@ const hashOf = (secret: string): string => createHash('sha256').update(secret).d
 export const listLogins = (store: Store): Login[] =>
   store.all<Login>("SELECT * FROM approvers WHERE until IS NULL AND name <> '' ORDER BY number")
 
-const canApprove = ({ role, isConfirmed }: Login): boolean => role === 'approver' && isConfirmed === 1
-
-/** Those who can approve now, or are invited to. */
-export const approversOf = (store: Store): Approver[] =>
-  listLogins(store)
-    .filter(canApprove)
-    .map(({ name, state, since }) => ({ name, state, since }))
-
 /** From the first login on, nobody approves by name alone. */
 export const hasLogins = (store: Store): boolean => listLogins(store).some(({ state }) => state === 'active')
 
@@ -95,10 +87,6 @@ export function findInvitation(store: Store, secret: string, at: string): Login 
   return found && Date.parse(at) - Date.parse(found.since) < INVITED_MS ? found : undefined
 }
 
-/** @returns whose link this is, or undefined if it was used, replaced or is too old */
-export const invitedBy = (store: Store, secret: string, at: string): string | undefined =>
-  findInvitation(store, secret, at)?.name
-
 /**
  * Exchanges the secret of a link, which whoever made it has seen, for one that nobody else knows.
  * @param ownName counts only for a link without a name
@@ -113,9 +101,4 @@ export function join(store: Store, invitation: string, at: string, ownName = '')
     )
   endAccess(store, found.name, at)
   return addSecret(store, found.name || ownName, 'active', at, found)
-}
-
-export function approverWith(store: Store, secret: string): string | undefined {
-  const login = findLogin(store, secret)
-  return login?.until === null && canApprove(login) ? login.name : undefined
 }

@@ -121,8 +121,6 @@ export function* eachOrder(store: Store, number: number, kind: keyof typeof KIND
   }
 }
 
-export const listOrders = (store: Store, number: number): BatchOrder[] => [...eachOrder(store, number)]
-
 /** Batches with orders that are not on chain: `imported` ones wait for the officers, `sent` ones for a transaction. */
 export const listPending = (store: Store, state: 'imported' | 'sent'): number[] =>
   store

@@ -26,10 +26,6 @@ export const isNew = (store: Store, id: string): boolean => !store.get('SELECT i
 export const isSent = (store: Store, id: string): boolean =>
   store.get("SELECT id FROM sms WHERE id = ? AND state = 'sent'", id) !== undefined
 
-/** Messages that the gateway refused or did not answer can be sent again: people looked what became of them. */
-export const release = (store: Store): number =>
-  store.run("DELETE FROM sms WHERE state <> 'sent' AND file IS NULL").changes
-
 /** Hands each message over once. A message without an answer is not sent again, unless the gateway knows copies. */
 export async function sendAll(
   store: Store,

@@ -3,8 +3,6 @@ import type { Finding } from '../formats/finding.ts'
 import type { Template } from '../formats/template.ts'
 import { templateProvider } from './connections/provider-kind.ts'
 
-export { limitsMigration } from '../store/tables/limits.ts'
-
 /** Null if the import was not checked. */
 export function limitFindings(store: Store, number: number): Finding[] | null {
   const found = store.get<{ findings: string }>('SELECT findings FROM limit_checks WHERE import = ?', number)

@@ -13,11 +13,7 @@ import { refuseReplaced } from './approval.ts'
 import { requireNoMissingList, retriesVouchers } from './cash/missing-lists.ts'
 import { transfersText } from './iso20022/transfers.ts'
 
-export { approve, markApproved } from './approval.ts'
-
-/** Payments of an approved import that are not in any file yet. */
-export const unsentOf = (store: Store, number: number): Payment[] =>
-  paymentsOf(store, number).filter(({ state }) => state === 'approved')
+export { approve } from './approval.ts'
 
 /** Takes out people who may not be paid. Their payments count as refused. */
 export function holdBack(store: Store, payments: readonly Payment[]): void {

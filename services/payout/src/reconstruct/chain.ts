@@ -4,7 +4,7 @@ import { commandEndpoint, type IndexOptions } from '@nexus/runtime/command-endpo
 import { withFullScan } from '@nexus/runtime/event-reader'
 import { explainFailure } from '@nexus/runtime/failures'
 import { hostOf } from '@nexus/runtime/secrets'
-import { type Address, createPublicClient, type Hex, type PublicClient } from 'viem'
+import { createPublicClient, type PublicClient } from 'viem'
 import { offerIndexed } from './indexed.ts'
 import type { ChainReader } from './reader.ts'
 
@@ -35,6 +35,3 @@ export async function openChain(
   const indexed = offerIndexed(hinted, { firstBlock, ask })
   return { client, indexed, termsStores, chainId: await ask('chain id', () => client.getChainId()), firstBlock, ask }
 }
-
-export { type ChainReader, inChunks, isBefore, type Position } from './reader.ts'
-export type { Address, Hex }

@@ -6,15 +6,8 @@ import { verificationError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import type { Address } from 'viem'
 import { type AnchorFact, once } from './book.ts'
-import {
-  type ChainFacts,
-  type ChainFactsDeps,
-  chainFactsOf,
-  type PolicyChainFacts,
-  policyChainFactsOf,
-} from './chain-facts.ts'
+import type { ChainFacts } from './chain-facts.ts'
 import type { ChainReader } from './reader.ts'
-import type { Settlement } from './settlement.ts'
 import type { PackSource } from './store.ts'
 
 export type { AnchorFact }
@@ -31,28 +24,12 @@ export interface EvidenceFacts extends ChainFacts {
   recomputed(): Promise<Recomputation>
 }
 
-/**
- * The facts that a settlement needs, found on chain and in one store of packs. Each fact is looked up when a step first asks for it. A
- * fact that is not there or does not hold throws a verification error, which fails the steps that need it and no others.
- */
-export interface Facts extends PolicyChainFacts, EvidenceFacts {}
-
 export interface FactsDeps {
   chain: ChainReader
   packs: PackSource
   /** The books that the caller trusts; without them the one that settled is taken. */
   book?: Address | readonly Address[]
 }
-
-export function factsOf({ chain, packs, book: trusted }: FactsDeps, settlement: Settlement): Facts {
-  return withPack(policyChainFactsOf(chain, settlement, trusted), packs)
-}
-
-export interface EvidenceDeps extends ChainFactsDeps {
-  packs: PackSource
-}
-
-export const evidenceFactsOf = ({ packs, ...deps }: EvidenceDeps): EvidenceFacts => withPack(chainFactsOf(deps), packs)
 
 const MAX_KEPT = 256
 const MAX_KEPT_CHARACTERS = 100_000

@@ -31,9 +31,7 @@ export interface ChainReader {
   }
 }
 
-/**
- * Reads logs of a block range, in order. The endpoint cuts a range into what its node accepts; the name stays for those who call it.
- */
+/** Reads logs of a block range, in order. The endpoint cuts a range into what its node accepts. */
 export async function inChunks<T>(
   fromBlock: bigint,
   toBlock: bigint,

@@ -35,9 +35,6 @@ export interface ReconstructOptions {
   indexes?: IndexOptions | undefined
 }
 
-export { trustedBooks } from './check.ts'
-export type { Reconstruction, StepResult } from './types.ts'
-
 /**
  * Re-derives what a transaction settled, from the chain and stores of packs alone. A step that fails does not stop the others.
  * Without a proof file it tries those that the stores publish, and then scans the chain's events.

@@ -41,8 +41,6 @@ export interface CountedPack {
   dueAssets: bigint
 }
 
-export { type PolicyStatus as CoverStatus, policyStatuses as statuses } from '@nexus/chain/states'
-
 export interface SettlementTransaction {
   hash: Hex
   blockNumber: bigint

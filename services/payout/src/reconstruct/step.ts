@@ -1,7 +1,6 @@
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { BaseError } from 'viem'
-import type { EvidenceFacts, Facts } from './facts.ts'
-import type { SettlementTransaction } from './settlement.ts'
+import type { EvidenceFacts } from './facts.ts'
 
 /** The values on chain, and those derived from public inputs; the step holds when both are the same. */
 export interface Comparison {
@@ -12,8 +11,6 @@ export interface Comparison {
   /** Problems although the values agree. */
   problems?: readonly string[]
 }
-
-export type Step = (facts: Facts, transaction: SettlementTransaction) => Promise<Comparison>
 
 /** A step that is the same for all books: it is about a pack, and the terms that pay on it. */
 export type EvidenceStep = (facts: EvidenceFacts) => Promise<Comparison>

@@ -3,9 +3,6 @@ import { amount, committee, feed, formula, terms, transfer } from './chain-steps
 import { createPackSteps } from './pack-steps.ts'
 import { signatures } from './signatures.ts'
 import { stationsOf } from './stations.ts'
-import type { Comparison, Step } from './step.ts'
-
-export type { Comparison, Step }
 
 const { root, inputs, index } = createPackSteps({ readDocument, compareStations: stationsOf })
 

@@ -20,7 +20,6 @@ const allowSchema = z.strictObject({
     .default([]),
   sms: z.array(z.string().regex(/^\+[1-9]\d{0,14}$/, 'a number or its beginning, such as +2547')).default([]),
 })
-export type AllowList = z.infer<typeof allowSchema>
 
 /** The operator's settings, in the keeper's configuration. */
 export const subscriptionsSchema = z.strictObject({

@@ -54,10 +54,6 @@ async function ask(
 }
 
 /** Stands between graph-node and the chain's endpoints, on the loopback interface. It uses one until that fails, and then the next. */
-export const startRpcAdapter = (rpcUrl: string, ...others: readonly string[]): Promise<RpcAdapter> =>
-  startAdapterFor([rpcUrl, ...others])
-
-/** The same, with a file of API keys. */
 export async function startAdapterFor(urls: readonly string[], rpcHeadersFile?: string): Promise<RpcAdapter> {
   const keys = urls.map(url => rpcHeaders(url, rpcHeadersFile))
   let inUse = 0

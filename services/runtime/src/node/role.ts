@@ -25,16 +25,4 @@ export interface Role<Serving = unknown> {
   beside?: readonly string[]
   /** Changes the copy of a service for the fact that the original may have gone on. Safe to repeat. */
   markCopy?(configFile: string): Promise<void>
-  /** @deprecated Backups follow from `files`. */
-  backup?: Backup
 }
-
-export type Backup =
-  /** It can fill this folder again. */
-  | { kind: 'without'; folder: string }
-  | { kind: 'never'; reason: string }
-  | {
-      kind: 'own'
-      copy(configFile: string, to: string): Promise<unknown>
-      restore(from: string, to: string): Promise<unknown>
-    }

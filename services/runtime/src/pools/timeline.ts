@@ -4,15 +4,7 @@
  */
 import type { AnchorState } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
-import {
-  deadlines,
-  disputeLength,
-  FALLBACK_SECONDS,
-  type ListedPack,
-  projectWindow,
-  toPackFacts,
-  type WindowRules,
-} from './rules.ts'
+import { deadlines, FALLBACK_SECONDS, type ListedPack, projectWindow, type WindowRules } from './rules.ts'
 import type { CoverTerms, InsuredProduct } from './terms.ts'
 import { listWindows, type Period } from './windows.ts'
 
@@ -22,12 +14,6 @@ export interface PackState extends ListedPack {
   /** Whether the operators' bonds have a proof against it. */
   isFalse?: boolean
 }
-
-type FourthPackState = Pick<PackState, 'aepId' | 'listedAt' | 'state' | 'isFalse' | 'eql' | 'flags' | 'finalAt'>
-
-/** The fourth release's callers give fewer fields. No time depends on the value. */
-const complete = (pack: PackState | FourthPackState): PackState =>
-  'replaceBy' in pack ? pack : { ...pack, ...toPackFacts(pack, pack.state, pack.isFalse ? 0 : null), value: 0n }
 
 export interface RegistryClock {
   /** Unix seconds less the registry's running time. */
@@ -57,8 +43,8 @@ export interface ProductTimeline {
 
 /** @param historyOf the packs of one window, in order */
 export function readTimelines(
-  terms: Omit<CoverTerms, 'rulesVersion'> & Partial<CoverTerms>,
-  historyOf: (feedId: Hex, window: Period) => readonly (PackState | FourthPackState)[],
+  terms: CoverTerms,
+  historyOf: (feedId: Hex, window: Period) => readonly PackState[],
   { pausedSeconds, challengeSeconds }: RegistryClock,
 ): ProductTimeline[] {
   function readProduct(product: InsuredProduct, before: ProductTimeline | undefined): ProductTimeline {
@@ -66,14 +52,14 @@ export function readTimelines(
     const minDeadline = before ? before.deadline - pausedSeconds + FALLBACK_SECONDS : query.minDeadline
     const rules: WindowRules = {
       ...deadlines(product, { pausedSeconds: query.pausedSeconds, minDeadline }),
-      version: terms.rulesVersion ?? 2,
+      version: terms.rulesVersion,
       product,
       paysDuringDispute: query.countsDisputed,
       challengeSeconds,
     }
     const windows = listWindows(product).map(window => ({
       window,
-      packs: historyOf(product.feedId, window).map(complete),
+      packs: historyOf(product.feedId, window),
     }))
     const histories = windows.map(one => one.packs)
     const packs = histories.flat()
@@ -105,12 +91,3 @@ export const changesOf = (timelines: readonly ProductTimeline[]): number[] =>
     cutoffAt,
     ...accepted.flatMap(({ paysAt, finalAt }) => [paysAt, finalAt]),
   ])
-
-export const cutoffOf = (product: InsuredProduct): number =>
-  deadlines(product, { pausedSeconds: 0, minDeadline: 0 }).cutoffAt
-
-/** The deadline before void packs extend it, on the registry's running time. For a fallback it is a lower bound. */
-export const firstDeadlineOf = ({ query }: Pick<CoverTerms, 'query'>, product: InsuredProduct): number =>
-  deadlines(product, query).deadline
-
-export const disputeSecondsOf = ({ flags }: Pick<PackState, 'flags'>): number => disputeLength(flags)

@@ -50,10 +50,10 @@ export function openRemote(json: unknown, file: string, passphrase: string) {
     throw inputError('wrong-device-key', `${name} signed with another key than "publicKey"`, { file })
   }
 
-  function signDigest(): never {
+  async function signHash(): Promise<never> {
     throw inputError('bad-key', `${name} cannot sign a bare digest: use a keystore, a device or a wallet for this`)
   }
 
-  const account = createAccount(publicKey, { signData, signHash: async () => signDigest() })
-  return { account: { ...account, source: REMOTE_SOURCE }, publicKey: hexToBytes(publicKey), signDigest }
+  const account = createAccount(publicKey, { signData, signHash })
+  return { account: { ...account, source: REMOTE_SOURCE }, publicKey: hexToBytes(publicKey) }
 }

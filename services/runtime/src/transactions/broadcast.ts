@@ -15,10 +15,6 @@ export type Delivery =
 const KNOWN = /already ?(known|imported|exists|in (the )?(mem|tx)?pool)|\bknown transaction/i
 const NONCE_USED = /nonce[ _]?(is )?too[ _]?low|nonce.*already|old ?nonce/i
 
-/** Whether a wallet's error leaves open that the transaction was sent. */
-export const mayHaveArrived = (words: string): boolean =>
-  KNOWN.test(words) || NONCE_USED.test(words) || saysNoAnswer(words)
-
 export function classifyDelivery(error: unknown): Delivery {
   if (!isAnswer(error)) return { kind: 'unclear', error }
   const words = wordsOf(error)

@@ -9,8 +9,6 @@ import type { Hex } from 'viem'
 import { askContradictions } from './contradictions.ts'
 import { type Accusation, chooseAccusation, type Proof } from './proofs.ts'
 
-export type { Accusation }
-
 /** The Merkle proof of what a pack says about its index, as the contract takes it. */
 export function proveIndexClaim(files: Files) {
   const { root, index, size: leaves, ...claim } = proveClaim(files, INDEX_CLAIM)

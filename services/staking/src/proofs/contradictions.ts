@@ -3,8 +3,6 @@ import { tryAgainError } from '@nexus/kit/errors'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import { parseContradictions } from './conflicts.ts'
 
-export { contradict } from './conflicts.ts'
-
 const MOST_BYTES = 256_000
 
 /**

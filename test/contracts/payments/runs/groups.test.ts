@@ -1,7 +1,8 @@
 import { buildMembers, MEMBERS } from '@nexus/cover/runs/formats'
-import { memoryLists, proveRecord } from '@nexus/cover/runs/list'
+import { proveRecord } from '@nexus/cover/runs/list'
 import { expect } from 'chai'
 import { toHex } from 'viem'
+import { memoryLists } from '../../../support/memory-lists.ts'
 import { DAY, goTo, measure, people, whole, ZeroAddress } from '../../cover/world.ts'
 import {
   approver,

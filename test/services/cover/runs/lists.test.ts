@@ -8,7 +8,6 @@ import { coverGroupId, listGroupId } from '../../../../services/cover/src/runs/g
 import {
   buildList,
   loadList,
-  memoryLists,
   proveRecord,
   readHead,
   readRange,
@@ -17,6 +16,7 @@ import {
 import { orderIdOf, orderTypedData, readReference } from '../../../../services/cover/src/runs/order.ts'
 import { hashSources, runIdOf, toOrder } from '../../../../services/cover/src/runs/run.ts'
 import { runSchema, sourceSchema } from '../../../../services/cover/src/runs/schema.ts'
+import { memoryLists } from '../../../support/memory-lists.ts'
 
 const text = readFileSync('standards/vectors/runs.json', 'utf8')
 const vectors = JSON.parse(text, (_, value) =>

@@ -16,7 +16,7 @@ import {
 } from '../../../../services/cover/src/runs/formats.ts'
 import { listGroupId, type Origin } from '../../../../services/cover/src/runs/groups.ts'
 import { listOrigins, requireRun } from '../../../../services/cover/src/runs/history.ts'
-import { buildList, type List, memoryLists, proveRecord, recordsOf } from '../../../../services/cover/src/runs/list.ts'
+import { buildList, type List, proveRecord, recordsOf } from '../../../../services/cover/src/runs/list.ts'
 import { readLine, readProgress } from '../../../../services/cover/src/runs/one-line.ts'
 import { orderIdOf, recipientIdOf } from '../../../../services/cover/src/runs/order.ts'
 import { readOwed } from '../../../../services/cover/src/runs/owed.ts'
@@ -32,6 +32,7 @@ import {
 import { readLines, readStates } from '../../../../services/cover/src/runs/states.ts'
 import { buildVerdict } from '../../../../services/cover/src/runs/verdict.ts'
 import { surveyRun } from '../../../../services/payments/src/bridge/runs/findings.ts'
+import { memoryLists } from '../../../support/memory-lists.ts'
 import { idOf, lineOf } from './lines.ts'
 import { type RunsWorld, startRunsWorld } from './world.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { planAcceptance } from '@nexus/cover/onchain/pools/accept'
 import { planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
-import { planOpening, requireInTime } from '@nexus/cover/onchain/pools/open'
+import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { assetOfPool, coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
@@ -11,7 +11,6 @@ import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareOpening } from '@nexus/lib/opening'
-import { planCoverPurchase, planMembersPurchase } from '@nexus/lib/purchase'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
@@ -159,27 +158,24 @@ describe('opening pools and selling covers (long)', () => {
     })
   })
 
-  describe("the fourth release's planners", () => {
+  describe('the planners', () => {
     const connect = (who = owner) => connectSender(poolHelpers(world).clientFor(who), { manifest: world.manifest })
 
-    it('take `beyondBonds`, and leave the measurement to their caller', async () => {
+    it('refuse what their caller has not overridden', async () => {
       const sender = await connect()
       const sum = { sumInsuredAssets: SUM_ASSETS }
-      const [members, { manifest }] = [[{ holder: owner.address, ...sum }], world]
-      const planners = (coverId: Hex, beyondBonds: boolean) => [
-        planPurchase(sender, { coverId, ...sum, insured: owner.address, beyondBonds }),
-        planGroupPurchase(sender, { coverId, members, beyondBonds }),
-        planCoverPurchase(sender, { manifest, coverId, ...sum, beyondBonds }),
-        planMembersPurchase(sender, { manifest, coverId, members, beyondBonds }),
+      const members = [{ holder: owner.address, ...sum }]
+      const planners = (coverId: Hex, overrides = {}) => [
+        planPurchase(sender, { coverId, ...sum, insured: owner.address, overrides }),
+        planGroupPurchase(sender, { coverId, members, overrides }),
       ]
       const codes = async (...args: Parameters<typeof planners>) => [
         ...new Set(await Promise.all(planners(...args).map(failure))),
       ]
-      expect(await codes(market.cover('plan'), false)).to.deep.equal(['plans-exceed-bonds'])
-      expect(await codes(market.cover('plan'), true)).to.deep.equal(['no error'])
-      expect(await codes(market.cover('unread'), false)).to.deep.equal(['no error'])
-      const strict = planPurchase(sender, { coverId: market.cover('unread'), ...sum, insured: owner.address })
-      expect(await failure(strict)).to.equal('not-measured')
+      expect(await codes(market.cover('plan'))).to.deep.equal(['plans-exceed-bonds'])
+      expect(await codes(market.cover('plan'), { beyondBonds: true })).to.deep.equal(['no error'])
+      expect(await codes(market.cover('unread'), { allowUnmeasured: true })).to.deep.equal(['no error'])
+      expect(await codes(market.cover('unread'))).to.deep.equal(['not-measured'])
     })
 
     it('check the bonds, the pack and the consent, each by itself', async () => {
@@ -211,7 +207,6 @@ describe('opening pools and selling covers (long)', () => {
         const definition = { manifest: world.manifest, pool: poolWith([offer], '2027-02-02T00:00:00Z') }
         const opening = await prepareOpening(poolHelpers(world).clientFor(accounts.underwriter), definition)
         expect(opening.tooLate?.code).to.equal(code)
-        expect(await failure(requireInTime(network, pool))).to.equal(code ?? 'no error')
       }
     })
   })

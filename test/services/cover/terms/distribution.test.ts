@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { readHouseholds } from '@nexus/cover/terms/distribution/households'
-import { claimLines, distributionList, listText, readClaim, readList } from '@nexus/cover/terms/distribution/list'
+import { claimLines, createList, readClaim, readList } from '@nexus/cover/terms/distribution/list'
 import { readListFile } from '@nexus/cover/terms/distribution/list-file'
 import { proofOf, rootOf, sumTree } from '@nexus/cover/terms/distribution/sum-tree'
 import { openPlainTable } from '@nexus/kit/tables/table-file'
@@ -10,6 +10,7 @@ import { expect } from 'chai'
 import { id } from 'ethers'
 import { getAddress } from 'viem'
 import { randomNumbers, referenceTree } from '../../../contracts/capital/distribution/reference.ts'
+import { listText } from '../../../support/list-text.ts'
 
 const accountOf = (n: number): `0x${string}` => `0x${id(`account ${n}`).slice(2, 42)}`
 const entriesOf = (count: number) =>
@@ -45,7 +46,7 @@ describe('A list of households', () => {
   })
 
   it('is read as it was written, and refused once a weight was changed', () => {
-    const list = distributionList(getAddress(a), 1_900_000_000, entriesOf(5))
+    const list = createList(getAddress(a), 1_900_000_000, entriesOf(5))
     const text = listText(list)
     expect(readList(JSON.parse(text))).to.deep.equal(list)
     expect(() => readList(JSON.parse(text.replace('"weight":"2"', '"weight":"3"')))).to.throw('the list was changed')
@@ -66,7 +67,7 @@ describe('A list of households', () => {
     try {
       const recipients = entriesOf(600).map(({ account, salt }) => ({ account, recipientId: salt }))
       const fiat = { initiator: a, approver: b, recipients }
-      const list = { ...distributionList(getAddress(a), 1_900_000_000, entriesOf(600)), fiat } // more than one chunk
+      const list = { ...createList(getAddress(a), 1_900_000_000, entriesOf(600)), fiat } // more than one chunk
       const text = listText(list)
       expect(readList(JSON.parse(text))).to.deep.equal(list)
       for (const same of [text, text.replaceAll('\n', '\r\n')]) expect(fromFile(same)).to.deep.equal(list)

@@ -1,10 +1,16 @@
-import { readFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
+import { visitFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
+import { textTable } from '@nexus/kit/tables/table'
 import { expect } from 'chai'
 
 const [a, b, officer, manager] = ['aa', 'bb', 'c1', 'c2'].map(byte => `0x${byte.repeat(20)}`)
 const id = `0x${'1f'.repeat(32)}`
 const header = 'account,weight,recipient id,initiator,approver'
-const read = (...lines: string[]) => readFiatRecipients(new TextEncoder().encode(lines.join('\r\n')))
+
+function read(...lines: string[]) {
+  const recipients: unknown[] = []
+  const officers = visitFiatRecipients(textTable(lines.join('\r\n')), recipient => recipients.push(recipient))
+  return officers && { ...officers, recipients }
+}
 
 describe('the recipients of a table of accounts', () => {
   it('are those with an ID, also after a spreadsheet has saved the table', () => {

@@ -2,11 +2,11 @@ import { mkdtemp, readdir, readFile, rm, truncate, writeFile } from 'node:fs/pro
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeFolder } from '@nexus/evidence/aep/durable'
-import { rootFromProof } from '@nexus/evidence/aep/merkle'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { toHex } from '@nexus/kit/canonical'
 import { expect } from 'chai'
 import { nexus as runNexus } from '../../../support/nexus.ts'
+import { rootFromProof } from '../../../support/reference/merkle.ts'
 import { buildInput, samplePack, signedReceipt } from './fixtures.ts'
 
 const DATA = new URL('../../../../node_modules/vega-datasets/data/', import.meta.url).pathname

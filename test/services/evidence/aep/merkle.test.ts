@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { inclusionProof, leafHash, merkleRoot, rootFromProof, verifyInclusion } from '@nexus/evidence/aep/merkle'
+import { inclusionProof, leafHash, merkleRoot } from '@nexus/evidence/aep/merkle'
 import { toHex } from '@nexus/kit/canonical'
 import { expect } from 'chai'
 import fc from 'fast-check'
+import { rootFromProof, verifyInclusion } from '../../../support/reference/merkle.ts'
 
 const hash = (...parts: Uint8Array[]) => new Uint8Array(createHash('sha256').update(Buffer.concat(parts)).digest())
 

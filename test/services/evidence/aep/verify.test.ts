@@ -1,4 +1,3 @@
-import { rootFromProof } from '@nexus/evidence/aep/merkle'
 import { leavesOf, openPack, rootOf } from '@nexus/evidence/aep/pack'
 import { proveClaim } from '@nexus/evidence/aep/prove'
 import { verifyPack } from '@nexus/evidence/aep/verify'
@@ -6,6 +5,7 @@ import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
 import { canonicalBytes, sha256Hex, toHex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
+import { rootFromProof } from '../../../support/reference/merkle.ts'
 import { samplePack, signedReceipt, text } from './fixtures.ts'
 
 const failed = (files: ReadonlyMap<string, Uint8Array> | Uint8Array): string[] =>

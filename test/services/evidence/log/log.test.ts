@@ -4,13 +4,14 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { leafHash, merkleRoot, verifyInclusion } from '@nexus/evidence/aep/merkle'
+import { leafHash, merkleRoot } from '@nexus/evidence/aep/merkle'
 import { addEntries, filesIn } from '@nexus/evidence/log/folder'
 import { newKey, publicText, readSecretKey } from '@nexus/evidence/log/notes'
 import { treeAt } from '@nexus/evidence/log/tree'
 import { toHex } from '@nexus/kit/canonical'
 import { expect } from 'chai'
 import { nexus } from '../../../support/nexus.ts'
+import { verifyInclusion } from '../../../support/reference/merkle.ts'
 
 /** Debian's golang-golang-x-mod-dev. */
 const GO = { GO111MODULE: 'off', GOPATH: '/usr/share/gocode', GOCACHE: path.join(tmpdir(), 'nexus-go-cache') }

@@ -9,10 +9,10 @@ import { parseTerms } from '@nexus/cover/terms/terms'
 import { type CatalogueModel, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { codeClosure, codeHashOf, importsOf } from '@nexus/evidence/packs/closure'
 import { accessOf } from '@nexus/evidence/packs/fetch'
-import { fillTerms, readTemplate } from '@nexus/evidence/packs/terms-template'
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import { expect } from 'chai'
 import ts from 'typescript'
+import { fillTerms, readTemplate } from '../../../support/reference/terms-template.ts'
 import { copyOfPacks, root, thrownBy, withFolder } from './support.ts'
 
 const run = promisify(execFile)

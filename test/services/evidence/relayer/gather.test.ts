@@ -7,11 +7,12 @@ import { isReportSignature, signReport } from '@nexus/evidence/relayer/signature
 import type { PackRecord } from '@nexus/evidence/relayer/state'
 import { type Hex, toHex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import { unpackAttestation, unpackHeader } from '@nexus/kit/report'
+import { unpackHeader } from '@nexus/kit/report'
 import type { Call } from '@nexus/runtime/calls'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
 import { decodeFunctionData } from 'viem'
+import { unpackAttestation } from '../../../support/reference/attestation.ts'
 import { manualClock } from '../../runtime/support.ts'
 import { configuration, memoryState, operator, operators, sealed } from './support/parts.ts'
 

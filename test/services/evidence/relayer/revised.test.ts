@@ -65,7 +65,7 @@ describe("a relayer and a publisher's revision (INV-REL-19) (long)", () => {
 
   function open() {
     const life = createLifecycle(log)
-    const { account, signDigest: privateKey } = key
+    const { account, account: privateKey } = key
     const operator = account.address.toLowerCase() as Hex // still hex
     const { signer } = operatorWithKey(1)
     const parts = openParts(

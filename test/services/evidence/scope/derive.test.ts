@@ -43,6 +43,7 @@ function derive(
     sold,
     feeds: new Map([rain, plan].map(feed => [feedIdOf(feed), feed])),
     own: usual,
+    catalogue,
     members: scopes.map((scope, n) => ({ operator: toHex(n, { size: 20 }), scope })),
     quorum: 3,
     now: MARCH + 2.5 * DAY,

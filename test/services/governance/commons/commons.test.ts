@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
-import { awardIdOf, compensationIdOf } from '@nexus/governance/commons/award'
-import { keptAssets, vestedAssets } from '@nexus/governance/commons/vesting'
+import { compensationIdOf } from '@nexus/governance/commons/award'
+import { keptAssets } from '@nexus/governance/commons/vesting'
 import { expect } from 'chai'
 import { AbiCoder, id, keccak256 } from 'ethers'
+import { awardIdOf, vestedAssets } from '../../../support/reference/commons.ts'
 
 interface Vectors {
   shares: { assets: string; keptBps: number; keptAssets: string; passedAssets: string }[]

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { commitmentOf, drawBlockAt, drawPanel, seedOf } from '@nexus/governance/grievance/draw'
-import { majorityOf, packRuling, remediesOf, rulingText, unpackRuling } from '@nexus/governance/grievance/ruling'
-import { saltedHash, settlementDigest } from '@nexus/governance/grievance/settlement'
+import { commitmentOf } from '@nexus/governance/grievance/draw'
+import { packRuling, remediesOf, rulingText, unpackRuling } from '@nexus/governance/grievance/ruling'
+import { saltedHash } from '@nexus/governance/grievance/settlement'
 import { expect } from 'chai'
 import { type Address, getAddress, type Hex, keccak256, stringToBytes } from 'viem'
+import { drawBlockAt, drawPanel, majorityOf, seedOf, settlementDigest } from '../../../support/reference/complaints.ts'
 
 interface Vectors {
   chainId: number

@@ -1,6 +1,6 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
-import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import { createList } from '@nexus/cover/terms/distribution/list'
 import { buyCover, collect, openPool, settleCover } from '@nexus/lib/actions'
 import { anchorReading, deployNexus, getTokenBalance, mintTokens } from '@nexus/lib/testing'
 import {
@@ -20,6 +20,7 @@ import { privateKeyToAccount } from 'viem/accounts'
 import { toSender } from '../../../../services/actions/src/sender.ts'
 import { planHouseholdPayouts } from '../../../../services/cover/src/onchain/distribution/claims.ts'
 import { dutiesIn, planDuty } from '../../../support/duties.ts'
+import { listText } from '../../../support/list-text.ts'
 import { type RecordsWorld, startRecords } from '../../cli/records.ts'
 import { droughtTerms } from '../pool-fixtures.ts'
 
@@ -34,7 +35,7 @@ describe('the duties of holders, officers and providers (long)', () => {
   let manifest: Manifest
   let token: Hex
   let coverId: Hex
-  let list: ReturnType<typeof distributionList>
+  let list: ReturnType<typeof createList>
   let inbox: Address
 
   const clientFor = (who: Account) =>
@@ -109,7 +110,7 @@ describe('the duties of holders, officers and providers (long)', () => {
       functionName: 'accountOf',
       args: [recipientIdOf(recipient)],
     })
-    list = distributionList(token, seconds('2020-01-01'), households)
+    list = createList(token, seconds('2020-01-01'), households)
     const purchase = { manifest, coverId, sumInsuredAssets: 200n * USD, allowUnmeasured: true }
     await buyCover(clientFor(farmer), purchase)
     await buyCover(clientFor(provider), { ...purchase, holder: inbox })

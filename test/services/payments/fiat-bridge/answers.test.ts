@@ -1,19 +1,19 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { verifyInclusion } from '@nexus/evidence/aep/merkle'
 import { fromHex, sha256, toHex } from '@nexus/kit/canonical'
-import { claimSequence, memberMigrations, unconfirmedOf } from '@nexus/payments/bridge/member'
+import { claimReport, memberMigrations, unconfirmedOf } from '@nexus/payments/bridge/member'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { hear } from '@nexus/payments/store/heard'
 import type { Payment } from '@nexus/payments/store/ledger'
 import { addOrder, applyEvent } from '@nexus/payments/store/orders'
+import { providerAnswers } from '@nexus/payments/transfers/rail/provider-answers'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { aepIdOf, answersSchema, proverOf, reportOf } from '../../../../services/payments/src/formats/orders/answers.ts'
 import { transfersText } from '../../../../services/payments/src/transfers/iso20022/transfers.ts'
-import { providerAnswers } from '../../../../services/payments/src/transfers/rail/files.ts'
+import { verifyInclusion } from '../../../support/reference/merkle.ts'
 import { at, iban, settings } from '../iso20022/bank-world.ts'
 import { orderOf, word } from './world.ts'
 
@@ -94,12 +94,13 @@ describe('answers on orders', () => {
 
   it('are signed once for each number: two packs with one number cost the bond', () => {
     const store = openStore(':memory:', memberMigrations)
-    expect(claimSequence(store, answers)).to.equal(true)
-    expect(claimSequence(store, answers), 'the same again does no harm').to.equal(true)
+    const claim = (one: typeof answers) => claimReport(store, { ...one, aepRoot: aepIdOf(one) })
+    expect(claim(answers)).to.equal(true)
+    expect(claim(answers), 'the same again does no harm').to.equal(true)
     const [first] = answers.answers
     const other = { ...answers, answers: [{ orderId: first?.orderId ?? hash(''), isPaid: false }] }
-    expect(claimSequence(store, other)).to.equal(false)
-    expect(claimSequence(store, { ...other, sequence: 4 })).to.equal(true)
+    expect(claim(other)).to.equal(false)
+    expect(claim({ ...other, sequence: 4 })).to.equal(true)
     store.close()
   })
 })

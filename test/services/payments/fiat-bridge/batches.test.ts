@@ -1,7 +1,7 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Hex } from '@nexus/kit/canonical'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
 import { createBatches, MAX_CALLS } from '@nexus/payments/bridge/legacy/batches'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { openCalls } from '@nexus/runtime/calls'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'

@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { canonicalJson } from '@nexus/kit/canonical'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { reconcileOrders } from '@nexus/payments/bridge/reconcile'
 import { currencyHex, railHex } from '@nexus/payments/formats/orders/order'
 import { readTemplate, type Template } from '@nexus/payments/formats/template'

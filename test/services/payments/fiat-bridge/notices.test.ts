@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { addOrder, applyEvent } from '@nexus/payments/store/orders'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
 import { type PayDeps, payOrders, type Step } from '@nexus/payments/bridge/legacy/pay'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { currencyHex, type Order, railHex } from '@nexus/payments/formats/orders/order'
 import { paysVouchers, type Template } from '@nexus/payments/formats/template'
 import { openVault } from '@nexus/payments/people/vault/vault'

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { isBank, readTemplate } from '@nexus/payments/formats/template'
 import { paymentsOf } from '@nexus/payments/store/ledger'
 import { importPeople } from '@nexus/payments/transfers/import'

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
 import { examineLedgerJournal } from '@nexus/payments/bridge/journal/doctor'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { reviewImport } from '@nexus/payments/payouts/review/review'
 import { createVaultKey } from '@nexus/payments/people/vault/vault'
 import { restartJournal } from '@nexus/payments/store/journal/payments'

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { openCalls } from '@nexus/runtime/calls'

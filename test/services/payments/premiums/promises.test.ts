@@ -7,7 +7,7 @@ import { type Hex, parseEther, recoverMessageAddress, zeroHash } from 'viem'
 import type { PremiumsConfig } from '../../../../services/payments/src/formats/config/premiums.ts'
 import { findingText } from '../../../../services/payments/src/formats/finding.ts'
 import { findExpired } from '../../../../services/payments/src/payouts/expired-payees.ts'
-import { type OrderRequest, signOwedOrders } from '../../../../services/payments/src/payouts/legacy/draft.ts'
+import type { OrderRequest } from '../../../../services/payments/src/payouts/legacy/draft.ts'
 import { reviewOrderFile } from '../../../../services/payments/src/payouts/review-file.ts'
 import { signPayouts } from '../../../../services/payments/src/payouts/sign.ts'
 import { recordDeath, undoDeath } from '../../../../services/payments/src/people/payees/deaths.ts'
@@ -27,6 +27,7 @@ import type { OpenedOrder } from '../../../../services/payments/src/store/orders
 import { failure } from '../../lib/pool-fixtures.ts'
 import { openDesk, type TestBrowser } from '../desk-world.ts'
 import { programme } from '../programme-world.ts'
+import { signOwedOrders } from '../sign-owed.ts'
 import { startPromises, testAccount } from './promise-world.ts'
 
 const now = () => new Date().toISOString()

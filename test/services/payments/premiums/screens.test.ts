@@ -6,7 +6,7 @@ import { smsLanguages } from '@nexus/kit/sms-languages'
 import { preferGsm } from '@nexus/kit/sms-length'
 import { expect } from 'chai'
 import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
-import { describeResult, describeTriggers } from '../../../../services/payments/src/policies/sms/cover.ts'
+import { describeTriggers } from '../../../../services/payments/src/policies/sms/cover.ts'
 import { toStatedOffer } from '../../../../services/payments/src/policies/statement/phases.ts'
 import { choose, paginate } from '../../../../services/payments/src/policies/ussd/screens.ts'
 
@@ -133,17 +133,6 @@ describe('the screens of a basic phone', () => {
       }
       const cover = { parts: [part], basket: { limit: 75n } } as unknown as CoverDescription // all that is read
       expect(describeTriggers(createVoice('en'), cover)).to.include(`pays ${rule}.`)
-    }
-  })
-
-  it('call a payout her total only once it cannot grow', () => {
-    for (const [outcome, payoutWad, words] of [
-      ['open', WAD / 4n, 'so far: about 150'],
-      ['open', WAD, 'in all: about 600'],
-      ['payout', WAD / 4n, 'in all: about 150'],
-    ] as const) {
-      const cover = { outcome, payoutWad, maxPayoutWad: WAD, refundAssets: 0n } as CoverDescription // all that is read
-      expect(describeResult(createVoice('en'), cover, 60_000n, 'KES')).to.equal(`Your payout ${words} KES.`)
     }
   })
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { languageOf, smsLanguages } from '@nexus/kit/sms-languages'
-import { outboxMigrations, release, sendAll, writeAll } from '@nexus/payments/store/outbox'
+import { outboxMigrations, sendAll, writeAll } from '@nexus/payments/store/outbox'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
 import { type Delivery, httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
 import { readReply } from '@nexus/runtime/notify/sms-replies'
@@ -81,7 +81,6 @@ describe('a text message about a payment', () => {
     expect(await sendAll(store, all, deliver, false)).to.deep.equal({ sent: 0, refused: 0, unknown: 0, left: 0 })
     expect(arrived().map(({ to: phone }) => phone.slice(-2))).to.deep.equal(['10', '03', '11'])
     expect(arrived()[0]?.text).to.equal('€ & {phone}')
-    expect(release(store)).to.equal(3)
   })
 
   it('waits while the gateway is busy or cannot be reached', async () => {

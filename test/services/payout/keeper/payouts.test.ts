@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { structOf } from '@nexus/cover/onchain/distribution/read'
-import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import { createList } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
 import { migrations } from '@nexus/payout/keeper/keeper'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -27,6 +27,7 @@ import {
   UNIT,
 } from '../../../contracts/cover/world.ts'
 import { earlierCode } from '../../../support/earlier-code.ts'
+import { listText } from '../../../support/list-text.ts'
 import { eventually } from '../../../support/process.ts'
 import { receives, useKeeper } from './running.ts'
 
@@ -303,7 +304,7 @@ describe('a keeper after the settlement', () => {
         weight: BigInt(n + 1),
         salt: hash(`salt ${n}`) as Hex,
       }))
-      const list = distributionList((await s.token.getAddress()) as Hex, s.window.to + 200 * DAY, entries)
+      const list = createList((await s.token.getAddress()) as Hex, s.window.to + 200 * DAY, entries)
       const terms = structOf(list.terms)
       const save = (to = keeper) => writeFileSync(to.file('lists', 'village.json'), listText(list))
       return { terms, save, holder: await s.factory.holderOf(terms), address: await s.factory.addressOf(terms) }
@@ -487,7 +488,7 @@ describe('a keeper after the settlement', () => {
       const list = await listOf(3)
       list.save()
       const entries = [{ account: accountOf(9), weight: 1n, salt: hash('salt') as Hex }]
-      const ofNoToken = distributionList(accountOf(8), s.window.to + 200 * DAY, entries)
+      const ofNoToken = createList(accountOf(8), s.window.to + 200 * DAY, entries)
       writeFileSync(keeper.file('lists', 'other.json'), listText(ofNoToken))
       await s.token.mint(list.holder, 6n * UNIT)
       await keeper.start(s.chain)

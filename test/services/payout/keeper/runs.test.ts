@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { Manifest } from '@nexus/chain/manifest'
-import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import { createList } from '@nexus/cover/terms/distribution/list'
 import { listLostBonds } from '@nexus/governance/lost-bonds'
 import { expect } from 'chai'
 import { createPublicClient, custom, encodeFunctionData, getAddress, zeroHash } from 'viem'
@@ -27,6 +27,7 @@ import {
   time,
 } from '../../../contracts/payments/runs/world.ts'
 import { dutiesIn, planDuty } from '../../../support/duties.ts'
+import { listText } from '../../../support/list-text.ts'
 import { eventually } from '../../../support/process.ts'
 import { receives, useKeeper } from './running.ts'
 
@@ -101,7 +102,7 @@ describe('payout runs that wait (long)', () => {
     const recipientId = lower(recipientIdOf(id))
     const account = lower(await w.runs.accountOf(recipientId))
     const households = [{ account, weight: 1n, salt: zeroHash }]
-    const list = distributionList(lower(await w.token.getAddress()), (await time.latest()) + 400 * DAY, households)
+    const list = createList(lower(await w.token.getAddress()), (await time.latest()) + 400 * DAY, households)
     const fiat = {
       initiator: lower(initiator.address),
       approver: lower(approver.address),

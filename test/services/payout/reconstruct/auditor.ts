@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { copyFile, mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { Reconstruction } from '@nexus/payout/reconstruct/reconstruct'
+import type { Reconstruction } from '@nexus/payout/reconstruct/types'
 
 const script = new URL('../../../../standards/auditor/reconstruct.mjs', import.meta.url)
 

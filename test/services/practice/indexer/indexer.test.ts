@@ -8,7 +8,7 @@ import path from 'node:path'
 import { findPrograms, reachableCopy } from '@nexus/practice/indexer/platform'
 import { choosePorts } from '@nexus/practice/indexer/ports'
 import { endOrphans, identify, isAlive, record } from '@nexus/practice/indexer/processes'
-import { startRpcAdapter } from '@nexus/practice/indexer/rpc-adapter'
+import { startAdapterFor } from '@nexus/practice/indexer/rpc-adapter'
 import { problemOf } from '@nexus/practice/indexer/service'
 import { startIndexer } from '@nexus/practice/indexer/start'
 
@@ -147,7 +147,7 @@ describe('the adapter between graph-node and a chain', () => {
       response.end('{"jsonrpc":"2.0","id":1,"result":"0x"}')
     }).listen(0, '127.0.0.1')
     await once(chain, 'listening')
-    const adapter = await startRpcAdapter(`http://127.0.0.1:${(chain.address() as { port: number }).port}`)
+    const adapter = await startAdapterFor([`http://127.0.0.1:${(chain.address() as { port: number }).port}`])
     const call = (input: string) => ({ method: 'eth_call', params: [{ to: '0x01', input, data: '0xabcd' }, 'latest'] })
     const logs = { method: 'eth_getLogs', params: [{ address: ['0x01'] }] }
     try {
@@ -171,7 +171,7 @@ describe('the adapter between graph-node and a chain', () => {
     }).listen(0, '127.0.0.1')
     await once(chain, 'listening')
     const at = `127.0.0.1:${(chain.address() as { port: number }).port}`
-    const adapter = await startRpcAdapter(`http://${at}/busy`, `http://ada:key@${at}/good`)
+    const adapter = await startAdapterFor([`http://${at}/busy`, `http://ada:key@${at}/good`])
     try {
       for (let n = 0; n < 2; n++) assert.equal((await fetch(adapter.url, { method: 'POST', body: '{}' })).status, 200)
     } finally {
@@ -183,7 +183,7 @@ describe('the adapter between graph-node and a chain', () => {
   })
 
   it('answers 502 while the chain is away', async () => {
-    const adapter = await startRpcAdapter('http://127.0.0.1:1')
+    const adapter = await startAdapterFor(['http://127.0.0.1:1'])
     const response = await fetch(adapter.url, { method: 'POST', body: '{}' })
     assert.equal(response.status, 502)
     adapter.stop()

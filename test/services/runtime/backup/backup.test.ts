@@ -16,10 +16,12 @@ import { DatabaseSync } from 'node:sqlite'
 import { pathToFileURL } from 'node:url'
 import { roleOf, roles } from '@nexus/cli/node/roles'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
-import { backUp, restore } from '@nexus/evidence/relayer/operator/backup'
+import { relayer } from '@nexus/evidence/relayer/role'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
-import { bridgeMigrations } from '@nexus/payments/bridge/bridge'
 import { memberMigrations } from '@nexus/payments/bridge/member'
+import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
+import { createBackup } from '@nexus/runtime/backup/create'
+import { restoreBackup } from '@nexus/runtime/backup/restore'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import { openPostgres } from '@nexus/runtime/postgres'
 import { openStore } from '@nexus/runtime/sqlite'
@@ -187,8 +189,12 @@ describe('backups', () => {
       expect(SERVICES.map(service => roleOf(at(configOf(service))))).to.have.members(Object.values(roles))
     })
 
-    it('keep the endpoints of its node, also by the functions of earlier releases', async () => {
-      const folder = await restore(await backUp(at(configOf('relayer')), at('backup')), at('etc/login'), at('alone'))
+    it('keep the endpoints of its node', async () => {
+      const made = await createBackup({ role: relayer, configFile: at(configOf('relayer')) }, at('backup'))
+      const { folder } = await restoreBackup(made.folder, at('alone'), {
+        roles: [relayer],
+        passphraseFile: at('etc/login'),
+      })
       const { chain, operator, databaseFile } = readRelayerConfig(path.join(folder, 'relayer.json'))
       expect(chain.rpcUrls).to.deep.equal(['http://127.0.0.1:8546'])
       expect(text(operator.passphraseFile)).to.equal(text(at('etc/login')))

@@ -1,5 +1,5 @@
 import { packHeader, reportDigest } from '@nexus/kit/report'
-import { contradict } from '@nexus/staking/proofs/contradictions'
+import { contradict } from '@nexus/staking/proofs/conflicts'
 import { signedBoth } from '@nexus/staking/proofs/signed-both'
 import { expect } from 'chai'
 import { concatHex, serializeCompactSignature, signatureToCompactSignature, toHex, zeroHash } from 'viem'

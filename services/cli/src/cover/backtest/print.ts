@@ -10,7 +10,7 @@ import {
   withoutResult,
   yearsText,
 } from '@nexus/cover/backtest/documents/findings'
-import { describeBacktest, describePlace } from '@nexus/cover/backtest/documents/json'
+import { describeBacktest } from '@nexus/cover/backtest/documents/json'
 import { attachmentAndExhaustion } from '@nexus/cover/backtest/documents/places'
 import { doubtsText } from '@nexus/cover/backtest/doubts'
 import { implausiblePlacesText, implausibleText, listText } from '@nexus/cover/backtest/implausible'
@@ -33,17 +33,6 @@ import { gapsText } from '@nexus/cover/sheet/gap-report'
 import { printable } from '@nexus/kit/printable'
 
 export const backtestDocument = (report: Report, files: readonly string[]) => ({ ...describeBacktest(report), files })
-
-export const placesDocument = (
-  places: readonly Place[],
-  files: readonly string[],
-  portfolio: Portfolio | null = null,
-  risk: PortfolioBasisRisk | null = null,
-) => ({
-  implausible: implausiblePlacesText(places),
-  places: places.map(describePlace),
-  ...placesSummary(files, portfolio, risk),
-})
 
 /** What the document of several places says about all of them. */
 export const placesSummary = (

@@ -30,12 +30,7 @@ export interface Purchase {
   /** The account that payouts go to, or a list of households that share them. */
   insured: Address | DistributionTerms
   overrides?: Overrides
-  /** The fourth release's form of `overrides`. Its callers check the measurement themselves. */
-  beyondBonds?: boolean
 }
-
-const overridesOf = ({ overrides, beyondBonds }: Pick<Purchase, 'overrides' | 'beyondBonds'>): Overrides =>
-  overrides ?? { beyondBonds, allowUnmeasured: beyondBonds !== undefined }
 
 /** In base units of the pool's token. */
 export interface Price {
@@ -64,7 +59,7 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   const asset = await assetOfPool(network, poolIdOf(coverId))
   const { offer } = await coverAt(network, coverId)
   const checked = await checkSale(network, { coverId, sumInsuredAssets })
-  requireNoRefusal(checked.findings, overridesOf(purchase))
+  requireNoRefusal(checked.findings, purchase.overrides)
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
   const price = await readPrice(network, coverId, premiumOf(sumInsuredAssets, BigInt(offer.premiumPpm)))
@@ -94,7 +89,7 @@ export interface PlannedGroupPurchase extends Price, OfferCheck {
   standing: MembersStanding
 }
 
-export interface GroupPurchase extends Pick<Purchase, 'overrides' | 'beyondBonds'> {
+export interface GroupPurchase extends Pick<Purchase, 'overrides'> {
   coverId: Hex
   members: readonly Member[]
   /** The sums are what members should hold, and only the rest is bought. Otherwise they are added to what members hold. */
@@ -138,7 +133,7 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
   const facts = { asset, sumInsuredAssets, premiumAssets, subsidyAssets, priceAssets, standing, ...checked }
   const [first, second] = batches
   if (!first) return { calls: [], ...facts }
-  requireNoRefusal(checked.findings, overridesOf(purchase))
+  requireNoRefusal(checked.findings, purchase.overrides)
   // One purchase of the whole sum shows now whether the capacity and the subsidy last until the end of the list.
   const trial = second ? buyCall(network.manifest, coverId, sumInsuredAssets, sender.account.address) : first.call
   const approvals = (await planPayment(sender, trial, asset, priceAssets)).slice(0, -1)

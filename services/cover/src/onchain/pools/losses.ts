@@ -1,11 +1,7 @@
 /** What a pool can expect to pay, by the documents of its offers. These are the seller's claims. */
 
-import type { Readable } from '@nexus/actions/reading'
-import type { Hex } from 'viem'
 import { checkPrice, statedLossPpm, type Underpricing } from '../../sale/check-price.ts'
-import { describeOffers, type OfferDescription } from './describe-offer.ts'
-import { describePool } from './describe-pool.ts'
-import { readOpening } from './read.ts'
+import type { OfferDescription } from './describe-offer.ts'
 import { earnedPremium, type PoolWithOffers, payoutsByYear, soldOutPortfolio, startYear } from './returns.ts'
 import { WAD } from './shares.ts'
 
@@ -36,12 +32,6 @@ export function poolLosses(whole: PoolWithOffers): PoolLosses | null {
     expectedLossWad: toWad(expected) / 1_000_000n,
     years: years.map(({ year, payoutAssets }) => ({ year, lossWad: toWad(payoutAssets) })),
   }
-}
-
-/** @throws NexusError `no-such-pool`, `no-cover-pools` */
-export async function readPoolLosses(network: Readable, poolId: Hex): Promise<PoolLosses | null> {
-  const [pool, { terms }] = await Promise.all([describePool(network, poolId), readOpening(network, poolId)])
-  return poolLosses({ pool, terms, offers: await describeOffers(network, pool) })
 }
 
 export const findUnderpriced = (offers: readonly OfferDescription[]): Underpricing[] =>

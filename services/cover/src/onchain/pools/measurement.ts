@@ -10,7 +10,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import { printable } from '@nexus/kit/printable'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
-import { createFinding, type Finding, RULES, requireNoRefusal } from '../../sale/findings.ts'
+import { createFinding, type Finding, RULES } from '../../sale/findings.ts'
 import type { WindowedPeriod, Windows } from './basket.ts'
 import { offersOnFeed } from './offers-on-feed.ts'
 import { readCoverParts } from './parts.ts'
@@ -184,7 +184,3 @@ export function checkStatements(subject: string, measurement: Measurement): Find
   const message = `operators will not measure ${subject}${dataset}, so it would pay nothing${reasons && `: ${reasons}`}. Use a dataset that they read (a design's \`station\` names it, or else its \`name\`), or ask them for the remedies in \`details.measurement.objections\``
   return [createFinding('not-measured', message, { measurement })]
 }
-
-/** @param subject names the offer in the error @throws NexusError `not-measured` if the verdict is `no` */
-export const requireMeasured = (measurement: Measurement, subject: string): void =>
-  requireNoRefusal(checkStatements(subject, measurement))

@@ -3,7 +3,7 @@ import { type Readable, reading } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { NexusError } from '@nexus/kit/errors'
 import { bytesToHex, type Hex, zeroAddress } from 'viem'
-import { checkOpening, checkTimes, type OpeningCheck } from '../../sale/check-opening.ts'
+import { checkOpening, type OpeningCheck } from '../../sale/check-opening.ts'
 import { findingError, type Overrides, requireNoRefusal } from '../../sale/findings.ts'
 import { isPublished, planFeedAndFormula } from '../publish.ts'
 import { readPublishedDocument } from './document.ts'
@@ -40,10 +40,6 @@ export async function planOpening(network: Readable, pool: ParsedPool, overrides
   const late = findings.find(({ code }) => code === 'too-late')
   return { poolId: tokenIdText(id), isOpen, tooLate: late ? findingError(late) : null, calls, offers, findings }
 }
-
-/** @throws NexusError `too-late` */
-export const requireInTime = async (network: Readable, pool: ParsedPool): Promise<void> =>
-  requireNoRefusal(await checkTimes(network, pool))
 
 async function planProducts(network: Readable, { version, offers }: ParsedPool): Promise<PlannedCall[]> {
   const { client, manifest } = network

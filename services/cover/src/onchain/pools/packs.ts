@@ -96,13 +96,6 @@ export const readFullHistory = async (network: Readable, parts: Pick<CoverParts,
 
 const toPack = ({ aepId, listedAt }: Pack): Pack => ({ aepId, listedAt })
 
-/** What all evidence so far makes due. Version 2 only. @throws NexusError `no-such-cover`, `history-incomplete` */
-export async function readOutcome(network: Readable, coverId: Hex): Promise<Outcome> {
-  const { offer } = await coverAt(network, coverId)
-  const [parts, query] = await Promise.all([readCoverParts(network, offer), readQuery(network, coverId)])
-  return askOutcome(network, parts.products, query, await readFullHistory(network, parts))
-}
-
 /** @throws NexusError `history-incomplete` */
 export const askOutcome = (
   { client }: Readable,
@@ -169,14 +162,6 @@ export async function findPacksOrStep(
   const isFirstReading = !cover.hasReading && aepId !== zeroHash
   if (payoutWad <= cover.payoutWad && !(recordsZero && isFirstReading)) return { packs: [] }
   return { packs: chooseEvidence(await readRulesVersion(reader, parts.products), histories[0]?.windows ?? [], aepId) }
-}
-
-/** `findPacksOrStep` for callers of releases. The fourth gave the packs as an array, and the full history in place of a step. */
-export async function findSettlementPacks(...args: Parameters<typeof findPacksOrStep>): Promise<Pack[] & Shortened> {
-  const [network, coverId, known] = args
-  const found = await findPacksOrStep(...args)
-  const readParts = async () => readCoverParts(network, (await coverAt(network, coverId)).offer, known)
-  return Object.assign([...(found.packs ?? (await readFullHistory(network, await readParts())))], found)
 }
 
 /** In the first version, any window within the period counts, and closing needs no pack. */

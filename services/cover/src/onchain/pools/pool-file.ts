@@ -29,7 +29,7 @@ import {
 import { type PoolTerms, type PremiumShare, shareKinds } from './pool-terms.ts'
 import { findPremiumFees } from './premium-fees.ts'
 
-export type { OfferDefinition, PartDefinition, PlannedOffer } from './offer-file.ts'
+export type { OfferDefinition, PartDefinition } from './offer-file.ts'
 
 /** A share of the earned premium that does not go to depositors. */
 export interface ShareDefinition {

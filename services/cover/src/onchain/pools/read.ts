@@ -1,7 +1,6 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
-import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
@@ -171,18 +170,6 @@ export async function readOpenCover(network: Readable, coverId: Hex): Promise<{ 
   })
 }
 
-/** The evidence and the formula of a single product; `readCoverParts` also reads baskets. `products` is the contract that has them. */
-export async function productAt(
-  { client, manifest }: Readable,
-  productId: Hex,
-): Promise<{ product: Product; products: Address }> {
-  const products = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
-  const product = await reading(() =>
-    client.readContract({ address: products, abi: coverProductsAbi, functionName: 'productOf', args: [productId] }),
-  )
-  return { product, products }
-}
-
 export async function formulaOf(
   { client, manifest }: Readable,
   { formulaId }: Pick<Product, 'formulaId'>,
@@ -234,31 +221,6 @@ export const coverIdOf = (poolId: Hex, offer: number): Hex => tokenIdText(BigInt
 
 export const coverIdsOf = ({ poolId, offerCount }: OfferPool): Hex[] =>
   Array.from({ length: offerCount }, (_, offer) => coverIdOf(poolId, offer))
-
-/** @throws NexusError `no-such-cover` */
-export async function viewPoolOffer(network: Readable, pool: OfferPool, coverId: Hex): Promise<PoolOffer> {
-  const cover = await coverAt(network, coverId)
-  const { offer, status, hasReading, payoutWad, soldAssets, premiumAssets } = cover
-  const { from, to, waitingSeconds, premiumPpm, cancelFeeBps, productId } = offer
-  const { product } = await productAt(network, productId)
-  const { feedId, minEql, paysAnyReading, reportSeconds } = product
-  return {
-    coverId,
-    terms: { feedId, from, to, minEql, readings: paysAnyReading ? 'any' : 'whole' },
-    formula: await formulaOf(network, product),
-    ...{ premiumPpm, cancelFeeBps, soldAssets, premiumAssets },
-    soldUntil: Math.min(from - waitingSeconds, pool.endsAt),
-    reportingDeadline: to + reportSeconds,
-    status: coverStatuses[status] ?? 'open',
-    payoutWad: hasReading ? payoutWad : null,
-    leftAssets: leftOf(pool, cover),
-  }
-}
-
-function leftOf({ juniorAssets, seniorAssets, leftAssets }: OfferPool, { offer, soldAssets }: PoolCover): bigint {
-  const left = ((juniorAssets + seniorAssets) * BigInt(offer.maxBps)) / ONE_BPS - soldAssets
-  return left < leftAssets ? left : leftAssets
-}
 
 /** The refund for a holder who cancels so much of a cover now. A sponsor's part goes back to its budget. */
 export function refundOf(

@@ -1,8 +1,7 @@
 import { findColumns } from '@nexus/kit/tables/header'
 import { openList } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { chooseSheet } from '@nexus/kit/tables/sheets'
-import { type Table, textTable } from '@nexus/kit/tables/table'
+import type { Table } from '@nexus/kit/tables/table'
 import type { FiatRecipient, FiatRecipients } from './fiat.ts'
 import { accountOf, MAX_HOUSEHOLDS } from './households.ts'
 
@@ -18,18 +17,12 @@ function findHeader(text: string) {
   return header?.missing.length === 0 ? header : null
 }
 
-/** @returns undefined for a table without these columns. Rows without a recipient ID are wallets. @throws Refusal */
-export function readFiatRecipients(bytes: Uint8Array): FiatRecipients | undefined {
-  const recipients: FiatRecipient[] = []
-  const officers = visitFiatRecipients(textTable(chooseSheet(bytes, { findHeader }).text), recipient =>
-    recipients.push(recipient),
-  )
-  return officers && { ...officers, recipients }
-}
-
 type Officers = Omit<FiatRecipients, 'recipients'>
 
-/** The same, one recipient at a time. */
+/**
+ * Visits each recipient of a table. Rows without a recipient ID are wallets.
+ * @returns undefined for a table without these columns @throws Refusal
+ */
 export function visitFiatRecipients(table: Table, visit: (recipient: FiatRecipient) => void): Officers | undefined {
   if (!findHeader(table.start)) return undefined
   let found: Officers | undefined

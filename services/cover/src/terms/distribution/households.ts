@@ -8,7 +8,6 @@ import type { Table } from '@nexus/kit/tables/table'
 import type { Address } from 'viem'
 import { accountLines } from './account-lines.ts'
 
-export { tidy } from '@nexus/kit/tables/list'
 export { accountOf }
 
 export const MAX_HOUSEHOLDS = 1_000_000

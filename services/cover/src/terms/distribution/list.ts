@@ -30,9 +30,6 @@ export type ListView<E extends Entries = Entries> = Omit<DistributionList, 'entr
   fiat?: (Omit<FiatRecipients, 'recipients'> & { recipients: Iterable<FiatRecipient> }) | undefined
 }
 
-export const distributionList = (asset: Address, claimsEndAt: number, entries: readonly Entry[]): DistributionList =>
-  createList(asset, claimsEndAt, entries)
-
 export function createList<E extends Entries>(
   asset: Address,
   claimsEndAt: number,
@@ -65,9 +62,6 @@ const termsDocument = ({ asset, root, depth, claimsEndAt }: DistributionTerms) =
   claimsEndAt: formatUtcSeconds(claimsEndAt),
 })
 const entryDocument = ({ account, weight, salt }: Entry) => ({ account, weight: `${weight}`, salt })
-
-/** The list as a JSON document, one entry a line. */
-export const listText = (list: ListView): string => [...listLines(list)].join('')
 
 /** The same in pieces. */
 export function* listLines({ terms, entries, fiat }: ListView): Generator<string> {

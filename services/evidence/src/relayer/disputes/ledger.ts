@@ -42,8 +42,6 @@ export interface Contradiction {
   isPackShown?: boolean | undefined
 }
 
-export type Ledger = ReturnType<typeof openLedger>
-
 /** The results of comparisons. They outlast a restart: what a source said before a revision cannot be asked again. */
 export function openLedger(store: Store) {
   const save = (aepId: Hex, contradiction: string | null) =>

@@ -40,8 +40,6 @@ export interface NewOperator {
   sources?: Readonly<Record<string, object>> | undefined
   /** Left out: a new key. */
   signer?: Signer | undefined
-  /** The earlier name of `signer`. */
-  device?: KeystoreFiles | undefined
   /** Folder of the same operator on another chain, whose keys it takes. */
   keysOf?: string | undefined
   /** Where strangers read this operator's packs. */
@@ -68,9 +66,7 @@ async function fill(folder: string, options: NewOperator): Promise<Registration>
 
   const elsewhere = options.keysOf ? knownOperator(options.keysOf) : undefined
   const known = elsewhere?.operator
-  const { address: operator, files } = await (known
-    ? copyKey(known)
-    : createAccountFiles(options.signer ?? options.device))
+  const { address: operator, files } = await (known ? copyKey(known) : createAccountFiles(options.signer))
   for (const [name, text] of Object.entries(files)) write(name, text)
 
   const pqKey = known

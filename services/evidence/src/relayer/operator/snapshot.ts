@@ -5,8 +5,6 @@ import { copyStore } from '@nexus/runtime/backup/copy-store'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { migrations } from '../state.ts'
 
-export { copyStore } from '@nexus/runtime/backup/copy-store'
-
 /** Copies the database of a relayer that may be running, and opens the copy. @throws NexusError as `copyStore` */
 export function copyDatabase(file: string, copy: string): void {
   copyStore(file, copy)

@@ -17,7 +17,6 @@ export interface Batch {
 
 /** Who signs for a device. Only readings that the device signed itself count as those of a signed device. */
 export const SIGNERS = ['device', 'gateway', 'importer'] as const
-export type Signer = (typeof SIGNERS)[number]
 
 /** The last accepted reading of a device. */
 export interface Head {

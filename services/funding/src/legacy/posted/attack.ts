@@ -65,31 +65,6 @@ export function openAgainst(postId: bigint, posting: Posting, expected: Expected
     : undefined
 }
 
-/** The same where the leaves of the post are known, as they were posted: one transaction, or the dispute of an amount. */
-export function proveAgainst(postId: bigint, posted: PostedResult, expected: Expected, sums: Sums): Move | undefined {
-  const result = posted.results.findIndex(
-    (leaf, k) => resultLeafHash(leaf) !== resultLeafHash(expected.results[k] as MatchLeaf),
-  )
-  if (result >= 0) {
-    const leaf = posted.results[result] as MatchLeaf
-    const move = againstResult(postId, result, leaf, expected, posted.posting, posted.resultTree.node)
-    if (move) return move
-    const sum = sumOf(expected.terms, leaf)
-    return {
-      functionName: 'dispute',
-      args: [postId, leaf, posted.resultTree.path(result), boundsFor(sum, sums)],
-    }
-  }
-  const contribution = posted.contributions.findIndex(
-    (leaf, k) => contributionLeafHash(leaf) !== contributionLeafHash(expected.contributions[k] ?? NO_CONTRIBUTION),
-  )
-  if (contribution >= 0) {
-    const leaf = posted.contributions[contribution] as ContributionLeaf
-    return againstContribution(postId, contribution, leaf, expected, posted.contributionTree.node)
-  }
-  return openAgainst(postId, posted.posting, expected)
-}
-
 /** The challenger's next move when it is its turn; nothing if it is not, or if there is nothing wrong. */
 export function attack(view: ChallengeView, posting: Posting, expected: Expected, sums: Sums): Move | undefined {
   const { challengeId } = view

@@ -1,7 +1,7 @@
 /** Reads all that concerns one recipient. */
 import type { Duty } from '@nexus/actions/duty'
-import { seatsOf } from '@nexus/governance/awaited-votes'
 import { findReleasedNotices, isForInstitutions } from '@nexus/governance/legacy/watch/watch'
+import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { readSeats } from '@nexus/governance/seats'
 import type { WatchConfig } from '@nexus/governance/watch/config'
 import type { Contact } from '@nexus/governance/watch/contacts'

@@ -10,8 +10,6 @@ import { encodeFunctionData, keccak256 } from 'viem'
 /** Calls in one transaction: about 2 million gas if all of them are answers, an eighth of what a transaction may use. */
 export const MAX_CALLS = 50
 
-export { batchesMigration } from '../../store/tables/bridge.ts'
-
 export interface Batches {
   /** Has the contract called once for `key`. `dataOf` is only asked if the call is not under way. */
   add(key: string, dataOf: () => Hex): void

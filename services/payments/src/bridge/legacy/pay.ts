@@ -5,8 +5,6 @@ import { findAnsweredOrders, findOrders, type KnownOrder, type OpenedOrder, watc
 import { type Admission, admitOrder, WAIT_CAUSES, type WaitCause } from '../admission.ts'
 import { handOver } from '../hand-over.ts'
 
-export { type Accepted, isWorth } from '../../policies/shillings/rate-rule.ts'
-
 export type Step = 'markSent' | 'reportPaid' | 'giveBack' | 'releaseBond'
 
 export interface PayDeps extends Admission {

@@ -3,14 +3,7 @@ import { unmarkRail } from '@nexus/cover/runs/rule'
 import type { Hex } from '@nexus/kit/canonical'
 import { encodeAbiParameters, hexToString, keccak256, stringToHex } from 'viem'
 
-export {
-  type Order,
-  orderIdOf,
-  orderTypedData,
-  orderTypes,
-  type Recipient,
-  recipientIdOf,
-} from '@nexus/cover/runs/order'
+export { type Order, orderIdOf, orderTypedData, type Recipient, recipientIdOf } from '@nexus/cover/runs/order'
 
 /** The feed of answers on a provider's orders, as `FiatOrders.feedOf`. */
 export const feedOf = (chainId: number, contract: Hex, provider: Hex): Hex =>

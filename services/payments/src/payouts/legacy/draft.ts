@@ -1,5 +1,4 @@
 /** Single orders, for the money in people's own accounts. */
-import { reading } from '@nexus/actions/reading'
 import { type Address, type LocalAccount, zeroHash } from 'viem'
 import {
   currencyHex,
@@ -9,8 +8,8 @@ import {
   railHex,
   recipientIdOf,
 } from '../../formats/orders/order.ts'
-import { createPricer, type Pricer } from '../../payouts/price.ts'
-import { type DraftPayee, type DraftRequest, type LeftOut, requireOwn } from '../../payouts/request.ts'
+import type { Pricer } from '../../payouts/price.ts'
+import type { DraftPayee, DraftRequest } from '../../payouts/request.ts'
 import type { DraftOrder } from '../../store/batches.ts'
 import { readAllOwed } from '../../store/onchain/chain.ts'
 import { ordersAt } from '../../store/onchain/contract.ts'
@@ -21,20 +20,6 @@ import { openClaims, readHistories } from './claims.ts'
 
 export interface OrderRequest extends DraftRequest {
   people: readonly DraftPayee[]
-}
-
-export interface SignedOrders extends LeftOut {
-  file: OrderFile
-}
-
-/** Signs an order for each person who is owed money. @throws NexusError `same-person`, `other-orders` */
-export async function signOwedOrders(
-  network: Network,
-  initiator: LocalAccount,
-  request: OrderRequest,
-): Promise<SignedOrders> {
-  const { orders, ...leftOut } = await draftOrders(network, initiator.address, request)
-  return { file: await signDrafts(network, initiator, orders), ...leftOut }
 }
 
 export async function signDrafts(
@@ -49,19 +34,6 @@ export async function signDrafts(
       signature: await initiator.signTypedData(orderTypedData(file.chainId, file.contract, draft.order)),
     })
   return file
-}
-
-/** The orders without signatures. */
-export async function draftOrders(
-  network: Network,
-  initiator: Address,
-  request: OrderRequest,
-): Promise<LeftOut & { orders: DraftOrder[] }> {
-  requireOwn(network, initiator, request)
-  const { timestamp } = await reading(() => network.client.getBlock())
-  const pricer = createPricer(request, Number(timestamp) + request.sendSeconds)
-  const { orders, notInVault } = await priceAccounts(network, initiator, request, pricer)
-  return { orders, ...pricer.leftOut(notInVault) }
 }
 
 export async function priceAccounts(

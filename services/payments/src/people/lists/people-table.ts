@@ -5,13 +5,11 @@ import { textTable } from '@nexus/kit/tables/table'
 import { latinDigits, plainWords, withoutDirection } from '../../formats/letters.ts'
 import type { Template } from '../../formats/template.ts'
 import type { Column } from './columns.ts'
-import { findHeader, type Header, NAME_PARTS } from './header.ts'
+import { type Header, NAME_PARTS } from './header.ts'
 import { reviewReader } from './review.ts'
 import { requireSettled } from './settle-columns.ts'
 import type { ListSheet } from './sheets.ts'
 import { warnOfUnread } from './unread-columns.ts'
-
-export { type Column, columnsOf, wordOf } from './columns.ts'
 
 const MAX_PEOPLE = 1_000_000
 
@@ -118,19 +116,6 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
       })
     },
   }
-}
-
-/** Finds the columns of a text by their usual names. @returns a function that visits each row @throws Refusal */
-export function openTable(text: string, template: Template): (visit: (cell: Cell, row: number) => void) => void {
-  const sheet = {
-    name: null,
-    text,
-    hiddenRows: new Set<number>(),
-    header: findHeader(text, template, {}),
-    warnings: [],
-  }
-  const { eachRow } = readTable(sheet, template, {})
-  return visit => eachRow(({ cell, row }) => visit(cell, row))
 }
 
 function clean(field: string | undefined, column: Column): string {

@@ -1,10 +1,10 @@
 /** What a list's own column of statuses says of a person. */
 import { readRecords } from '@nexus/kit/tables/records'
-import { isActive, isDepartureRemark, isOrdinaryStatus, readDeparture } from '@nexus/kit/tables/status-words'
+import { isActive, isOrdinaryStatus, readDeparture } from '@nexus/kit/tables/status-words'
 import { plainWords } from '../../formats/letters.ts'
 import type { Header } from './header.ts'
 
-export { isDepartureRemark, isOrdinaryStatus, readDeparture }
+export { isOrdinaryStatus, readDeparture }
 
 /** The list's own word for "active": one that most rows have, in a column without a known word for it. @returns it as `plainWords` */
 export function findUsualStatus(text: string, header: Header, place: number): string | undefined {

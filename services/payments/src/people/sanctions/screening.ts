@@ -3,14 +3,11 @@ import { readLimited } from '@nexus/kit/read-file'
 import { httpTransport } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import { type Ask, asker } from '../../formats/counterpart.ts'
-import { inTurns, type Named } from '../../formats/name-check.ts'
 import { type Connection, readConnection } from '../../transfers/connections/connection.ts'
 import type { Check, Screened } from './check-result.ts'
 import { readAnswer, type Service, type Subject, unclearAnswer } from './service.ts'
 import { watchman } from './watchman.ts'
 import { yente } from './yente.ts'
-
-export type { Check, Screened } from './check-result.ts'
 
 export interface Screening {
   service: string
@@ -90,17 +87,3 @@ export const notScreened = (unknown: number, people: number): NexusError =>
     `the sanctions check gave no clear answer for ${unknown} of ${people} people, so nobody is paid: try again`,
     { unknown },
   )
-
-/** Screens everybody before a file is written. @returns those who are on a list @throws NexusError `not-screened` if the service does not answer for all */
-export async function screenAll<T extends Named>(file: string, payees: readonly T[]): Promise<T[]> {
-  const screening = openScreening(file)
-  const hits: T[] = []
-  let unknown = 0
-  await inTurns(payees, async payee => {
-    const result = await screening.check(payee)
-    if (result === 'hit') hits.push(payee)
-    if (result === 'unknown') unknown++
-  }).finally(() => screening.close())
-  if (unknown > 0) throw notScreened(unknown, payees.length)
-  return hits
-}

@@ -18,8 +18,7 @@ import { isPhoneId } from './person.ts'
 import type { SaleState } from './sale-types.ts'
 import { countSales, findSales } from './sales.ts'
 
-export { MAX_BUYERS, moneyAmount, parse, START_TIMEOUT_MS } from '../requests.ts'
-export type { Enqueue } from './enqueue.ts'
+export { moneyAmount, parse } from '../requests.ts'
 
 const PAGE = 1_000
 

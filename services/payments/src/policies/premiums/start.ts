@@ -8,9 +8,6 @@ import { chooseOffer, findChoiceWarning, listSoldWith, type SoldOffer } from './
 import type { SellerDeps } from './deps.ts'
 import type { Buyer, SalesRequest, Started } from './sales-request.ts'
 
-export { phoneKeyOf } from './person.ts'
-export type { Buyer, SalesRequest, Started } from './sales-request.ts'
-
 const TWICE = 'an earlier buyer of this request has the same ID, with other data'
 
 /** @returns the buyers as the book spells them, and those who contradict an earlier one */

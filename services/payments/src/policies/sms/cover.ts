@@ -8,9 +8,6 @@ import type { PhaseWords } from '../offers/records.ts'
 import { openPhase, type Phase, type UnitFinder } from '../statement/phases.ts'
 import type { Workings } from './workings.ts'
 
-export { dayText, describeResult } from '../legacy/describe-result.ts'
-export type { PhaseWords }
-
 /** Finding a unit reads the packs from the disk. */
 const units = new Map<string, string>()
 

@@ -7,8 +7,6 @@ import { type Ask, type Counterpart, fileIdOf, type Skipped, unclear } from '../
 import { currencyDecimals } from '../../formats/currency.ts'
 import { isReadable, localName, UNREADABLE } from './answer-names.ts'
 
-export { isPlainName } from './answer-names.ts'
-
 const balance = z.object({
   amount: z.string().regex(/^\d{1,18}(\.\d{1,4})?$/),
   currency: z.string().refine(code => Intl.supportedValuesOf('currency').includes(code)),

@@ -21,9 +21,7 @@ export {
   answerFilesMigration,
   answerVersionsMigration,
   type Exchange,
-  listPayments,
   type ProviderAnswers,
-  providerAnswers,
 } from './provider-answers.ts'
 
 /** As orders name it. */

@@ -11,8 +11,6 @@ import { usualColumn } from './choice.ts'
 import { findHeader, readHeader, replyRows, replyText } from './table.ts'
 import { byReference, type Taken, takeReply } from './take.ts'
 
-export type { Applied } from './applied.ts'
-
 /**
  * INV-PAY-3: takes over what the provider answered, in the form of its template. Only a clear "refused" makes room for another payment.
  * @param reasonOf how much of a reason the ledger may keep

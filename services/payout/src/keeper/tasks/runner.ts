@@ -30,8 +30,6 @@ const MAX_SKIPPED_SHOWN = 20
 const QUICK_RETRIES = 5
 const RETRY_SECONDS = 300
 
-export type Runner = ReturnType<typeof createRunner>
-
 /** Plans the tasks that are due, sends their steps, and raises alarms for what is late. */
 export function createRunner({ chain, store, tasks, queue, follower, log }: RunnerDeps, jobs: readonly Job[]) {
   for (const source of jobs.flatMap(job => job.sources ?? [])) follower.add(source)

@@ -19,8 +19,6 @@ type CoverFactsWith<F extends ChainFacts> = Omit<CoverChainFacts, 'evidence'> & 
   evidence(n: number, aepId: Hex): F
 }
 
-export type { SharedSteps }
-
 /**
  * Terms first; then for each part which pack counts, and that pack in the steps that every book has; then what all parts pay
  * together.

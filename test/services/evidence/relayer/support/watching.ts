@@ -51,7 +51,7 @@ export async function startWatching(cluster: Network) {
   config.peers = []
   config.chain.rpcUrls = [cluster.chain.url]
   config.sources = { 'village-rain': { ...ORIGIN, kind: 'pinned', path: 'rain.csv' } }
-  const { account, signDigest } = await openKey(config.operator)
+  const { account } = await openKey(config.operator)
   const operator = account.address.toLowerCase() as Hex // still hex
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const token = { address: cluster.actions.asset, abi: testStablecoinAbi } as const
@@ -81,7 +81,7 @@ export async function startWatching(cluster: Network) {
     const life = createLifecycle(log)
     const { signer } = operatorWithKey(1) // it signs no receipt here
     const time = { ...systemClock, nowMs: () => nowMs }
-    const identity = { clock: time, random: Math.random, log, life, account, privateKey: signDigest, signer, operator }
+    const identity = { clock: time, random: Math.random, log, life, account, privateKey: account, signer, operator }
     const parts = openParts({ ...config, ...changes }, { obtain }, identity)
     const { sold } = parts.unpaid
     parts.unpaid.sold = (...args) =>

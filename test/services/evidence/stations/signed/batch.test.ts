@@ -7,11 +7,12 @@ import {
   signBatch,
   verifyBatch,
 } from '@nexus/evidence/stations/signed/batch'
-import { fromFrames, toFrames } from '@nexus/evidence/stations/signed/frames'
+import { fromFrames } from '@nexus/evidence/stations/signed/frames'
 import type { Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
+import { toFrames } from '../../../../support/reference/frames.ts'
 
 const device = `0x${'ab'.repeat(32)}` as const
 const another = `0x${'cd'.repeat(32)}` as const

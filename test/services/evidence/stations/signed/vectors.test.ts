@@ -2,7 +2,7 @@ import { createPrivateKey } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { isAcknowledged, signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
 import { type Batch, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
-import { fromFrames, toFrames } from '@nexus/evidence/stations/signed/frames'
+import { fromFrames } from '@nexus/evidence/stations/signed/frames'
 import {
   decodeBody,
   encodeBody,
@@ -13,6 +13,7 @@ import {
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { expect } from 'chai'
+import { toFrames } from '../../../../support/reference/frames.ts'
 import { isPlainSigned, plainAcknowledgement, plainBytes, plainHash, plainSign } from './reference.ts'
 
 interface Vectors {

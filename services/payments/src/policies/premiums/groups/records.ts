@@ -13,8 +13,6 @@ export interface SaleGroup {
   seller: Address
 }
 
-export const listGroups = (store: Store): SaleGroup[] => store.all('SELECT * FROM sale_groups ORDER BY groupId')
-
 export const findGroup = (store: Store, groupId: string): SaleGroup | undefined =>
   store.get('SELECT * FROM sale_groups WHERE groupId = ?', groupId)
 

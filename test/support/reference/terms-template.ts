@@ -1,10 +1,10 @@
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { feedSpecOfDataset } from '@nexus/evidence/packs/feed-spec'
+import { type JsonSchema, normalise, validateTemplate } from '@nexus/evidence/packs/manifest'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { readJsonFile } from '@nexus/kit/read-file'
-import type { Catalogue } from './catalogue.ts'
-import { feedSpecOfDataset } from './feed-spec.ts'
-import { type JsonSchema, normalise, validateTemplate } from './manifest.ts'
 
 /** Policy terms with places to fill in, as a pack brings them (standards/terms-template.schema.json). */
 export interface TermsTemplate {

@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { gzipSync } from 'node:zlib'
-import { distanceMetres } from '../../../../oracles/models/math/haversine.ts'
+import { distanceMetres } from '../../../oracles/models/math/haversine.ts'
 
 /** The report of an event from some seconds after it happened, until the next entry. */
 export interface QuakeReport {
