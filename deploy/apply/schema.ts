@@ -1,9 +1,9 @@
 /** The network file. `standards/network.schema.json` is made from this schema. */
 
 import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
-import { bucketSchema, publicUrlSchema } from '@nexus/evidence/relayer/publish/config'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
 import { backupSchema } from '@nexus/runtime/backup/config'
+import { bucketSchema, publicUrlSchema } from '@nexus/runtime/bucket'
 import { listenSchema, url } from '@nexus/runtime/config'
 import { claimsSchema } from '@nexus/runtime/network/card'
 import { DEFAULT_NODE_PORT, heartbeatSchema } from '@nexus/runtime/node/config'

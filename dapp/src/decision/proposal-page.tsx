@@ -1,7 +1,7 @@
 import { needsCaution } from '@nexus/governance/effects/caution'
 import { expiryOf } from '@nexus/governance/rail/activity'
-import { isOpenState } from '@nexus/governance/rail/describe'
 import { say as railSay } from '@nexus/governance/rail/messages'
+import { isOpenState } from '@nexus/governance/rail/proposal'
 import { printable } from '@nexus/kit/printable'
 import { useRef } from 'react'
 import { useSay } from '../actions/say.ts'

@@ -1,7 +1,7 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { hasSystem } from '@nexus/chain/systems'
-import { dataText } from '@nexus/governance/published-text'
 import { printable } from '@nexus/kit/printable'
+import { dataText } from '@nexus/kit/published-text'
 import type { OfferSummary } from '@nexus/lib/directory/types'
 import { readReceiptCode } from '@nexus/payments/formats/orders/receipt-code'
 import { currentCommittees } from '@nexus/staking/committee/committees'

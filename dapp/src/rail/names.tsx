@@ -2,8 +2,8 @@
 
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readTerms } from '@nexus/funding/chain/terms'
-import { dataText } from '@nexus/governance/published-text'
 import { printable } from '@nexus/kit/printable'
+import { dataText } from '@nexus/kit/published-text'
 import type { OfferSummary } from '@nexus/lib/directory/types'
 import type { Address, Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'

@@ -1,6 +1,6 @@
 import { type Dossier, MAX_DOSSIER_BYTES, parseDossier } from '@nexus/funding/chain/dossier'
 import { dossierPath, isOnTheWeb } from '@nexus/funding/pictures/reference'
-import { textIn } from '@nexus/governance/published-text'
+import { textIn } from '@nexus/kit/published-text'
 import { type Hex, keccak256 } from 'viem'
 
 const TIMEOUT_MS = 10_000

@@ -1,5 +1,5 @@
-import { dataText } from '@nexus/governance/published-text'
 import { printable } from '@nexus/kit/printable'
+import { dataText } from '@nexus/kit/published-text'
 import { Listing, SearchField } from '../lists/listing.tsx'
 import { useListing, useSearch } from '../lists/use-listing.ts'
 import { Avatar } from '../ui/avatar.tsx'

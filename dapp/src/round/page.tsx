@@ -1,6 +1,6 @@
 import { applyToRound } from '@nexus/funding/actions/projects'
-import { dataText } from '@nexus/governance/published-text'
 import { printable } from '@nexus/kit/printable'
+import { dataText } from '@nexus/kit/published-text'
 import { lazy, Suspense, useState } from 'react'
 import type { Address } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'

@@ -11,7 +11,8 @@ import {
   readTimelockEvents,
   type SafeModule,
 } from '@nexus/governance/officers/recovery'
-import { guardSlots, safeAbi } from '@nexus/governance/safe'
+import { safeAbi } from '@nexus/governance/safe'
+import { guardSlots } from '@nexus/governance/safe-abi'
 import {
   ensureSingletonFactory,
   isDeployed,

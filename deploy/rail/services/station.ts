@@ -1,7 +1,8 @@
 /** The rail's receiver, which warns from its gauges and tables. */
 import path from 'node:path'
-import { compileWarning, findSignal } from '@nexus/cover/playbooks/compile'
+import { compileWarning } from '@nexus/cover/playbooks/compile'
 import { listPlaybooks, type Playbooks, playbookSchema, signalSchema } from '@nexus/cover/playbooks/schema'
+import { findSignal } from '@nexus/cover/playbooks/signal'
 import { readKey } from '@nexus/edge-bridge/bridge'
 import { bridgeSchema, type DeviceConfig } from '@nexus/edge-bridge/config'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'

@@ -1,7 +1,8 @@
 /** Writes what services need. They follow the file that the members have adopted, never one that is only proposed. */
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
-import { compileNotice, compilePlan, compileWarning, findSignal } from '@nexus/cover/playbooks/compile'
+import { compileNotice, compilePlan, compileWarning } from '@nexus/cover/playbooks/compile'
 import { listPlaybooks, type Playbooks, playbooksSchema } from '@nexus/cover/playbooks/schema'
+import { findSignal } from '@nexus/cover/playbooks/signal'
 import { listSignalSources } from '@nexus/cover/playbooks/sources'
 import { hasForecast } from '@nexus/cover/playbooks/stages'
 import { type DeviceConfig, deviceSchema } from '@nexus/edge-bridge/config'

@@ -45,7 +45,6 @@ import { createReceiver } from './receive.ts'
 import { addRoutes, addUplinkRoute } from './routes.ts'
 import { schema } from './schema.ts'
 import type { SendStep } from './send.ts'
-import { MAX_DRIFT_SECONDS } from './sending.ts'
 import { addSensorThings } from './sensorthings/routes.ts'
 import { openSpool } from './spool.ts'
 import { createLinks } from './state/links.ts'
@@ -75,8 +74,6 @@ export interface RunningBridge {
   mqttUrl?: string
   stop(): Promise<void>
 }
-
-export { MAX_DRIFT_SECONDS }
 
 /** @throws NexusError `bad-key`, `secret-readable` */
 export function readKey(file: string): KeyObject {

@@ -8,7 +8,8 @@ import { type Condition, conditionText } from './condition-text.ts'
 import { contractsOf, governanceOf, type Named, type Network } from './contracts.ts'
 import type { Established } from './establish.ts'
 import type { Watched } from './powers/handover.ts'
-import { guardSlots, safeAbi } from './safe.ts'
+import { safeAbi } from './safe.ts'
+import { guardSlots } from './safe-abi.ts'
 
 /** Several times what they take with cold storage: a condition that runs out of gas does not hold. All together at most 3,200,000. */
 const GAS_CAP = 50_000

@@ -23,7 +23,8 @@ import {
   safeContracts,
   termOf,
 } from './establish.ts'
-import { approvalOf, encodeExecution, executeSigned, safeAbi } from './safe.ts'
+import { encodeExecution, executeSigned, safeAbi } from './safe.ts'
+import { approvalOf } from './safe-abi.ts'
 
 export interface FoundOptions extends EstablishOptions {
   /** Signs the installation, and has no right afterwards. It must hold the powers that the Safe will get: it could abuse them before too. */

@@ -1,1 +1,0 @@
-export { dataText, textIn } from '@nexus/kit/published-text'

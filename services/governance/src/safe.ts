@@ -10,9 +10,9 @@ import {
   zeroAddress,
 } from 'viem'
 import type { Call } from './call.ts'
-import { approvalOf, approvalsAbi, guardSlots, multiSendAbi, safeAbi } from './safe-abi.ts'
+import { multiSendAbi, safeAbi } from './safe-abi.ts'
 
-export { approvalOf, approvalsAbi, guardSlots, safeAbi }
+export { safeAbi }
 
 /** A call in a transaction that a Safe's owners sign. Only the migration of an old Safe is a delegate call. */
 export interface SafeCall extends Call {

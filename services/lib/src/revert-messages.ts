@@ -1,12 +1,11 @@
 import { revertArgumentText } from '@nexus/actions/reading'
-import { anchorStates, findingStates, policyStatuses } from '@nexus/chain/states'
+import { anchorStates, componentStatuses, findingStates, policyStatuses } from '@nexus/chain/states'
 import { roundStatuses } from '@nexus/funding/chain/round'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { stateNames } from '@nexus/governance/decision'
 import { caseStates } from '@nexus/governance/grievance/case'
 import { nipStates } from '@nexus/governance/legacy/nip/nip'
 import { proposalStates } from '@nexus/governance/rail/proposal'
-import { componentStatuses } from '@nexus/governance/registry/component'
 import { versionText } from '@nexus/governance/registry/version'
 import { formatUtcSeconds } from '@nexus/kit/time'
 

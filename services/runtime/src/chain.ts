@@ -8,7 +8,6 @@ import { explainFailure } from './failures.ts'
 import type { Log } from './log.ts'
 import { nodeFolder } from './node/environment.ts'
 
-export { revertDataOf } from './failures.ts'
 export { isDevelopmentChain }
 
 /** The chain as services use it: a client that goes to the next endpoint when one fails. */

@@ -1,7 +1,7 @@
 import { BaseError, ContractFunctionRevertedError } from 'viem'
-import { type Chain, type Head, readChain, revertDataOf } from './chain.ts'
+import { type Chain, type Head, readChain } from './chain.ts'
 import { MULTICALL3 } from './chain-profiles.ts'
-import { explainFailure, isTooFast } from './failures.ts'
+import { explainFailure, isTooFast, revertDataOf } from './failures.ts'
 import { type Call, isRequestFailure, toBatches } from './multicall-batches.ts'
 
 /** The result of a call, or the name of the error that it reverts with. The name is undefined if the revert cannot be decoded. */

@@ -38,8 +38,6 @@ const BLOCKS_WITHOUT = 2n
 /** Gas of a transaction that does nothing. */
 const SIMPLEST_GAS = 21_000n
 
-export { describeRevert } from './signing.ts'
-
 export function createSender(deps: SenderDeps): Sender {
   const { chain, account, calls, clock, log, config, onStep } = deps
   const { client } = chain

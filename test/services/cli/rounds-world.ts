@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { easAbi, residentSchemaId } from '@nexus/funding/chain/eas'
+import { easAbi } from '@nexus/chain/eas'
+import { residentSchemaId } from '@nexus/funding/chain/eas'
 import { type KnownRound, knowRound } from '@nexus/funding/legacy/known-round'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Account, accounts } from '@nexus/practice/local/accounts'

@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { easAbi, schemaRegistryAbi } from '@nexus/chain/eas'
 import { easArtifact, officialEas } from '@nexus/deploy/eas'
 import {
   bundledAttestations,
@@ -7,7 +8,7 @@ import {
   originOfAttestations,
 } from '@nexus/deploy/network/attestations'
 import { FACTORY_CODE } from '@nexus/deploy/network/rehearse'
-import { easAbi, readAttestationService, residentSchemaId, schemaRegistryAbi } from '@nexus/funding/chain/eas'
+import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
 import { ensureDeployed, ownArtifact, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { openSimulated, type SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'

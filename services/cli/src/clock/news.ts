@@ -1,12 +1,13 @@
 /** Says in a sentence what an event of the chain means. */
 
 import { amountText, assetAt } from '@nexus/actions/asset'
-import { type OfferDescription, readFeed } from '@nexus/cover/onchain/pools/describe-offer'
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { findLevelSide } from '@nexus/cover/sheet/feed-words'
 import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { offerName } from '@nexus/cover/wording/offer-name'
+import { readFeed } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unpackHeader } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'

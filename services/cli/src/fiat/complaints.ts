@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { type Complaint, claimText, noSuchComplaint } from '@nexus/payments/policies/complaints/complaints'
+import { type Complaint, claimText } from '@nexus/payments/policies/complaints/complaints'
+import { noSuchComplaint } from '@nexus/payments/policies/complaints/records'
 import type { SalesClient } from '@nexus/payments/policies/premiums/client'
 import { lines, nameOf, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'

@@ -1,4 +1,5 @@
-import { planDenial, planPack, planRecovery } from '@nexus/payments/bridge/recovery'
+import { planDenial, planPack } from '@nexus/payments/bridge/recovery'
+import { planRecovery } from '@nexus/payments/payouts/late-orders'
 import { ordersAt } from '@nexus/payments/store/onchain/contract'
 import { count } from '../pay/shared.ts'
 import { required, requiredList } from '../shared/fields.ts'

@@ -1,7 +1,7 @@
 /** One line for each row. A stranger's words come last, in quotes. */
 import { amountText } from '@nexus/actions/asset'
-import { dataText, textIn } from '@nexus/governance/published-text'
 import { printable } from '@nexus/kit/printable'
+import { dataText, textIn } from '@nexus/kit/published-text'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type {
   DecisionRow,

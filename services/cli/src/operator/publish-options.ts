@@ -1,13 +1,8 @@
 import path from 'node:path'
-import {
-  type BucketConfig,
-  bucketSchema,
-  type PublishConfig,
-  publicUrlSchema,
-  publishSchema,
-} from '@nexus/evidence/relayer/publish/config'
-import { readCredentials } from '@nexus/evidence/relayer/publish/site'
+import { type BucketConfig, type PublishConfig, publishSchema } from '@nexus/evidence/relayer/publish/config'
+import { readCredentials } from '@nexus/evidence/relayer/s3/client'
 import { inputError } from '@nexus/kit/errors'
+import { bucketSchema, publicUrlSchema } from '@nexus/runtime/bucket'
 import { parseConfig } from '@nexus/runtime/parse-config'
 import { type Input, optional } from '../shared/fields.ts'
 

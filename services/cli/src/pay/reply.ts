@@ -2,9 +2,9 @@ import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { attempt } from '@nexus/payments/store/ledger'
+import { MATCH_BY } from '@nexus/payments/transfers/replies/choice'
 import { adviceIn, type Reason } from '@nexus/payments/transfers/replies/reasons'
 import {
-  MATCH_BY,
   type ReplyApplied,
   type ReplyChoice,
   type ReplyQuestion,

@@ -1,7 +1,7 @@
 import { userInfo } from 'node:os'
 import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { NameCounts } from '@nexus/payments/formats/name-check'

@@ -26,8 +26,6 @@ import {
   writePrivate,
 } from './shared.ts'
 
-export { approveImport } from './approve.ts'
-
 export async function sendImport(text: string, options: TrialOptions & { out: string }): Promise<void> {
   const number = numberOf(text)
   const at = now() // the trial and the real thing give the same files

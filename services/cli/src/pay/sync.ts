@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode } from '@nexus/kit/errors'
 import type { AnswerFile } from '@nexus/payments/formats/counterpart'
 import { moneyText } from '@nexus/payments/formats/currency'

@@ -2,6 +2,7 @@
 
 import { parseAmount } from '@nexus/actions/asset'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { termsArgument } from '@nexus/funding/actions/powers'
 import { requireResults } from '@nexus/funding/cocm/deploy'
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { readBudget } from '@nexus/governance/rail/budget'
@@ -13,7 +14,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { parseProject } from '../round/chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from '../round/fields.ts'
-import { readTermsFile, termsArgument } from '../round/terms-file.ts'
+import { readTermsFile } from '../round/terms-file.ts'
 import {
   type Fields,
   flag,

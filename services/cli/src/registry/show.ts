@@ -1,7 +1,7 @@
+import { componentStatuses } from '@nexus/chain/states'
 import {
   type ComponentView,
   componentKinds,
-  componentStatuses,
   findComponent,
   listComponents,
   parseKind,

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { printable } from '@nexus/kit/printable'

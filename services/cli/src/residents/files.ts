@@ -55,8 +55,6 @@ export async function readList(input: RegisterListOptions & { list: string }) {
 
 export const readSecret = async (file: string): Promise<Hex> => parseSecret(await readText(file), file)
 
-export { writePrivate }
-
 /** The chain cannot say who a leaver was. Nothing else depends on this file. */
 const personsFile = (secretFile: string) => `${secretFile}.persons`
 

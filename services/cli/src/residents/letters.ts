@@ -1,4 +1,5 @@
 import { lettersPage, lettersTable, listLetters, parseSite } from '@nexus/funding/residents/letters'
+import { writePrivate } from '@nexus/funding/residents/open'
 import { planReplacement, readLetterUsers, readRoll, requireEntry } from '@nexus/funding/residents/roll'
 import { spreadsheetLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
@@ -17,7 +18,6 @@ import {
   readSecret,
   registerArgument,
   secretOption,
-  writePrivate,
 } from './files.ts'
 
 export const letters = query({

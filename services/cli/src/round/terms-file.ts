@@ -12,5 +12,3 @@ export async function readTermsFile(network: Network, file: string, reviewer?: A
   const isCocm = 'variant' in json && json.variant === 'cocm'
   return resolveRoundTerms(network, file, { reviewer, ...(isCocm && { guard: reviewer }), ...json })
 }
-
-export { termsArgument } from '@nexus/funding/actions/powers'

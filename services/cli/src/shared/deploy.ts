@@ -1,6 +1,6 @@
 import { createWiring, type SendingContext, takeDone } from '@nexus/actions/send-calls'
-import { revertDataOf } from '@nexus/runtime/chain'
 import { ownArtifact } from '@nexus/runtime/create2'
+import { revertDataOf } from '@nexus/runtime/failures'
 import { sendTransaction } from '@nexus/runtime/transactions/send'
 import { type Abi, type Account, type Address, ContractFunctionRevertedError, encodeDeployData, getAddress } from 'viem'
 import type { Network } from './network.ts'

@@ -1,5 +1,5 @@
 import { access, constants, stat } from 'node:fs/promises'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { parseLimitedJson } from '@nexus/kit/json-limits'
 import { readLimited } from '@nexus/kit/read-file'

@@ -2,8 +2,6 @@ import { limitHeapGrowth } from '@nexus/runtime/heap-growth'
 
 const LARGE_BYTES = 4 * 1024 * 1024
 
-export { limitHeapGrowth }
-
 /** Keeps the work on a large file within 512 MB. */
 export function keepHeapLean({ length }: Uint8Array): void {
   if (length >= LARGE_BYTES) limitHeapGrowth()

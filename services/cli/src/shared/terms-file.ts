@@ -5,8 +5,6 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import { parseJson, readDocument, readJson } from './files.ts'
 
-export * from '@nexus/cover/terms/feed-catalogue'
-
 /** Terms from a file that people write: with units, percentages, and feeds without hashes. */
 export const readTermsFile = async (file: string): Promise<WrittenTerms> =>
   readTerms(await readJson(file), feedCatalogue())

@@ -1,7 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { findControl, ONE_SIGNER_REMEDY, oneSignerText } from '@nexus/evidence/stations/independence'
-import { Part } from '@nexus/evidence/stations/records/register'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
+import { Part } from '@nexus/evidence/stations/register/parts'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
 import { getAddress, type Hex, type PublicClient, zeroAddress, zeroHash } from 'viem'

@@ -1,6 +1,7 @@
 import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
-import { defaultAccess, type FeedDataset, listDatasets } from '../rehearsal/access.ts'
+import { listDatasets } from '@nexus/evidence/packs/feed-sources'
+import { defaultAccess, type FeedDataset } from '../rehearsal/access.ts'
 import type { PricedHistory } from '../rehearsal/result.ts'
 import { parseTerms } from '../terms/terms.ts'
 import type { Design } from './design.ts'

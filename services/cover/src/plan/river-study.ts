@@ -1,7 +1,7 @@
 import { mkdir, readdir } from 'node:fs/promises'
 import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
 import { parseSeason, seasonsWithin } from '../backtest/season.ts'

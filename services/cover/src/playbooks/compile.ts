@@ -24,8 +24,6 @@ import { findSignal } from './signal.ts'
 import { compileTable, watchesTable } from './table-warning.ts'
 import { levelSchema, watchedSchema } from './warning-fields.ts'
 
-export { datasetOf, findSignal } from './signal.ts'
-
 /** The code of a playbook without `versions`. Never change them: an upgrade must not change what members voted on. */
 export const SHEET_VERSIONS: Versions = { models: { expression: '2.0.0' }, sources: { variables: '2.0.0' } }
 const FOURTH_SHEET_VERSIONS: Versions = { ...SHEET_VERSIONS, sources: { variables: '2.1.0' } }

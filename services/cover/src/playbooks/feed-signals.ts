@@ -12,7 +12,7 @@ import { slug } from '../design/slug.ts'
 import { EXPRESSION, indexText } from '../sheet/schema.ts'
 import { expressionOfModel } from '../sheet/simple-models.ts'
 import { USUAL_VARIABLES } from '../sheet/variables.ts'
-import { type DesignContext, datasetOf, paysOnGauges } from './compile.ts'
+import { type DesignContext, paysOnGauges } from './compile.ts'
 import { readsMeter } from './meters.ts'
 import {
   isFourthVersion,
@@ -22,7 +22,7 @@ import {
   type Playbooks,
   type Signal,
 } from './schema.ts'
-import { variableName } from './signal.ts'
+import { datasetOf, variableName } from './signal.ts'
 
 export interface SignalDeps extends Pick<DesignContext, 'register'> {
   catalogue: Datasets

@@ -13,7 +13,7 @@ import { readWritten } from '../sheet/fit-history.ts'
 import { lookUp } from '../sheet/language.ts'
 import { isExpression } from '../sheet/schema.ts'
 import { SERIES_INDEX } from '../sheet/series-index.ts'
-import { compileDesign, compileNotice, compilePlan, compileWarning, datasetOf, paysOnGauges } from './compile.ts'
+import { compileDesign, compileNotice, compilePlan, compileWarning, paysOnGauges } from './compile.ts'
 import { fitToSignals, listNewerFields } from './fit-signals.ts'
 import { merge, valueAt } from './merge.ts'
 import { findMeterMistakes, nameMeters } from './meters.ts'
@@ -29,7 +29,7 @@ import {
 } from './schema.ts'
 import type { Asking, SectorPack } from './sector-pack.ts'
 import { SECTOR_NAMES } from './sectors.ts'
-import { readSignal } from './signal.ts'
+import { datasetOf, readSignal } from './signal.ts'
 import { compileStages, hasForecast } from './stages.ts'
 
 export const listPackEntries = ({ packs }: Pick<WrittenPlaybooks, 'packs'>): PackEntry[] =>

@@ -1,6 +1,7 @@
 /** Where operators read the signals that move money. A named source needs no entry. */
-import { datasetOf, findSignal, forecastDataset, paysOnGauges } from './compile.ts'
+import { forecastDataset, paysOnGauges } from './compile.ts'
 import { listPlaybooks, listSignalNames, type Playbooks } from './schema.ts'
+import { datasetOf, findSignal } from './signal.ts'
 
 /** By dataset. */
 export interface SignalSources {

@@ -7,7 +7,7 @@ import type { WrittenDesign } from '../design/schema.ts'
 import { lookUp } from '../sheet/language.ts'
 import { readSheetIndex } from '../sheet/read.ts'
 import { compile, sealed } from '../sheet/rule.ts'
-import { compileDesign, type DesignContext, findPlaybook, findSignal } from './compile.ts'
+import { compileDesign, type DesignContext, findPlaybook } from './compile.ts'
 import {
   firstSignal,
   isFourthVersion,
@@ -16,7 +16,7 @@ import {
   type Playbooks,
   playbookSchema,
 } from './schema.ts'
-import { readSignal, readSignals, type SignalDescription } from './signal.ts'
+import { findSignal, readSignal, readSignals, type SignalDescription } from './signal.ts'
 
 type Plan = PlaybookOf<'plan'>
 type Stage = Omit<Plan['stages'][number], 'budget'>

@@ -31,8 +31,6 @@ import { parseShifts, requireEffect } from './shift.ts'
 import { mean, returnLevel, tailMean, type Yearly } from './statistics.ts'
 import { priceByFirstMethod } from './v1/price.ts'
 
-export { listExposures }
-
 /** The study with a technical price, for this year of the cover. */
 export function withPricing(study: Study, year: number | undefined): Study {
   const { design } = study

@@ -2,7 +2,7 @@
 import { csvLines } from '@nexus/kit/csv'
 import { premiumParts, type Report } from '../backtest/report.ts'
 import { simulateTogether } from './joint.ts'
-import { listExposures } from './price.ts'
+import { listExposures } from './price-report.ts'
 import { sum } from './statistics.ts'
 
 export const YLT_START = 'Period,PeriodWeight,PastYear,PartnerYear,Loss'

@@ -15,7 +15,7 @@ import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { decodeIfParquet } from '../backtest/history/parquet.ts'
 import type { RehearsalSource } from './result.ts'
 
-export { type FeedDataset, listDatasets }
+export type { FeedDataset }
 
 /** Operators state the licence. It decides only between the levels 2 and 3. */
 const licence = 'none'

@@ -1,11 +1,11 @@
 /** Compares a source with the history that was priced. A price says nothing about a source that measures otherwise. */
 
-import { fallbackOf, PLAN } from '@nexus/evidence/packs/feed-sources'
+import { fallbackOf, listDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { Sources } from '@nexus/evidence/packs/sources-config'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, Window } from '@nexus/kit/observation'
-import { givenAccess, listDatasets } from './access.ts'
+import { givenAccess } from './access.ts'
 import { expected, readPeriod, type Stage } from './attempt.ts'
 import { narrowToStation } from './own-rows.ts'
 import { haveSameStep, type Pair, pairUp } from './pairs.ts'

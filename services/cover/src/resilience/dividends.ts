@@ -1,6 +1,7 @@
 /** A rail's resilience dividends, from the chain alone. The rail's proposal and a stranger's report both use this. */
 
 import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
+import { readPublishedDocument } from '@nexus/actions/published-document'
 import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
@@ -11,7 +12,7 @@ import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { describeParts } from '../onchain/pools/describe-parts.ts'
-import { readPublishedDocument, toOfferFacts } from '../onchain/pools/document.ts'
+import { toOfferFacts } from '../onchain/pools/document.ts'
 import { readCoverParts } from '../onchain/pools/parts.ts'
 import type { PoolTerms } from '../onchain/pools/pool-terms.ts'
 import { coverAt, coverIdOf, coverPoolsOf, readOpening, tokenIdText } from '../onchain/pools/read.ts'

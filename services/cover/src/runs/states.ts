@@ -12,8 +12,6 @@ import { readVerdictList } from './step-lists.ts'
 import type { RunsView } from './view.ts'
 
 export type { LineStates } from './line-table.ts'
-export { findWholeReturn } from './rule.ts'
-export { findUnreadVerdict, statesRootOf } from './step-lists.ts'
 
 export interface StatedLine extends Line {
   number: number

@@ -7,8 +7,8 @@ import { type List, unreadList } from './list.ts'
 import { listRepaid } from './repaid.ts'
 import { isMarked, listDecisions } from './rule.ts'
 import type { Verdict } from './run.ts'
-import { findUnreadVerdict, readStates } from './states.ts'
-import { replacementSalt } from './step-lists.ts'
+import { readStates } from './states.ts'
+import { findUnreadVerdict, replacementSalt } from './step-lists.ts'
 import type { RunsView } from './view.ts'
 
 /** The leaf of the committee's evidence pack. */

@@ -14,5 +14,3 @@ export const createFeedCatalogue = (catalogue: Catalogue): FeedCatalogue => ({
     return entry ? unitOfIndex(entry.unit, { ...source.options, ...params }) : null
   },
 })
-
-export { completeFeed }

@@ -1,6 +1,6 @@
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { completeFeed } from '@nexus/evidence/packs/feed-file'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
-import { completeFeed } from './complete-feed.ts'
 import type { FeedCatalogue } from './written.ts'
 
 /** Completes feeds that people write without hashes. The catalogue is loaded only for those. */

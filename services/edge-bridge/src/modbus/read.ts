@@ -3,9 +3,10 @@ import type { ModbusTCPClient } from 'jsmodbus'
 import { applyScale } from '../amounts.ts'
 import { type Converted, convertSum } from '../intake/convert.ts'
 import type { ModbusAddress, ModbusRegister } from './config.ts'
+import { registersOf } from './config.ts'
 import { explainRefusal, isModbusRefusal, withModbus } from './connection.ts'
 import { isReserved } from './line.ts'
-import { decodeNumber, findOtherOrder, registersOf } from './value.ts'
+import { decodeNumber, findOtherOrder } from './value.ts'
 
 export interface RegisterValue extends Converted {
   /** A setting that would give a more likely value. */

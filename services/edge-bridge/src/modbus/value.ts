@@ -3,8 +3,6 @@ import { type ModbusRegister, registersOf } from './config.ts'
 
 type Form = Conversion & Pick<ModbusRegister, 'type' | 'firstWord' | 'bit'>
 
-export { registersOf }
-
 /** A float below this would be signed as 0. */
 const TINY = 1e-9
 /** The smallest float of 32 bits that has all its digits. Sensors give none below it. */

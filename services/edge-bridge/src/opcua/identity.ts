@@ -1,7 +1,7 @@
 import { createPrivateKey, randomUUID, X509Certificate } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import type { Library } from './library.ts'

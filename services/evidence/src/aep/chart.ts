@@ -1,5 +1,6 @@
+import type { Markup } from '@nexus/kit/markup'
+import { html, nothing } from '@nexus/kit/markup'
 import { scaleLinear, scaleUtc } from 'd3-scale'
-import { html, type Markup, nothing } from './html.ts'
 import { observationMs } from './time.ts'
 
 export interface ChartPoint {

@@ -3,10 +3,10 @@ import path from 'node:path'
 import { capsRegistryOf } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
+import { newFolder } from '@nexus/runtime/new-folder'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
 import type { NewNetworkSettings } from '../network/settings.ts'
 import { readRelayerConfig } from '../relayer/config.ts'
-import { newFolder } from '../relayer/operator/new-folder.ts'
 import type { Registration } from '../relayer/operator/registration.ts'
 
 export interface NewObservatory {

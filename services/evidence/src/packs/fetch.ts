@@ -22,7 +22,6 @@ import { documentsOverTime } from './retention.ts'
 import type { AskOptions, HttpAccess, SourceDocument } from './source-documents.ts'
 import { obtainVariables } from './variable-inputs.ts'
 
-export { retryAfterMs } from './retry-after.ts'
 export type { HttpAccess }
 
 /** Where a dataset is obtained from. */

@@ -5,8 +5,6 @@ import { unitOfIndex } from '@nexus/kit/index-unit'
 import { expressionUnit } from './expression-unit.ts'
 import type { PackManifest } from './manifest.ts'
 
-export { unitOfIndex }
-
 const root = join(import.meta.dirname, '../../../..')
 
 /** The unit of a model's index, such as `mm`; null for an unknown model. Faster than the catalogue, which checks all packs. */

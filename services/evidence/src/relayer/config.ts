@@ -1,4 +1,5 @@
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
+import { bucketSchema, resolveBucket } from '@nexus/runtime/bucket'
 import {
   address,
   chainSchema,
@@ -18,7 +19,7 @@ import { z } from 'zod'
 import { networkSchema, resolveNetwork } from '../network/settings.ts'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
 import { scopeConfigSchema } from '../scope/config.ts'
-import { bucketSchema, publishSchema, resolveBucket, resolvePublish } from './publish/config.ts'
+import { publishSchema, resolvePublish } from './publish/config.ts'
 
 const peerSchema = z.strictObject({
   operator: address,

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { NexusError } from '@nexus/kit/errors'
 import { requireRoom } from '@nexus/runtime/disk'
-import { writeFileDurably } from '../aep/durable.ts'
 import { parseRecords, type RecordsWindow } from '../stations/records/history.ts'
 import type { HeldRecords } from '../stations/records/reader.ts'
 

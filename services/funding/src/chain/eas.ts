@@ -15,8 +15,6 @@ import {
   zeroHash,
 } from 'viem'
 
-export { easAbi, schemaRegistryAbi }
-
 /** An attestation of a resident has the attester's pseudonym for the person, and a score. */
 export const RESIDENT_SCHEMA = 'bytes32 identity,uint256 score'
 

@@ -1,4 +1,5 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
+import { easAbi } from '@nexus/chain/eas'
 import { tryAgainError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
@@ -16,7 +17,6 @@ import {
 } from 'viem'
 import { inChunks, readEach } from '../chunks.ts'
 import { type IndexerChain, listIndexed } from '../indexer/find.ts'
-import { easAbi } from './eas.ts'
 import type { RoundsOnChain } from './terms.ts'
 
 export const attestationsAbi = easAbi

@@ -1,6 +1,5 @@
 import { readPosting } from '@nexus/actions/posting'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { FORFEITS_TO_FUNDERS } from '@nexus/chain/states'
 import type { Posting } from '@nexus/chain/teller-results'
 import { revertDataOf } from '@nexus/runtime/failures'
 import type { Address, PublicClient } from 'viem'
@@ -57,8 +56,6 @@ export interface RoundTerms {
 /** Unix seconds. A donor who is removed before this time has at least half of the review to register again. */
 export const getMiddleOfReview = ({ contributeUntil, reviewUntil }: RoundTerms): number =>
   reviewUntil - Math.floor((reviewUntil - contributeUntil) / 2)
-
-export { FORFEITS_TO_FUNDERS }
 
 /** The factory of rounds on a chain. Nothing of it is older than `fromBlock`. */
 export interface RoundsOnChain {

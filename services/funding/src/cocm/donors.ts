@@ -2,9 +2,9 @@
 
 import { isOtherContract } from '@nexus/actions/other-contract'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { easAbi } from '@nexus/chain/eas'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import { easAbi } from '../chain/eas.ts'
 import { readGate } from '../chain/gate.ts'
 import type { Given } from '../chain/ledger.ts'
 import { inPieces } from '../chain/logs.ts'

@@ -1,11 +1,11 @@
 /** Finds the attestations of accounts, and plans their revocation. An account can have several, and each would let it register again. */
 import type { ActionCall } from '@nexus/actions/action'
 import { type Readable, reading } from '@nexus/actions/reading'
+import { easAbi } from '@nexus/chain/eas'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { say } from '../actions/messages.ts'
 import { hasBatchFunction, revokeCall } from '../chain/attester.ts'
-import { easAbi } from '../chain/eas.ts'
 import type { Gate } from '../chain/gate.ts'
 import { inChunks, readEach } from '../chunks.ts'
 import { asDifference, CALLS_PER_TRANSACTION } from './batches.ts'

@@ -2,13 +2,14 @@
 
 import { findDocumentLog } from '@nexus/actions/documents'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
+import { componentStatuses } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, hexToBytes, sha256 } from 'viem'
 import type { Network } from '../contracts.ts'
-import { type ComponentStatus, componentKinds, componentStatuses } from '../registry/component.ts'
+import { type ComponentStatus, componentKinds } from '../registry/component.ts'
 import { registryAt } from '../registry/contracts.ts'
 import { parseVersion, versionText } from '../registry/version.ts'
 

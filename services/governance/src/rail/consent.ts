@@ -11,9 +11,10 @@ import type { Budget } from './actions/action.ts'
 import { budgetSentence, sentenceText } from './actions/words.ts'
 import { nameConsenter } from './consenter.ts'
 import type { RailProposalDescription } from './describe.ts'
+import { createdProposals } from './list.ts'
 import { foundersText, openingText, type RailTerms } from './opening-text.ts'
 import { operationIdOf } from './proposal.ts'
-import { createdProposals, readContent } from './read.ts'
+import { readContent } from './read.ts'
 import { findRecovery } from './recovery.ts'
 
 /** The call by which the NVM consents, or takes that back. @throws NexusError `no-consent-needed`, `not-queued`, `no-consent` */

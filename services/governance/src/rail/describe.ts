@@ -11,12 +11,12 @@ import { readMoney, type Transfer } from '../money.ts'
 import { readEach } from '../read-each.ts'
 import { withRailTable } from '../treasury/rail.ts'
 import { warnOfCompeting } from './competing.ts'
+import { createdProposals } from './list.ts'
 import { isOpenState, type ProposalState, rationaleOf } from './proposal.ts'
 import { readProposalEffects } from './proposal-effects.ts'
 import {
   type Created,
   consentFor,
-  createdProposals,
   type GuardianReplacement,
   type ProposalView,
   type Rail,
@@ -77,8 +77,6 @@ export interface RailProposalDescription {
     callTexts: string[]
   }
 }
-
-export { isOpenState }
 
 function possibleSteps({ state, eta, cited }: ProposalView, needsConsent: boolean, now: number): ProposalStep[] {
   if (!isOpenState(state)) return []

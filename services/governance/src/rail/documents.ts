@@ -4,7 +4,8 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import type { Network } from '../contracts.ts'
 import { nameConsenter } from './consenter.ts'
-import { createdProposals, type ProposalView, type Rail, type RailView, readProposal, readRail } from './read.ts'
+import { createdProposals } from './list.ts'
+import { type ProposalView, type Rail, type RailView, readProposal, readRail } from './read.ts'
 import { thresholdText } from './votes-text.ts'
 
 /** As ERC-4824 writes them: the first for the document of the DAO itself, the other for those that it names. */

@@ -4,8 +4,8 @@ import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { Network, Rail } from '../contracts.ts'
 import { asRailReads, decodeCalls } from '../decode.ts'
+import { createdProposals } from './list.ts'
 import { proposalStates } from './proposal.ts'
-import { createdProposals } from './read.ts'
 
 export interface Funded {
   coverIds: Hex[]

@@ -1,9 +1,8 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import type { Network } from '../contracts.ts'
 import { readLoggedProposals } from './activity.ts'
-import { isOpenState } from './describe.ts'
 import { listRails } from './list.ts'
-import { proposalStates } from './proposal.ts'
+import { isOpenState, proposalStates } from './proposal.ts'
 import type { Created, Rail } from './read.ts'
 
 export interface OpenProposal {

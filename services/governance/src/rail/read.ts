@@ -31,7 +31,7 @@ import {
 } from './proposal.ts'
 
 export type { Rail } from '../contracts.ts'
-export { type Created, createdProposals } from './list.ts'
+export type { Created } from './list.ts'
 
 /** By its number, or by its governor's address. @throws NexusError `bad-rail`, `no-such-rail` */
 export async function findRail({ client, manifest }: Network, text: string): Promise<Rail> {

@@ -13,7 +13,6 @@ import { versionText } from './version.ts'
 /** As in ComponentKind. */
 export const componentKinds = ['pack', 'node', 'model', 'agent', 'data-source', 'template'] as const
 export type ComponentKind = (typeof componentKinds)[number]
-export { componentStatuses }
 export type ComponentStatus = (typeof componentStatuses)[number]
 /** As in CaseState. */
 export const caseStates = ['closed', 'open', 'urgent', 'suspended'] as const

@@ -4,6 +4,7 @@ import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actio
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { capsRegistryOf } from '@nexus/chain/generations'
+import { componentStatuses } from '@nexus/chain/states'
 import { DAY } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
@@ -16,7 +17,7 @@ import { pickEvents } from '../nvm/pick-events.ts'
 import { isProposed, type Queue } from '../nvm/standing.ts'
 import { answerCase, decideCase, enforceStanding, renewCertificate } from './actions.ts'
 import { DECISION_SECONDS, describeCase } from './case.ts'
-import { caseStates, componentStatuses } from './component.ts'
+import { caseStates } from './component.ts'
 import { versionText } from './version.ts'
 
 /** A ratification can take 18 days, and needs its assessment 14 days before. */

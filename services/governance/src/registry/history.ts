@@ -1,9 +1,9 @@
 import type { Message } from '@nexus/actions/message'
 import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
+import { textIn } from '@nexus/kit/published-text'
 import type { Network } from '../contracts.ts'
 import { readOpened } from '../decisions.ts'
 import { say } from '../nvm/messages.ts'
-import { textIn } from '../published-text.ts'
 import type { ComponentView } from './component.ts'
 
 const STEPS: Readonly<Record<string, Message>> = {

@@ -8,7 +8,8 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, concat, type Hex, keccak256, stringToHex } from 'viem'
 import { encodeCall } from '../call.ts'
 import type { Network } from '../contracts.ts'
-import { approvalsAbi, batchOf } from '../safe.ts'
+import { batchOf } from '../safe.ts'
+import { approvalsAbi } from '../safe-abi.ts'
 import { listApprovers, type OwnedSafe } from './safe-step.ts'
 
 /** What a Safe hashes for a transaction or a message begins with 0x1901. */

@@ -7,7 +7,8 @@ import { safeTxTypedData } from '../break-glass.ts'
 import type { Call } from '../call.ts'
 import type { Network } from '../contracts.ts'
 import { safeContracts } from '../establish.ts'
-import { approvalOf, approvalsAbi, batchOf, chooseMultiSend, hasDelegateCall, safeAbi } from '../safe.ts'
+import { batchOf, chooseMultiSend, hasDelegateCall, safeAbi } from '../safe.ts'
+import { approvalOf, approvalsAbi } from '../safe-abi.ts'
 import { readSafe, type TypedData } from './signature.ts'
 
 export interface OwnedSafe {

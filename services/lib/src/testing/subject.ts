@@ -1,5 +1,6 @@
-import { describeOffer, readFeed } from '@nexus/cover/onchain/pools/describe-offer'
+import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
+import { readFeed } from '@nexus/evidence/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { type Hex, isHash } from 'viem'

@@ -14,8 +14,6 @@ import { type Answers, reportOf } from '../formats/orders/answers.ts'
 export type Reply = { signature: Hex } | { unconfirmed: Hex[] }
 const replySchema = z.union([z.object({ signature: z.custom<Hex>(isHex) }), z.object({ unconfirmed: z.array(hash) })])
 
-export { packsMigration } from '../store/tables/bridge.ts'
-
 export const packOf = (store: Store, aepId: Hex): Answers | undefined => {
   const row = store.get<{ answers: string }>('SELECT answers FROM answer_packs WHERE aep_id = ?', aepId)
   return row && (JSON.parse(row.answers) as Answers) // written by `propose`

@@ -7,8 +7,6 @@ import type { BridgeConfig } from '../formats/config/bridge.ts'
 import { moneyText } from '../formats/currency.ts'
 import { currencyCode } from '../formats/orders/order.ts'
 
-export { noticesMigration } from '../store/tables/bridge.ts'
-
 type Notices = NonNullable<BridgeConfig['notices']>
 
 interface Row {

@@ -11,8 +11,6 @@ import { planAnswers, planUnpaid } from './legacy/unpaid.ts'
 import { verdictPackSchema } from './runs/protocol.ts'
 import { planUnpaidLines, planVerdict } from './runs/unpaid.ts'
 
-export { planRecovery } from '../payouts/late-orders.ts'
-
 /**
  * Asks the payment committee to sign that payments were not made, and plans the call that anchors this.
  * @param ids of single orders of one provider, of lines of one run, or of one run for all its open lines

@@ -6,8 +6,6 @@ import { withoutNames } from '../people/sanctions/records.ts'
 import type { Screening } from '../people/sanctions/screening.ts'
 import type { KeptCheck, VaultEntry } from '../people/vault/types.ts'
 
-export { screeningsMigration } from '../store/tables/bridge.ts'
-
 const findDecision = ({ sanctions }: VaultEntry, found: readonly string[]) =>
   findAnswer(sanctions?.decisions ?? [], found)
 

@@ -1,5 +1,6 @@
-import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import type { Markup } from '@nexus/kit/markup'
+import { html, nothing } from '@nexus/kit/markup'
 import { type Content, when } from './parts.ts'
 
 export const MAX_UPLOAD_BYTES = 32 * 1024 * 1024

@@ -1,5 +1,7 @@
 /** The pieces that pages are made of. All text that goes in is escaped. */
-import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
+
+import type { Markup } from '@nexus/kit/markup'
+import { html, nothing } from '@nexus/kit/markup'
 
 export type Content = string | number | Markup | readonly Content[]
 

@@ -1,7 +1,7 @@
 /** INV-PAY-31: every request passes here. It needs a login, a session and the route's role; a form needs its proof too. */
 import { createHash } from 'node:crypto'
-import { html } from '@nexus/evidence/aep/html'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'

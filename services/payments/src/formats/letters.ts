@@ -1,4 +1,4 @@
-export { isPlaceholder, latinDigits, plainWords, withoutDirection, wordSet } from '@nexus/kit/tables/words'
+export { latinDigits, plainWords } from '@nexus/kit/tables/words'
 
 /** The bytes 0x80 to 0xbf as Windows-1252 shows them: in UTF-8 they follow the first byte of a letter. */
 const NEXT = '[\\u0080-\\u00bf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]'

@@ -4,8 +4,6 @@ import { DAY } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/sqlite'
 import { bookNowMs } from './calendar.ts'
 
-export { holdsMigration } from './tables/bridge.ts'
-
 export const holdReasons = {
   silent: 'too few members of the committee answer',
   denied: 'members of the committee do not see them paid',

@@ -353,5 +353,3 @@ export const countStates = (store: Store, number: number): Partial<Record<Paymen
 
 export const totalOf = (payments: readonly { amount: string }[]): bigint =>
   payments.reduce((sum, { amount }) => sum + BigInt(amount), 0n)
-
-export { plainText } from '../formats/same-person.ts'

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { writeFileDurably } from '@nexus/kit/durable'
 
 /** What a connection must remember across a crash, such as an upload that has begun. Keys look like `uploads/ID`. Notes hold no names or numbers. */
 export interface Notes {

@@ -29,8 +29,6 @@ export interface KnownOrder {
 
 export type OpenedOrder = Pick<KnownOrder, 'orderId' | 'order'>
 
-export { bookMigration } from './tables/bridge.ts'
-
 interface Row {
   order_id: Hex
   payment_id: string

@@ -12,8 +12,6 @@ import { VOUCHER_SUFFIX } from '../store/tables/cash.ts'
 import { IS_TRANSFERRED } from '../store/transfers.ts'
 import { TEXT_SUFFIX } from './paid-texts.ts'
 
-export { exportRows } from './export.ts'
-
 export interface Erased {
   purpose: string
   payments: number

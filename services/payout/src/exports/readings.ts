@@ -1,7 +1,7 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { AnchorState } from '@nexus/chain/states'
-import { readFeed } from '@nexus/cover/onchain/pools/describe-offer'
+import { readFeed } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
 import { parseUtcSeconds } from '@nexus/kit/time'

@@ -1,7 +1,7 @@
 /** Measured outages as STIX 2.1. A measurement shows no cause, so nothing here names an attack or an attacker. */
 import type { Manifest } from '@nexus/chain/manifest'
 import { isFinal } from '@nexus/chain/states'
-import { readFeed } from '@nexus/cover/onchain/pools/describe-offer'
+import { readFeed } from '@nexus/evidence/onchain/feed'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'

@@ -1,5 +1,6 @@
 import { createBook } from '@nexus/payments/bridge/legacy/follow'
-import { bookMigration, countsOf, ordersIn } from '@nexus/payments/store/orders'
+import { countsOf, ordersIn } from '@nexus/payments/store/orders'
+import { bookMigration } from '@nexus/payments/store/tables/bridge'
 import type { Chain } from '@nexus/runtime/chain'
 import { followMigration } from '@nexus/runtime/follow'
 import { openStore } from '@nexus/runtime/sqlite'

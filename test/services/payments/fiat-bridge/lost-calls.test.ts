@@ -1,5 +1,5 @@
 import { createBook } from '@nexus/payments/bridge/legacy/follow'
-import { bookMigration } from '@nexus/payments/store/orders'
+import { bookMigration } from '@nexus/payments/store/tables/bridge'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { headOf } from '@nexus/runtime/chain'
 import { transactionsSchema } from '@nexus/runtime/config'

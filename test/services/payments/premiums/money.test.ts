@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
+import { openSubsidyMigration, salesMigration } from '@nexus/payments/store/tables/bridge'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { openCalls } from '@nexus/runtime/calls'
@@ -27,9 +28,8 @@ import {
   correctSaleDates,
   countSales,
   findSales,
-  salesMigration,
 } from '../../../../services/payments/src/policies/premiums/sales.ts'
-import { isSubsidyOpen, openSubsidyMigration } from '../../../../services/payments/src/policies/premiums/subsidy.ts'
+import { isSubsidyOpen } from '../../../../services/payments/src/policies/premiums/subsidy.ts'
 import { migrations } from '../../../../services/payments/src/store/ledger.ts'
 import { startPostgres } from '../../../support/postgres.ts'
 import { seededRandom } from '../../../support/power-cut/random.ts'

@@ -1,7 +1,7 @@
 import { open } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
 import type { Output } from '@nexus/cover/backtest/documents/output'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, NexusError } from '@nexus/kit/errors'
 
 export interface Target {

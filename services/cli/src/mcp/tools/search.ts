@@ -1,5 +1,5 @@
-import { dataText, textIn } from '@nexus/governance/published-text'
 import { inputError } from '@nexus/kit/errors'
+import { dataText, textIn } from '@nexus/kit/published-text'
 import {
   type DecisionRow,
   type DirectoryPage,

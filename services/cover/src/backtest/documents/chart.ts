@@ -1,4 +1,5 @@
-import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
+import type { Markup } from '@nexus/kit/markup'
+import { html, nothing } from '@nexus/kit/markup'
 
 export interface Bar {
   name: string

@@ -1,4 +1,5 @@
-import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
+import type { Markup } from '@nexus/kit/markup'
+import { html, nothing } from '@nexus/kit/markup'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { percent } from '../report.ts'
 import { tickStep } from './chart.ts'

@@ -1,4 +1,5 @@
-import { html, type Markup } from '@nexus/evidence/aep/html'
+import type { Markup } from '@nexus/kit/markup'
+import { html } from '@nexus/kit/markup'
 import type { DesignIndex, DesignPhase } from '../../design/design.ts'
 import { WAD } from '../../terms/formula.ts'
 import type { PhaseYear } from '../backtest.ts'

@@ -1,5 +1,6 @@
-import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { Markup } from '@nexus/kit/markup'
+import { html, nothing } from '@nexus/kit/markup'
 import { phaseIndex } from '../../design/phase.ts'
 import { simulateTogether } from '../../pricing/joint.ts'
 import { listExposures } from '../../pricing/price-report.ts'

@@ -2,7 +2,7 @@
 import { refundShare } from '@nexus/runtime/pools/rules'
 import { maxOf, minOf, WAD } from './shares.ts'
 
-export { countWindows, listWindows, type Period, type WindowedPeriod, type Windows } from '@nexus/runtime/pools/windows'
+export type { Period, WindowedPeriod, Windows } from '@nexus/runtime/pools/windows'
 
 /** In the order of the contract's `Combine`. */
 export const combineModes = ['sum', 'largest', 'smallest'] as const

@@ -1,7 +1,7 @@
 /** The terms and amounts of a cover: enough for lists. `describeCover` adds its evidence. */
 
 import type { Readable } from '@nexus/actions/reading'
-import { cachedFeedReader, readFeed } from '@nexus/evidence/onchain/feed'
+import { cachedFeedReader } from '@nexus/evidence/onchain/feed'
 import type { Hex } from 'viem'
 import { mostPayoutWad } from '../../terms/most.ts'
 import { type Combine, combineBasket } from './basket.ts'
@@ -71,8 +71,6 @@ export interface KnownFacts {
   /** Reads a feed, for example through a cache. */
   readFeed?: FeedReader
 }
-
-export { readFeed }
 
 /** @throws NexusError `no-such-pool`, `no-such-cover`, `no-cover-pools` */
 export async function describeOffer(

@@ -14,8 +14,6 @@ import { type CoverParts, readCoverParts } from './parts.ts'
 import type { Product } from './product.ts'
 import { coverAt, coverIdOf, poolIdOf, readOpening } from './read.ts'
 
-export { readPublishedDocument }
-
 export interface DocumentDescription {
   /** The hash to which the offer commits; null if it has no document. */
   documentHash: Hex | null

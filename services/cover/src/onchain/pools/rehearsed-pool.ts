@@ -1,11 +1,11 @@
 /** The documents of a pool state its rehearsal, so its ID depends on the period that was rehearsed. */
 
+import { readPublishedDocument } from '@nexus/actions/published-document'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { canonicalBytes } from '@nexus/kit/canonical'
 import { readEvents } from '@nexus/runtime/events'
 import { keccak256 } from 'viem'
 import { decodeDocument, type RehearsalStatement } from '../../terms/offer-document.ts'
-import { readPublishedDocument } from './document.ts'
 import type { ParsedPool, PoolDefinition } from './pool-file.ts'
 import { decodePoolTerms, encodeOpening, type PoolTerms } from './pool-terms.ts'
 import { coverPoolsOf } from './read.ts'

@@ -1,9 +1,10 @@
+import { accountOf } from '@nexus/kit/tables/account'
 import { findColumns } from '@nexus/kit/tables/header'
 import { openList } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import type { Table } from '@nexus/kit/tables/table'
 import type { FiatRecipient, FiatRecipients } from './fiat.ts'
-import { accountOf, MAX_HOUSEHOLDS } from './households.ts'
+import { MAX_HOUSEHOLDS } from './households.ts'
 
 /** The columns that `nexus fiat import --accounts` writes beside the weight. */
 export const FIAT_COLUMNS = ['account', 'recipient id', 'initiator', 'approver'] as const

@@ -8,8 +8,6 @@ import type { Table } from '@nexus/kit/tables/table'
 import type { Address } from 'viem'
 import { accountLines } from './account-lines.ts'
 
-export { accountOf }
-
 export const MAX_HOUSEHOLDS = 1_000_000
 
 /** Names of the columns, the surest first. */

@@ -1,1 +1,0 @@
-export { newFolder } from '@nexus/runtime/new-folder'

@@ -1,12 +1,12 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { inputError } from '@nexus/kit/errors'
+import { publicUrlSchema } from '@nexus/runtime/bucket'
 import { address, hash, parseConfig, readConfig, url } from '@nexus/runtime/config'
 import { cardSchema } from '@nexus/runtime/network/card'
 import { committeeOf } from '@nexus/runtime/network/committee'
 import { z } from 'zod'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
-import { publicUrlSchema } from '../publish/config.ts'
 
 const certificate = z.string().refine(text => {
   try {
@@ -65,8 +65,6 @@ export const publicStoresOf = (members: readonly Registration[]): string[] =>
     const isOpen = certificate === null && publicUrlSchema.safeParse(url).success
     return publicUrl ?? (isOpen ? url : [])
   })
-
-export { committeeOf }
 
 /**
  * The call that announces a committee, as `nexus nvm open --calls` takes it.

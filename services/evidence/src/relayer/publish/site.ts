@@ -6,8 +6,6 @@ import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { isStoreFailure, openBucket } from '../s3/client.ts'
 import type { BucketConfig, PublishConfig } from './config.ts'
 
-export { readCredentials } from '../s3/client.ts'
-
 export interface PublicFile {
   /** The path below the public URL. */
   name: string

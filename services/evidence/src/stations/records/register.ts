@@ -16,8 +16,6 @@ export interface Register {
 
 export type RegisteredStation = Omit<Station, 'batches'>
 
-export { Part }
-
 const lower = (hex: Hex) => hex.toLowerCase() as Hex // still hex
 
 /** The register's records of a site up to a block, about the sensor of one metric. @throws NexusError `unknown-site` */

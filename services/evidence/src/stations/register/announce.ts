@@ -3,10 +3,10 @@ import { inputError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, keccak256, stringToBytes, zeroAddress, zeroHash } from 'viem'
-import { Part } from '../records/register.ts'
 import { type Place, siteIdOf } from '../records/site.ts'
 import { SIGNERS } from '../signed/batch.ts'
 import { registerOf } from './contract.ts'
+import { Part } from './parts.ts'
 import { readPart } from './site.ts'
 
 export interface RegisterCall {

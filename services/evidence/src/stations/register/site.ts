@@ -3,9 +3,9 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Hex, zeroAddress, zeroHash } from 'viem'
-import { Part } from '../records/register.ts'
 import { SIGNERS } from '../signed/batch.ts'
 import { registerOf } from './contract.ts'
+import { Part } from './parts.ts'
 
 /** The ID of the logger, or the hash of the sensor or calibration, that is in service at a time. Zero if there is none. */
 export const readPart = (chain: SmallChainReader, site: Hex, part: number, metric: number, at: bigint): Promise<Hex> =>

@@ -1,7 +1,7 @@
 /** The directory's lists of seats, rails and their proposals. */
 import { readProposalDescription } from '@nexus/governance/rail/describe'
-import { listRails as listOpenedRails } from '@nexus/governance/rail/list'
-import { createdProposals, resolveRail } from '@nexus/governance/rail/read'
+import { createdProposals, listRails as listOpenedRails } from '@nexus/governance/rail/list'
+import { resolveRail } from '@nexus/governance/rail/read'
 import { summarizeRails } from '@nexus/governance/rail/summaries'
 import { MOST_SEATS, readSeat, type SeatView } from '@nexus/governance/seats'
 import { toHex } from 'viem'

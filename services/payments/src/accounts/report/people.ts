@@ -2,7 +2,8 @@
 
 import { inputError } from '@nexus/kit/errors'
 import { openList } from '@nexus/kit/tables/list'
-import { latinDigits, wordSet } from '../../formats/letters.ts'
+import { wordSet } from '@nexus/kit/tables/words'
+import { latinDigits } from '../../formats/letters.ts'
 import { personKey, plainText } from '../../formats/same-person.ts'
 import { readBirthDate } from '../../people/lists/birth-date.ts'
 import { headerKey, knownHeaders } from '../../people/lists/columns.ts'

@@ -1,5 +1,5 @@
-import { html } from '@nexus/evidence/aep/html'
 import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { isWarning, type Listed, listingTable, overviewOf, type View } from '../../payouts/review/listing.ts'
 import { reviewImport } from '../../payouts/review/review.ts'
 import { wordOf } from '../../people/lists/columns.ts'

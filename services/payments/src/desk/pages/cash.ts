@@ -1,6 +1,7 @@
 /** An approved import that is paid in cash: phones, lists, vouchers, the release and the cells' reports. */
-import { html } from '@nexus/evidence/aep/html'
+
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { decodeText } from '@nexus/kit/tables/text'
 import { personal } from '../../store/encryption/personal.ts'
 import { issueLists, releaseLists, sealForPhone } from '../../transfers/cash/issue.ts'

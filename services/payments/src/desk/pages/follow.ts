@@ -1,4 +1,4 @@
-import { html } from '@nexus/evidence/aep/html'
+import { html } from '@nexus/kit/markup'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { maskId, plainText } from '../../formats/same-person.ts'

@@ -1,4 +1,4 @@
-import { html } from '@nexus/evidence/aep/html'
+import { html } from '@nexus/kit/markup'
 import { moneyText } from '../../formats/currency.ts'
 import { ROLES } from '../../store/approvers.ts'
 import { toBookTime } from '../../store/batches.ts'

@@ -1,6 +1,6 @@
 /** What the pages of one import share. */
 
-import { html } from '@nexus/evidence/aep/html'
+import { html } from '@nexus/kit/markup'
 import { moneyText } from '../../formats/currency.ts'
 import { type Finding, findingText } from '../../formats/finding.ts'
 import { maskAccount, maskId } from '../../formats/same-person.ts'

@@ -1,6 +1,7 @@
 /** What a file leaves open: its columns, its sheet, its letters or its decimal mark. */
-import { html } from '@nexus/evidence/aep/html'
+
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { excerpt } from '@nexus/kit/tables/refusal'
 import type { FieldChoice, ListQuestion } from '../../people/lists/question.ts'
 import { button, type Choice, type Submission } from '../forms.ts'

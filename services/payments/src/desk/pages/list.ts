@@ -1,7 +1,7 @@
 /** A list before it is submitted: its problems, which the officer corrects in place. */
 
-import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { moneyText } from '../../formats/currency.ts'
 import { type Column, columnsOf, wordOf } from '../../people/lists/columns.ts'
 import { type Problem, targetColumn } from '../../people/lists/people.ts'

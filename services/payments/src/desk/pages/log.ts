@@ -1,5 +1,5 @@
-import { html } from '@nexus/evidence/aep/html'
 import { csvText } from '@nexus/kit/csv'
+import { html } from '@nexus/kit/markup'
 import { countLog, type Entry, KINDS, type Kind, listLoggedPeople, readLog } from '../access-log.ts'
 import { button } from '../forms.ts'
 import { LOG_READERS } from '../layout.ts'

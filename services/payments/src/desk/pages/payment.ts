@@ -1,7 +1,7 @@
 /** One payment: all that was said of it, and the decision of two people if that is unclear. */
 
-import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { maskId } from '../../formats/same-person.ts'
 import { RESULT_WORDS } from '../../people/payees/decision-message.ts'
 import { type Heard, heardOf } from '../../store/heard.ts'

@@ -1,6 +1,7 @@
 /** Refused payments are corrected in their list, and go through approval again. */
-import { html } from '@nexus/evidence/aep/html'
+
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { columnsOf } from '../../people/lists/columns.ts'
 import type { Payment } from '../../store/ledger.ts'
 import { button } from '../forms.ts'

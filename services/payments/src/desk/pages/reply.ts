@@ -1,10 +1,12 @@
 /** A provider's reply file: the officer says how to read it, sees what it would change, and takes it over. */
-import { html } from '@nexus/evidence/aep/html'
+
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { sourceOf } from '../../store/heard.ts'
 import { attempt, countStates, type Payment } from '../../store/ledger.ts'
 import { readAnswerFile } from '../../transfers/replies/answer-files.ts'
-import { MATCH_BY, type ReplyChoice, type ReplyQuestion, readReply } from '../../transfers/replies/replies.ts'
+import { MATCH_BY } from '../../transfers/replies/choice.ts'
+import { type ReplyChoice, type ReplyQuestion, readReply } from '../../transfers/replies/replies.ts'
 import { OPTIONAL_COLUMNS } from '../../transfers/replies/table.ts'
 import { USUAL_RETURNED } from '../../transfers/replies/take.ts'
 import { button, type Choice, type Submission, type Upload } from '../forms.ts'

@@ -1,6 +1,7 @@
 /** The donor's report of a purpose, with the rate and the fees that it needs. */
-import { html } from '@nexus/evidence/aep/html'
+
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { describeLedger, type LedgerReport } from '../../accounts/report/describe.ts'
 import { ledgerReportFiles } from '../../accounts/report/files.ts'
 import { amountText, type Line, reportSections } from '../../accounts/report/lines.ts'

@@ -1,6 +1,6 @@
 /** The programme's rules, and the exchange rates that rules and reports use. */
 
-import { html } from '@nexus/evidence/aep/html'
+import { html } from '@nexus/kit/markup'
 import { ROLES } from '../../store/approvers.ts'
 import { bookDay } from '../../store/calendar.ts'
 import { type Rate, statedRates, stateRate } from '../../store/rates.ts'

@@ -1,6 +1,7 @@
 /** A hit of the sanctions check is a question, which an approver answers. */
-import { html } from '@nexus/evidence/aep/html'
+
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import type { Store } from '@nexus/runtime/sqlite'
 import { decideHit, listHits } from '../../transfers/screening/hits.ts'
 import { countScreened, screenImport } from '../../transfers/screening/screen-import.ts'

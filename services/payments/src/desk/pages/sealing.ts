@@ -1,5 +1,5 @@
 /** Lists that travel between colleagues are sealed with age. */
-import { html } from '@nexus/evidence/aep/html'
+import { html } from '@nexus/kit/markup'
 import { decodeText } from '@nexus/kit/tables/text'
 import { fingerprint, readRecipients, sealList } from '../../formats/sealed.ts'
 import { importAsList } from '../../people/lists/as-list.ts'

@@ -1,5 +1,5 @@
-import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { paysCash } from '../../formats/template.ts'
 import { releaseFile } from '../../store/handovers.ts'
 import { withdrawApproval } from '../../transfers/approval.ts'

@@ -1,4 +1,4 @@
-import { html } from '@nexus/evidence/aep/html'
+import { html } from '@nexus/kit/markup'
 import { type Login, listLogins, ROLES, type Role } from '../../store/approvers.ts'
 import { readLog } from '../access-log.ts'
 import { button, choiceButton } from '../forms.ts'

@@ -1,5 +1,5 @@
-import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { smsLanguages } from '@nexus/kit/sms-languages'
 import { findBatch } from '../../store/batches.ts'
 import { countTexts, previewTexts, type Wording } from '../../transfers/paid-texts.ts'

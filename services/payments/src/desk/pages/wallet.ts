@@ -1,7 +1,7 @@
 /** The steps of a batch that need an officer's wallet. */
 
-import { html } from '@nexus/evidence/aep/html'
 import { inputError } from '@nexus/kit/errors'
+import { html } from '@nexus/kit/markup'
 import { encodeFunctionData, toHex } from 'viem'
 import { listMessages, planOpening } from '../../payouts/messages.ts'
 import { findOrderChanges, hasReplacedPayee, PAYEE_REPLACED } from '../../people/payees/changes.ts'

@@ -1,6 +1,7 @@
 import { STATUS_HEADERS } from '@nexus/kit/tables/status-words'
+import { wordSet } from '@nexus/kit/tables/words'
 import { findCurrencies } from '../../formats/currency-signs.ts'
-import { plainWords, wordSet } from '../../formats/letters.ts'
+import { plainWords } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 
 /** Headers of each column in English, French, Spanish and Arabic. Case, accents, blanks and signs do not count, so `full name` is `fullName` too. */

@@ -7,13 +7,16 @@ import {
   isAboutRelative,
   isHeld,
   isNo,
+  isOrdinaryStatus,
   isYes,
+  readDeparture,
   type StatusFinding,
 } from '@nexus/kit/tables/status-words'
-import { plainWords, wordSet } from '../../formats/letters.ts'
+import { wordSet } from '@nexus/kit/tables/words'
+import { plainWords } from '../../formats/letters.ts'
 import { headerKey } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
-import { findUsualStatus, isOrdinaryStatus, readDeparture } from './status.ts'
+import { findUsualStatus } from './status.ts'
 
 /*
  * The programs that collect lists export rejected rows too:

@@ -4,8 +4,6 @@ import { isActive, isOrdinaryStatus, readDeparture } from '@nexus/kit/tables/sta
 import { plainWords } from '../../formats/letters.ts'
 import type { Header } from './header.ts'
 
-export { isOrdinaryStatus, readDeparture }
-
 /** The list's own word for "active": one that most rows have, in a column without a known word for it. @returns it as `plainWords` */
 export function findUsualStatus(text: string, header: Header, place: number): string | undefined {
   const counts = new Map<string, number>()

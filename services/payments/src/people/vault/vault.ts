@@ -5,7 +5,6 @@ import { openVaultFiles } from './files.ts'
 import { openLinkedVault } from './open-book.ts'
 import type { IndexedVault } from './types.ts'
 
-export { voucherPayee } from './entry.ts'
 export type { IndexedVault, OpenVault, Vault, VaultEntry } from './types.ts'
 
 /** Makes the key of a new vault. @throws NexusError `file-exists` */

@@ -9,8 +9,7 @@ import type { SellerDeps } from '../premiums/deps.ts'
 import { findSales } from '../premiums/sales.ts'
 import { type Complaint, countComplaints, IS_OPEN, openComplaintRecords, type Received } from './records.ts'
 
-export { complaintsMigration } from '../../store/tables/bridge.ts'
-export { type Complaint, noSuchComplaint } from './records.ts'
+export type { Complaint } from './records.ts'
 
 const KEPT_MS = 365 * 86_400_000
 

@@ -18,8 +18,6 @@ import { isPhoneId } from './person.ts'
 import type { SaleState } from './sale-types.ts'
 import { countSales, findSales } from './sales.ts'
 
-export { moneyAmount, parse } from '../requests.ts'
-
 const PAGE = 1_000
 
 const salesQuery = z.object({ after: z.string().default(''), cooperative: z.string().optional() })

@@ -7,8 +7,6 @@ import { insertRow, updateRow } from '../rows.ts'
 import { updateStatus } from '../status.ts'
 import { type Sale, type SaleState, saleStates } from './sale-types.ts'
 
-export { prepaidMigration, salesMigration } from '../../store/tables/bridge.ts'
-
 type Amount = 'sumAmount' | 'sumAssets' | 'priceAmount' | 'priceAssets' | 'paidAmount'
 type LaterAmount = 'totalAmount' | 'grossAmount' | 'subsidyAmount'
 type SaleRow = Omit<Sale, Amount | LaterAmount> & Record<Amount, string> & Record<LaterAmount, string | null>

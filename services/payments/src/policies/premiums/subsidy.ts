@@ -9,8 +9,6 @@ import { isRegistered } from './person.ts'
 import type { Sale } from './sale-types.ts'
 import { policySales } from './sales.ts'
 
-export { openSubsidyMigration } from '../../store/tables/bridge.ts'
-
 /** Whether the shop sells sponsored offers. */
 export const isSubsidyOpen = ({ store, config }: Pick<SellerDeps, 'store' | 'config'>): boolean =>
   config.maxSubsidised === undefined &&

@@ -1,4 +1,6 @@
 /** For an order at a published rate, the day's rate values the insurer's gain or loss. */
+
+import { readReference } from '@nexus/cover/runs/order'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
@@ -8,7 +10,6 @@ import { openConverter } from '../../store/rates.ts'
 import { toAmount } from './amounts.ts'
 import { findPeg, isFar, MAX_PERCENT } from './compare-rate.ts'
 import { findOrderRate, type OfferRate } from './offer-rates.ts'
-import { readReference } from './reference.ts'
 
 /** @throws NexusError `bad-rate` */
 export function requireRate(rate: string): string {

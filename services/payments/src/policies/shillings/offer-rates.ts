@@ -1,10 +1,11 @@
 /** The published rates of offers, as the book has them. */
+
+import { readReference } from '@nexus/cover/runs/order'
 import type { Store } from '@nexus/runtime/sqlite'
 import { type Address, concat, type Hex, keccak256, verifyMessage } from 'viem'
 import type { Order } from '../../formats/orders/order.ts'
 import { currencyCode } from '../../formats/orders/order.ts'
 import type { TokenRate } from './amounts.ts'
-import { readReference } from './reference.ts'
 
 /** The insurer's promise to pay an offer's tokens out at one rate. Addresses are in lower case. */
 export interface OfferRate extends TokenRate {

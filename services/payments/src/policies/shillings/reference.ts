@@ -4,8 +4,6 @@
  */
 import { DAY } from '@nexus/kit/time'
 
-export { readReference } from '@nexus/cover/runs/order'
-
 export const answerSecondsWith = (reference: number, answerSeconds: number): number =>
   Math.ceil(answerSeconds / DAY) * DAY - reference
 

@@ -1,10 +1,10 @@
+import { readReference } from '@nexus/cover/runs/order'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { eachOrderIn } from '../../store/orders.ts'
 import { shortAmount } from './amounts.ts'
 import { listOfferRates, type PolicyKey } from './offer-rates.ts'
 import { policyMoney } from './policy-money.ts'
-import { readReference } from './reference.ts'
 
 /** The policies whose confirmed payment of today's value has left at least one unit of their currency to order. */
 export function listRests(store: Store): (PolicyKey & { restAmount: bigint })[] {

@@ -1,6 +1,6 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
-import { bucketSchema, resolveBucket } from '@nexus/evidence/relayer/publish/config'
 import { openBucket } from '@nexus/evidence/relayer/s3/client'
+import { bucketSchema, resolveBucket } from '@nexus/runtime/bucket'
 import { readConfig, resolveFrom } from '@nexus/runtime/config'
 import type { BucketRequest } from './storage.ts'
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { mkdir, rename } from 'node:fs/promises'
 import path from 'node:path'
-import { syncFolder, writeFileDurably } from '@nexus/evidence/aep/durable'
+import { syncFolder, writeFileDurably } from '@nexus/kit/durable'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { milliseconds, readConfig, resolveFrom, resolveTls, tlsSchema, url } from '@nexus/runtime/config'
 import { requirePrivate } from '@nexus/runtime/private-file'

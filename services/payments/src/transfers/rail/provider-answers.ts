@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { csvLines } from '@nexus/kit/csv'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { isReason } from '../../formats/iso20022/reasons.ts'
@@ -17,7 +17,7 @@ import { takeDecisions } from '../replies/decisions.ts'
 import { applyResults } from '../replies/results.ts'
 import type { RailAnswer } from './rail.ts'
 
-export { answerFilesMigration, answerVersionsMigration, paymentIndexesMigration } from '../../store/tables/bridge.ts'
+export { answerFilesMigration, answerVersionsMigration } from '../../store/tables/bridge.ts'
 
 /** Where files are exchanged with a provider, and what they look like. */
 export interface Exchange {

@@ -3,9 +3,10 @@ import { readRecords } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/sqlite'
+import { plainText } from '../../formats/same-person.ts'
 import { paysCash } from '../../formats/template.ts'
 import { type Change, hear, sourceOf } from '../../store/heard.ts'
-import { importOf, type Payment, plainText } from '../../store/ledger.ts'
+import { importOf, type Payment } from '../../store/ledger.ts'
 import { isHeldByCell, overrulesProof } from '../cash/answers.ts'
 
 const COLUMNS = ['payment', 'result', 'reason', 'by', 'approved by']

@@ -29,7 +29,7 @@ import {
 } from './table.ts'
 import { byReference, type Taken, takeReply } from './take.ts'
 
-export { MATCH_BY, type ReplyChoice } from './choice.ts'
+export type { ReplyChoice } from './choice.ts'
 
 export interface ReplyRequest {
   number: number

@@ -2,7 +2,7 @@
 
 import { createClientReader } from '@nexus/actions/client-reader'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { combineBasket, listWindows } from '@nexus/cover/onchain/pools/basket'
+import { combineBasket } from '@nexus/cover/onchain/pools/basket'
 import type { CoverPart, CoverParts, PartProduct } from '@nexus/cover/onchain/pools/parts'
 import { payoutAt } from '@nexus/cover/terms/formula'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -20,6 +20,7 @@ import {
   unmeasuredShare,
 } from '@nexus/runtime/pools/rules'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
+import { listWindows } from '@nexus/runtime/pools/windows'
 import { type BookFacts, once, onceEach } from '../book.ts'
 import { pausedSecondsAt, pausesOf } from '../history.ts'
 import type { Position } from '../reader.ts'

@@ -1,1 +1,0 @@
-export { html, Markup, nothing } from '@nexus/kit/markup'
