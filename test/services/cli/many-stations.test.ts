@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { describePlace } from '@nexus/cli/cover/backtest/print'
+import { describePlace } from '@nexus/cover/backtest/documents/json'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'

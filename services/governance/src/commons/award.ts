@@ -4,7 +4,7 @@ import { type Address, encodeAbiParameters, type Hex, keccak256 } from 'viem'
 export const awardKinds = ['grant', 'stream', 'milestone', 'compensation'] as const
 export type AwardKind = (typeof awardKinds)[number]
 
-const [ADDRESS, HASH, NUMBER] = [{ type: 'address' }, { type: 'bytes32' }, { type: 'uint32' }] as const
+const [ADDRESS, HASH] = [{ type: 'address' }, { type: 'bytes32' }] as const
 
 export const compensationIdOf = (awarder: Address, origin: Hex, asset: Address, to: Address): Hex =>
   keccak256(encodeAbiParameters([ADDRESS, HASH, ADDRESS, ADDRESS], [awarder, origin, asset, to]))

@@ -12,7 +12,7 @@ import type { Queue } from './queue.ts'
 import type { Tasks } from './tables.ts'
 import { createReader } from './view.ts'
 
-export interface RunnerDeps {
+interface RunnerDeps {
   chain: Chain
   store: Store
   tasks: Tasks
