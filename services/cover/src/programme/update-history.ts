@@ -29,7 +29,11 @@ export async function keepingCopy(path: string, update: () => Promise<unknown>):
   return `Fetched the latest data into ${path}. Earlier certificates need the file as it was: ${copy}`
 }
 
-/** The same, but the history's checkpoint stays: a renewal that is interrupted while it prices need not fetch again. */
+/**
+ * Updates a design's history. It replaces only a table as `cover new` writes it, and only if no row is lost. The history's checkpoint
+ * stays: a renewal that is interrupted while it prices need not fetch again.
+ * @returns notes for the seller
+ */
 export async function updateResumably(design: Design, given: Asking, onPlace?: OnPlace): Promise<string[]> {
   const { feed, places, coordinates, pack } = design.written
   const path = historyPath(design)

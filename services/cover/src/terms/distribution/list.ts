@@ -63,7 +63,7 @@ const termsDocument = ({ asset, root, depth, claimsEndAt }: DistributionTerms) =
 })
 const entryDocument = ({ account, weight, salt }: Entry) => ({ account, weight: `${weight}`, salt })
 
-/** The same in pieces. */
+/** The list as a JSON document in pieces, one entry a line. */
 export function* listLines({ terms, entries, fiat }: ListView): Generator<string> {
   yield JSON.stringify(termsDocument(terms)).slice(0, -1)
   if (fiat) {
