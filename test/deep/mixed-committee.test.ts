@@ -29,7 +29,7 @@ import { deliver } from '../services/evidence/relayer/support/cluster.ts'
 import { sealed } from '../services/evidence/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
-const NODES = ['v3', 'v4', 'v5', 'v6', 'v7', 'today'] as const
+const NODES = ['v3', 'v4', 'v5', 'v6', 'v7', 'v8', 'today'] as const
 const MEMBERS = ['v1', 'v2', ...NODES] as const
 type Member = (typeof MEMBERS)[number]
 
@@ -41,6 +41,7 @@ const FOLDERS = {
   v5: 'v5/relayer',
   v6: 'v6/relayer',
   v7: 'v7/relayer',
+  v8: 'v8/relayer',
   today: 'today/relayer',
 }
 const OTHER_CONFIGS = [
@@ -49,6 +50,7 @@ const OTHER_CONFIGS = [
   'v5/node.json',
   'v6/node.json',
   'v7/node.json',
+  'v8/node.json',
   'v3/keeper/keeper.json',
   'run/observatory/observatory.json',
 ]
@@ -57,7 +59,7 @@ const JANUARY = seconds('2012-01-01')
 
 /**
  * On the network of the first release, with one of its operators. The others were made by their own release's commands. The third runs a
- * node, with a keeper and the first release's observatory. The quorum of eight is six, so a pack that is anchored while two members are down
+ * node, with a keeper and the first release's observatory. The quorum of nine is seven, so a pack that is anchored while two members are down
  * needs all the others.
  */
 describe('a committee with an operator of each release', function () {
@@ -166,7 +168,7 @@ describe('a committee with an operator of each release', function () {
       address: manifest.registry,
       abi: evidenceRegistryAbi,
       functionName: 'announceConfiguration',
-      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 6, activeFrom],
+      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 7, activeFrom],
     })
     await clock.moveTo(activeFrom)
     const mining = keepMining(rpc, 1_000)
@@ -219,7 +221,7 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first three releases, the sixth, the seventh and today's", () => anchorWithout('v4', 'v5'))
+  it("anchors with the first three releases, the sixth to the eighth, and today's", () => anchorWithout('v4', 'v5'))
 
   it('anchors without the third and the sixth release', () => anchorWithout('v3', 'v6'))
 
@@ -236,6 +238,8 @@ describe('a committee with an operator of each release', function () {
   it("anchors while the sixth's node is upgraded", () => upgrade('v6', 'v5'))
 
   it("anchors while the seventh's node is upgraded", () => upgrade('v7', 'v6'))
+
+  it("anchors while the eighth's node is upgraded", () => upgrade('v8', 'v7'))
 
   it('anchors with only the upgraded operators', () => anchorWithout('today', 'v2'))
 

@@ -9,6 +9,7 @@ export const commits = {
   v5: 'fbe19d79',
   v6: '18410996',
   v7: '9a1426f7',
+  v8: '2b9f995ca',
 } as const
 
 /** Skips the tests of a hook's suite in a clone that lacks a commit. */

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
 import { missing } from '../kept/results.ts'
-import { releaseNamed } from '../releases.ts'
+import { ordinalOf, releaseNamed } from '../releases.ts'
 import { FAUCET, type Observer, ORDER, observe, usd } from './observe.ts'
 import { openProgramme, type Programme } from './open.ts'
 import { WRONG_NUMBERS } from './payments.ts'
@@ -46,7 +46,7 @@ export function finishSeason(release: string, outdated: readonly string[]): void
 
   it('finds that the chain is as the network file says', async () => {
     const plan = await programme.run<{ warnings: string[] }>('deploy plan', 'ADMIN')
-    const named = plan.warnings.join().match(new RegExp(`\\w+(?= \\(${release} release\\))`, 'g'))
+    const named = plan.warnings.join().match(new RegExp(`\\w+(?= \\(${ordinalOf(programme.release)} release\\))`, 'g'))
     expect(named ?? []).to.have.members(outdated)
     expect(plan).to.deep.nested.include({
       provider: programme.facts.ids['SELLER'],
