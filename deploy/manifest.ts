@@ -13,9 +13,6 @@ type SuiteAddresses = Omit<Manifest, 'chainId' | 'genesis' | 'deployedAtBlock' |
 /** A chain gets these when the powers are handed over. */
 const isLater = (place: string): boolean => place.startsWith('governance.')
 
-/** `nexus deploy` leaves these out even where it deploys the other frozen contracts. */
-export const earlierContracts: readonly string[] = ['NipRegistry', 'CharterRegistry']
-
 /**
  * The part of a manifest that every deployment has.
  * @param at finds a contract by its name in the modules; undefined for one that is not there
@@ -65,7 +62,7 @@ export function createManifest(
     ...toSystemsField(systems),
     ...suite,
     ...(layers.has('rounds') && { funding: { ...suite.funding, attestations } }),
-    pools: has('RiskPool') ? { main: at('RiskPool') } : {},
+    pools: {},
     assets: { [asset.symbol]: assetAddress ?? at('TestStablecoin') },
   }
 }

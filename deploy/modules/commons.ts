@@ -1,6 +1,6 @@
 import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
 import { assignFunctions, type Core, coreModule } from './nexus.ts'
-import { coreRailsModule, railsModule } from './rails.ts'
+import { coreRailsModule } from './rails.ts'
 
 /** As `Share` in the contract: what stays, and who has the rest; the zero address where all stays. */
 export interface CommonsShare {
@@ -9,7 +9,7 @@ export interface CommonsShare {
 }
 
 /** The commons. Its shares, in the order of `InflowSource`, are for good: another share is another fund. */
-function deployCommons<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suite) {
+export function deployCommons<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suite) {
   const { access, registry } = suite
   // a beneficiary is not known before there is a chain, unless all stays, as it does where nothing else is said
   const everything: CommonsShare = { keptBps: 10_000, beneficiary: `0x${'00'.repeat(20)}` }
@@ -25,6 +25,3 @@ function deployCommons<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suit
 export const baseCommonsModule = buildModule('Commons', m => deployCommons(m, m.useModule(coreModule)))
 
 export const coreCommonsModule = buildModule('Commons', m => deployCommons(m, m.useModule(coreRailsModule)))
-
-/** The same, with the frozen books and registries. */
-export const commonsModule = buildModule('Commons', m => deployCommons(m, m.useModule(railsModule)))

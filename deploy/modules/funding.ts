@@ -1,12 +1,9 @@
-import {
-  buildModule,
-  type IgnitionModuleBuilder,
-  type ModuleParameterRuntimeValue,
-  type NamedArtifactContractDeploymentFuture,
+import type {
+  IgnitionModuleBuilder,
+  ModuleParameterRuntimeValue,
+  NamedArtifactContractDeploymentFuture,
 } from '@nomicfoundation/ignition-core'
-import { matchPosts } from './legacy/posted.ts'
 import { assignFunctions } from './nexus.ts'
-import { railsModule } from './rails.ts'
 
 type Contract = NamedArtifactContractDeploymentFuture<string>
 
@@ -20,12 +17,3 @@ export function deployFunding(
   assignFunctions(m, access, roundFactory, 'RoundFactory')
   return { quadraticRound, roundFactory }
 }
-
-/** Rounds beside a suite whose asset and commons are given by their addresses. */
-export const fundingModule = buildModule('Funding', m => {
-  const suite = m.useModule(railsModule)
-  const [asset, commons] = [m.getParameter<string>('asset'), m.getParameter<string>('commons')]
-  const rounds = deployFunding(m, { ...suite, commons })
-  const posts = matchPosts(m, { rounds: rounds.roundFactory, asset, commons })
-  return { ...suite, ...rounds, matchPosts: posts }
-})

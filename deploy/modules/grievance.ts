@@ -1,12 +1,10 @@
 import { type Role, roles } from '@nexus/governance/powers/roles'
-import {
-  buildModule,
-  type IgnitionModuleBuilder,
-  type ModuleParameterRuntimeValue,
-  type NamedArtifactContractDeploymentFuture,
+import type {
+  IgnitionModuleBuilder,
+  ModuleParameterRuntimeValue,
+  NamedArtifactContractDeploymentFuture,
 } from '@nomicfoundation/ignition-core'
 import { assignFunctions } from './nexus.ts'
-import { railsModule } from './rails.ts'
 
 /** Four weeks to answer and to settle, then a panel; see the desk for the bounds. In base units of a token of six decimals. */
 export const grievanceTerms = {
@@ -85,22 +83,3 @@ export function deployGrievances(m: IgnitionModuleBuilder, ground: GrievanceGrou
     }
   return { ...restricted, GrievanceRail: rail }
 }
-
-/** Grievances beside a suite whose asset and commons are given by their addresses. */
-export const grievanceModule = buildModule('Grievance', m => {
-  const suite = m.useModule(railsModule)
-  const [asset, commons] = [m.getParameter<string>('asset'), m.getParameter<string>('commons')]
-  return { ...suite, ...deployGrievances(m, { ...suite, asset, commons }) }
-})
-
-/** The same where panels are drawn by time. The beacon's parameters are those of a drand network: see docs/reference/chains.md. */
-export const timedGrievanceModule = buildModule('TimedGrievance', m => {
-  const suite = m.useModule(railsModule)
-  const [asset, commons] = [m.getParameter<string>('asset'), m.getParameter<string>('commons')]
-  const beacon = m.contract('RandomBeacon', [
-    m.getParameter<number>('genesisAt'),
-    m.getParameter<number>('periodSeconds'),
-    m.getParameter<string>('publicKey'),
-  ])
-  return { ...suite, ...deployGrievances(m, { ...suite, asset, commons, beacon }), RandomBeacon: beacon }
-})

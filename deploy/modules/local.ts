@@ -3,15 +3,12 @@ import { type Role, roles } from '@nexus/governance/powers/roles'
 import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
 import { zeroAddress } from 'viem'
 import { easArtifact } from '../eas.ts'
-import { commonsModule, coreCommonsModule } from './commons.ts'
+import { coreCommonsModule } from './commons.ts'
 import { deployExtensions } from './extensions.ts'
-import { deployRest } from './legacy/rest.ts'
 import type { Core } from './nexus.ts'
 
-export { localSeasons } from './legacy/seasons.ts'
-
 /** What a local chain needs beside the suite: a stablecoin of no value, EAS, and every role with one account. */
-function deployLocalServices(m: IgnitionModuleBuilder, { access }: Core) {
+export function deployLocalServices(m: IgnitionModuleBuilder, { access }: Core) {
   const asset = m.contract('TestStablecoin', ['Nexus Test Dollar', 'nxUSD', 6])
   const granted = (roles as readonly Role[])
     .filter(({ heldBy }) => !heldBy)
@@ -24,23 +21,11 @@ function deployLocalServices(m: IgnitionModuleBuilder, { access }: Core) {
   return { asset, attestations, granted }
 }
 
-/** Today's contracts on a local chain. */
+/** All contracts on a local chain. */
 export const localSuiteModule = buildModule('Local', m => {
   const suite = m.useModule(coreCommonsModule)
   const { asset, attestations } = deployLocalServices(m, suite)
   return { ...suite, asset, attestations, ...deployExtensions(m, { ...suite, asset }) }
-})
-
-/** The same, with the frozen contracts that exist once on a chain. */
-export function deployLocalSuite(m: IgnitionModuleBuilder) {
-  const suite = m.useModule(commonsModule)
-  const { asset, attestations, granted } = deployLocalServices(m, suite)
-  return { ...suite, asset, attestations, ...deployRest(m, { ...suite, asset }), granted }
-}
-
-export const localModule = buildModule('Local', m => {
-  const { granted: _, ...contracts } = deployLocalSuite(m)
-  return contracts
 })
 
 /** For `npx hardhat ignition deploy`. */

@@ -2,14 +2,11 @@ import type { System } from '@nexus/chain/systems'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { buildModule, type IgnitionModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
 import { keccak256, stringToHex } from 'viem'
-import { baseCommonsModule, commonsModule, coreCommonsModule } from './commons.ts'
+import { baseCommonsModule, coreCommonsModule } from './commons.ts'
 import { deployExtensions, deployOperatorLayer, type ExtensionDeps } from './extensions.ts'
 import { deployFunding } from './funding.ts'
 import { grievanceTerms } from './grievance.ts'
 import { listLayers } from './layers.ts'
-import { deployPolicyPool } from './legacy/pool.ts'
-import type { PostedResultTerms } from './legacy/posted.ts'
-import { deployRest } from './legacy/rest.ts'
 import { deployProducts } from './pools.ts'
 
 /** `Setting.CompensationLimit` of the commons. */
@@ -27,14 +24,8 @@ export interface SuiteOptions {
   timedDraws: boolean
 }
 
-export interface NetworkModuleOptions extends SuiteOptions {
-  /** Deploys and lists a pool for policies too. */
-  pool: boolean
-  posted: PostedResultTerms
-}
-
 /** The token, the beacon, the deployer's roles and the first limit of the commons. */
-function setUpNetwork(
+export function setUpNetwork(
   m: IgnitionModuleBuilder,
   { access, commons }: Pick<ExtensionDeps, 'access' | 'commons'>,
   { testToken, timedDraws }: SuiteOptions,
@@ -59,7 +50,7 @@ function setUpNetwork(
   return { asset, ...(beacon ? { beacon } : {}) }
 }
 
-/** Today's contracts on a public chain. The deployer holds every role that no contract holds, until the powers are handed over. */
+/** All contracts on a public chain. The deployer holds every role that no contract holds, until the powers are handed over. */
 export const networkSuiteModule = (options: SuiteOptions) =>
   buildModule('Network', m => {
     const suite = m.useModule(coreCommonsModule)
@@ -81,13 +72,3 @@ export function systemsModule(options: SuiteOptions, systems?: readonly System[]
     return { ...suite, ...(layers.has('rounds') && deployFunding(m, suite)), coverProducts: deployProducts(m, suite) }
   })
 }
-
-/** The whole suite, with the frozen contracts. */
-export const networkModule = (options: NetworkModuleOptions) =>
-  buildModule('Network', m => {
-    const suite = m.useModule(commonsModule)
-    const deps = { ...suite, ...setUpNetwork(m, suite, options) }
-    const rest = deployRest(m, { ...deps, posted: options.posted })
-    if (options.pool) deployPolicyPool(m, deps)
-    return { ...suite, ...rest }
-  })

@@ -26,7 +26,7 @@ export function assignFunctions(
 }
 
 /** Evidence, terms and components: the part of the suite that all others build on. The deployer is its first admin. */
-function deployCore(m: IgnitionModuleBuilder) {
+export function deployCore(m: IgnitionModuleBuilder) {
   const access = m.contract('AccessManager', [m.getParameter('admin')])
   // with the history of each window, from which covers are paid
   const registry = m.contract('WindowRegistry', [access, m.getParameter('challengeSeconds')], {
@@ -46,19 +46,3 @@ function deployCore(m: IgnitionModuleBuilder) {
 export type Core = ReturnType<typeof deployCore>
 
 export const coreModule = buildModule('Nexus', deployCore)
-
-/** The core, with the frozen books and registries. */
-export const nexusModule = buildModule('Nexus', m => {
-  const core = deployCore(m)
-  const { access, registry, termsStore } = core
-  const policyBook = m.contract('PolicyBook', [access, registry, termsStore])
-  const coverStore = m.contract('CoverStore', [termsStore, registry])
-  const coverBook = m.contract('CoverBook', [access, coverStore])
-  const nipRegistry = m.contract('NipRegistry', [access])
-  const charterRegistry = m.contract('CharterRegistry', [access, termsStore])
-  assignFunctions(m, access, policyBook, 'PolicyBook')
-  assignFunctions(m, access, coverBook, 'CoverBook')
-  assignFunctions(m, access, nipRegistry, 'NipRegistry')
-  assignFunctions(m, access, charterRegistry, 'CharterRegistry')
-  return { ...core, policyBook, coverStore, coverBook, nipRegistry, charterRegistry }
-})

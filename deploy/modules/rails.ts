@@ -1,8 +1,8 @@
 import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
-import { assignFunctions, type Core, coreModule, nexusModule } from './nexus.ts'
+import { assignFunctions, type Core, coreModule } from './nexus.ts'
 
 /** The contracts that all rails share, and the factory that opens them. */
-function deployRails<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suite) {
+export function deployRails<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suite) {
   const { access, registry, componentRegistry } = suite
   const competence = m.contract('CompetenceCredentials', [access])
   const railBook = m.contract('RailBook', [access, competence, componentRegistry])
@@ -20,6 +20,3 @@ function deployRails<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suite)
 }
 
 export const coreRailsModule = buildModule('Rails', m => deployRails(m, m.useModule(coreModule)))
-
-/** The same, with the frozen books and registries. */
-export const railsModule = buildModule('Rails', m => deployRails(m, m.useModule(nexusModule)))

@@ -17,6 +17,7 @@ import { listLayers } from '../modules/layers.ts'
 import { chooseAttestations, withAttestations } from './attestations.ts'
 import { carryOut, contractsThere } from './carry-out.ts'
 import { readEarlierRelease } from './earlier-release.ts'
+import { recoverManifest } from './lost-manifest.ts'
 import type { Network } from './network.ts'
 import type { WrittenParameters } from './parameters.ts'
 import type { Plan } from './plan.ts'
@@ -57,6 +58,7 @@ export async function planContracts(client: Network['client'], options: Contract
   // another network on this chain may have deployed EAS
   const isNew = !settings.plan.contracts.some(({ address }) => there.has(address))
   const { manifest, isOfRelease } = await begun(client, manifestFile, {
+    written,
     settings,
     attestations: attestations.address,
     isNew,
@@ -118,21 +120,33 @@ const gweiUp = (wei: bigint): number => Number((wei + 999n) / 1_000n) / 1e6
 /** All addresses are known before anything is sent. The file has this name until they are all in use. */
 export const unfinished = (file: string) => `${file}.unfinished`
 
+interface BegunOptions {
+  written: WrittenParameters
+  settings: Settings
+  attestations: Address
+  isNew: boolean
+}
+
 /**
  * The manifest of a deployment, new or begun before, and whether an earlier release has completed it.
- * @throws NexusError `manifest-exists` if the file is of another one
+ * @throws NexusError `manifest-exists` if the file is of another one; `manifest-missing`
  */
 async function begun(
   client: Network['client'],
   file: string,
-  { settings, attestations, isNew }: { settings: Settings; attestations: Address; isNew: boolean },
+  { written, settings, attestations, isNew }: BegunOptions,
 ): Promise<{ manifest: Manifest; isOfRelease: boolean }> {
   const identity = await reading(() => identifyChain(client))
   // where the file of an earlier run is lost, events are looked for in all blocks
   const deployedAtBlock = isNew ? Number(await reading(() => client.getBlockNumber())) : 0
   const manifest = createManifest(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
   const earlier = [file, unfinished(file)].find(one => existsSync(one))
-  if (!earlier) return { manifest, isOfRelease: false }
+  if (!earlier) {
+    const recovered = isNew
+      ? null
+      : await recoverManifest(client as PublicClient, { file, written, settings, manifest })
+    return { manifest: recovered ?? manifest, isOfRelease: recovered !== null }
+  }
   const known = readManifest(earlier)
   const isOtherChain =
     known.chainId !== manifest.chainId || (await reading(() => hasSameBlocks(client, known))) === false

@@ -50,8 +50,8 @@ export async function planGrowth(
   const kept = new Map([...mapAddresses(recorded), ...mapAddresses(manifest)])
   const { parameters, options } = resolveParameters(written, zeroAddress, asset)
   const salt = sha256Hex(canonicalBytes({ accessManager }))
-  const before = planOf(systemsModule(options, manifest.systems), parameters, salt, [], kept)
-  const after = planOf(systemsModule(options, written.systems), parameters, salt, [], kept)
+  const before = planOf(systemsModule(options, manifest.systems), parameters, salt, kept)
+  const after = planOf(systemsModule(options, written.systems), parameters, salt, kept)
   const planned = new Map(
     after.contracts.map(({ name, address }) => [name === 'TimedPanels' ? 'GrievancePanels' : name, address]),
   )

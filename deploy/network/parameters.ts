@@ -29,7 +29,7 @@ export const address = z
 const share = z.strictObject({ kept: percent, beneficiary: address })
 
 export const parametersSchema = z.strictObject({
-  /** Version 1 also deploys the frozen contracts. */
+  /** Both deploy the same contracts. The version is a part of the salt, so a stored file must keep it. */
   version: z.literal([1, 2]),
   /** Tells two deployments of one account apart that have the same parameters. */
   name: z.string().min(1).max(64).default('nexus'),
@@ -42,6 +42,7 @@ export const parametersSchema = z.strictObject({
   challengeWindow: duration.optional(),
   draws: z.enum(['time', 'blocks']).default('time'),
   blockTime: duration.default(12),
+  /** Only in stored files of version 1, like `postedResults`. Both are a part of the salt. */
   pool: z
     .strictObject({ name: z.string().min(1).max(64), symbol: z.string().min(1).max(16), reportingLag: duration })
     .optional(),
@@ -88,16 +89,14 @@ export type WrittenParameters = z.infer<typeof parametersSchema>
 
 export const presetNames = ['testnet'] as const
 
-/** The parameters of a preset, which needs no file. */
+/** The parameters of a preset, which needs no file. Its version is 1, so that a key finds the network that it deployed before. */
 export const presetParameters = (preset: (typeof presetNames)[number]): WrittenParameters =>
   parametersSchema.parse({ version: 1, preset })
 
 function frozenFieldProblems({ version, pool, postedResults, systems }: WrittenParameters): string[] {
-  if (version === 1) return systems ? ['version 1 deploys every contract: for "systems", use "version": 2'] : []
+  if (version === 1) return systems ? ['version 1 deploys every system: for "systems", use "version": 2'] : []
   const given = [...(pool ? ['pool'] : []), ...(Object.keys(postedResults).length > 0 ? ['postedResults'] : [])]
-  return given.map(
-    field => `${field} is for a frozen contract, which version 2 leaves out: remove it, or use "version": 1`,
-  )
+  return given.map(field => `${field} is for a frozen contract, which is no longer deployed: remove it`)
 }
 
 /** @throws NexusError `bad-parameters` with the place of what is wrong */

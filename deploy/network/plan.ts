@@ -43,14 +43,12 @@ export function futuresOf(module: IgnitionModule, done = new Set<IgnitionModule>
 /**
  * Reads an Ignition module as a list of contracts and calls whose every byte is known before anything is sent.
  * @param salt tells two deployments of the same code apart
- * @param without names of contracts that are left out, with all calls about them
  * @param kept by name: contracts that are on chain already, and take the place of the module's
  */
 export function planOf(
   module: IgnitionModule,
   parameters: DeploymentParameters,
   salt: Hex,
-  without: readonly string[] = [],
   kept: ReadonlyMap<string, Address> = new Map(),
 ): Plan {
   const contracts = new Map<string, PlannedContract>()
@@ -74,12 +72,8 @@ export function planOf(
     return argument
   }
 
-  const isLeftOut = (value: unknown): boolean =>
-    isFuture(value) && 'contractName' in value && without.includes(value.contractName)
-
   let accessManager: Address | undefined
   for (const future of futuresOf(module)) {
-    if (isLeftOut(future)) continue
     if (future.type === FutureType.NAMED_ARTIFACT_CONTRACT_DEPLOYMENT) {
       const { id, contractName, constructorArgs } = future
       const artifact = ownArtifact(contractName)
@@ -93,7 +87,6 @@ export function planOf(
       contracts.set(id, { name, artifact: contractName, abi: artifact.abi, address, data, needs })
       if (contractName === 'AccessManager') accessManager = address
     } else if (future.type === FutureType.CONTRACT_CALL) {
-      if ([future.contract, ...future.args].some(isLeftOut)) continue
       const { address, abi } = contractOf(future.contract)
       const data = encodeFunctionData({ abi, functionName: future.functionName, args: future.args.map(resolved) })
       if (!accessManager) throw new Error(`${future.id} comes before the AccessManager`)

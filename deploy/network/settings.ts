@@ -1,13 +1,11 @@
 import { type Asset, parseAmount } from '@nexus/actions/asset'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Address } from 'viem'
+import type { Address, Hex } from 'viem'
 import type { DeploymentParameters } from '../deploy.ts'
-import { earlierContracts } from '../manifest.ts'
 import type { CommonsShare } from '../modules/commons.ts'
 import { grievanceTerms } from '../modules/grievance.ts'
-import { localPostedResultTerms } from '../modules/legacy/posted.ts'
-import { type NetworkModuleOptions, networkModule, systemsModule } from '../modules/network.ts'
+import { type SuiteOptions, systemsModule } from '../modules/network.ts'
 import { quicknet } from '../modules/quicknet.ts'
 import type { WrittenParameters } from './parameters.ts'
 import { type Plan, planOf } from './plan.ts'
@@ -41,12 +39,13 @@ const presets = {
 
 export interface Settings {
   plan: Plan
+  /** Every address of the plan follows from it. */
+  salt: Hex
   asset: { symbol: string; decimals: number }
   /** Undefined where the deployment brings its own. */
   assetAddress: Address | undefined
   challengeSeconds: number
   draws: { by: 'time' } | { by: 'blocks'; blockSeconds: number }
-  pool: { name: string } | undefined
   /** Default: all. */
   systems?: WrittenParameters['systems']
 }
@@ -58,26 +57,16 @@ export function resolveParameters(written: WrittenParameters, deployer: Address,
   /** Defaults are in units of a token of six decimals. */
   const amountOf = (text: string | undefined, fallback: bigint): bigint =>
     text === undefined ? scaled(fallback, token.decimals) : parseAmount(text, token as Asset)
-  const { complaints, postedResults, pool, blockTime } = written
+  const { complaints, blockTime } = written
   const challengeSeconds = written.challengeWindow ?? preset.challengeSeconds
   const terms = preset.complaints
   const answerSeconds = complaints.answer ?? terms.answerSeconds
   const mediationSeconds = complaints.settle ?? terms.mediationSeconds
   const appealDrawBlocks = Math.max(32, Math.ceil(HOUR / blockTime))
   const maxClaimAssets = amountOf(complaints.maxClaim, terms.mostClaimAssets)
-  const posted = localPostedResultTerms
-  const options: NetworkModuleOptions = {
+  const options: SuiteOptions = {
     testToken: asset === null,
     timedDraws: written.draws === 'time',
-    pool: pool !== undefined,
-    posted: {
-      postBondAssets: amountOf(postedResults.postBond, posted.postBondAssets),
-      challengeBondAssets: amountOf(postedResults.challengeBond, posted.challengeBondAssets),
-      rewardBps: BigInt(postedResults.reward ?? posted.rewardBps),
-      postingSeconds: BigInt(postedResults.posting ?? posted.postingSeconds),
-      challengeSeconds: BigInt(postedResults.challenge ?? posted.challengeSeconds),
-      clockSeconds: BigInt(postedResults.clock ?? posted.clockSeconds),
-    },
   }
   const shares = {
     feeShare: written.commons.fees,
@@ -96,8 +85,6 @@ export function resolveParameters(written: WrittenParameters, deployer: Address,
       ...quicknet,
       ...(asset ? { asset: asset.address } : {}),
       governor: deployer,
-      underwriter: deployer,
-      ...(pool ? { poolName: pool.name, poolSymbol: pool.symbol, reportingLagSeconds: pool.reportingLag } : {}),
       decimals: token.decimals,
       operatorBondAssets: amountOf(written.operatorBond, preset.operatorBond),
       accuserRewardAssets: amountOf(written.accuserReward, preset.accuserReward),
@@ -130,24 +117,22 @@ export function resolveParameters(written: WrittenParameters, deployer: Address,
 /** @param asset the token that the parameters name, as it describes itself; null for the test token */
 export function settingsOf(written: WrittenParameters, deployer: Address, asset: Asset | null): Settings {
   const { parameters, options, token, challengeSeconds } = resolveParameters(written, deployer, asset)
-  const { pool, blockTime } = written
+  const { blockTime } = written
+  // Every parsed field counts, also `version` and the defaults: without one of them, a stored file would lead to other addresses.
+  const salt = sha256Hex(canonicalBytes({ ...written, deployer }))
   return {
-    plan: planOf(
-      written.version === 1 ? networkModule(options) : systemsModule(options, written.systems),
-      parameters,
-      sha256Hex(canonicalBytes({ ...written, deployer })),
-      earlierContracts,
-    ),
+    plan: planOf(systemsModule(options, written.systems), parameters, salt),
+    salt,
     asset: token,
     assetAddress: asset?.address,
     challengeSeconds,
     draws: written.draws === 'time' ? { by: 'time' } : { by: 'blocks', blockSeconds: blockTime },
-    pool,
     systems: written.systems,
   }
 }
 
-function scaled(assets: bigint, decimals: number): bigint {
+/** Converts an amount of a token of six decimals to one with `decimals`. */
+export function scaled(assets: bigint, decimals: number): bigint {
   if (decimals >= 6) return assets * 10n ** BigInt(decimals - 6)
   throw inputError(
     'bad-parameters',

@@ -39,7 +39,6 @@ export async function planSuccessor(network: Readable, written: WrittenParameter
     systemsModule(options, manifest.systems),
     { ...parameters, Network: { ...parameters['Network'], ...(await readComplaintTerms(network)) } },
     sha256Hex(canonicalBytes({ accessManager, generation: generationOf(manifest) + 1 })),
-    [],
     kept,
   )
   const planned = new Map(

@@ -8,11 +8,13 @@ import type { Hex } from '@nexus/kit/canonical'
 import { feedIdOf } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
 import { type ChainEvents, chainEvents } from '@nexus/practice/local/events'
+import { writeKeystore } from '@nexus/practice/local/keys'
 import { runLayout } from '@nexus/practice/local/layout'
+import { prepareOperators } from '@nexus/practice/local/operators'
 import { choosePorts } from '@nexus/practice/local/ports'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { type Cover, USD } from '@nexus/practice/local/scenario'
-import { chainProcess, configureStack, prepareKeys, type Stack } from '@nexus/practice/local/stack'
+import { chainProcess, configureStack, type Stack } from '@nexus/practice/local/stack'
 import { type FaultyEndpoint, passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { type ChainClock, chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
@@ -98,7 +100,8 @@ describe('covers on a source that is late, unreviewed and revised, over an endpo
     ;[suite, clock, events] = [makeSuite(rpc, manifest), chainClock(rpc.request), chainEvents(rpc, manifest)]
     service = await startQuakeService({ quakes, now: clock.nowSeconds, busyEvery: 7 })
     endpoint = await startFaultyEndpoint(passOnTo(rpcUrl))
-    await suite.announceCommittee(await prepareKeys(layout))
+    await writeKeystore(accounts.keeper, layout.keeper.keystore, layout.keeper.passphrase)
+    await suite.announceCommittee(await prepareOperators(layout))
     await clock.moveBy(61)
     stack = configureStack({ layout, catalogue, readings: [] }, { rpcUrl, chain, manifest, ports })
     const window = { from: '2012-01-01T00:00:00Z', to: '2012-02-01T00:00:00Z' }

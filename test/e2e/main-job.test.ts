@@ -56,7 +56,7 @@ describe('the main job', () => {
   before(async () => {
     root = mkdtempSync(path.join(tmpdir(), 'nexus-main-job-'))
     layout = runLayout(path.join(root, 'run'))
-    up = await serve<Outcome>('up', '--no-legacy', '--json', '--dir', layout.root)
+    up = await serve<Outcome>('up', '--json', '--dir', layout.root)
     outcome = up.document
   })
   after(async () => {

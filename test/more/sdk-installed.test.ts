@@ -63,7 +63,9 @@ describe("the fourth release's tutorial, with the installed package and real ope
     project.install('viem', '@types/node')
     project.write('rain.csv', codeIn('Set up a project', 'csv'))
     project.write('cover.ts', codeIn('Write the program', 'ts'))
-    const started = spawn('bash', ['-c', codeIn('Start a network', 'sh')], {
+    // This is the changelog's upgrade step for the flag.
+    const up = codeIn('Start a network', 'sh').replace(' --no-legacy', '')
+    const started = spawn('bash', ['-c', up], {
       cwd: project.folder,
       env: project.env,
       detached: true,

@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto'
 import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { writeManifest } from '@nexus/chain/manifest'
+import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import type { DeploymentParameters } from '@nexus/deploy/deploy'
+import { localSuiteModule } from '@nexus/deploy/modules/local'
 import { parseUtcSeconds } from '@nexus/kit/time'
+import { deployLocal } from '@nexus/practice/local/deployment'
 import type { RunLayout } from '@nexus/practice/local/layout'
-import { localRpc } from '@nexus/practice/local/rpc'
+import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { type LocalChain, type LocalChainOptions, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { spawnAnvil } from './anvil.ts'
-import { withFirstPools } from './first-pools.ts'
-import { deployReleased } from './frozen/deployment.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const kept = path.join(root, '.nexus', 'test-chains')
@@ -122,7 +122,7 @@ export async function startDeployedChain<T>({
   }
 }
 
-interface LocalSuiteOptions {
+export interface LocalSuiteOptions {
   layout: RunLayout
   /** The chain's time after the deployment, RFC 3339: not before December 2011. */
   start?: string | undefined
@@ -130,23 +130,36 @@ interface LocalSuiteOptions {
   parameters?: DeploymentParameters | undefined
   /** 0: any free port. */
   port?: number
-  /** The manifest names pools of the first version, with their products, compensation and bonds. */
-  firstPools?: boolean | undefined
   /** The chain keeps the layout's journal. */
   isDurable?: boolean
 }
 
-/** Starts a chain that has what `nexus up` deploys, and writes its manifest. */
-export async function startLocalSuite({ layout, start, parameters, port, firstPools, isDurable }: LocalSuiteOptions) {
-  const { chain, deployed } = await startDeployedChain({
-    name: 'local suite',
+/** Deploys today's contracts on a fresh chain, and writes their manifest. */
+export async function deployLocally(
+  rpcUrl: string,
+  rpc: LocalRpc,
+  layout: RunLayout,
+  more: DeploymentParameters = {},
+): Promise<Manifest> {
+  const { manifest } = await deployLocal(localSuiteModule, rpcUrl, rpc, layout, more)
+  writeManifest(layout.manifest, manifest)
+  return manifest
+}
+
+/** Starts a chain with the contracts of `deploy`, and writes its manifest. @param name tells its kept chains from others */
+export async function startSuite(name: string, deploy: typeof deployLocally, options: LocalSuiteOptions) {
+  const { layout, start, parameters, port, isDurable } = options
+  const { chain, deployed: manifest } = await startDeployedChain({
+    name,
     parameters,
     journal: isDurable ? layout.journal : undefined,
     ...(port ? { port } : {}),
-    deploy: ({ url }) => deployReleased(url, localRpc(url), layout, parameters),
+    deploy: ({ url }) => deploy(url, localRpc(url), layout, parameters),
   })
-  const manifest = firstPools ? await withFirstPools(localRpc(chain.url), deployed) : deployed
   writeManifest(layout.manifest, manifest)
   if (start) await chainClock(localRpc(chain.url).request).moveTo(parseUtcSeconds(start))
   return { chain, manifest }
 }
+
+/** Starts a chain that has the contracts of `nexus up`, and writes its manifest. For the frozen ones, see `frozen/chain.ts`. */
+export const startLocalSuite = (options: LocalSuiteOptions) => startSuite('local suite', deployLocally, options)

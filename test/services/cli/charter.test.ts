@@ -20,7 +20,7 @@ describe('nexus charter (long)', () => {
   /** A contract carries out what rulings order, for good. */
   const orders = () => ({ address: world.manifest.grievance?.orders, name: 'GrievanceOrders' })
   before(async () => {
-    world = await startRecords({ isDurable: true }) // before the cover that is bound here
+    world = await startRecords({ isDurable: true, frozen: true }) // before the cover that is bound here
   })
   after(() => world?.stop())
 

@@ -1,6 +1,7 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { isFrozen } from '@nexus/chain/contracts'
 import { passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { expect } from 'chai'
 import { privateKeyToAccount } from 'viem/accounts'
@@ -83,7 +84,7 @@ describe('nexus deploy', () => {
     expect(Number(finished.cost.gas), 'only EAS is missing').to.be.below(Number(cost.gas) / 10)
   })
 
-  /** Deploys on a new chain with Prague's rules. @returns the contracts that `nexus deploy verify` finds, and the gas of all receipts */
+  /** Deploys on a new chain with Prague's rules. @returns the contracts that `nexus deploy verify` finds, and what the deployment said */
   async function deployAnew(manifest: string, ...args: string[]) {
     await node?.stop()
     node = await startPlainNode({ rich: [address], blockTime: 0.1, hardfork: 'prague' })
@@ -92,28 +93,23 @@ describe('nexus deploy', () => {
     expect(stderr)
       .to.match(/^EvidenceBonds: 0x/m)
       .and.not.to.include('OperatorBonds')
-    let gas = 0n
-    for (let blockNumber = await node.client.getBlockNumber({ cacheTime: 0 }); blockNumber > 0n; blockNumber--)
-      for (const hash of (await node.client.getBlock({ blockNumber })).transactions)
-        gas += (await node.client.getTransactionReceipt({ hash })).gasUsed
     const verify = ['deploy', 'verify', '--manifest', manifest, '--rpc', node.url, '--sources', 'sources', '--json']
     const verified = await nexus(verify, { cwd: folder })
     expect(verified.status, verified.stderr).to.equal(0)
     const artifacts: string[] = JSON.parse(verified.stdout).contracts.map((one: { artifact: string }) => one.artifact)
-    return { artifacts, gas, transactions: await node.client.getTransactionCount({ address }) }
+    return { artifacts, stderr }
   }
 
-  it('gives the frozen contracts and their sources to released invocations, and none to version 2 (long)', async () => {
-    const released = await deployAnew('released.json', '--preset', 'testnet')
-    const input = JSON.parse(await readFile(path.join(folder, 'sources/CoverBook.json'), 'utf8'))
-    expect(input.sources['project/contracts/capital/covers/CoverBook.sol'].content).to.include('contract CoverBook')
-
-    await writeFile(path.join(folder, 'parameters.json'), JSON.stringify({ version: 2, preset: 'testnet' }))
-    const current = await deployAnew('manifest.json', '--parameters', 'parameters.json')
-    const frozen = ['PolicyBook', 'CoverStore', 'CoverBook', 'PolicyCompensation', 'MatchPosts']
-    expect([...current.artifacts, ...frozen]).to.have.members(released.artifacts)
-    for (const [version, { gas, transactions }] of [released, current].entries())
-      console.log(`      version ${version + 1}: ${gas.toLocaleString('en')} gas in ${transactions} transactions`)
+  it('deploys no frozen contract for a stored file of version 1, and says what it leaves out (long)', async () => {
+    await copyFile(
+      new URL('../deploy/stored/pool/parameters.json', import.meta.url),
+      path.join(folder, 'parameters.json'),
+    )
+    const { artifacts, stderr: told } = await deployAnew('manifest.json', '--parameters', 'parameters.json')
+    expect(artifacts.filter(isFrozen)).to.deep.equal([])
+    expect(told).to.match(/left out +the pool "Kitui Pool"/)
+    const input = JSON.parse(await readFile(path.join(folder, 'sources/CoverPools.json'), 'utf8'))
+    expect(JSON.stringify(input.sources)).to.include('contract CoverPools')
 
     const env = { ...process.env, NEXUS_RPC: node?.url, NEXUS_MANIFEST: 'manifest.json' }
     for (const [code, ...args] of [
@@ -157,7 +153,7 @@ describe('nexus deploy', () => {
       /postedResults is for a frozen contract/,
     )
     const pool = { name: 'Pool', symbol: 'POOL', reportingLag: '1 day' }
-    expect(await refusal({ version: 2, pool })).to.match(/pool is for a frozen contract.*"version": 1/)
+    expect(await refusal({ version: 2, pool })).to.match(/pool is for a frozen contract.*remove it/)
     expect(await refusal({ complaints: { bond: '5 EUR' } })).to.match(/expected nxUSD/)
     expect(await node.client.getTransactionCount({ address })).to.equal(0)
   })

@@ -25,7 +25,11 @@ describe('a design or a plan, sold by a pool', () => {
   let token: Hex
   let sequence = 0
   before(async () => {
-    world = await startRecords({ start: '2027-01-01T00:00:00Z', parameters: { Nexus: { challengeSeconds: 3_600 } } })
+    world = await startRecords({
+      frozen: true,
+      start: '2027-01-01T00:00:00Z',
+      parameters: { Nexus: { challengeSeconds: 3_600 } },
+    })
     token = world.manifest.assets['nxUSD'] ?? '0x'
     const abi = parseAbi(['function mint(address to, uint256 assets)'])
     await world.rpc.send(keeper, { address: token, abi, functionName: 'mint', args: [seller.address, 900_000n * USD] })

@@ -65,7 +65,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
   const bonds = () => ({ address: manifest.operatorBonds as Hex, abi: evidenceBondsAbi }) as const
 
   before(async () => {
-    w = await startRecords({ start: '2011-10-01T00:00:00Z' })
+    w = await startRecords({ start: '2011-10-01T00:00:00Z', frozen: true })
     manifest = w.manifest
     suite = suiteOf(w.rpc, manifest)
     await suite.announceCommittee(operators.map(({ address }) => keccak256(address)))

@@ -29,7 +29,7 @@ describe('bonds and disputes by command, with the contracts of the third release
   after(() => w?.stop())
 
   it('shows the stakes, forfeits a bond at its timeout, and reports a loss (long)', async () => {
-    w = await startRecords({ start: '2011-10-01T00:00:00Z' })
+    w = await startRecords({ start: '2011-10-01T00:00:00Z', frozen: true })
     const manifest = await withFirstPools(w.rpc, w.manifest)
     const suite = suiteOf(w.rpc, manifest)
     const args = [manifest.registry, suite.asset, PRICE, sponsor.address]

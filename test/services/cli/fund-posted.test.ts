@@ -20,7 +20,7 @@ describe('nexus fund, of what is posted (long)', () => {
   if (!other || !griefer || !honest) throw new Error('too few accounts')
 
   before(async () => {
-    world = await startRounds()
+    world = await startRounds({ frozen: true })
     const terms = { variant: 'pairwise', parameter: '25000000', capBps: 400 }
     ;({ round, known } = await closedPostedRound(world, terms, async open => {
       const early = await world.nexus(honest, 'fund', 'post', open, ...world.on, '--key-env', 'THE_KEY', '--yes')

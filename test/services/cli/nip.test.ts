@@ -18,7 +18,7 @@ const why = (text: string) => ['--reason', text]
 describe('nexus nip (long)', () => {
   let world: RecordsWorld
   before(async () => {
-    world = await startRecords()
+    world = await startRecords({ frozen: true })
   })
   after(() => world?.stop())
 

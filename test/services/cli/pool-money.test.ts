@@ -35,7 +35,7 @@ describe('money in pools', () => {
   }
 
   before(async () => {
-    world = await startRecords({ start: '2017-12-01T00:00:00Z' })
+    world = await startRecords({ start: '2017-12-01T00:00:00Z', frozen: true })
     const mint = parseAbi(['function mint(address to, uint256 assets)'])
     for (const { address } of [senior, junior, sponsor])
       await send(keeper, world.manifest.assets['nxUSD'], mint, 'mint', address, 200_000n * USD)

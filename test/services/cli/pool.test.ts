@@ -18,7 +18,7 @@ describe('nexus pool', () => {
   let world: RecordsWorld
   let first: Hex
   before(async () => {
-    world = await startRecords()
+    world = await startRecords({ frozen: true })
   })
   after(() => world?.stop())
 

@@ -10,6 +10,7 @@ import { chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
 import { startLocalSuite } from '../../support/deployed-chain.ts'
 import { withFirstBonds } from '../../support/first-bonds.ts'
+import { startFrozenSuite } from '../../support/frozen/chain.ts'
 import { type Ran, nexus as runNexus } from '../../support/nexus.ts'
 
 export interface Run extends Ran {
@@ -25,18 +26,22 @@ export async function startRecords({
   start,
   parameters,
   hasFirstBonds = false,
+  frozen = hasFirstBonds,
   isDurable = false,
 }: {
   start?: string
   parameters?: DeploymentParameters
   /** With the contract for operators' bonds that older chains have. */
   hasFirstBonds?: boolean
+  /** With the frozen contracts and their three pools. */
+  frozen?: boolean
   /** The folder keeps the chain's journal. */
   isDurable?: boolean
 } = {}) {
   const folder = await mkdtemp(path.join(tmpdir(), 'nexus-records-'))
   const layout = runLayout(folder)
-  const { chain, manifest: deployed } = await startLocalSuite({ layout, start, parameters, isDurable })
+  const startChain = frozen ? startFrozenSuite : startLocalSuite
+  const { chain, manifest: deployed } = await startChain({ layout, start, parameters, isDurable })
   const stop = async () => {
     await chain.stop()
     await rm(folder, { recursive: true, force: true })

@@ -41,7 +41,7 @@ describe('nexus registry (long)', () => {
   let world: RecordsWorld
   let feedId: string
   before(async () => {
-    world = await startRecords()
+    world = await startRecords({ frozen: true })
     await writeFile(world.file('sbom.json'), '{"bomFormat":"CycloneDX"}')
   })
   after(() => world?.stop())

@@ -26,7 +26,7 @@ describe('nexus round', () => {
   if (!ana || !ben || !cem || !first) throw new Error('too few accounts')
 
   before(async () => {
-    world = await startRounds()
+    world = await startRounds({ frozen: true })
     gate = (await world.act(governor, 'round', 'gate', '--attester', attester.address, '--threshold', '20000')).json()
       .gate
   })

@@ -23,13 +23,13 @@ const { deployer, governor, attester, reviewer, people, projects, pretenders } =
 const DAY = 86_400
 const ENOUGH_WEI = 10n ** 19n
 
-/** The suite with everybody who has to do with rounds able to pay, and an attester. */
-export async function startRounds(start = '2026-03-01T00:00:00Z') {
-  const world = await startRecords({ start })
+/** The suite with everybody who has to do with rounds able to pay, and an attester. Only a frozen one has `posts`. */
+export async function startRounds({ frozen = false } = {}) {
+  const world = await startRecords({ start: '2026-03-01T00:00:00Z', frozen })
   const { rpc, manifest } = world
   const [asset] = Object.values(manifest.assets)
   const { attestations, posts, factory } = manifest.funding ?? {}
-  if (!asset || !attestations || !posts || !factory) throw new Error('nothing was deployed')
+  if (!asset || !attestations || !factory) throw new Error('nothing was deployed')
   const wallet = rpc.walletOf(deployer)
   const gas = async (one: Account) => {
     const hash = await wallet.sendTransaction({ to: one.address, value: ENOUGH_WEI })
@@ -64,7 +64,7 @@ export async function startRounds(start = '2026-03-01T00:00:00Z') {
     })
   const balance = (account: Hex) =>
     rpc.client.readContract({ address: asset, abi: erc20Abi, functionName: 'balanceOf', args: [account] })
-  return { ...world, asset, posts, factory, gas, mint, attest, revoke, balance }
+  return { ...world, asset, posts: posts as Hex, factory, gas, mint, attest, revoke, balance }
 }
 export type RoundsWorld = Awaited<ReturnType<typeof startRounds>>
 

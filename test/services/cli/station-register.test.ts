@@ -34,7 +34,7 @@ describe('stations in the register on chain, by command (long)', () => {
     ['station', 'announce', 'ahero', '--place', place, '--sensor', sensor, '--devices', w.file('devices.json')] as const
 
   before(async () => {
-    w = await startRecords({ start: '2025-11-01T00:00:00Z' })
+    w = await startRecords({ frozen: true, start: '2025-11-01T00:00:00Z' })
     writeBridge(w.file('.'), { devices: [{ name: 'ahero' }], listen: { host: '127.0.0.1', port: 0 } })
     const credentials = { address: w.manifest.rails?.competence ?? '0x', abi: competenceCredentialsAbi } as const
     const { address } = governor

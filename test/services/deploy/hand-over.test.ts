@@ -1,4 +1,5 @@
-import { earlierContracts, suiteAddresses } from '@nexus/deploy/manifest'
+import { isFrozen } from '@nexus/chain/contracts'
+import { suiteAddresses } from '@nexus/deploy/manifest'
 import { listIssuers } from '@nexus/governance/credentials'
 import { foundedSafe, foundNvm } from '@nexus/governance/found'
 import { type HandedOver, handOverTo } from '@nexus/governance/hand-over'
@@ -30,9 +31,9 @@ describe('handing over a deployment', () => {
         chainId,
         genesis: genesis.hash,
         deployedAtBlock: 0,
-        ...suiteAddresses(name => (earlierContracts.includes(name) ? undefined : at(name))),
+        ...suiteAddresses(name => (isFrozen(name) && name !== 'OperatorBonds' ? undefined : at(name))),
       },
-      ...{ pools: { main: at('RiskPool') }, assets: { nxUSD: at('TestStablecoin') } },
+      ...{ pools: {}, assets: { nxUSD: at('TestStablecoin') } },
     }
     const founding = { founder: account, saltNonce: 1n }
     const seats = accounts.seats.map(({ address }) => ({ owner: address }))

@@ -1,13 +1,27 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { readManifest } from '@nexus/chain/manifest'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { isFrozen } from '@nexus/chain/contracts'
+import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
 import { readNetworkFile } from '@nexus/deploy/apply/network-file'
 import { toParameters } from '@nexus/deploy/apply/systems'
 import { createManifest } from '@nexus/deploy/manifest'
+import { bundledAttestations, withAttestations } from '@nexus/deploy/network/attestations'
+import { planContracts, unfinished } from '@nexus/deploy/network/contracts'
+import { withFrozenContracts } from '@nexus/deploy/network/lost-manifest'
 import { parseParameters, presetParameters } from '@nexus/deploy/network/parameters'
-import { settingsOf } from '@nexus/deploy/network/settings'
+import { type Plan, planOf } from '@nexus/deploy/network/plan'
+import { resolveParameters, settingsOf } from '@nexus/deploy/network/settings'
+import { roleId } from '@nexus/governance/powers/roles'
 import { readJsonFile } from '@nexus/kit/read-file'
+import { identifyChain } from '@nexus/runtime/chain-identity'
+import type { SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
-import { slice } from 'viem'
+import { type Chain, createPublicClient, type PublicClient, slice, type Transport } from 'viem'
+import { hardhat } from 'viem/chains'
+import { networkModule } from '../../support/frozen/modules.ts'
+import { account, chainId, deploySuite, openWorld, transportTo } from './world.ts'
 
 /** The account that deployed the three networks, with the release of format version 8. That release wrote their manifests. */
 const DEPLOYER = '0x19E7E376E7C213B7E7e7e46cc70A5dD086DAff2A'
@@ -44,13 +58,101 @@ describe('a stored network', () => {
         expect([...new Set(contracts.map(({ data }) => slice(data, 0, 32)))]).to.deep.equal([salt])
       })
 
+      it('would get no frozen contract today', () => {
+        const { contracts } = settingsOf(read(), DEPLOYER, null).plan
+        expect(contracts.map(({ artifact }) => artifact).filter(isFrozen)).to.deep.equal([])
+      })
+
       it('is planned at the addresses of its manifest', () => {
-        const { chainId, genesis, deployedAtBlock, funding } = manifest
+        const { genesis, deployedAtBlock, funding } = manifest
         const attestations = funding?.attestations ?? expect.fail('the manifest has no EAS')
-        const settings = settingsOf(read(), DEPLOYER, null)
-        const planned = createManifest(settings, attestations, { chainId, genesis, deployedAtBlock })
+        const written = read()
+        const settings = settingsOf(written, DEPLOYER, null)
+        const today = createManifest(settings, attestations, { chainId, genesis, deployedAtBlock })
+        const planned = written.version === 1 ? withFrozenContracts({ written, settings, manifest: today }) : today
         const { checkpoint: _, publicStores: __, ...addresses } = manifest
         expect(planned).to.deep.equal(addresses)
       })
     })
+})
+
+describe('a network that a release deployed with the frozen contracts (long)', () => {
+  const parameters = presetParameters('testnet')
+  const { salt } = settingsOf(parameters, DEPLOYER, null)
+  const released = withAttestations(
+    planOf(networkModule, resolveParameters(parameters, DEPLOYER, null).parameters, salt),
+    bundledAttestations(),
+  )
+  let chain: SimulatedChain
+  let client: PublicClient<Transport, Chain>
+  let manifest: Manifest
+  let folder: string
+  let file: string
+  let snapshot: unknown
+  const planAgain = () => planContracts(client, { deployer: DEPLOYER, parameters, manifestFile: file })
+  const deploy = (plan: Plan) => deploySuite(client, undefined, plan)
+
+  before(async () => {
+    chain = await openWorld()
+    client = createPublicClient({
+      chain: hardhat,
+      cacheTime: 0,
+      pollingInterval: 1,
+      transport: transportTo(chain.request),
+    })
+    await deploy({ ...released, calls: [] })
+    manifest = {
+      ...readManifest(stored('testnet', 'manifest.json')),
+      ...(await identifyChain(client)),
+      deployedAtBlock: 0,
+    }
+    folder = mkdtempSync(path.join(tmpdir(), 'nexus-stored-'))
+  })
+  beforeEach(async () => {
+    file = path.join(mkdtempSync(path.join(folder, 'run-')), 'manifest.json')
+    snapshot = await chain.request('evm_snapshot')
+  })
+  afterEach(() => chain.request('evm_revert', snapshot))
+  after(async () => {
+    await chain?.close()
+    rmSync(folder, { recursive: true, force: true })
+  })
+
+  /** Leaves out the block that identifies the chain, which moves on while a lost manifest is written again. */
+  const addressesOf = ({ checkpoint: _, ...addresses }: Manifest) => addresses
+
+  for (const [title, store] of Object.entries({
+    'is there': () => writeManifest(file, manifest),
+    'was not yet renamed': () => writeManifest(unfinished(file), manifest),
+    'is lost': () => {},
+  }))
+    it(`keeps all its addresses, and gets no transaction, if its manifest ${title}`, async () => {
+      await deploy(released)
+      store()
+      const sent = await client.getTransactionCount(account)
+      await (await planAgain()).execute(account, () => {})
+      expect(addressesOf(readManifest(file))).to.deep.equal(addressesOf(manifest))
+      expect(await client.getTransactionCount(account)).to.equal(sent)
+    })
+
+  it("is finished with today's bonds, and without the frozen contracts, if no contract had its roles", async () => {
+    writeManifest(unfinished(file), manifest)
+    await (await planAgain()).execute(account, () => {})
+    const finished = readManifest(file)
+    expect(finished).to.include({ accessManager: manifest.accessManager, registry: manifest.registry })
+    expect(finished).not.to.have.any.keys('policyBook', 'covers', 'compensation')
+    const [announces] = await client.readContract({
+      address: finished.accessManager,
+      abi: accessManagerAbi,
+      functionName: 'hasRole',
+      args: [roleId('COMMITTEE'), finished.operatorBonds ?? '0x'],
+    })
+    expect([announces, finished.operatorBonds === manifest.operatorBonds]).to.deep.equal([true, false])
+  })
+
+  it('is refused if its manifest is lost, and its bonds are at no address that can be computed', async () => {
+    await deploy(released)
+    await chain.request('hardhat_setCode', manifest.operatorBonds, '0x')
+    expect(await planAgain().catch(error => error.code)).to.equal('manifest-missing')
+  })
 })

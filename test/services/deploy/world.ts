@@ -1,6 +1,4 @@
-import { earlierContracts } from '@nexus/deploy/manifest'
-import { localPostedResultTerms } from '@nexus/deploy/modules/legacy/posted'
-import { networkModule } from '@nexus/deploy/modules/network'
+import { networkSuiteModule } from '@nexus/deploy/modules/network'
 import { quicknet } from '@nexus/deploy/modules/quicknet'
 import { type CarryOutDeps, carryOut } from '@nexus/deploy/network/carry-out'
 import { type Plan, planOf } from '@nexus/deploy/network/plan'
@@ -16,16 +14,12 @@ export const chainId = 31_337
 export const SALT = `0x${'07'.repeat(32)}` as const
 
 export const plan: Plan = planOf(
-  networkModule({ testToken: true, timedDraws: true, pool: true, posted: localPostedResultTerms }),
+  networkSuiteModule({ testToken: true, timedDraws: true }),
   {
     Nexus: { admin: account.address, challengeSeconds: 3_600 },
-    Network: {
-      ...{ ...quicknet, governor: account.address, underwriter: account.address },
-      ...{ poolName: 'Pool', poolSymbol: 'POOL', reportingLagSeconds: 86_400 },
-    },
+    Network: { ...quicknet, governor: account.address },
   },
   SALT,
-  earlierContracts, // as `nexus deploy` does
 )
 
 /** A chain in this process that has Safe's factory, and an account with ether. */

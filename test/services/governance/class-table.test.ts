@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { earlierContracts } from '@nexus/deploy/manifest'
 import { classByTable, classNames, classTable, listedClass } from '@nexus/governance/class-table'
 import { contractsOf } from '@nexus/governance/contracts'
 import { roles } from '@nexus/governance/powers/roles'
@@ -8,6 +7,8 @@ import { type AbiFunction, encodeFunctionData, type Hex, zeroHash } from 'viem'
 import { toFunctionSelector, toFunctionSignature } from 'viem/utils'
 import { manifest } from './manifest.ts'
 
+/** The page leaves these out. */
+const frozenRegistries = ['NipRegistry', 'CharterRegistry']
 const page = readFileSync(new URL('../../../docs/reference/governance-tables.md', import.meta.url), 'utf8')
 const powers = roles.flatMap(({ name, functions }) =>
   Object.entries(functions).flatMap(([contract, signatures]) =>
@@ -27,7 +28,7 @@ describe('the class table', () => {
   it('is what the page says', () => {
     const [begin, end] = ['<!-- classes -->\n', '\n<!-- /classes -->']
     const rows = powers
-      .filter(({ contract }) => !earlierContracts.includes(contract))
+      .filter(({ contract }) => !frozenRegistries.includes(contract))
       .map(
         ({ role, contract, signature }) =>
           `| ${role} | \`${contract}.${nameOf(signature)}\` | ${listedClass(contract, signature)} |`,

@@ -17,7 +17,7 @@ import { chainClock } from '@nexus/runtime/localchain/clock'
 import type { LocalChain } from '@nexus/runtime/localchain/spawn'
 import { expect } from 'chai'
 import { type Abi, encodeFunctionData, type Hex, zeroAddress } from 'viem'
-import { startLocalSuite } from '../../support/deployed-chain.ts'
+import { startFrozenSuite } from '../../support/frozen/chain.ts'
 
 const DAY = 86_400
 const idOf = (name: string) => roles.find(role => role.name === name)?.id ?? -1n
@@ -33,7 +33,7 @@ describe('the constitution that the powers are handed over under', () => {
   before(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-constitution-'))
     const layout = runLayout(folder)
-    const suite = await startLocalSuite({ layout })
+    const suite = await startFrozenSuite({ layout })
     chain = suite.chain
     rpc = localRpc(chain.url)
     clock = chainClock(rpc.request)

@@ -5,8 +5,6 @@ import path from 'node:path'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import { deployModule } from '@nexus/deploy/deploy'
-import { releasedLocalModule } from '@nexus/deploy/modules/legacy/local'
-import { localSeasons } from '@nexus/deploy/modules/legacy/seasons'
 import { type Call, classTableCalls, targetCall } from '@nexus/governance/class-table'
 import { type Established, establishNvm, type FirstSeat } from '@nexus/governance/establish'
 import { roles } from '@nexus/governance/powers/roles'
@@ -17,6 +15,7 @@ import { chainClock } from '@nexus/runtime/localchain/clock'
 import type { Abi, Hex, PublicClient } from 'viem'
 import { mnemonicToAccount, privateKeyToAccount } from 'viem/accounts'
 import { startDeployedChain } from '../../support/deployed-chain.ts'
+import { localSeasons, releasedLocalModule } from '../../support/frozen/modules.ts'
 
 export const HOUR = 3600
 export const DAY = 24 * HOUR

@@ -10,7 +10,7 @@ describe('history that commands read (long)', () => {
   const { sponsor } = accounts
 
   before(async () => {
-    world = await startRecords()
+    world = await startRecords({ frozen: true })
     endpoint = await startFaultyEndpoint(passOnTo(world.chain.url))
     await world.act(
       sponsor,

@@ -17,12 +17,22 @@ import { settlementData } from '@nexus/governance/grievance/settlement'
 import { roles } from '@nexus/governance/powers/roles'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { fields } from '@nexus/practice/local/commons/decide'
 import { endow } from '@nexus/practice/local/commons/endow'
 import { USD } from '@nexus/practice/local/scenario'
-import { concat, encodeAbiParameters, parseAbiParameters, toFunctionSelector, toHex, zeroHash } from 'viem'
+import {
+  concat,
+  encodeAbiParameters,
+  keccak256,
+  parseAbiParameters,
+  stringToHex,
+  toFunctionSelector,
+  toHex,
+  zeroHash,
+} from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { DAY, NOISE, sendRaw, type World, why } from './world.ts'
+
+const fields = { equity: keccak256(stringToHex('equity')), arbitration: keccak256(stringToHex('arbitration')) }
 
 /** As in SubjectKind, Remedies, InflowSource and Setting. */
 const [COMPONENT, POLICY, AEP] = [1, 3, 4]

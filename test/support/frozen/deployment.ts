@@ -1,11 +1,10 @@
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import type { DeploymentParameters } from '@nexus/deploy/deploy'
-import { releasedLocalModule } from '@nexus/deploy/modules/legacy/local'
-import { localSeasons } from '@nexus/deploy/modules/legacy/seasons'
 import { deployLocal } from '@nexus/practice/local/deployment'
 import type { RunLayout } from '@nexus/practice/local/layout'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
 import { DAY, seconds } from '@nexus/practice/local/scenario'
+import { localSeasons, releasedLocalModule } from './modules.ts'
 
 export { CHALLENGE_SECONDS } from '@nexus/practice/local/deployment'
 
@@ -47,6 +46,3 @@ export async function deployReleased(
   writeManifest(layout.manifest, complete)
   return complete
 }
-
-/** The name that it has for callers of earlier versions. */
-export { deployReleased as deployLocally }

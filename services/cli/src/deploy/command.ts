@@ -41,11 +41,7 @@ const contracts = action({
   options: {
     ...targetOptions,
     parameters: optional('file', 'Token, times and amounts (JSON, described in docs/how-to/deploy-steps.md)'),
-    preset: optional(
-      'name',
-      'Instead of a file: a test token and short times. It also deploys the frozen contracts of earlier releases',
-      oneOf(presetNames),
-    ),
+    preset: optional('name', 'Instead of a file: a test token and short times', oneOf(presetNames)),
     ignition: optional(
       'folder',
       'Send nothing, and write the manifest of what `hardhat ignition deploy` recorded in this folder',

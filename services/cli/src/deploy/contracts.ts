@@ -62,6 +62,7 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
       ...(isOfRelease
         ? [['release', 'an earlier one deployed this network: see docs/released/operating.md'] as const]
         : []),
+      ...(isOfRelease ? [] : listLeftOut(given)),
       ['governed by', `${account.address}, until \`nexus deploy hand-over\``],
       [
         'token',
@@ -115,6 +116,12 @@ export async function importIgnition(folder: string, options: DeployOptions): Pr
     options.dryRun ? 'nothing was written' : `the addresses are in ${file}`,
   )
 }
+
+/** Names what a stored file of version 1 asks of the frozen contracts. */
+const listLeftOut = ({ pool, postedResults }: WrittenParameters): Row[] => [
+  ...(pool ? [['left out', `the pool "${pool.name}": open one with \`nexus pool create\``] as const] : []),
+  ...(Object.keys(postedResults).length > 0 ? [['left out', 'postedResults: no round needs them'] as const] : []),
+]
 
 const findingRow = ({ name, found, problem }: Finding): Row => [name, problem ? `${found}: ${problem}` : found]
 

@@ -8,7 +8,7 @@ import { shortSummary, summary } from '@nexus/practice/local/summary'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
 import type { Command } from 'commander'
 import { action, build } from '../shared/define.ts'
-import { flag, jsonOption, negated, oneOf, optional, repeated, withDefault } from '../shared/fields.ts'
+import { flag, jsonOption, oneOf, optional, repeated, withDefault } from '../shared/fields.ts'
 import { lastRun } from '../shared/last-run.ts'
 import { emit } from '../shared/output.ts'
 import { readSource } from '../shared/source.ts'
@@ -37,12 +37,11 @@ const up = action({
       'Have the operators also read this file with measurements, such as village-rain=rain.csv; can be repeated',
     ),
     dir: withDefault(optional('folder', 'Folder to keep the run in'), lastRun.root),
-    legacy: negated('Leave out the frozen contracts of earlier releases; the example uses none of them'),
     short: flag('Print only the main results'),
     quiet: flag('Print no progress'),
     ...jsonOption,
   },
-  async run({ once, play, resume, world, country, story, source, dir, legacy, short, quiet, json }) {
+  async run({ once, play, resume, world, country, story, source, dir, short, quiet, json }) {
     if (play && (once || world || story))
       throw inputError('usage', '--play cannot be combined with --once, --world or --story')
     if (country !== undefined && !world) throw inputError('usage', '--country goes with --world')
@@ -88,7 +87,7 @@ const up = action({
     }
     if (story) {
       const { earlyActionText, runEarlyAction } = await import('@nexus/practice/local/early-action/story')
-      const outcome = await runEarlyAction({ folder, progress, legacy })
+      const outcome = await runEarlyAction({ folder, progress })
       emit(json === true, outcome, () => earlyActionText(outcome))
       if (!outcome.ok) process.exitCode = ExitCode.verification
       return
@@ -108,7 +107,7 @@ const up = action({
       return exitSoon()
     }
     const { runMainJob } = await import('@nexus/practice/local/up')
-    const run = await runMainJob({ folder, progress, sources, legacy, playable: true })
+    const run = await runMainJob({ folder, progress, sources, playable: true })
     const { outcome, rows, unexpected, pages } = run
     const next = nextCommands(folder, outcome, pages)
     emit(json === true, outcome, () =>

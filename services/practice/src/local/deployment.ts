@@ -1,9 +1,8 @@
 import { isFrozen } from '@nexus/chain/contracts'
-import { type Manifest, writeManifest } from '@nexus/chain/manifest'
+import type { Manifest } from '@nexus/chain/manifest'
 import { type DeploymentParameters, type DeployOptions, deployModule } from '@nexus/deploy/deploy'
 import { suiteAddresses } from '@nexus/deploy/manifest'
 import { grievanceTerms } from '@nexus/deploy/modules/grievance'
-import { localModule } from '@nexus/deploy/modules/local'
 import type { Hex } from '@nexus/kit/canonical'
 import { accounts } from './accounts.ts'
 import type { RunLayout } from './layout.ts'
@@ -14,21 +13,10 @@ import { ASSET } from './suite.ts'
 export { CHALLENGE_SECONDS }
 
 /**
- * For tests: deploys the suite on a fresh local chain with Ignition, and writes its manifest. `nexus up` runs `nexus deploy` instead.
+ * Deploys a module on a fresh local chain with Ignition. `nexus up` runs `nexus deploy` instead.
  * @param more parameters of the modules, by their names, beside those that every local chain has or in their place
+ * @returns the manifest, and a way to find what else the module deployed
  */
-export async function deployLocally(
-  rpcUrl: string,
-  rpc: LocalRpc,
-  layout: RunLayout,
-  more: DeploymentParameters = {},
-): Promise<Manifest> {
-  const { manifest } = await deployLocal(localModule, rpcUrl, rpc, layout, more)
-  writeManifest(layout.manifest, manifest)
-  return manifest
-}
-
-/** @returns the manifest, and a way to find what else the module deployed */
 export async function deployLocal(
   module: DeployOptions['module'],
   rpcUrl: string,

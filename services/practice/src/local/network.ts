@@ -29,7 +29,7 @@ const FIRST_COMMITTEE_SECONDS = 3_600
 /** The deployer runs `nexus deploy`. @param parameters fields of the parameters file, see docs/how-to/deploy-steps.md */
 export async function deployNetwork(deps: Omit<NetworkDeps, 'manifest'>, parameters: object): Promise<Manifest> {
   const shell = openShell(deps)
-  const file = shell.write('parameters.json', { version: 1, asset: 'test token', ...parameters })
+  const file = shell.write('parameters.json', { version: 2, asset: 'test token', ...parameters })
   await shell.send(accounts.deployer, 'deploy', { parameters: file })
   return readManifest(deps.layout.manifest)
 }

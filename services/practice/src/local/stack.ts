@@ -6,25 +6,15 @@ import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { startObservatory } from '@nexus/evidence/observatory/observatory'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
-import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'
 import { createLog } from '@nexus/runtime/log'
 import { locate } from '@nexus/runtime/on-demand'
 import { collude } from '../sandbox/collusion.ts'
 import { forgeOnce, STRONGER_QUAKE } from '../sandbox/forging-observatory.ts'
-import { accounts } from './accounts.ts'
 import { isReady } from './http.ts'
-import { writeKeystore } from './keys.ts'
 import type { RunLayout } from './layout.ts'
-import {
-  configureRelayers,
-  fastObservatory,
-  localChain,
-  localTransactions,
-  ownCopies,
-  prepareOperators,
-} from './operators.ts'
+import { configureRelayers, fastObservatory, localChain, localTransactions, ownCopies } from './operators.ts'
 import type { RunPorts } from './ports.ts'
 import { localRpc } from './rpc.ts'
 import type { Reading } from './scenario.ts'
@@ -96,12 +86,6 @@ export function chainProcess(layout: RunLayout, port: number): { rpcUrl: string;
     logFile: layout.log('chain'),
   })
   return { rpcUrl, process }
-}
-
-/** Makes keys for a new run; returns the hashes of the operators' post-quantum keys, in the committee's order. */
-export async function prepareKeys(layout: RunLayout): Promise<Hex[]> {
-  await writeKeystore(accounts.keeper, layout.keeper.keystore, layout.keeper.passphrase)
-  return prepareOperators(layout)
 }
 
 /**

@@ -43,8 +43,8 @@ export async function openRun<T>(folder: string, progress: Progress, begin: (run
   }
 }
 
-/** Replaces what the folder had. @param legacy whether the frozen contracts are deployed too */
-export async function startNetwork({ layout, progress, onStop }: OpenRun, { legacy }: { legacy: boolean }) {
+/** Replaces what the folder had. */
+export async function startNetwork({ layout, progress, onStop }: OpenRun) {
   const hadRun = existsSync(layout.ports)
   clearRun(layout)
   progress.chapter('Set up a local chain and seven operators')
@@ -64,7 +64,7 @@ export async function startNetwork({ layout, progress, onStop }: OpenRun, { lega
   const clock = chainClock(rpc.request)
   const manifest = await progress.step('deploy the contracts with `nexus deploy`', async () => {
     await clock.moveBy(DAY) // the command compares `blockTime` with the chain's blocks
-    const deploying = deployNetwork({ rpc, layout }, { ...PARAMETERS, version: legacy ? 1 : 2 })
+    const deploying = deployNetwork({ rpc, layout }, PARAMETERS)
     return (await Promise.all([deploying, compileServices()]))[0]
   })
   const events = chainEvents(rpc, manifest)

@@ -242,7 +242,7 @@ export const playRun = (
   openRun(folder, progress, async run => {
     const { layout } = run
     if (isPlayable(layout) || awaitsSeason(layout)) return resume(run, sources, options, true)
-    const network = await startNetwork(run, { legacy: false })
+    const network = await startNetwork(run)
     const building = buildPages(layout, true)
     const readings = Object.values(makeScenario(network.catalogue).covers) // their data, for the pages of the manual
     await rainAtPlaces(layout, HAND_OVER_AT) // the operators are set up with the files that exist

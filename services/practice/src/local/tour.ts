@@ -47,7 +47,7 @@ export const runTour = ({ folder, progress }: { folder: string; progress: Progre
 async function tell(run: OpenRun): Promise<Tour> {
   const { layout, progress } = run
   const began = performance.now()
-  const network = await startNetwork(run, { legacy: false })
+  const network = await startNetwork(run)
   const { rpc, manifest, catalogue, events } = network
   const scenario = demoScenario(catalogue)
   const { dry, hualien, tokyo } = scenario.covers

@@ -40,8 +40,6 @@ export interface RunOptions {
   progress: Progress
   /** Data sets that the operators read beside those of the example. */
   sources?: OwnSources
-  /** Whether the frozen contracts are deployed too, although the story uses none. True if left out. */
-  legacy?: boolean
   /** Whether the run ends with a season that one can play in the browser. */
   playable?: boolean
   /** When the services are configured; none has started yet. */
@@ -65,14 +63,13 @@ export async function runMainJob({
   folder,
   progress,
   sources = {},
-  legacy = true,
   playable = false,
   onConfigured,
   onStep,
 }: RunOptions): Promise<Run> {
   const began = performance.now()
   return openRun(folder, progress, async run => {
-    const network = await startNetwork(run, { legacy })
+    const network = await startNetwork(run)
     const { layout, catalogue, rpc, rpcUrl, manifest, events } = network
     const scenario = demoScenario(catalogue)
     const clock = withRecordedRain(network.clock, layout, catalogue)

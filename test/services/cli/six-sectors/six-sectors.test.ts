@@ -51,6 +51,7 @@ describe('covers of six sectors, and one that nobody thought of', () => {
   let world: RecordsWorld
   before(async () => {
     world = await startRecords({
+      frozen: true,
       start: '2013-11-01T00:00:00Z',
       parameters: { Nexus: { challengeSeconds: 3_600 } },
     })

@@ -40,7 +40,7 @@ describe('a watcher (long)', () => {
   const postIds: Record<'right' | 'lie' | 'withheld', bigint> = { right: 0n, lie: 0n, withheld: 0n }
 
   before(async () => {
-    world = await startRounds()
+    world = await startRounds({ frozen: true })
     const { manifest, chain, file, mint, factory, posts } = world
     await mint(keeper, 20_000n * UNIT)
     const terms = { variant: 'pairwise', parameter: '25000000', capBps: 400 }

@@ -5,15 +5,24 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
 import { timedPanelsAbi } from '@nexus/chain/abi/TimedPanels'
 import { deployModule } from '@nexus/deploy/deploy'
-import { timedGrievanceModule } from '@nexus/deploy/modules/grievance'
+import { deployGrievances } from '@nexus/deploy/modules/grievance'
+import { coreRailsModule } from '@nexus/deploy/modules/rails'
 import { accounts } from '@nexus/practice/local/accounts'
 import { runLayout } from '@nexus/practice/local/layout'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { ASSET } from '@nexus/practice/local/suite'
+import { buildModule } from '@nomicfoundation/ignition-core'
 import { expect } from 'chai'
 import { getAbiItem, toFunctionSelector } from 'viem'
 import { quicknet, unpacked } from '../../../contracts/grievance/beacon.ts'
 import { startLocalSuite } from '../../../support/deployed-chain.ts'
+
+const timedGrievanceModule = buildModule('TimedGrievance', m => {
+  const [asset, commons] = [m.getParameter<string>('asset'), m.getParameter<string>('commons')]
+  const drand = ['genesisAt', 'periodSeconds', 'publicKey'].map(name => m.getParameter(name))
+  const beacon = m.contract('RandomBeacon', drand)
+  return { ...deployGrievances(m, { ...m.useModule(coreRailsModule), asset, commons, beacon }), beacon }
+})
 
 describe('grievances whose panels are drawn by time', () => {
   it('are deployed with the random numbers of drand’s quicknet, and only their rail draws', async () => {

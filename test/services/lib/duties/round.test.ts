@@ -52,7 +52,7 @@ describe('the duties of a funding round', () => {
   const chain = () => ({ client: world.rpc.client, manifest: world.manifest })
 
   before(async () => {
-    world = await startRounds()
+    world = await startRounds({ frozen: true })
     gate = (await world.act(city, 'round', 'gate', '--attester', attester.address, '--threshold', '20000')).json().gate
   })
   after(() => world?.stop())

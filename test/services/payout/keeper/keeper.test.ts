@@ -14,6 +14,7 @@ import { type Cover, DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
+import { type Suite, suite } from '../../../support/frozen/suite.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../../../support/process.ts'
 import { type Cluster, startCluster } from '../../evidence/relayer/support/cluster.ts'
 
@@ -22,13 +23,15 @@ const status = { active: 1, paid: 2, zero: 3, lapsed: 4 } as const
 
 describe('a keeper', () => {
   let cluster: Cluster
+  let actions: Suite
   let keeper: Service
   let sequence = 0
   const [holder] = accounts.holders
 
   before(async () => {
-    cluster = await startCluster('keeper')
-    const { layout, manifest, chain, actions, clock } = cluster
+    cluster = await startCluster('keeper', { frozen: true })
+    const { layout, manifest, chain, clock } = cluster
+    actions = suite(cluster.rpc, manifest)
     const [depositor] = accounts.depositors
     await actions.deposit(depositor, 10_000_000n * USD)
     await clock.moveTo(seconds('2018-01-10'))
@@ -76,7 +79,7 @@ describe('a keeper', () => {
     const now = await cluster.clock.nowSeconds()
     const [from, to] = [day(now + 9 * DAY), day(now + 10 * DAY)]
     const cover = { ...cluster.scenario.covers[of], from, to }
-    return { policyId: await cluster.actions.bind(cover, holder), cover }
+    return { policyId: await actions.bind(cover, holder), cover }
   }
   const policyOf = (policyId: bigint) =>
     cluster.rpc.client.readContract({

@@ -9,7 +9,7 @@ import { localRpc } from '@nexus/practice/local/rpc'
 import { silentLog } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
-import { startLocalSuite } from '../../../support/deployed-chain.ts'
+import { startFrozenSuite } from '../../../support/frozen/chain.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { eventually } from '../../../support/process.ts'
 
@@ -21,10 +21,10 @@ interface Found {
 describe('somebody who runs a keeper', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-keeper-init-'))
   const layout = runLayout(path.join(folder, 'run'))
-  let suite: Awaited<ReturnType<typeof startLocalSuite>>
+  let suite: Awaited<ReturnType<typeof startFrozenSuite>>
   before(async () => {
     mkdirSync(layout.root)
-    suite = await startLocalSuite({ layout })
+    suite = await startFrozenSuite({ layout })
   })
   after(async () => {
     await suite?.chain.stop()

@@ -5,8 +5,6 @@ import { policyIdOf, type Quote, quoteTypedData } from '@nexus/cover/legacy/poli
 import { encodeFormula } from '@nexus/cover/terms/formula'
 import { bindableTerms, parseTerms, type TermsDocument, termsHash, termsStruct } from '@nexus/cover/terms/terms'
 import { type DeployOptions, deployModule } from '@nexus/deploy/deploy'
-import { releasedLocalModule } from '@nexus/deploy/modules/legacy/local'
-import { localSeasons } from '@nexus/deploy/modules/legacy/seasons'
 import { buildPack, type Pack } from '@nexus/evidence/aep/build'
 import {
   localReceiptSigner,
@@ -40,6 +38,7 @@ import {
 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { startDeployedChain } from '../../../support/deployed-chain.ts'
+import { localSeasons, releasedLocalModule } from '../../../support/frozen/modules.ts'
 import { deployFirstVersion } from './first-version.ts'
 
 const DAY = 86_400

@@ -1,7 +1,8 @@
-import { assignFunctions, nexusModule } from '@nexus/deploy/modules/nexus'
+import { assignFunctions } from '@nexus/deploy/modules/nexus'
 import { deployPools } from '@nexus/deploy/modules/pools'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { buildModule } from '@nomicfoundation/ignition-core'
+import { nexusModule } from '../../../support/frozen/modules.ts'
 
 /** The contracts that settlements need, and no more: each contract that sells covers, and both books with a pool each. The whole suite takes longer to deploy. */
 export const settlingModule = buildModule('Local', m => {

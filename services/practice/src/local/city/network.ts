@@ -46,7 +46,7 @@ export async function setUpNetwork(
   const manifest = await progress.step('start a chain, and deploy the contracts with `nexus deploy`', async () => {
     await chain.start()
     await clock.moveTo(seconds(`${YEARS.first}-01-01`))
-    return deployNetwork({ rpc, layout }, { version: 2 })
+    return deployNetwork({ rpc, layout }, {})
   })
   const network = { rpc, layout, manifest }
   const options = { layout, catalogue, readings: [] }

@@ -1,7 +1,6 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { residentSchemaId } from '@nexus/funding/chain/eas'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Hex, keccak256, parseEventLogs, stringToHex } from 'viem'
+import { type Hex, parseEventLogs } from 'viem'
 import { accounts } from '../accounts.ts'
 import { type GovernanceDeps, must } from '../governance/deps.ts'
 import { decide } from '../governance/dispute.ts'
@@ -10,12 +9,10 @@ import { DAY } from '../scenario.ts'
 import { openShell } from '../shell.ts'
 import { ASSET } from '../suite.ts'
 
-export const SCHEMA = residentSchemaId
 /** Of a score, at least: who has less is nobody yet. */
 export const THRESHOLD = 20_000n
 /** A project gets at most this share of the pool. */
 export const CAP_BPS = 3_500
-export const fields = { equity: keccak256(stringToHex('equity')), arbitration: keccak256(stringToHex('arbitration')) }
 
 /** When a round takes what. */
 export interface RoundTimes {

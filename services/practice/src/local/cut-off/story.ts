@@ -51,7 +51,7 @@ export async function runCutOff({ folder, progress }: { folder: string; progress
       async () => {
         await chain.start()
         await chainClock(rpc.request).moveTo(Math.floor(Date.now() / 1_000))
-        const manifest = await deployNetwork({ rpc, layout }, { challengeWindow: '1 hour', version: 2 })
+        const manifest = await deployNetwork({ rpc, layout }, { challengeWindow: '1 hour' })
         await formCommittee({ rpc, layout, manifest }, ports)
         return { rpc, layout, manifest }
       },

@@ -69,12 +69,9 @@ export interface EarlyActionOutcome {
 export async function runEarlyAction({
   folder,
   progress,
-  legacy = true,
 }: {
   folder: string
   progress: Progress
-  /** Whether the frozen contracts are deployed too. */
-  legacy?: boolean
 }): Promise<EarlyActionOutcome> {
   const stops: (() => Promise<void> | void)[] = [lockFolder(folder)]
   try {
@@ -95,7 +92,7 @@ export async function runEarlyAction({
     stops.push(stopCommandWorker)
     const deployed = await progress.step('deploy the contracts with `nexus deploy`', async () => {
       await clock.moveTo(seconds(`${YEARS.flood}-06-01`))
-      return deployNetwork({ rpc, layout }, { ...PARAMETERS, version: legacy ? 1 : 2 })
+      return deployNetwork({ rpc, layout }, PARAMETERS)
     })
     await progress.step('start seven relayers, the observatory and the keeper', async () => {
       const sources = { geoglows: { kind: 'http', baseUrl: forecasts.url, licence: 'CC-BY-4.0' } }

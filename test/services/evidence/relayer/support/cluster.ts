@@ -11,11 +11,12 @@ import { runLayout } from '@nexus/practice/local/layout'
 import { configureRelayers, prepareOperators } from '@nexus/practice/local/operators'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { type Reading, scenario, seconds } from '@nexus/practice/local/scenario'
+import { suite } from '@nexus/practice/local/suite'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { freePorts } from '@nexus/runtime/ports'
 import { startLocalSuite } from '../../../../support/deployed-chain.ts'
-import { suite } from '../../../../support/frozen/suite.ts'
+import { startFrozenSuite } from '../../../../support/frozen/chain.ts'
 import { getJson, type Service, serviceProcess } from '../../../../support/process.ts'
 
 export interface Node extends Service {
@@ -57,11 +58,11 @@ function relayerNode(index: number, operator: Hex, url: string, configFile: stri
 }
 
 /** The suite on a chain of its own, and the seven operators' relayers, not started yet. */
-export async function startCluster(name: string, { isDurable = false } = {}) {
+export async function startCluster(name: string, { isDurable = false, frozen = false } = {}) {
   const folder = mkdtempSync(path.join(tmpdir(), `nexus-${name}-`))
   const layout = runLayout(folder)
   const [port = 0] = await freePorts(1)
-  const { manifest, ...started } = await startLocalSuite({ layout, port, isDurable })
+  const { manifest, ...started } = await (frozen ? startFrozenSuite : startLocalSuite)({ layout, port, isDurable })
   let { chain } = started
   const nodes: Node[] = []
   const stop = async () => {

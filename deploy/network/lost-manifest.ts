@@ -1,0 +1,88 @@
+/** Finds the contracts of a complete deployment whose manifest is lost, where they differ from those that would be deployed now. */
+import { type Asset, parseAmount } from '@nexus/actions/asset'
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
+import { readChain } from '@nexus/runtime/chain'
+import { isDeployed, ownArtifact, placed } from '@nexus/runtime/create2'
+import { type Address, decodeDeployData, type PublicClient } from 'viem'
+import { contractsThere } from './carry-out.ts'
+import type { WrittenParameters } from './parameters.ts'
+import { initCodeOf } from './plan.ts'
+import { type Settings, scaled } from './settings.ts'
+import { isWired } from './wiring.ts'
+
+interface PlannedDeployment {
+  written: WrittenParameters
+  settings: Settings
+  /** The manifest of the settings' plan. */
+  manifest: Manifest
+}
+
+/**
+ * @returns null if the plan itself describes the chain: its contracts are all there, or no contract has its roles yet
+ * @throws NexusError `manifest-missing` if the roles belong to contracts whose addresses this version cannot compute
+ */
+export async function recoverManifest(
+  client: PublicClient,
+  { file, ...planned }: PlannedDeployment & { file: string },
+): Promise<Manifest | null> {
+  const { plan } = planned.settings
+  const there = await contractsThere(client, plan)
+  if (there.size === plan.contracts.length || !there.has(plan.accessManager)) return null
+  if (!(await readChain(() => isWired(client, plan)))) return null
+  const recovered = planned.written.version === 1 ? withFrozenContracts(planned) : undefined
+  const bonds = recovered?.operatorBonds
+  const isRestThere = plan.contracts.every(({ name, address }) => name === 'OperatorBonds' || there.has(address))
+  if (bonds && isRestThere && (await readChain(() => isDeployed({ client }, bonds)))) return recovered
+  throw inputError(
+    'manifest-missing',
+    `an earlier release has deployed this network, but ${file} is missing: copy it from one of the network's operators, or run this command with that release, which writes it again. A second network needs another "name" in its parameters`,
+    { file },
+  )
+}
+
+/**
+ * Computes the addresses that releases before 0.5.0 gave a file of version 1. They also deployed frozen contracts, and bonds whose
+ * constructor names one of them.
+ */
+export function withFrozenContracts({ written, settings, manifest }: PlannedDeployment): Manifest {
+  const { accessManager, registry, termsStore, commons, funding } = manifest
+  const plannedBonds = settings.plan.contracts.find(({ name }) => name === 'OperatorBonds')
+  if (!funding || !plannedBonds) throw new Error('a file of version 1 has every system')
+  const place = (name: string, ...args: unknown[]): Address => placed(ownArtifact(name), args, settings.salt).address
+  const asset = manifest.assets[settings.asset.symbol]
+  const policyBook = place('PolicyBook', accessManager, registry, termsStore)
+  const store = place('CoverStore', termsStore, registry)
+  const book = place('CoverBook', accessManager, store)
+  const compensation = place('PolicyCompensation', policyBook, book)
+  const posts = place('MatchPosts', funding.factory, asset, commons, ...listPostedTerms(written, settings.asset))
+  const { args = [] } = decodeDeployData({ ...ownArtifact('EvidenceBonds'), data: initCodeOf(plannedBonds) })
+  const books = [compensation, manifest.contracts?.['PoolCompensation']]
+  const { pool } = written
+  return {
+    ...manifest,
+    policyBook,
+    covers: { store, book },
+    compensation,
+    operatorBonds: place('EvidenceBonds', ...args.slice(0, -1), books),
+    funding: { ...funding, posts },
+    pools: pool
+      ? { main: place('RiskPool', asset, pool.name, pool.symbol, accessManager, policyBook, pool.reportingLag) }
+      : {},
+  }
+}
+
+/** Lists the terms of MatchPosts in the order of its constructor, with the defaults of those releases. */
+function listPostedTerms({ postedResults: terms }: WrittenParameters, token: Settings['asset']) {
+  const amountOf = (text: string | undefined, fallback: bigint): bigint =>
+    text === undefined ? scaled(fallback, token.decimals) : parseAmount(text, token as Asset) // it reads no address
+  return [
+    amountOf(terms.postBond, 5_000_000_000n),
+    amountOf(terms.challengeBond, 500_000_000n),
+    terms.reward ?? 5_000,
+    terms.posting ?? 14 * DAY,
+    terms.challenge ?? 7 * DAY,
+    terms.clock ?? 3 * DAY,
+  ]
+}
