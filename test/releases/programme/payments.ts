@@ -11,9 +11,11 @@ export const WRONG_NUMBERS = {
   uncorrected: { wrong: '254710000202', right: '254710000250' },
 }
 
-/** The start of docs/how-to/pay.md: one import with paid, refused and unknown payments, and one that is approved and not sent. */
+/** The spreadsheet of docs/how-to/pay.md: one import with paid, refused and unknown payments, and one that is approved and not sent. */
 export async function payFromSpreadsheet(user: User): Promise<void> {
-  const [section = ''] = user.readPage('how-to/pay').split('### Resolve unknown payments')
+  const [, section = ''] = user
+    .readPage('how-to/pay')
+    .split(/^(?:## Pay from a spreadsheet|### Resolve unknown payments)$/m)
   for (const [, before = '', language, text = ''] of section.matchAll(/(.*)\n\n```(\w*)\n([\s\S]*?)^```$/gm)) {
     if (language === 'csv') await user.type(`cat > ${/`(\w+\.csv)`/.exec(before)?.[1]} <<END\n${text}END`)
     if (language === 'sh') for (const line of text.trim().split('\n')) await user.type(line)

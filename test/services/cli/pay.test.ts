@@ -11,7 +11,10 @@ import { readSection } from '../../support/page-section.ts'
 import { readTranscript } from '../../support/transcript.ts'
 import { account, iban } from '../payments/iso20022/bank-world.ts'
 
-const page = readSection('docs/how-to/pay.md', 'Pay from a spreadsheet') + readTranscript('pay-by-bank')
+const PAGE = 'docs/how-to/pay.md'
+const [bankAccount = ''] =
+  /`our-bank.json`:\n\n```json\n[^`]*```\n/.exec(readSection(PAGE, 'Pay out on-chain payouts')) ?? []
+const page = bankAccount + readSection(PAGE, 'Pay from a spreadsheet') + readTranscript('pay-by-bank')
 const modeOf = async (file: string) => (await stat(file)).mode & 0o777
 
 describe('nexus pay', () => {

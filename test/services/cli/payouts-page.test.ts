@@ -173,9 +173,6 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     })
 
   it('reach an account that was corrected and one whose answer is lost, each once', async () => {
-    const [, bankAccount = ''] =
-      /`our-bank.json`:\n\n```json\n([^`]*)/.exec(readFileSync('docs/how-to/pay.md', 'utf8')) ?? []
-    writeFileSync(w.file('our-bank.json'), bankAccount)
     const blocks = [...page.matchAll(/(.*)\n\n?```(\w*)\n([\s\S]*?)^```$/gm)]
     const deposit = blocks.find(([, , , text]) => text?.startsWith('nexus fiat deposit'))?.[3] ?? expect.fail()
     let answer = ''
