@@ -1,3 +1,4 @@
+import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { modelRisksText } from '@nexus/cover/design/model-risks'
 import { describeFeedFaults, describeFeeds } from '@nexus/cover/design/reader-faults'
@@ -11,8 +12,7 @@ import type { Network } from '../network/network.ts'
 const MAX_NAMED = 20
 const REMEDY =
   'Sold covers keep this code: look for such values in their data, and make up a lost payout. Renew with `nexus cover renew --upgrade`.'
-const MODEL_REMEDY =
-  'Sold covers keep their model: watch their data, and ask the publisher to mend a fault before the season ends. Sell the next season as a term sheet with bounds; a rail gets these with "version": 4 in its file.'
+const MODEL_REMEDY = `Sold covers keep their model: watch their data, and ask the publisher to mend a fault before the season ends. Sell the next season as a term sheet with bounds; a rail gets these with "version": ${RAIL_FILE_VERSION} in its file.`
 
 /** The published feeds whose reader or model has known faults, the newest first. */
 export async function checkReaders({ client, manifest }: Network): Promise<Finding[]> {

@@ -3,6 +3,7 @@
 import path from 'node:path'
 import { type Asset, assetAt } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
+import { featuresOf, RAIL_FILE_VERSION, WRITE_VERSION } from '@nexus/actions/rail-features'
 import type { Sender } from '@nexus/actions/send-calls'
 import type { Manifest } from '@nexus/chain/manifest'
 import { requireSystem } from '@nexus/chain/system-choice'
@@ -93,11 +94,11 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
   const file = parseRailFile(json, fileName)
   const { $schema: _, ...written } = z.record(z.string(), z.unknown()).parse(json)
   const catalogue = loadCatalogue()
-  // In version 2, a pack's name stands only for its certified models.
+  const { hasProgramme } = file.features
   const { book, notes, warnings } = await loadPlaybooks(
     network,
     catalogue,
-    file.version === 2 ? { ...file, packs: [] } : file,
+    hasProgramme ? file : { ...file, packs: [] },
   )
   const problems = checkProgramme(file, book)
   if (problems.length > 0) throw badRail(fileName, ...problems)
@@ -109,7 +110,8 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
     packs: file.packs.map(pack => (typeof pack === 'string' ? pack : pack.name)),
   }
   const { terms, budget } = await readOpeningTerms(network, opening, { ...deps, findModels: async () => [] })
-  const published = JSON.parse(JSON.stringify(file.version === 2 ? written : { ...written, ...book }))
+  const { packs, signals, playbooks } = book
+  const published = JSON.parse(JSON.stringify(hasProgramme ? { ...written, packs, signals, playbooks } : written))
   const known = new Map<string, Promise<unknown>>()
   return {
     deps,
@@ -138,15 +140,19 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
 
 export function parseRailFile(json: unknown, fileName: string): RailFile {
   if (z.object({ version: z.literal(1) }).safeParse(json).success)
-    throw badRail(fileName, 'version 1 has no budget or charter: open it with `nexus rail open`, or write version 5')
+    throw badRail(
+      fileName,
+      `version 1 has no budget or charter: open it with \`nexus rail open\`, or write version ${RAIL_FILE_VERSION}`,
+    )
   const parsed = railSchema.safeParse(json)
   if (!parsed.success) throw badRail(fileName, ...explainIssues(parsed.error, json))
-  if (parsed.data.version === 2 && !secondVersionSchema.safeParse(json).success)
-    throw badRail(fileName, 'it has fields of a later version: write "version": 4')
+  const features = featuresOf(parsed.data.version)
+  if (!features.hasProgramme && !secondVersionSchema.safeParse(json).success)
+    throw badRail(fileName, `it has fields of a later version: ${WRITE_VERSION}`)
   if (parsed.data.rail === undefined && /\p{Cc}/u.test(parsed.data.name))
     throw badRail(fileName, 'name has a tab, line break or other control character, and can never change: remove it')
   const secrets = listSecretPlaces(json, PUBLIC_URL)
-  if (secrets.length === 0) return parsed.data
+  if (secrets.length === 0) return { ...parsed.data, features }
   throw badRail(
     fileName,
     ...secrets.map(place => `${place} seems to contain a key, and this file is published for ever: remove it`),

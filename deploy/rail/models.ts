@@ -30,7 +30,7 @@ export async function readModels({
   sender,
 }: RailState): Promise<RailModel[]> {
   const components = (await listComponents(network)).filter(({ kind }) => kind === 'model')
-  const others = file.version === 2 ? file.packs : book.packs.filter(({ hash }) => !hash)
+  const others = file.features.hasProgramme ? book.packs.filter(({ hash }) => !hash) : file.packs
   const ids = (
     await Promise.all(others.map(one => findModels(network, typeof one === 'string' ? one : one.name)))
   ).flat()

@@ -7,7 +7,7 @@ import { inAsset } from '@nexus/cover/design/to-terms'
 import { budgetPercent, createPlanPool } from '@nexus/cover/plan/pool'
 import type { Plan } from '@nexus/cover/plan/schema'
 import { paysOnGauges } from '@nexus/cover/playbooks/compile'
-import { isFourthVersion, listSignalNames } from '@nexus/cover/playbooks/schema'
+import { listSignalNames } from '@nexus/cover/playbooks/schema'
 import { datasetOf, findSignal } from '@nexus/cover/playbooks/signal'
 import { createProgramme } from '@nexus/cover/programme/programme'
 import { defaultAccess } from '@nexus/cover/rehearsal/access'
@@ -92,7 +92,8 @@ const withPublishers = ({ publishers }: RailPool, studies: readonly Study[]): St
   studies.map(study => ({ ...study, design: { ...study.design, written: { ...study.design.written, publishers } } }))
 
 /** A payee who was named by mistake can give her cover back until the season begins. */
-const returnTerms = ({ book }: Pick<RailWorld, 'book'>) => (isFourthVersion(book) ? { cancelFeePercent: 0 } : {})
+const returnTerms = ({ book }: Pick<RailWorld, 'book'>) =>
+  book.features.hasReturnableCovers ? { cancelFeePercent: 0 } : {}
 
 /** Free covers, which only the manager can give out. They pay after the event, so they wait for disputes as any cover does. */
 async function writeStagesPool(world: RailWorld, pool: RailPool, designs: readonly WrittenDesign[]) {

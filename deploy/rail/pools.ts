@@ -15,7 +15,7 @@ import { compileDesign, compilePlan, type DesignContext } from '@nexus/cover/pla
 import { listModels } from '@nexus/cover/playbooks/models'
 import { requireOwnSignals } from '@nexus/cover/playbooks/pool-signals'
 import { compilePublishers } from '@nexus/cover/playbooks/publishers'
-import { firstSignal, isFourthVersion, listPlaybooks, type PlaybookOf } from '@nexus/cover/playbooks/schema'
+import { firstSignal, listPlaybooks, type PlaybookOf } from '@nexus/cover/playbooks/schema'
 import { compileStages, hasForecast } from '@nexus/cover/playbooks/stages'
 import { type MovedDesign, moveTrigger } from '@nexus/cover/resilience/trigger'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
@@ -107,7 +107,7 @@ async function readPool(state: RailState, name: string, playbook: PlaybookOf<Rai
         ? { ...NOTHING_SOLD, ...readResults(state, name, settings) }
         : toPlan(state, name, playbook, settings)
   const { study, moved, plan, subsidyPercent, startsAt, salesEndAt } = product
-  const isNewPlan = plan !== undefined && isFourthVersion(book)
+  const isNewPlan = plan !== undefined && book.features.opensPlansEarly
   // Payees have a motion of their own, so another table makes no other pool.
   const terms = isNewPlan ? JSON.stringify(plan, (key, value) => (key === 'payees' ? undefined : value)) : undefined
   const hasMovingStart = isNewPlan && !id && !settings.salesFrom

@@ -61,7 +61,8 @@ describe('a drought pool, on a rail whose file is about floods', () => {
     const pools = {
       flood: { subsidy: '100 nxUSD', seller: insurer.address, salesFrom: '03-01', complaintBond: '0 nxUSD' },
     }
-    const bytes = stringToBytes(JSON.stringify({ ...file, version: 3, year: 2018, pools, ...book }))
+    const { features: _, ...resolved } = book
+    const bytes = stringToBytes(JSON.stringify({ ...file, version: 3, year: 2018, pools, ...resolved }))
     for (const call of await planDocument(network, 'the file', bytes)) await world.rpc.send(insurer, call)
     const motions = [{ key: ADOPTION, text: 'adopt the flood programme' }]
     const text = formatProposal({ title: 'Floods', motions, notes: [], fileHash: keccak256(bytes) })

@@ -85,7 +85,7 @@ export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
       createCalls: async () => [],
       readNotes: async () => [...difference, ...past],
       isDifference: true,
-      isRider: file.version === 2 || isSameProgramme || before.length + after.length === 0,
+      isRider: !file.features.hasProgramme || isSameProgramme || before.length + after.length === 0,
     },
   ]
 }

@@ -1,4 +1,6 @@
 /** Writes what services need. They follow the file that the members have adopted, never one that is only proposed. */
+
+import { readFeatures } from '@nexus/actions/rail-features'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { compileNotice, compilePlan, compileWarning } from '@nexus/cover/playbooks/compile'
 import { listPlaybooks, type Playbooks, playbooksSchema } from '@nexus/cover/playbooks/schema'
@@ -24,8 +26,7 @@ const REQUEST_FILE = 'rail.services.json'
 
 export const planServices: RailStep = async world => {
   const { adopted } = world
-  // A file of version 2 has no playbooks.
-  if (!adopted || readPath(adopted.json, ['version']) === 2)
+  if (!adopted || !readFeatures(adopted.json).hasProgramme)
     return listPlaybooks(world.book, 'warning').length > 0
       ? [fact('warnings are set up once the members have adopted the file')]
       : []

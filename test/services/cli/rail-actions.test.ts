@@ -66,6 +66,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect(await refusal({ ...second, budget, premiumFeePercent: 500 })).to.include('premiumFeePercent')
     expect(await refusal({ ...second, budget, charter: 'none.md' })).to.include('none.md')
     expect(await refusal({ ...second, budget, packs: ['drought'] })).to.include('no model of the pack drought')
+    expect(await refusal({ ...second, budget, version: 5, year: 2030 })).to.match(/"year.*nexus rail apply/)
   })
 
   it('spends by its own votes, up to its budget', async () => {

@@ -82,7 +82,7 @@ describe("a rail's file, applied (long)", () => {
     const mistakes: [object, string][] = [
       [{ year: undefined }, 'year is missing'],
       [{ name: 'River\tTown' }, 'control character'],
-      [{ version: 2 }, 'write "version": 4'],
+      [{ version: 2 }, 'write "version": 5'],
       [{ pools: { flod: money } }, 'pools.flod names no cover'],
       [{ pools: {} }, 'pools.flood.subsidy is missing'],
       [{ pools: { flood: { ...money, capital: '6,000 nxUSD' } } }, 'pools.flood.capital'],

@@ -75,13 +75,17 @@ describe('the SDK on networks of nexus/testing (long)', () => {
     await raiseBudget(governed)
   })
 
-  it('opens the same rail from a later file, and drops none of its fields', async () => {
+  it('opens the same rail from a file of each version, and drops none of its fields', async () => {
     const { client, manifest } = governed
     const prepare = (more: object) =>
       sdk.prepareOpenRail(client, { manifest, ...rail, terms: { ...rail.terms, ...more } })
-    expect(await prepare({ version: 4, $schema: 'rail.schema.json' })).to.deep.equal(await prepare({}))
-    for (const more of [{ year: 2030 }, { packs: ['flood'] }])
-      expect(await failure(prepare({ version: 4, ...more }))).to.equal('bad-terms')
+    const second = await prepare({ version: 2 })
+    for (const version of [3, 4, 5]) {
+      expect(await prepare({ version, $schema: 'rail.schema.json' })).to.deep.equal(second)
+      for (const more of [{ year: 2030 }, { packs: ['flood'] }])
+        expect(await failure(prepare({ version, ...more }))).to.equal('bad-terms')
+    }
+    for (const version of [1, 6]) expect(await failure(prepare({ version }))).to.equal('bad-terms')
   })
 
   it('has the admin consent where there are no seats', async () => {

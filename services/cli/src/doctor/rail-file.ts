@@ -19,7 +19,7 @@ export async function examineRailFile(name: string, text: string): Promise<Findi
   const book = resolvePlaybooks(
     loadCatalogue(),
     file,
-    entries.flatMap(pack => findSectorPack(pack.name, { version: file.version, hash: pack.hash }) ?? []),
+    entries.flatMap(pack => findSectorPack(pack.name, { features: file.features, hash: pack.hash }) ?? []),
   )
   const year = file.year ?? new Date().getUTCFullYear()
   const context = { railName: file.name, register: zeroAddress, feePercent: 0, folder: path.dirname(name), year }

@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises'
+import { RAIL_FILE_VERSION, readFeatures } from '@nexus/actions/rail-features'
 import { leavesOut } from '@nexus/chain/systems'
 import { classByTable } from '@nexus/governance/class-table'
 import { contractsOf, railsOf } from '@nexus/governance/contracts'
@@ -7,11 +8,9 @@ import { hasBudgets } from '@nexus/governance/rail/budget'
 import { addRailWords } from '@nexus/governance/rail/consent'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
 import { findModels } from '@nexus/governance/rail/models'
-import { isSecondVersion, planRailOpening } from '@nexus/governance/rail/rail-file'
+import { planRailOpening, toOpeningFile } from '@nexus/governance/rail/rail-file'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import { tryOpenRail } from '@nexus/governance/rail/try-open'
-import { inputError } from '@nexus/kit/errors'
-import { z } from 'zod'
 import { action } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
@@ -22,8 +21,7 @@ import { asVerdict } from '../shared/refusal.ts'
 import { charterDeps } from './charter.ts'
 import { rawCalls } from './text.ts'
 
-const NO_BUDGET =
-  'a file of version 1 gives the rail no budget, and of its fees only "premium" has an effect. See version 2 in docs/reference/rail-file.md'
+const NO_BUDGET = `a file of version 1 gives the rail no budget, and of its fees only "premium" has an effect. See version ${RAIL_FILE_VERSION} in docs/reference/rail-file.md`
 
 export const open = action({
   description:
@@ -42,18 +40,13 @@ export const open = action({
   async run(input) {
     const { out, rpc } = input
     const terms = await readJson(input.terms)
-    const later = z.object({ version: z.literal([3, 4, 5]) }).safeParse(terms).data
-    if (later)
-      throw inputError(
-        'bad-terms',
-        `${input.terms} is of version ${later.version}: use \`nexus rail apply ${input.terms}\``,
-      )
+    const opening = readFeatures(terms).hasBudget ? toOpeningFile(terms) : undefined
     const manifest = manifestOf(input)
-    const network = rpc || isSecondVersion(terms) ? await openNetwork(input) : undefined
+    const network = rpc || opening ? await openNetwork(input) : undefined
     const call =
-      network && isSecondVersion(terms)
+      network && opening
         ? await reading(() =>
-            planRailOpening(network, terms, {
+            planRailOpening(network, opening, {
               ...charterDeps(input.terms),
               findModels: name => findModels(network, name),
             }),
@@ -64,7 +57,7 @@ export const open = action({
       : classByTable([call], contractsOf(manifest))
     const plain = await decodeCalls(asRailReads(manifest), [call])
     const decoded = network ? await reading(() => addRailWords(network, plain)) : plain
-    const lacksBudget = network && !isSecondVersion(terms) && (await reading(() => hasBudgets(network)))
+    const lacksBudget = network && !opening && (await reading(() => hasBudgets(network)))
     const calls = rawCalls([call])
     const callsJson = JSON.stringify(calls, null, 2)
     if (out) await writeFile(out, `${callsJson}\n`)
@@ -74,7 +67,7 @@ export const open = action({
       ...listed('note', lacksBudget ? [NO_BUDGET] : []),
       ...listed(
         'charter',
-        isSecondVersion(terms)
+        opening
           ? [`the calls have only its hash. Publish its text: nexus rail charter publish --terms ${input.terms}`]
           : [],
       ),

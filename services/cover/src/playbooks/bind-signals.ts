@@ -1,4 +1,4 @@
-/** Gives the design of a cover its signals, as the variables of its index. It serves rail files from version 4 on. */
+/** Gives the design of a cover its signals, as the variables of its index. It serves rail files with `describesSignals`. */
 import { inputError } from '@nexus/kit/errors'
 import type { WrittenDesign } from '../design/schema.ts'
 import { monthlyWaitDays } from '../sheet/calendar.ts'

@@ -11,8 +11,6 @@ import { bindSignals } from './bind-signals.ts'
 import { merge } from './merge.ts'
 import {
   firstSignal,
-  isFifthVersion,
-  isFourthVersion,
   listPlaybooks,
   listSignalNames,
   type PlaybookKind,
@@ -26,7 +24,7 @@ import { levelSchema, watchedSchema } from './warning-fields.ts'
 
 /** The code of a playbook without `versions`. Never change them: an upgrade must not change what members voted on. */
 export const SHEET_VERSIONS: Versions = { models: { expression: '2.0.0' }, sources: { variables: '2.0.0' } }
-const FOURTH_SHEET_VERSIONS: Versions = { ...SHEET_VERSIONS, sources: { variables: '2.1.0' } }
+const DESCRIBED_SHEET_VERSIONS: Versions = { ...SHEET_VERSIONS, sources: { variables: '2.1.0' } }
 export const PLAN_VERSIONS: Versions = { models: { plan: '3.0.0' }, sources: { plan: '3.0.0' } }
 const MODEL_VERSIONS: Versions = {
   sources: {
@@ -39,8 +37,8 @@ const MODEL_VERSIONS: Versions = {
   },
 }
 
-const FIFTH_SHEET_VERSIONS: Versions = { ...SHEET_VERSIONS, sources: { variables: '3.0.0' } }
-const FIFTH_MODEL_VERSIONS: Versions = { sources: { ...MODEL_VERSIONS.sources, series: '4.0.0' } }
+const WEEKS_SHEET_VERSIONS: Versions = { ...SHEET_VERSIONS, sources: { variables: '3.0.0' } }
+const WEEKS_MODEL_VERSIONS: Versions = { sources: { ...MODEL_VERSIONS.sources, series: '4.0.0' } }
 
 export const defaultVersions = (design: Parameters<typeof isSheet>[0]): Versions =>
   isSheet(design) ? SHEET_VERSIONS : MODEL_VERSIONS
@@ -75,7 +73,7 @@ export function compileDesign(book: Playbooks, name: string, context: DesignCont
   const signalName = firstSignal(playbook)
   const signal = findSignal(book, signalName)
   const variables = merge(terms.variables, signal.variables)
-  const bound = isFourthVersion(book) ? bindSignals(book, playbook) : {}
+  const bound = book.features.describesSignals ? bindSignals(book, playbook) : {}
   const design: WrittenDesign = {
     ...terms,
     name: `${context.railName} ${name}`,
@@ -97,13 +95,13 @@ export function compileDesign(book: Playbooks, name: string, context: DesignCont
       ...terms.loadings,
       ...(context.feePercent > 0 && { rail: `${context.feePercent} % of premium` }),
     }),
-    versions: terms.versions ?? (bound.variables ? FOURTH_SHEET_VERSIONS : defaultVersions({ ...terms, variables })),
+    versions: terms.versions ?? (bound.variables ? DESCRIBED_SHEET_VERSIONS : defaultVersions({ ...terms, variables })),
     ...bound,
   }
-  if (!isFifthVersion(book)) return design
-  if (!isSheet(design)) return { ...design, versions: terms.versions ?? FIFTH_MODEL_VERSIONS }
+  if (!book.features.fillsGapsAndKnowsWeeks) return design
+  if (!isSheet(design)) return { ...design, versions: terms.versions ?? WEEKS_MODEL_VERSIONS }
   // The file is compiled without its history. Unlike `maxFilled`, this narrows no long season, and still needs five past ones.
-  return { ...design, gaps: { minFilled: 1, ...design.gaps }, versions: terms.versions ?? FIFTH_SHEET_VERSIONS }
+  return { ...design, gaps: { minFilled: 1, ...design.gaps }, versions: terms.versions ?? WEEKS_SHEET_VERSIONS }
 }
 
 /** The published file is canonical JSON, so the order of names must not change a pool. */

@@ -14,14 +14,7 @@ import { expressionOfModel } from '../sheet/simple-models.ts'
 import { USUAL_VARIABLES } from '../sheet/variables.ts'
 import { type DesignContext, paysOnGauges } from './compile.ts'
 import { readsMeter } from './meters.ts'
-import {
-  isFourthVersion,
-  listPlaybooks,
-  listSignalNames,
-  type PlaybookOf,
-  type Playbooks,
-  type Signal,
-} from './schema.ts'
+import { listPlaybooks, listSignalNames, type PlaybookOf, type Playbooks, type Signal } from './schema.ts'
 import { datasetOf, variableName } from './signal.ts'
 
 export interface SignalDeps extends Pick<DesignContext, 'register'> {
@@ -43,7 +36,7 @@ export function listOtherDatasets(deps: SignalDeps, book: Playbooks, feed: FeedS
   const covers = listPlaybooks(book, 'cover').map(([, cover]) => cover)
   const signals = Object.entries(book.signals).map(([name, signal]) => ({
     ...signal,
-    ...(isFourthVersion(book) && { variable: variableName(name, signal) }),
+    ...(book.features.describesSignals && { variable: variableName(name, signal) }),
     covers: covers.filter(cover => listSignalNames(cover).includes(name)),
   }))
   return listDatasets(feed).filter(read => !signals.some(signal => isOfSignal(deps, signal, feed, read)))

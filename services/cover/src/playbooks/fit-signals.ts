@@ -5,7 +5,7 @@ import { findObstacle, gapsOfSeries, SERIES_INDEX } from '../sheet/series-index.
 import { firstSignal, type Playbook, type PlaybookOf, type Playbooks } from './schema.ts'
 import { findSignal, listStatedFields, readSignal, readSignals } from './signal.ts'
 
-/** For files from version 4 on. A second call changes nothing. @throws NexusError `bad-playbook`, `bad-season` */
+/** It serves files with `describesSignals`. A second call changes nothing. @throws NexusError `bad-playbook`, `bad-season` */
 export function fitToSignals(book: Playbooks, playbook: Playbook): Playbook {
   if (playbook.kind !== 'cover' && playbook.kind !== 'plan') return playbook
   const fitted = playbook.kind === 'cover' ? withGapRule(book, playbook) : playbook

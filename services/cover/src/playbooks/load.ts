@@ -22,7 +22,7 @@ export async function loadPlaybooks(
   const warnings: string[] = []
   const packs: SectorPack[] = []
   for (const entry of listPackEntries(written)) {
-    const pack = await loadSectorPack(network, catalogue, { ...entry, version: written.version }, warning =>
+    const pack = await loadSectorPack(network, catalogue, { ...entry, features: written.features }, warning =>
       warnings.push(warning),
     )
     if (!pack) continue
@@ -43,17 +43,17 @@ export async function loadPlaybooks(
 export async function loadSectorPack(
   network: Readable,
   catalogue: Catalogue,
-  { name, hash, version }: PackEntry & Pick<Playbooks, 'version'>,
+  { name, ...file }: PackEntry & Partial<Pick<Playbooks, 'features'>>,
   warn?: (message: string) => void,
 ): Promise<SectorPack | undefined> {
-  if (!namesVersion(name)) return findSectorPack(name, { version, hash })
+  if (!namesVersion(name)) return findSectorPack(name, file)
   const named = (await readReleases(network)).filter(one =>
     [one.componentId, `${one.name}@${one.version}`].includes(name.toLowerCase()),
   )
   // Anyone can propose a pack under a model's name, or under that of a pinned pack.
   const isModel = catalogue.models().some(({ id }) => name.startsWith(`${id}@`))
   if (!named.some(({ wasCertified }) => wasCertified || !isModel)) return undefined
-  const pinned = named.findLast(one => one.wasCertified && one.contentHash === hash)
+  const pinned = named.findLast(one => one.wasCertified && one.contentHash === file.hash)
   const release = await findPack(network, pinned?.componentId ?? name)
   // A suspension must not stop the rail's other business. Openings and sales refuse the pack by themselves.
   if (!pinned) requireCertified(name, release)

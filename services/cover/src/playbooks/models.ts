@@ -40,7 +40,7 @@ export function listPackModels(catalogue: Catalogue, { signals, playbooks }: Ent
 /** A built-in pack of which the file names no playbook is enabled with all its covers. */
 export function listModels(catalogue: Catalogue, book: Playbooks): CatalogueModel[] {
   const whole = book.packs
-    .flatMap(({ name, hash }) => findSectorPack(name, { version: book.version, hash }) ?? [])
+    .flatMap(({ name, hash }) => findSectorPack(name, { features: book.features, hash }) ?? [])
     .filter(({ playbooks }) => !Object.keys(playbooks).some(name => Object.hasOwn(book.playbooks, name)))
   return distinct([...modelsOf(catalogue, book), ...whole.flatMap(pack => listPackModels(catalogue, pack))])
 }

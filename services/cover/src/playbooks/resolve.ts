@@ -1,5 +1,6 @@
 /** Lays a file's signals and playbooks over those of its packs, and names all mistakes at once. */
 
+import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError, NexusError } from '@nexus/kit/errors'
@@ -19,12 +20,11 @@ import { merge, valueAt } from './merge.ts'
 import { findMeterMistakes, nameMeters } from './meters.ts'
 import { compileResults } from './results.ts'
 import {
-  isFourthVersion,
   listSignalNames,
   type PackEntry,
   type PlaybookKind,
   type Playbooks,
-  playbooksSchema,
+  resolvedFieldsSchema,
   type WrittenPlaybooks,
 } from './schema.ts'
 import type { Asking, SectorPack } from './sector-pack.ts'
@@ -43,6 +43,7 @@ export function resolvePlaybooks(
   written: WrittenPlaybooks,
   packs: readonly SectorPack[],
 ): Playbooks {
+  const { features } = written
   const pinned = listPackEntries(written).map(entry => pin(entry, packs))
   const problems: string[] = []
 
@@ -57,7 +58,7 @@ export function resolvePlaybooks(
     const own = lookUp<object>(written[part], name) ?? {}
     // A pack's settings belong to its index.
     const hasOwnIndex =
-      isFourthVersion(written) && valueAt(defaults, 'index') === SERIES_INDEX && isExpression(valueAt(own, 'index'))
+      features.hasTermSheetPacks && valueAt(defaults, 'index') === SERIES_INDEX && isExpression(valueAt(own, 'index'))
     const entry = merge<object>(hasOwnIndex ? { ...defaults, settings: {} } : defaults, own)
     const isStatedOtherwise = (path: string) =>
       ('phases' in entry && ['season', 'pays'].includes(path)) ||
@@ -82,13 +83,13 @@ export function resolvePlaybooks(
   if (problems.length > 0) throw refuse(problems)
 
   const json = {
-    ...(isFourthVersion(written) && { version: written.version }),
     packs: pinned,
     signals: Object.fromEntries(signals.map(nameMeters)),
     playbooks: Object.fromEntries(playbooks),
   }
-  const { data: book, error } = playbooksSchema.safeParse(json)
+  const { data, error } = resolvedFieldsSchema.safeParse(json)
   if (error) throw refuse(explainIssues(error, json))
+  const book = { ...data, features }
   requireDescriptions(book)
   problems.push(...findSharedDatasets(book), ...findMeterMistakes(book))
   for (const [name, signal] of Object.entries(book.signals))
@@ -96,7 +97,7 @@ export function resolvePlaybooks(
       problems.push(`signals.${name}.url has no effect on gauges: write "receivers"`)
   for (const [name, playbook] of Object.entries(book.playbooks))
     try {
-      if (isFourthVersion(book)) book.playbooks[name] = fitToSignals(book, playbook)
+      if (features.describesSignals) book.playbooks[name] = fitToSignals(book, playbook)
       tryCompiling(catalogue, book, name, playbook.kind)
     } catch (cause) {
       if (!(cause instanceof NexusError)) throw cause
@@ -107,8 +108,11 @@ export function resolvePlaybooks(
 }
 
 function requireDescriptions(book: Playbooks): void {
-  const problems = isFourthVersion(book) ? [] : listNewerFields(book).map(field => `${field} needs "version": 4`)
-  for (const name of isFourthVersion(book) ? Object.keys(book.signals) : [])
+  const { describesSignals } = book.features
+  const problems = describesSignals
+    ? []
+    : listNewerFields(book).map(field => `${field} needs "version": ${RAIL_FILE_VERSION}`)
+  for (const name of describesSignals ? Object.keys(book.signals) : [])
     try {
       readSignal(book, name)
     } catch (cause) {

@@ -1,5 +1,6 @@
 /** Finds what the covers and stages of a rail's file risk, for its plan and for the doctor. Node only. */
 import { join } from 'node:path'
+import { WRITE_VERSION } from '@nexus/actions/rail-features'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Dataset } from '@nexus/kit/observation'
 import { formatDay } from '../../../../oracles/shared/calendar.ts'
@@ -18,7 +19,7 @@ import { toWindow } from '../sheet/rule.ts'
 import { warnOfAssumedWeeks } from '../sheet/weeks.ts'
 import { compileDesign } from './compile.ts'
 import type { ReplayContext } from './replay.ts'
-import { isFifthVersion, isFourthVersion, type Playbooks } from './schema.ts'
+import type { Playbooks } from './schema.ts'
 import { findSectorPack } from './sectors.ts'
 import { compileStages, hasForecast } from './stages.ts'
 
@@ -44,7 +45,7 @@ export async function findPlaybookRisks(book: Playbooks, name: string, context: 
       // Gauges report each day, whatever their history has. A second signal comes from a table.
       const isOnlyGauges = design.gauges && Object.keys(design.sheet?.variables ?? {}).length < 2
       const measured = isOnlyGauges ? undefined : await measureHistory(study)
-      if (measured && design.sheet && isFifthVersion(book)) {
+      if (measured && design.sheet && book.features.fillsGapsAndKnowsWeeks) {
         const { understood } = measured.facts
         const notes = [...warnOfUnfilled(measured), ...warnOfAssumedWeeks([understood])]
         found.warnings.push(...notes.map(note => `${subject} is at risk. ${note}`))
@@ -71,8 +72,8 @@ function listDesigns(book: Playbooks, name: string, context: ReplayContext) {
 function advise(book: Playbooks, { design }: Study, risks: string): string {
   const isPinnedEarlier = book.packs.some(({ name, hash }) => hash !== (findSectorPack(name, book)?.hash ?? hash))
   const steps = [
-    ...(isFourthVersion(book) ? [] : ['write "version": 4 in the file']),
-    ...(!design.sheet && (isPinnedEarlier || !isFourthVersion(book))
+    ...(book.features.describesSignals ? [] : [`${WRITE_VERSION} in the file`]),
+    ...(!design.sheet && (isPinnedEarlier || !book.features.hasTermSheetPacks)
       ? ['remove the "hash" of its built-in packs']
       : []),
     ...(risks.includes(FALSE_ZERO)

@@ -1,5 +1,6 @@
 /** The packs, signals and playbooks of a rail's file. */
 
+import { featuresOf } from '@nexus/actions/rail-features'
 import { boundedRecord, hash, isSecureUrl, line, name } from '@nexus/evidence/marketplace/fields'
 import { z } from 'zod'
 import { schema as design } from '../design/schema.ts'
@@ -226,24 +227,20 @@ export const playbookFields = {
   signals: boundedRecord(name, writtenSignalSchema, MAX_ENTRIES).default({}),
   playbooks: boundedRecord(name, writtenPlaybookSchema, MAX_ENTRIES).default({}),
 }
-export type WrittenPlaybooks = z.infer<z.ZodObject<typeof playbookFields>> & Pick<Playbooks, 'version'>
+export type WrittenPlaybooks = z.infer<z.ZodObject<typeof playbookFields>> & Pick<Playbooks, 'features'>
 
 /** With all that their packs bring. */
-export const playbooksSchema = z.object({
-  /** That of the rail's file. */
-  version: z.int().optional(),
+export const resolvedFieldsSchema = z.object({
   packs: z.array(packSchema),
   signals: boundedRecord(name, signalSchema, MAX_ENTRIES),
   playbooks: boundedRecord(name, playbookSchema, MAX_ENTRIES),
 })
+
+/** Reads the playbooks of a published file, and turns its version into features. */
+export const playbooksSchema = resolvedFieldsSchema
+  .extend({ version: z.int().optional() })
+  .transform(({ version, ...fields }) => ({ ...fields, features: featuresOf(version) }))
 export type Playbooks = z.infer<typeof playbooksSchema>
-
-/** The version of new rail files. Earlier files keep the packs, models and terms that their members voted on. */
-export const RAIL_FILE_VERSION = 4
-
-export const isFourthVersion = ({ version = 0 }: Pick<Playbooks, 'version'>): boolean => version >= 4
-/** From version 5 on, its designs have the readers that know calendars of weeks, and fill one gap of a short season. */
-export const isFifthVersion = ({ version = 0 }: Pick<Playbooks, 'version'>): boolean => version >= 5
 
 /** The names of a playbook's signals. A notice has none. */
 export const listSignalNames = (playbook: { kind?: unknown; signal?: string | string[] | undefined }): string[] =>

@@ -5,7 +5,7 @@ import { DAY } from '@nexus/kit/time'
 import { templates } from '../design/templates.ts'
 import { lookUp } from '../sheet/language.ts'
 import type { Fragment } from './fragment.ts'
-import { isFourthVersion, type Playbooks } from './schema.ts'
+import type { Playbooks } from './schema.ts'
 import { createEntries, type SectorPack } from './sector-pack.ts'
 import { withTermSheets } from './sector-sheets.ts'
 
@@ -159,10 +159,10 @@ const SECTORS: Readonly<Record<string, Fragment>> = {
 
 export const SECTOR_NAMES = Object.keys(SECTORS)
 
-/** A file of version 4 gets the pack with term sheets, unless it pins the earlier one. */
+/** A file with `hasTermSheetPacks` gets the pack with term sheets, unless it pins the earlier one. */
 export function findSectorPack(
   name: string,
-  file: Pick<Playbooks, 'version'> & { hash?: string | undefined } = {},
+  file: Partial<Pick<Playbooks, 'features'>> & { hash?: string | undefined } = {},
 ): SectorPack | undefined {
   const fragment = lookUp(SECTORS, name)
   if (!fragment) return undefined
@@ -172,5 +172,5 @@ export function findSectorPack(
   const entries = createEntries(covers, fragment)
   const seal = (own: typeof entries) => ({ name, hash: sha256Hex(canonicalBytes(own)), ...own })
   const earlier = seal(entries)
-  return isFourthVersion(file) && file.hash !== earlier.hash ? seal(withTermSheets(entries)) : earlier
+  return file.features?.hasTermSheetPacks && file.hash !== earlier.hash ? seal(withTermSheets(entries)) : earlier
 }

@@ -1,5 +1,6 @@
 /** A plan without a forecast pays on the signal itself. Each stage is then a term sheet that pays all or nothing. */
 
+import { WRITE_VERSION } from '@nexus/actions/rail-features'
 import { inputError } from '@nexus/kit/errors'
 import { listVariables } from '../../../../oracles/models/expression/syntax.ts'
 import { parseExpression } from '../../../../oracles/models/expression/v2/syntax.ts'
@@ -8,14 +9,7 @@ import { lookUp } from '../sheet/language.ts'
 import { readSheetIndex } from '../sheet/read.ts'
 import { compile, sealed } from '../sheet/rule.ts'
 import { compileDesign, type DesignContext, findPlaybook } from './compile.ts'
-import {
-  firstSignal,
-  isFourthVersion,
-  listSignalNames,
-  type PlaybookOf,
-  type Playbooks,
-  playbookSchema,
-} from './schema.ts'
+import { firstSignal, listSignalNames, type PlaybookOf, type Playbooks, playbookSchema } from './schema.ts'
 import { findSignal, readSignal, readSignals, type SignalDescription } from './signal.ts'
 
 type Plan = PlaybookOf<'plan'>
@@ -38,7 +32,7 @@ export function compileStages(
     const stage = own.name
     const { pays, ...measured } =
       own.when === undefined ? compileThreshold(book, plan, own) : compileCondition(book, plan, own)
-    const decimals = isFourthVersion(book) && own.is ? chooseDecimals(own.is) : USUAL_DECIMALS
+    const decimals = book.features.hasExactStages && own.is ? chooseDecimals(own.is) : USUAL_DECIMALS
     const cover = {
       kind: 'cover',
       ...measured,
@@ -60,9 +54,9 @@ function compileThreshold(book: Playbooks, plan: Plan, { name, is = '', members,
   if (listSignalNames(plan).length > 1)
     throw refuse(`the stage ${name} has several signals: write "when", such as "sum(rain) < 110 and mean(price) > 50"`)
   const { metric, variable: stated = metric } = findSignal(book, signal)
-  const variable = isFourthVersion(book) ? readSignal(book, signal).variable : stated
+  const variable = book.features.describesSignals ? readSignal(book, signal).variable : stated
   if (variable === undefined)
-    throw orForecast('write "version": 4, or give its signal a "variable", such as level, rain or tmax')
+    throw orForecast(`${WRITE_VERSION}, or give its signal a "variable", such as level, rain or tmax`)
   if (members !== undefined || !/^[1-9]\d{0,2}$/.test(days ?? '1'))
     throw orForecast(
       `the stage ${name} pays on measured days: it takes no "members", and "days" is a number of days in a row`,

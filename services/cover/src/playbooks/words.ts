@@ -4,15 +4,7 @@ import { NexusError } from '@nexus/kit/errors'
 import { ruleText, type WrittenPhase } from '../design/schema.ts'
 import { indexText } from '../sheet/schema.ts'
 import { metersText, resultsText } from './meters.ts'
-import {
-  firstSignal,
-  isFourthVersion,
-  listSignalNames,
-  type Playbook,
-  type PlaybookOf,
-  type Playbooks,
-  type Signal,
-} from './schema.ts'
+import { firstSignal, listSignalNames, type Playbook, type PlaybookOf, type Playbooks, type Signal } from './schema.ts'
 import { describeSignal, listStatedFields } from './signal.ts'
 import { toThreshold } from './table-warning.ts'
 import { WATCHED } from './warning-fields.ts'
@@ -23,11 +15,11 @@ const MAX_TERM_LENGTH = 200
 const inBrackets = (details: readonly string[]): string => (details.length > 0 ? ` (${details.join(', ')})` : '')
 const sorted = <T>(all: Readonly<Record<string, T>>) => Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1))
 
-export const describePlaybooks = ({ version, packs, signals, playbooks }: Playbooks): string[] => [
+export const describePlaybooks = ({ features, packs, signals, playbooks }: Playbooks): string[] => [
   ...packs.map(({ name, hash }) => `Pack ${name}${hash ? `, pinned at ${hash.slice(0, 10)}…` : '.'}`),
   ...sorted(signals).map(
     ([name, signal]) =>
-      `Signal ${name}: ${signalText(signal)}.${isFourthVersion({ version }) ? valuesText(name, signal) : ''}`,
+      `Signal ${name}: ${signalText(signal)}.${features.describesSignals ? valuesText(name, signal) : ''}`,
   ),
   ...sorted(playbooks).map(([name, playbook]) => `Playbook ${name}: ${playbookText(playbook, signals)}`),
 ]

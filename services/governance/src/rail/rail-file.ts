@@ -2,6 +2,7 @@
 
 import { findAsset, parseAmount } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
+import { featuresOf, RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { findRule } from '@nexus/evidence/packs/clause-rules'
 import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
@@ -51,7 +52,26 @@ export const secondVersionSchema = firstVersionSchema.omit({ version: true, page
   weights,
 })
 
-export const isSecondVersion = (json: unknown): boolean => (json as { version?: unknown } | null)?.version === 2
+/** The versions that have the fields of `secondVersionSchema`. */
+export const versionSchema = z.literal([2, 3, 4, 5])
+
+/**
+ * Returns a file as `readOpeningTerms` takes it. A programme takes the members' votes, so it is refused and never dropped.
+ * @throws NexusError `bad-terms`
+ */
+export function toOpeningFile(json: unknown): object {
+  const parsed = z.looseObject({ version: versionSchema }).safeParse(json)
+  if (!parsed.success) throw inputError('bad-terms', `terms: expected "version": ${RAIL_FILE_VERSION}`)
+  const { $schema: _, ...file } = parsed.data
+  if (!featuresOf(file.version).hasProgramme) return file
+  const others = Object.keys(file).filter(field => !Object.hasOwn(secondVersionSchema.shape, field))
+  if (Array.isArray(file['packs']) && file['packs'].length > 0) others.push('packs')
+  if (others.length === 0) return { ...file, version: 2 }
+  throw inputError(
+    'bad-terms',
+    `terms: an opening cannot set "${others.join('", "')}": leave that out, or run \`nexus rail apply\``,
+  )
+}
 
 /** @param amount with its token, such as "50000 nxUSD" @throws NexusError `bad-amount`, `no-such-asset` */
 export async function parseBudget(network: Network, amount: string, periodDays = 0): Promise<Budget> {

@@ -2,13 +2,7 @@ import { planDocument } from '@nexus/actions/documents'
 import { reading } from '@nexus/actions/reading'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { findClauses, findModels } from '@nexus/governance/rail/models'
-import {
-  assembleCharter,
-  isSecondVersion,
-  openingCall,
-  readOpeningTerms,
-  secondVersionSchema,
-} from '@nexus/governance/rail/rail-file'
+import { assembleCharter, openingCall, readOpeningTerms, toOpeningFile } from '@nexus/governance/rail/rail-file'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
 import { connect } from '../connect.ts'
@@ -18,7 +12,7 @@ import { requireNetwork } from '../usage.ts'
 import { type Prepared, sendAction, type WriteParameters } from '../write.ts'
 
 export interface OpenRailParameters extends WriteParameters {
-  /** The content of a rail's file of version 2 or later. Playbooks, pools and rounds need `nexus rail apply`. */
+  /** The content of a rail's file. Playbooks, pools and rounds need `nexus rail apply`. */
   terms: object
   /** The text of the file that `terms.charter` names. */
   charter: string
@@ -39,21 +33,6 @@ export type OpenRailErrorCode =
   | 'no-such-asset'
   | 'earlier-rail'
   | 'no-certified-model'
-
-/** Later versions open a rail with the same fields. What they add takes the members' votes, so it is refused and never dropped. */
-function toOpeningFile(terms: object): object {
-  const { $schema: _, ...file }: Record<string, unknown> = { ...terms }
-  if (isSecondVersion(file)) return file
-  if (file['version'] !== 3 && file['version'] !== 4)
-    throw inputError('bad-terms', 'terms: expected "version": 2, 3 or 4. For version 1, run `nexus rail open`')
-  const others = Object.keys(file).filter(field => !Object.hasOwn(secondVersionSchema.shape, field))
-  if (Array.isArray(file['packs']) && file['packs'].length > 0) others.push('packs')
-  if (others.length === 0) return { ...file, version: 2 }
-  throw inputError(
-    'bad-terms',
-    `terms: an opening cannot set "${others.join('", "')}": leave that out, or run \`nexus rail apply\``,
-  )
-}
 
 /**
  * Checks the terms of a rail, and returns the calls that open it and publish its charter. They are not simulated, because a Safe may be

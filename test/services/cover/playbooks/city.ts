@@ -1,7 +1,9 @@
 /** A city's signals and playbooks, with an invented past. */
+
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { featuresOf } from '@nexus/actions/rail-features'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { z } from 'zod'
 import { loadStudy } from '../../../../services/cover/src/backtest/node/load-study.ts'
@@ -32,12 +34,15 @@ export const city = {
   playbooks: { 'flood-warning': { levels: '3.50' }, flood, 'flood-notice': loan },
 }
 
-export const parse = (json: unknown) => z.strictObject({ ...playbookFields, version: z.int().optional() }).parse(json)
+export function parse(json: unknown) {
+  const { version, ...fields } = z.strictObject({ ...playbookFields, version: z.int().optional() }).parse(json)
+  return { ...fields, features: featuresOf(version) }
+}
 
 export function resolve(json: unknown, ...others: SectorPack[]): Playbooks {
   const written = parse(json)
   const builtIn = listPackEntries(written).flatMap(
-    ({ name, hash }) => findSectorPack(name, { version: written.version, hash }) ?? [],
+    ({ name, hash }) => findSectorPack(name, { features: written.features, hash }) ?? [],
   )
   return resolvePlaybooks(catalogue, written, [...builtIn, ...others])
 }

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { featuresOf } from '@nexus/actions/rail-features'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { listDatasets } from '@nexus/evidence/packs/feed-sources'
 import { expect } from 'chai'
@@ -30,7 +31,7 @@ const RETRIEVED_AT = '2028-01-01T00:00:00Z'
 /** The pack of each cover. */
 const PACKS = new Map(
   SECTOR_NAMES.flatMap(pack =>
-    Object.entries(findSectorPack(pack, { version: 4 })?.playbooks ?? {}).flatMap(([name, { kind }]) =>
+    Object.entries(findSectorPack(pack, { features: featuresOf(4) })?.playbooks ?? {}).flatMap(([name, { kind }]) =>
       kind === 'cover' ? [[name, pack] as const] : [],
     ),
   ),

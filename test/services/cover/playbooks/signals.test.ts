@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { featuresOf } from '@nexus/actions/rail-features'
 import { listDatasets } from '@nexus/evidence/packs/feed-sources'
 import { DAY } from '@nexus/kit/time'
 import { expect } from 'chai'
@@ -311,9 +312,9 @@ describe('the signals of a rail file of version 4', () => {
     const [first, pinned] = books.map(book => compileDesign(book, 'outbreak', context))
     expect(pinned).to.deep.equal(first)
     // Rails pin these.
-    expect(SECTOR_NAMES.map(name => findSectorPack(name, { version: 4 })?.hash.slice(2, 10)).join(' ')).to.equal(
-      '41207b1b bdc2c206 5c9909ef 49d01a9c a8876d89 dacf7b58 3f71b759 fc812a53',
-    )
+    expect(
+      SECTOR_NAMES.map(name => findSectorPack(name, { features: featuresOf(4) })?.hash.slice(2, 10)).join(' '),
+    ).to.equal('41207b1b bdc2c206 5c9909ef 49d01a9c a8876d89 dacf7b58 3f71b759 fc812a53')
   })
 
   it('name each mistake of a description', () => {
@@ -324,7 +325,7 @@ describe('the signals of a rail file of version 4', () => {
       [{ min: 10 }, above, 'signals.own.min must be below its max'],
       [{ max: undefined }, above, 'needs "min" and "max"'],
       [{ variable: 'a b' }, above, 'an index cannot call it'],
-      [{}, above, 'signals.own.min needs "version": 4', 3],
+      [{}, above, 'signals.own.min needs "version": 5', 3],
       [{ calendar: 'week' }, plan('own', { is: '> 1', days: 3 }), 'a multiple of 7'],
       [{}, plan('own', { when: 'sum(own)' }), 'compare it'],
       [{}, plan('own', { when: 'sum(rain) > 1' }), 'its signals are called: own'],

@@ -1,4 +1,5 @@
 /** Separates the terms that hold now from those that are adopted only for later pools, or only proposed. */
+import { featuresOf } from '@nexus/actions/rail-features'
 import { playbooksSchema } from '@nexus/cover/playbooks/schema'
 import { describePlaybooks } from '@nexus/cover/playbooks/words'
 import type { Hex } from 'viem'
@@ -72,7 +73,7 @@ async function withPoolSettings(
   executed: readonly FileProposal[],
 ): Promise<unknown> {
   const file = railSchema.safeParse(json).data
-  if (!file || file.version === 2) return json
+  if (!file || !featuresOf(file.version).hasProgramme) return json
   for (const { name, year, json: own } of pools.filter(pool => pool.year === file.year)) {
     const settingsIn = (one: unknown) => railSchema.safeParse(one).data?.pools[name]
     const readVoted = async (subject: string) => {

@@ -1,10 +1,11 @@
 /** A rail's file, as `nexus rail plan` and `apply` read it. */
 
+import type { RailFeatures } from '@nexus/actions/rail-features'
 import { DEFAULT_WAITING_DAYS } from '@nexus/cover/design/sale'
 import { playbookFields } from '@nexus/cover/playbooks/schema'
 import { getAddress, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
-import { secondVersionSchema } from '../rail-file.ts'
+import { secondVersionSchema, versionSchema } from '../rail-file.ts'
 import { cedingSchema } from './ceding.ts'
 import { dividendSchema, projectsSchema } from './projects.ts'
 
@@ -92,7 +93,7 @@ export const programmeFields = {
 
 export const railSchema = secondVersionSchema.extend({
   $schema: z.string().optional(),
-  version: z.literal([2, 3, 4, 5]),
+  version: versionSchema,
   rail: z.int().positive().optional().describe("The rail's number. Default: the rail of this name"),
   clerk: account.optional().describe('Default: the first founder'),
   year: z
@@ -104,7 +105,7 @@ export const railSchema = secondVersionSchema.extend({
   ...programmeFields,
 })
 /** `premiumFeePercent` is in basis points. */
-export type RailFile = z.infer<typeof railSchema>
+export type RailFile = z.infer<typeof railSchema> & { features: RailFeatures }
 
 export const createRailJsonSchema = () =>
   z.toJSONSchema(railSchema, {

@@ -1,4 +1,5 @@
 /** What a published file says beyond the settings on chain, a sentence for each entry. */
+import { featuresOf } from '@nexus/actions/rail-features'
 import { playbooksSchema } from '@nexus/cover/playbooks/schema'
 import { describePlaybooks } from '@nexus/cover/playbooks/words'
 import { cedingText } from './ceding.ts'
@@ -8,7 +9,7 @@ import { type PoolSettings, type RoundSettings, railSchema } from './schema.ts'
 /** Null if this release cannot read it. */
 export function describeRailFile(json: unknown): string[] | null {
   const file = railSchema.safeParse(json).data
-  if (file?.version === 2) return []
+  if (file && !featuresOf(file.version).hasProgramme) return []
   const book = playbooksSchema.safeParse(json).data
   if (!file || !book) return null
   const { year, pools, round, projects, dividend } = file

@@ -1,4 +1,5 @@
 /** The people, files and weather of `--story city`. All are invented. */
+import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { csvText } from '@nexus/kit/csv'
 import { type Address, formatUnits, keccak256, stringToHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
@@ -48,7 +49,7 @@ export const COMPLAINT_BOND_ASSETS = 500n * USD
 export const CHARTER = 'This rail insures the households of Delta City against floods, and funds its flood defences.\n'
 
 export const railFile = {
-  version: 2,
+  version: RAIL_FILE_VERSION,
   name: 'Delta City',
   metadataURI: 'https://delta.example/dao.json',
   charter: 'charter.md',

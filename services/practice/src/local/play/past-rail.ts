@@ -1,4 +1,5 @@
 /** The rail of a new demo: the institutions open it, the city funds it, and its members decide three proposals. */
+import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { findRail } from '@nexus/governance/rail/read'
 import { DAY } from '@nexus/kit/time'
 import { accounts } from '../accounts.ts'
@@ -20,7 +21,7 @@ export async function openValleyRail(deps: PlayDeps, nvm: Seats, railsUrl: strin
   const { shell, clock, rpc } = deps
   shell.write('play/charter.md', 'This rail prepares the farms of Demo Valley for drought.\n')
   const terms = shell.write('play/rail.json', {
-    version: 2,
+    version: RAIL_FILE_VERSION,
     name: 'Demo Valley',
     metadataURI: `${railsUrl}/rails/${RAIL}/dao.json`,
     charter: 'charter.md',
