@@ -26,11 +26,19 @@ export function yieldInMarch(ratedKw: number): number {
   return ratedKw * sum(daysSinceFriday.map(days => 3 + days / 4))
 }
 
+/** The ministry's table lacks the report of 15 to 21 March. It counts as the mean of those days' past reports, to a tenth. */
+function fillThirdWeek(): number {
+  const past = readFileSync('examples/health/cases.csv', 'utf8').matchAll(/^\d{4}-03-(?:1[5-9]|2[01]),(\d+)/gm)
+  const reports = [...past].map(([, cases]) => Number(cases))
+  return Math.round((10 * sum(reports)) / reports.length) / 10
+}
+
 function oweForHealth(table: string): Amounts {
   const cases = readMarch(table)
   const peak = Math.max(...cases)
   const budget = (peak >= 800 ? 900_00 : 0) + (peak >= 1_100 ? 1_500_00 : 0)
-  return { ANA: payBetween(2_000_00, sum(cases), 1_000, 3_000), BEN: (budget * 2) / 3, CEM: budget / 3 }
+  const tenths = Math.round(10 * (sum(cases) + (cases.length < 4 ? fillThirdWeek() : 0)))
+  return { ANA: payBetween(2_000_00, tenths, 10_000, 30_000), BEN: (budget * 2) / 3, CEM: budget / 3 }
 }
 
 function oweForFood(trigger: number): Amounts {

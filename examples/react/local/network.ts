@@ -67,7 +67,7 @@ async function openExampleRound({ client, manifest, accounts }: DeployNexusRetur
 /** The deployer, Ana and Ben are its members. */
 async function openExampleRail({ client, manifest, accounts }: DeployNexusReturnType) {
   const terms = {
-    version: 2,
+    version: 5,
     name: 'Valley Council',
     metadataURI: 'https://valley.example/dao.json',
     charter: 'charter.md',

@@ -1,5 +1,6 @@
 /** The three small rails of examples/, without a chain. test/deep/examples.test.ts types their pages. */
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
+import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { listDatasets } from '@nexus/evidence/packs/feed-sources'
 import { railSchema } from '@nexus/governance/rail/file/schema'
 import { expect } from 'chai'
@@ -33,7 +34,6 @@ function readBook(rail: Rail) {
   const { version, packs, signals, playbooks } = railSchema.parse(
     JSON.parse(filled, (key, value) => (key === 'site' ? SITES[value] : value)),
   )
-  expect(version).to.equal(4)
   return resolve({ version, packs, signals, playbooks })
 }
 
@@ -51,6 +51,29 @@ async function measure(rail: Rail, design: WrittenDesign): Promise<bigint> {
   const { index } = run(merge(inputs), feed.params, { from: terms.from, to: terms.to })
   return payoutAt(formula, BigInt(index.scaled ?? expect.fail('there is no index'))).payoutWad
 }
+
+describe("the rails' files of the examples and the manual", () => {
+  /** A rail's file begins with its version, and goes on with one of these fields. */
+  const BEGINNING = /"?version"?: (\d+),(?=[^{}]*?\b(?:charter|founders|packs|signals|playbooks)"?:)/g
+
+  it('have the current version, which is the newest that Nexus reads', () => {
+    const files = globSync(['examples/**/*.{json,ts,tsx,md}', 'docs/**/*.md', 'README.md'], {
+      exclude: ['**/node_modules', 'docs/released'],
+    })
+    const found = files.flatMap(file =>
+      [...readFileSync(file, 'utf8').matchAll(BEGINNING)].map(([, version]) => ({ file, version: Number(version) })),
+    )
+    expect(found.map(({ file }) => file)).to.include.members([
+      ...globSync('examples/{*,*/region}/rail.json'),
+      'examples/delta/hill-town.json',
+      'examples/react/local/network.ts',
+      'docs/how-to/rails.md',
+      'docs/reference/playbooks.md',
+    ])
+    expect(found.filter(({ version }) => version !== RAIL_FILE_VERSION)).to.deep.equal([])
+    expect(Math.max(...railSchema.shape.version.values)).to.equal(RAIL_FILE_VERSION)
+  })
+})
 
 describe('the small rails of examples/', () => {
   it('pay a clinic and its nurses, although a weekly report is missing', async () => {
