@@ -7,8 +7,6 @@ export interface Deployment {
   termsStore: string
   /** Only these tokens are asked for their symbols and decimals. */
   assets?: Record<string, string> | undefined
-  policyBook?: string | undefined
-  covers?: { store: string; book: string } | undefined
   distributions?: string | undefined
   payoutRuns?: string | undefined
   /** Contracts without a field of their own, by name. */
@@ -17,7 +15,7 @@ export interface Deployment {
   operatorBonds?: string | undefined
   commons?: string | undefined
   funding?: { factory: string; posts?: string | undefined } | undefined
-  registries?: { nip?: string | undefined; component: string; charter?: string | undefined } | undefined
+  registries?: { component: string } | undefined
   rails?: { factory: string; book: string; competence: string } | undefined
   governance?: { nvm: string; nvmGuard: string; actionClasses: string; constitution: string } | undefined
   grievance?:
@@ -45,24 +43,20 @@ interface Followed {
   readsTokens?: true
 }
 
-/** Which address of the manifest each data source follows. Pools are found by their listing; rounds, distributions and a rail's contracts by their opening. */
+/** Which address of the manifest each data source follows. Rounds, distributions and a rail's contracts are found by their opening. */
 const followed: Record<string, Followed> = {
   EvidenceRegistry: { key: 'registry', address: of => of.registry, needed: true },
   TermsStore: { key: 'termsStore', address: of => of.termsStore, needed: true },
-  PolicyBook: { key: 'policyBook', address: of => of.policyBook },
   CoverProducts: { key: 'contracts.CoverProducts', address: of => of.contracts?.['CoverProducts'] },
   CoverPools: { key: 'contracts.CoverPools', address: of => of.contracts?.['CoverPools'], readsTokens: true },
   PayoutRuns: { key: 'payoutRuns', address: of => of.payoutRuns, readsTokens: true },
   Facilities: { key: 'contracts.Facilities', address: of => of.contracts?.['Facilities'] },
-  CoverStore: { key: 'covers.store', address: of => of.covers?.store },
-  CoverBook: { key: 'covers.book', address: of => of.covers?.book },
   DistributionFactory: { key: 'distributions', address: of => of.distributions },
   DisputeBond: { key: 'disputeBond', address: of => of.disputeBond },
   EvidenceHearings: { key: 'contracts.EvidenceHearings', address: of => of.contracts?.['EvidenceHearings'] },
   OperatorBonds: { key: 'operatorBonds', address: of => of.operatorBonds },
   CommonsFund: { key: 'commons', address: of => of.commons },
   RoundFactory: { key: 'funding.factory', address: of => of.funding?.factory, readsTokens: true },
-  MatchPosts: { key: 'funding.posts', address: of => of.funding?.posts },
   NexusValidationModule: { key: 'governance.nvm', address: of => of.governance?.nvm },
   NexusGuard: { key: 'governance.nvmGuard', address: of => of.governance?.nvmGuard },
   ActionClasses: { key: 'governance.actionClasses', address: of => of.governance?.actionClasses },
@@ -70,9 +64,7 @@ const followed: Record<string, Followed> = {
   RailFactory: { key: 'rails.factory', address: of => of.rails?.factory },
   RailBook: { key: 'rails.book', address: of => of.rails?.book },
   CompetenceCredentials: { key: 'rails.competence', address: of => of.rails?.competence },
-  NipRegistry: { key: 'registries.nip', address: of => of.registries?.nip },
   ComponentRegistry: { key: 'registries.component', address: of => of.registries?.component },
-  CharterRegistry: { key: 'registries.charter', address: of => of.registries?.charter },
   GrievanceDesk: { key: 'grievance.desk', address: of => of.grievance?.desk },
   GrievanceRail: { key: 'grievance.rail', address: of => of.grievance?.rail },
   GrievancePanels: { key: 'grievance.panels', address: of => of.grievance?.panels },

@@ -27,7 +27,6 @@ import { accountOfCase, nameAccount } from './grievance-accounts'
 import { grievanceTotals, statisticsOf } from './grievance-totals'
 import { ZERO, logId } from './protocol'
 import { Held, remedies } from './rulings'
-import { unsigned } from './words'
 
 // In the order of the contract's enums; 0 of an outcome or a state is none
 const STATES = ['', 'ANSWERING', 'MEDIATING', 'DRAWING', 'HEARING', 'APPEALABLE', 'CLOSED']
@@ -49,14 +48,12 @@ function recordMove(event: ethereum.Event, about: GrievanceCase): void {
   move.save()
 }
 
-/** A policy's number is shown in decimal; the ids of the others are the 32 bytes. */
 function setSubject(about: GrievanceCase, kind: string, subjectId: Bytes): void {
   about.subjectKind = kind
   about.subjectId = subjectId
   if (kind == 'COMPONENT') about.component = subjectId
   if (kind == 'FEED') about.feed = subjectId
   if (kind == 'AEP') about.aep = subjectId
-  if (kind == 'POLICY') about.policy = unsigned(subjectId, 0, subjectId.length).toString()
 }
 
 /** The first of three events that open a case: what they say is whole with `handleCaseFixed`. */

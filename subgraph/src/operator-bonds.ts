@@ -148,7 +148,6 @@ export function handleLossReported(event: LossReported): void {
   if (event.params.ofPool) pot.poolLossAssets = pot.poolLossAssets.plus(event.params.assets)
   else pot.coverLossAssets = pot.coverLossAssets.plus(event.params.assets)
   pot.save()
-  loss.policy = id
   loss.pot = pot.id
   loss.ofPool = event.params.ofPool
   loss.lostAssets = event.params.assets

@@ -15,15 +15,9 @@ export function protocol(): Protocol {
   fresh.disputedAepCount = 0
   fresh.voidAepCount = 0
   fresh.operatorCount = 0
-  fresh.poolCount = 0
-  fresh.policyCount = 0
-  fresh.activePolicyCount = 0
-  fresh.settlementCount = 0
   fresh.decisionCount = 0
   fresh.railCount = 0
-  fresh.nipCount = 0
   fresh.componentCount = 0
-  fresh.charterCount = 0
   fresh.registryPausedUntil = ZERO
   return fresh
 }
@@ -65,8 +59,6 @@ export function asset(token: Address): Asset {
   const known = Asset.load(token)
   if (known != null) return known
   const fresh = new Asset(token)
-  fresh.premiumAssets = ZERO
-  fresh.paidAssets = ZERO
   fresh.save()
   return fresh
 }

@@ -5,7 +5,7 @@ import { Asset } from '../generated/schema'
 import { asset } from './protocol'
 
 /** A token with its symbol and decimals. Never call this for a stranger's: its answer could stop the index. */
-export function trustedAsset(address: Address): Asset {
+function trustedAsset(address: Address): Asset {
   const held = asset(address)
   if (held.symbol !== null) return held
   const token = ERC20Metadata.bind(address)

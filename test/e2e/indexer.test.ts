@@ -189,11 +189,11 @@ describe('the indexer’s processes', () => {
         const state = await getJson<{ services: { restarts: number }[] }>(`http://127.0.0.1:${page}/ready`)
         return state?.services[0]?.restarts === restarts || undefined
       })
-    const query = () => post(`http://127.0.0.1:${graphql}/subgraphs/name/nexus`, { query: '{pools{id}}' })
+    const query = () => post(`http://127.0.0.1:${graphql}/subgraphs/name/nexus`, { query: '{coverPools{id}}' })
     node.start()
     try {
       await readyAfter(0)
-      assert.deepEqual(await query(), { data: { pools: [] } })
+      assert.deepEqual(await query(), { data: { coverPools: [] } })
       await run('backup', '--out', 'copy')
       assert.deepEqual(readdirSync(path.join(folder, 'copy', 'indexer')).sort(), [
         'indexer.json',
@@ -203,7 +203,7 @@ describe('the indexer’s processes', () => {
       const { gnd } = JSON.parse(readFileSync(path.join(dir, 'indexer', 'data', 'processes.json'), 'utf8'))
       process.kill(gnd.pid, 'SIGKILL')
       await readyAfter(1)
-      assert.deepEqual(await query(), { data: { pools: [] } })
+      assert.deepEqual(await query(), { data: { coverPools: [] } })
     } finally {
       await node.stop()
     }

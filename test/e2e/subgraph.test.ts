@@ -18,13 +18,11 @@ import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spaw
 import { directoryOf } from '../../dapp/src/chain/directory.ts'
 import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
-import { findCovers, recentPayouts } from '../../dapp/src/home/read.ts'
-import { coversOfSubgraph, payoutsOfSubgraph } from '../../dapp/src/home/subgraph.ts'
 import { recordsOfSubgraph } from '../../dapp/src/operators/subgraph.ts'
 import { readRails } from '../../dapp/src/rail/opened.ts'
 import { readCommittedArtifact } from '../../scripts/build/committed-artifacts.ts'
 import { deployNexus } from '../../services/lib/src/testing/deploy-nexus.ts'
-import { playCovers } from '../subgraph/covers.ts'
+import { playDistribution } from '../subgraph/distributions.ts'
 import { expectedEntities } from '../subgraph/expected.ts'
 import { expectedPools } from '../subgraph/expected-pools.ts'
 import { playFacilities } from '../subgraph/facilities.ts'
@@ -33,19 +31,17 @@ import { complain } from '../subgraph/governance/complain.ts'
 import { expectedCommons } from '../subgraph/governance/expected-commons.ts'
 import { expectedGrievances } from '../subgraph/governance/expected-grievances.ts'
 import { expectedNvm } from '../subgraph/governance/expected-nvm.ts'
-import { expectedPosts } from '../subgraph/governance/expected-posts.ts'
 import { expectedRails } from '../subgraph/governance/expected-rails.ts'
 import { expectedRecords } from '../subgraph/governance/expected-records.ts'
 import { expectedRounds } from '../subgraph/governance/expected-rounds.ts'
 import { decide } from '../subgraph/governance/nvm.ts'
 import { playPosts } from '../subgraph/governance/posts.ts'
 import { liveRail } from '../subgraph/governance/rail.ts'
-import { certify, charter, credit, improve } from '../subgraph/governance/records.ts'
+import { certify, credit } from '../subgraph/governance/records.ts'
 import { playRounds } from '../subgraph/governance/rounds.ts'
 import { playPools } from '../subgraph/pools.ts'
 import type { Row } from '../subgraph/rows.ts'
 import { playRuns } from '../subgraph/runs.ts'
-import { playSeasons } from '../subgraph/seasons.ts'
 import { FEED, RAMP, story } from '../subgraph/story.ts'
 import { withFirstBonds } from '../support/first-bonds.ts'
 import { deployReleased } from '../support/frozen/deployment.ts'
@@ -71,7 +67,7 @@ function fullest(rows: Row[]): Row {
 
 type Expected = (client: LocalRpc['client'], manifest: Manifest) => Promise<Record<string, Row[]>>
 const governance: Expected[] = [expectedNvm, expectedRails, expectedRecords, expectedCommons, expectedGrievances]
-const funding: Expected[] = [expectedRounds, expectedPosts]
+const funding: Expected[] = [expectedRounds]
 
 const sorted = (rows: Row[]) => [...rows].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1))
 
@@ -83,7 +79,6 @@ describe('the subgraph beside a local chain', () => {
   let indexer: Indexer
   let told: Awaited<ReturnType<typeof story>>
   let facts: Awaited<ReturnType<typeof told.first>>
-  let seasons: Awaited<ReturnType<typeof playSeasons>>
   let pools: Awaited<ReturnType<typeof playPools>>
   let later: () => Promise<void>
   let funded: (() => Promise<void>)[]
@@ -132,7 +127,7 @@ describe('the subgraph beside a local chain', () => {
     rpc = localRpc(chain.url)
     manifest = await withFirstBonds(rpc, await deployReleased(chain.url, rpc, runLayout(folder)))
     told = await story(rpc, manifest, readCommittedArtifact('BlacklistToken'))
-    facts = await told.first(readCommittedArtifact('RiskPool').bytecode)
+    facts = await told.first()
     await start()
   })
 
@@ -144,20 +139,12 @@ describe('the subgraph beside a local chain', () => {
 
   it('has every entity as the contracts have it, read from the beginning', async () => {
     assert.equal(indexer.resumed, false)
-    await assertEqualToChain({ everyKind: false }) // nothing is settled yet
+    await assertEqualToChain({ everyKind: false }) // nothing is paused yet
   })
 
   it('follows what happens while it runs', async () => {
     await told.second(facts)
-    seasons = await playSeasons(rpc, manifest, told, {
-      pool: readCommittedArtifact('SeasonPool').bytecode,
-      vault: readCommittedArtifact('TestVault'),
-    })
-    await seasons.firstSeason()
-    await playCovers(rpc, manifest, told, {
-      riskPool: readCommittedArtifact('RiskPool').bytecode,
-      seasonPool: readCommittedArtifact('SeasonPool').bytecode,
-    })
+    await playDistribution(rpc, manifest, told)
     await assertEqualToChain()
   })
 
@@ -166,37 +153,11 @@ describe('the subgraph beside a local chain', () => {
     await assertEqualToChain({ of: [expectedEntities, expectedPools] })
   })
 
-  it('gives the web pages the same lists as the chain', async () => {
-    const newest = Number(await rpc.client.getBlockNumber())
-    await indexer.syncedTo(newest)
-    const config = readConfig({ rpcUrls: [chain.url], manifest })
-    const byChain = await openSuite(config)
-    const byBoth = await openSuite({ ...config, subgraph: indexer.graphqlUrl })
-    const payouts = await recentPayouts(byChain)
-    assert.notEqual(payouts.length, 0)
-    assert.deepEqual(await payoutsOfSubgraph(byBoth, 0n, payouts.length), payouts)
-    assert.deepEqual(await recentPayouts(byBoth), payouts)
-    const covers = await findCovers(byChain)
-    assert.deepEqual(await coversOfSubgraph(byBoth, 0n, covers.length), covers)
-    // one that does not answer makes no difference
-    const withoutAnswer = await openSuite({ ...config, subgraph: `${indexer.graphqlUrl}/nothing` })
-    assert.deepEqual(await findCovers(withoutAnswer), covers)
-  })
-
   it('goes on where it stopped', async () => {
     await indexer.stop()
     await start()
     assert.equal(indexer.resumed, true)
     await assertEqualToChain()
-  })
-
-  it('follows a pool with seasons through its payouts', async () => {
-    await seasons.payOuts()
-    await assertEqualToChain()
-    const { pools } = await query<{ pools: Row[] }>(
-      '{pools(where:{totalJuniorShares:"0",totalShares_gt:"0"}){season{number}}}',
-    )
-    assert.deepEqual(pools, [{ season: { number: 3 } }], 'the junior layer lost all in the second season')
   })
 
   it('follows a hold on a committee, and a proof against it', async () => {
@@ -218,17 +179,14 @@ describe('the subgraph beside a local chain', () => {
   it('has who decides, and what was decided, as the contracts have it', async () => {
     const layout = runLayout(folder)
     const world = { rpc, manifest, clock: told.clock }
-    const [policy] = facts.policies
-    await improve(world)
     await credit(world)
     const terms = { formulaId: formulaId(RAMP), feedId: FEED, termsHash: facts.whole }
     const { model } = await certify(world, terms)
-    await charter(world, policy, FEED)
     await liveRail(world, { model, aepId: facts.right })
     const commons = await fundCommons(world, { feedId: FEED, aepId: facts.right })
     const rounds = await playRounds(world)
     funded = [rounds.payOut, await playPosts(world, rounds)]
-    await complain(world, { policyId: policy, model, aepId: facts.right, anchor: told.anchorAgain })
+    await complain(world, { policyId: 1n, model, aepId: facts.right, anchor: told.anchorAgain })
     await handOver({ rpc, manifest: { ...manifest, commons }, layout, clock: told.clock })
     const handedOver = readManifest(layout.manifest)
     const { further } = await decide({ ...world, manifest: handedOver }, told.anchorAgain)
@@ -245,7 +203,7 @@ describe('the subgraph beside a local chain', () => {
     await assertEqualToChain({ of: [expectedEntities, ...governance] })
   })
 
-  it('has the rounds and their posted results as the contracts have them', async () => {
+  it('has the rounds as the contracts have them', async () => {
     await assertEqualToChain({ everyKind: false, of: funding }) // what is paid and concluded comes next
   })
 
@@ -260,6 +218,8 @@ describe('the subgraph beside a local chain', () => {
     assert.deepEqual((await directoryOf(byBoth).rounds({ limit: 5 })).rows, rounds)
     assert.deepEqual(await readRails(byBoth), rails)
     assert.deepEqual(await recordsOfSubgraph(byBoth), operators)
+    const withoutAnswer = await openSuite({ ...config, subgraph: `${indexer.graphqlUrl}/nothing` })
+    assert.equal(await recordsOfSubgraph(withoutAnswer), null)
   })
 
   it('follows the rounds to their end while it runs', async () => {
@@ -267,22 +227,22 @@ describe('the subgraph beside a local chain', () => {
     await assertEqualToChain({ of: [expectedEntities, ...funding] })
   })
 
-  it('answers its example queries, and those on earlier contracts', async () => {
+  it('answers its example queries', async () => {
     const page = readFileSync('subgraph/README.md', 'utf8')
     const queries = [...page.matchAll(/```graphql\n(.*?)```/gs)].map(([, text]) => text ?? '')
     queries.push(...(readFileSync('subgraph/examples.graphql', 'utf8').match(/^query .*?^}/gms) ?? []))
-    assert.equal(queries.length, 11)
+    assert.equal(queries.length, 7)
     const mayBeEmpty = ['disputes', 'operatorOffences']
     const answers: Record<string, unknown> = {}
     for (const text of queries) {
-      // decisions that are ready: now; evidence and results that are open: at the beginning, when all of them were
+      // decisions that are ready: now; evidence that is open: at the beginning, when all of it was
       const now = text.startsWith('query Decisions') ? String(await told.clock.nowSeconds()) : '0'
       const answer = await query<Record<string, unknown>>(text, { now })
       for (const [field, rows] of Object.entries(answer))
         if (Array.isArray(rows) && !mayBeEmpty.includes(field)) assert.notEqual(rows.length, 0, field)
       Object.assign(answers, answer)
     }
-    for (const field of ['settlements', 'rounds']) assert.equal((answers[field] as Row[]).length, 1, field)
+    assert.equal((answers['rounds'] as Row[]).length, 1)
     assert.equal((answers['grievanceCase'] as Row)['state'], 'CLOSED')
   })
 

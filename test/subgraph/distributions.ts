@@ -6,9 +6,11 @@ import type { Hex } from '@nexus/kit/canonical'
 import { accounts } from '@nexus/practice/local/accounts'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
 import { parseAbi } from 'viem'
+import type { Story } from './story.ts'
 
-/** A list of three households. */
-export async function openList({ client, send }: LocalRpc, manifest: Manifest, claimsEndAt: number) {
+/** A list of three households. Two are paid, and tokens that reach the distribution by mistake go to the commons. */
+export async function playDistribution({ client, send }: LocalRpc, manifest: Manifest, { clock }: Story) {
+  const claimsEndAt = (await clock.nowSeconds()) + 10 * 86_400
   if (!manifest.distributions) throw new Error('the local chain has no distributions')
   const { sponsor, people } = accounts
   const entries = people.slice(0, 3).map(({ address }, i) => ({
@@ -20,21 +22,14 @@ export async function openList({ client, send }: LocalRpc, manifest: Manifest, c
   const address = await client.readContract({ ...factory, functionName: 'addressOf', args: [terms] })
   const distribution = { address, abi: distributionAbi } as const
   await send(sponsor, { ...factory, functionName: 'open', args: [terms] })
-  return {
-    holder: await client.readContract({ ...distribution, functionName: 'holder' }),
-    /** Two households are paid; tokens that reach the distribution by mistake go to the commons. */
-    async share(moveTo: (seconds: number) => Promise<void>) {
-      await send(sponsor, { ...distribution, functionName: 'collect', args: [] })
-      const claim = claimOf(list, 0, 2)
-      await send(sponsor, {
-        ...distribution,
-        functionName: 'claim',
-        args: [0n, claim.entries, claim.proof.map(BigInt)],
-      })
-      const abi = parseAbi(['function mint(address to, uint256 assets)'])
-      await send(sponsor, { address: terms.asset, abi, functionName: 'mint', args: [address, 7n] })
-      await moveTo(claimsEndAt)
-      await send(sponsor, { ...distribution, functionName: 'sendRest', args: [terms.asset] })
-    },
-  }
+  const abi = parseAbi(['function mint(address to, uint256 assets)'])
+  const mint = (to: Hex, assets: bigint) =>
+    send(sponsor, { address: terms.asset, abi, functionName: 'mint', args: [to, assets] })
+  await mint(await client.readContract({ ...distribution, functionName: 'holder' }), 300_000_000n)
+  await send(sponsor, { ...distribution, functionName: 'collect', args: [] })
+  const claim = claimOf(list, 0, 2)
+  await send(sponsor, { ...distribution, functionName: 'claim', args: [0n, claim.entries, claim.proof.map(BigInt)] })
+  await mint(address, 7n)
+  await clock.moveTo(claimsEndAt)
+  await send(sponsor, { ...distribution, functionName: 'sendRest', args: [terms.asset] })
 }

@@ -3,7 +3,7 @@ import { concat, numberToHex } from 'viem'
 import { address, type Case, deployment, hash } from './cases.ts'
 
 /**
- * Of who decides. The test runner knows no structs, so events that carry one (DecisionOpened, NipSubmitted, ComponentProposed,
+ * Of who decides. The test runner knows no structs, so events that carry one (DecisionOpened, ComponentProposed,
  * ClauseSet) are not here: the comparison with a chain has them.
  */
 type Event = Case['blocks'][number]['events'][number]

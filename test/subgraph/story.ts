@@ -1,11 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
-import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
-import { policyIdOf, type Quote, quoteTypedData } from '@nexus/cover/legacy/policy/quote'
 import { encodeFormula, formula, formulaId, WAD } from '@nexus/cover/terms/formula'
 import { type Terms, termsHash, termsStruct } from '@nexus/cover/terms/terms'
 import { type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
@@ -14,7 +10,7 @@ import { type Account, accounts } from '@nexus/practice/local/accounts'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { type Abi, hexToBigInt, keccak256 } from 'viem'
-import { privateKeyToAccount, sign } from 'viem/accounts'
+import { sign } from 'viem/accounts'
 import { operatorBonds, type Report } from './operator-bonds.ts'
 
 const DAY = 86_400
@@ -42,14 +38,10 @@ const STEP = formula('down', 1, [{ x: 7n, below: 0n, at: WAD / 2n, above: WAD }]
 export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { abi: Abi; bytecode: Hex }) {
   const { client, send } = rpc
   const { governor, deployer, underwriter, sponsor } = accounts
-  const [alice, bob] = accounts.depositors
-  const [ana, ben, carla, dana] = accounts.holders
   const leaver = accounts.operators[2] as Account
   const clock = chainClock(rpc.request)
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi }
   const store = { address: manifest.termsStore, abi: termsStoreAbi }
-  const book = { address: requirePolicyBook(manifest), abi: policyBookAbi }
-  const pool = { address: Object.values(manifest.pools)[0] as Hex, abi: riskPoolAbi }
   const token = { address: Object.values(manifest.assets)[0] as Hex, abi: testStablecoinAbi }
   const start = await clock.nowSeconds()
   const window: [number, number] = [start + DAY, start + 2 * DAY]
@@ -110,33 +102,6 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
     await send(account, { ...token, address: of, functionName: 'mint', args: [account.address, assets] })
     await send(account, { ...token, address: of, functionName: 'approve', args: [spender, assets] })
   }
-  async function bind(terms: Hex, holder: Account, nonce: bigint, premium: bigint, into = pool.address, of?: Hex) {
-    const quote: Quote = {
-      termsHash: terms,
-      holder: holder.address,
-      premium,
-      pool: into,
-      nonce,
-      expiry: (await clock.nowSeconds()) + DAY,
-    }
-    const signature = await privateKeyToAccount(underwriter.privateKey).signTypedData(
-      quoteTypedData(manifest.chainId, requirePolicyBook(manifest), quote),
-    )
-    await fund(sponsor, into, premium, of)
-    await send(sponsor, { ...book, functionName: 'bind', args: [quote, underwriter.address, signature] })
-    return policyIdOf(into, nonce)
-  }
-  const deposit = async (account: Account, assets: bigint, into = pool.address, of?: Hex) => {
-    await fund(account, into, assets, of)
-    await send(account, { ...pool, address: into, functionName: 'deposit', args: [assets, account.address] })
-  }
-  const requestRedeem = (account: Account, shares: bigint, owner = account, into = pool.address) =>
-    send(account, {
-      ...pool,
-      address: into,
-      functionName: 'requestRedeem',
-      args: [shares, account.address, owner.address],
-    })
   async function deployContract(abi: Abi, bytecode: Hex, args: unknown[]): Promise<Hex> {
     const hash = await rpc.walletOf(deployer).deployContract({ abi, bytecode, args })
     const { contractAddress } = await client.waitForTransactionReceipt({ hash })
@@ -145,13 +110,11 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
   }
   const bonds = operatorBonds({ rpc, manifest, fund, attest, anchor })
   const secondToken = await deployContract(secondAsset.abi, secondAsset.bytecode, [])
-  const blacklist = { address: secondToken, abi: secondAsset.abi }
 
   let sequence = 100
   return {
     clock,
     fund,
-    bind,
     publishTerms,
     deployContract,
     /** A reading by the operators who are last in force, of the first window unless told otherwise. */
@@ -161,8 +124,8 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
         ...reading,
         signers: [0, 1, 3],
       }),
-    /** Publishes, funds, binds, and attests, up to evidence that is still open. */
-    async first(poolBytecode: Hex) {
+    /** Publishes and attests, up to evidence that is still open. */
+    async first() {
       const committee = await bonds.announce(accounts.operators, 5, 0)
       await bonds.announce(accounts.operators.slice(1), 5, start + 5 * DAY)
       const nextCommittee = await bonds.announce(accounts.operators.slice(0, 4), 3, start + 6 * DAY) // replaces the one before it began
@@ -172,42 +135,9 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
       for (const { header, words } of [RAMP, STEP].map(encodeFormula))
         await send(underwriter, { ...store, functionName: 'publishFormula', args: [header, words] })
       const whole = await publishTerms({})
-      const any = await publishTerms({ readings: 'any', evidence: 'provisional', from: window[0] - 7200 })
-      const silent = await publishTerms({ feedId: SILENT_FEED, formulaId: formulaId(STEP), coverAssets: 77n })
-
-      await deposit(alice, 5_000_000_000n)
-      await deposit(bob, 3_000_000_000n)
-      await send(bob, { ...pool, functionName: 'transfer', args: [dana.address, 10n ** 12n] })
-      const policies = [
-        await bind(whole, ana, 1n, 40_000_000n),
-        await bind(any, ben, 2n, 30_000_000n),
-        await bind(silent, carla, 3n, 0n),
-        await bind(whole, dana, 4n, 41_000_000n),
-      ] as const
-      await send(underwriter, { ...book, functionName: 'cancelNonce', args: [pool.address, 99n] })
-      await send(dana, { ...book, functionName: 'transferFrom', args: [dana.address, ben.address, policies[3]] })
-
-      // a pool with a life before its listing, whose asset can refuse to pay somebody
-      const secondPool = await deployContract(riskPoolAbi, poolBytecode, [
-        secondToken,
-        'Second Pool',
-        'nx2',
-        manifest.accessManager,
-        requirePolicyBook(manifest),
-        30 * DAY,
-      ])
-      await deposit(alice, 900_000n, secondPool, secondToken)
-      await requestRedeem(alice, 50_000n, alice, secondPool)
-      await send(governor, { ...book, functionName: 'listPool', args: [secondPool] })
-      await deposit(bob, 100_000n, secondPool, secondToken)
-      await send(deployer, {
-        ...pool,
-        address: secondPool,
-        functionName: 'setUnderwriter',
-        args: [underwriter.address, true],
-      })
-      const inSecond = await publishTerms({ asset: secondToken, coverAssets: 5_000n })
-      const refused = await bind(inSecond, carla, 1n, 100n, secondPool, secondToken)
+      await publishTerms({ readings: 'any', evidence: 'provisional', from: window[0] - 7200 })
+      await publishTerms({ feedId: SILENT_FEED, formulaId: formulaId(STEP), coverAssets: 77n })
+      await publishTerms({ asset: secondToken, coverAssets: 5_000n })
 
       await clock.moveTo(window[1] + 10)
       const wrongReport: Report = {
@@ -219,7 +149,7 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
         ...{ feedId: FEED, aep: 'the right reading', value: -5n, window, sequence: 9, flags: 2 },
         ...{ configVersion: 1, signers: [0, 2, 4, 5, 6] },
       })
-      const part = await anchor({
+      await anchor({
         ...{
           feedId: FEED,
           aep: 'an hour of it',
@@ -241,7 +171,7 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
         },
         ...{ configVersion: 1, signers: [2, 3, 4, 5, 6] },
       })
-      const nothing = await anchor({
+      await anchor({
         ...{ feedId: SILENT_FEED, aep: 'nothing to pay', value: 6n, window, sequence: 1, flags: 0 },
         ...{ configVersion: 1, signers: [0, 1, 2, 3, 6] },
       })
@@ -251,29 +181,10 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
       await send(governor, { ...registry, functionName: 'rule', args: [upheld, true, named('it holds')] })
       await bonds.lie(committee, window, wrongReport)
       await bonds.leave(nextCommittee, leaver)
-      for (const policyId of [policies[0], policies[3]])
-        await send(sponsor, { ...book, functionName: 'hold', args: [policyId, right] })
-      await send(ana, { ...book, functionName: 'hold', args: [policies[1], part] })
-
-      await requestRedeem(bob, 2n * 10n ** 14n)
-      await send(dana, { ...pool, functionName: 'approve', args: [bob.address, 10n ** 11n] })
-      await requestRedeem(bob, 10n ** 11n, dana)
-      return { policies, refused, right, part, upheld, nothing, secondPool, whole, nextCommittee }
+      return { right, whole, nextCommittee }
     },
-    /** Settles, releases, redeems, pauses: what a running index follows. */
-    async second({
-      policies,
-      refused,
-      right,
-      part,
-      upheld,
-      nothing,
-      secondPool,
-      nextCommittee,
-    }: Awaited<ReturnType<typeof this.first>>) {
-      const settle = (policyId: bigint, aepId: Hex) =>
-        send(sponsor, { ...book, functionName: 'settle', args: [policyId, aepId] })
-      await settle(policies[1], upheld)
+    /** Changes the committee, frees a bond, pauses: what a running index follows. */
+    async second({ nextCommittee }: Awaited<ReturnType<typeof this.first>>) {
       await clock.moveTo(start + 6 * DAY + 10)
       await anchor({
         ...{
@@ -286,27 +197,9 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
         },
         ...{ configVersion: 3, signers: [0, 1, 3] },
       })
-      await send(sponsor, { ...book, functionName: 'release', args: [policies[0], right] })
-      await send(sponsor, { ...book, functionName: 'release', args: [policies[1], part] })
-      await send(ben, { ...book, functionName: 'transferFrom', args: [ben.address, carla.address, policies[3]] })
-      await settle(policies[3], right) // while it is held
-      await send(sponsor, { ...book, functionName: 'release', args: [policies[3], right] })
-      await send(sponsor, { ...book, functionName: 'lapse', args: [policies[2], nothing] })
-
-      await send(deployer, { ...blacklist, functionName: 'setBlacklisted', args: [carla.address, true, 0] })
-      await settle(refused, right)
-
-      await clock.moveTo(start + 40 * DAY)
-      const claimable = await client.readContract({ ...pool, functionName: 'maxRedeem', args: [bob.address] })
-      await send(bob, { ...pool, functionName: 'redeem', args: [claimable / 3n, bob.address, bob.address] })
-      await send(bob, { ...pool, functionName: 'withdraw', args: [1_000_000n, bob.address, bob.address] })
-      await send(deployer, { ...blacklist, functionName: 'setBlacklisted', args: [carla.address, false, 0] })
-      await send(sponsor, { ...pool, address: secondPool, functionName: 'withdrawOwed', args: [carla.address] })
       await clock.moveTo(window[1] + 201 * DAY)
-      await send(sponsor, { ...book, functionName: 'lapse', args: [policies[1]] })
       await bonds.payOut(nextCommittee, leaver)
       await send(governor, { ...registry, functionName: 'pause', args: [3600] })
-      await send(governor, { ...book, functionName: 'pause', args: [7200] })
     },
   }
 }

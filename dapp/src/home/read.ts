@@ -8,7 +8,6 @@ import type { Suite } from '../chain/open.ts'
 import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
 import { sinceWhen } from './since.ts'
-import { coversOfSubgraph, payoutsOfSubgraph } from './subgraph.ts'
 
 const MOST_LISTED = 5
 
@@ -51,8 +50,6 @@ const described = (suite: Suite, policyId: bigint, blockNumber: bigint): Promise
 
 export async function recentPayouts(suite: Suite, since?: bigint): Promise<PayoutItem[]> {
   const fromBlock = since ?? (await sinceWhen(suite))
-  const indexed = await payoutsOfSubgraph(suite, fromBlock, MOST_LISTED)
-  if (indexed) return indexed
   const paid = await atLeast(suite, { since: fromBlock, count: MOST_LISTED }, async from =>
     (await settlementsIn(suite, { fromBlock: from })).filter(({ args }) => args.paidAssets > 0n).sort(newestFirst),
   )
@@ -83,8 +80,6 @@ export async function allPayouts(suite: Suite): Promise<(Described & { paidAsset
  */
 export async function findCovers(suite: Suite, holder?: Address, count = MOST_LISTED): Promise<CoverItem[]> {
   const fromBlock = holder ? suite.chain.firstBlock : await sinceWhen(suite)
-  const indexed = holder ? null : await coversOfSubgraph(suite, fromBlock, count)
-  if (indexed) return indexed
   const found = await atLeast(suite, { since: fromBlock, count: holder ? undefined : count }, async from =>
     (await salesIn(suite, { fromBlock: from, ...(holder ? { holder } : {}) })).sort(newestFirst),
   )

@@ -119,7 +119,6 @@ export async function expectedGrievances(client: PublicClient, manifest: Manifes
         subjectId: c.subjectKind === 0 ? null : c.subjectId,
         component: subject === 'COMPONENT' ? { id: c.subjectId } : null,
         aep: subject === 'AEP' ? { id: c.subjectId } : null,
-        policy: subject === 'POLICY' ? { id: text(BigInt(c.subjectId)) } : null,
         rail: c.railId === 0n ? null : { id: text(c.railId) },
         claimHash: claimed[index]?.args.claimHash,
         ...{

@@ -1,16 +1,12 @@
-import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
-import { nipRegistryAbi } from '@nexus/chain/abi/NipRegistry'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { type PublicClient, zeroAddress, zeroHash } from 'viem'
 import { chainReader, low, orNull, type Row, text, unique } from '../rows.ts'
 
-const NIP_STATES = ['', 'DRAFT', 'REVIEW', 'LAST_CALL', 'VOTE', 'FINAL', 'REJECTED', 'WITHDRAWN']
 const COMPONENT_KINDS = ['PACK', 'NODE', 'MODEL', 'AGENT', 'DATA_SOURCE', 'TEMPLATE']
 const COMPONENT_STATUSES = ['', 'PROPOSED', 'CERTIFIED', '', 'DELISTED', '', 'WITHDRAWN']
-const CARRIER_KINDS = ['FUNCTION', 'POLICY', 'FEED']
 /** PostgreSQL stores no NUL; what is not UTF-8, graph-node reads as viem does. */
 const stored = (value: string) => value.replaceAll('\u0000', '')
 const versionOf = (value: number) =>
@@ -19,91 +15,8 @@ const versionOf = (value: number) =>
 /** Proposals, components and charters, by their registries' views. */
 export async function expectedRecords(client: PublicClient, manifest: Manifest): Promise<Record<string, Row[]>> {
   const { registries } = manifest
-  if (!registries?.nip || !registries.charter) return {}
-  const { nip, charter } = registries
+  if (!registries) return {}
   const { logs, timeOf } = chainReader(client)
-  const nips = { address: nip, abi: nipRegistryAbi } as const
-  const [submitted, moved, revised, scheduled, editors, maintainers] = await Promise.all([
-    logs(nips.address, nips.abi, 'NipSubmitted'),
-    logs(nips.address, nips.abi, 'NipMoved'),
-    logs(nips.address, nips.abi, 'NipRevised'),
-    logs(nips.address, nips.abi, 'VersionScheduled'),
-    logs(nips.address, nips.abi, 'EditorTerm'),
-    logs(nips.address, nips.abi, 'MaintainerTerm'),
-  ])
-  const versionAt = (specId: Hex, place: number) =>
-    client.readContract({ ...nips, functionName: 'versionAt', args: [specId, BigInt(place)] })
-  const versionCount = async (specId: Hex) =>
-    Number(await client.readContract({ ...nips, functionName: 'versionCount', args: [specId] }))
-  const nipRows = await Promise.all(
-    submitted.map(async log => {
-      const { nipId, draft } = log.args
-      const nip = await client.readContract({ ...nips, functionName: 'nipOf', args: [nipId] })
-      const superseded = nip.place !== 0 && nip.place < (await versionCount(nip.specId))
-      const revision = revised.findLast(({ args }) => args.nipId === nipId)
-      return {
-        ...{ id: text(nipId), specification: { id: nip.specId }, author: low(nip.author), specHash: nip.specHash },
-        ...{ version: versionOf(nip.version), activationSeconds: text(nip.activationSeconds) },
-        ...{ state: NIP_STATES[nip.state], enteredAt: text(nip.enteredAt), sendBackCount: nip.sendBacks },
-        uri: stored(revision?.args.uri ?? draft.uri),
-        supersededFrom: superseded ? text((await versionAt(nip.specId, nip.place + 1)).inForceFrom) : null,
-        ...{ submittedAt: await timeOf(log), submittedTx: log.transactionHash },
-      }
-    }),
-  )
-  const nipMoves = await Promise.all(
-    moved.map(async log => {
-      const at = (blockNumber: bigint) =>
-        client.readContract({ ...nips, functionName: 'nipOf', args: [log.args.nipId], blockNumber })
-      const isFirst = submitted.some(({ transactionHash }) => transactionHash === log.transactionHash)
-      const { from: by } = await client.getTransaction({ hash: log.transactionHash })
-      return {
-        ...{ nip: { id: text(log.args.nipId) }, by: low(by), reasonHash: log.args.reasonHash, tx: log.transactionHash },
-        from: isFirst ? null : NIP_STATES[(await at(log.blockNumber - 1n)).state],
-        to: NIP_STATES[(await at(log.blockNumber)).state],
-        movedAt: await timeOf(log),
-      }
-    }),
-  )
-  const nipRevisions = revised.map(({ args: { nipId, specHash, uri, reasonHash }, transactionHash }) => ({
-    ...{ nip: { id: text(nipId) }, specHash, uri, reasonHash, tx: transactionHash },
-  }))
-  const specIds = unique([...submitted, ...maintainers].map(({ args }) => args.specId))
-  const specifications = await Promise.all(
-    specIds.map(async id => {
-      const count = await versionCount(id)
-      const draft = submitted.findLast(({ args }) => args.specId === id)?.args.draft
-      return {
-        ...{ id, name: draft ? stored(draft.specName) : null },
-        latest: count === 0 ? null : { place: count, version: versionOf((await versionAt(id, count)).version) },
-      }
-    }),
-  )
-  const specVersions: Row[] = []
-  for (const specId of unique(scheduled.map(({ args }) => args.specId))) {
-    const count = await versionCount(specId)
-    for (let place = 1; place <= count; place++) {
-      const { nip, version, inForceFrom, compatible, specHash } = await versionAt(specId, place)
-      specVersions.push({
-        ...{ specification: { id: specId }, nip: { id: text(nip) }, place, version: versionOf(version), specHash },
-        ...{ inForceFrom: text(inForceFrom), compatible },
-        inForceUntil: place === count ? null : text((await versionAt(specId, place + 1)).inForceFrom),
-      })
-    }
-  }
-  const offices = await Promise.all([
-    ...unique(editors.map(({ args }) => args.editor)).map(async holder => ({
-      ...{ id: `${zeroHash}${low(holder).slice(2)}`, holder: low(holder), specification: null },
-      endsAt: text(await client.readContract({ ...nips, functionName: 'editorUntil', args: [holder] })),
-      reasonHash: editors.findLast(({ args }) => args.editor === holder)?.args.reasonHash,
-    })),
-    ...maintainers.map(async ({ args: { specId, maintainer, reasonHash } }) => ({
-      ...{ id: `${specId}${low(maintainer).slice(2)}`, holder: low(maintainer), specification: { id: specId } },
-      endsAt: text(await client.readContract({ ...nips, functionName: 'maintainerUntil', args: [specId, maintainer] })),
-      reasonHash,
-    })),
-  ])
-
   const registry = { address: registries.component, abi: componentRegistryAbi } as const
   const [proposed, certified, opened, answered, closed, suspended, delisted] = await Promise.all([
     logs(registry.address, registry.abi, 'ComponentProposed'),
@@ -224,69 +137,5 @@ export async function expectedRecords(client: PublicClient, manifest: Manifest):
     ),
   )
 
-  const book = { address: charter, abi: charterRegistryAbi } as const
-  const [begun, set, amended] = await Promise.all([
-    logs(book.address, book.abi, 'CharterOpened'),
-    logs(book.address, book.abi, 'ClauseSet'),
-    logs(book.address, book.abi, 'CharterAmended'),
-  ])
-  const charters = await Promise.all(
-    begun.map(async ({ args: { charterId: id, name } }) => {
-      const charter = await client.readContract({ ...book, functionName: 'charterOf', args: [id] })
-      return {
-        ...{ id, name, keeper: low(charter.keeper), version: charter.version, amendedAt: orNull(charter.amendedAt) },
-        charterHash: charter.charterHash === zeroHash ? null : charter.charterHash,
-      }
-    }),
-  )
-  const clauseRows: Row[] = []
-  for (const { id } of charters)
-    for (const clauseId of await client.readContract({ ...book, functionName: 'clauseIdsOf', args: [id] })) {
-      const clause = await client.readContract({ ...book, functionName: 'clauseOf', args: [id, clauseId] })
-      const textHash = clause.textHash === zeroHash ? null : clause.textHash
-      clauseRows.push({
-        ...{
-          id: `${id}${clauseId.slice(2)}`,
-          charter: { id },
-          clauseId,
-          label: clause.label,
-          repealed: textHash === null,
-        },
-        wording: { textHash, sinceVersion: clause.sinceVersion },
-      })
-    }
-  const wordings: Row[] = []
-  const carriers: Row[] = []
-  for (const { args, transactionHash } of set) {
-    const { charterId, clauseId, version } = args
-    const clause = await client.readContract({
-      ...book,
-      functionName: 'clauseAt',
-      args: [charterId, clauseId, version],
-    })
-    const textHash = clause.textHash === zeroHash ? null : clause.textHash
-    wordings.push({
-      ...{ clause: { id: `${charterId}${clauseId.slice(2)}` }, sinceVersion: clause.sinceVersion, textHash },
-      ...{ text: args.text, tx: transactionHash },
-    })
-    for (const [index, { kind, target, selector, id }] of clause.carriers.entries())
-      carriers.push({
-        wording: { sinceVersion: version, clause: { id: `${charterId}${clauseId.slice(2)}` } },
-        ...{ index, kind: CARRIER_KINDS[kind], target: low(target), selector, carrierId: id },
-      })
-  }
-  const charterAmendments = await Promise.all(
-    amended.map(async ({ args: { charterId: id, reasonHash }, blockNumber, transactionHash }) => {
-      const charter = await client.readContract({ ...book, functionName: 'charterOf', args: [id], blockNumber })
-      return {
-        ...{ charter: { id }, version: charter.version, charterHash: charter.charterHash, reasonHash },
-        ...{ amendedAt: text(charter.amendedAt), tx: transactionHash },
-      }
-    }),
-  )
-  return {
-    ...{ nips: nipRows, nipMoves, nipRevisions, specifications, specVersions, offices },
-    ...{ components, lineages, certifications, componentCases, suspensions, templates, termsWithdrawals },
-    ...{ charters, clauses: clauseRows, clauseWordings: wordings, carriers, charterAmendments },
-  }
+  return { components, lineages, certifications, componentCases, suspensions, templates, termsWithdrawals }
 }

@@ -50,7 +50,7 @@ export function placeDeployment(dataDir: string, deployment: Deployment): { mani
 export function placeIdle(dataDir: string, head: number): string {
   const built = fileURLToPath(builtFolder)
   const text = readFileSync(path.join(built, 'subgraph.yaml'), 'utf8')
-  const nothing = { registry: NOWHERE, termsStore: NOWHERE, policyBook: NOWHERE, deployedAtBlock: head }
+  const nothing = { registry: NOWHERE, termsStore: NOWHERE, deployedAtBlock: head }
   const folder = path.join(dataDir, 'idle')
   mkdirSync(folder, { recursive: true })
   place(path.join(folder, 'build'), built, withAddresses(text, nothing, NETWORK))

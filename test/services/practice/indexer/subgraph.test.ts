@@ -121,18 +121,15 @@ describe('a subgraph manifest for a deployment', () => {
   const evidenceAndCover = [
     ['EvidenceRegistry', deployment.registry.toLowerCase(), 17],
     ['TermsStore', deployment.termsStore.toLowerCase(), 17],
-    ['PolicyBook', deployment.policyBook.toLowerCase(), 17],
   ]
 
-  it('has the deployment’s addresses and first block, and nothing else changed', () => {
+  it('has the deployment’s addresses and first block, no frozen contract, and nothing else changed', () => {
     assert.deepEqual(sourcesOf(governed), [
       ...evidenceAndCover,
       ['CoverProducts', numbered(35), 17],
       ['CoverPools', numbered(34), 17],
       ['PayoutRuns', numbered(38), 17],
       ['Facilities', numbered(36), 17],
-      ['CoverStore', numbered(31), 17],
-      ['CoverBook', numbered(32), 17],
       ['DistributionFactory', numbered(33), 17],
       ['DisputeBond', numbered(1), 17],
       ['EvidenceHearings', numbered(37), 17],
@@ -144,11 +141,8 @@ describe('a subgraph manifest for a deployment', () => {
       ['RailFactory', numbered(5), 17],
       ['RailBook', numbered(6), 17],
       ['CompetenceCredentials', numbered(7), 17],
-      ['NipRegistry', numbered(2), 17],
       ['ComponentRegistry', numbered(3), 17],
-      ['CharterRegistry', numbered(4), 17],
       ['RoundFactory', numbered(15), 17],
-      ['MatchPosts', numbered(16), 17],
       ['CommonsFund', numbered(14), 17],
       ['GrievanceDesk', numbered(21), 17],
       ['GrievanceRail', numbered(22), 17],
@@ -172,7 +166,7 @@ describe('a subgraph manifest for a deployment', () => {
   it('follows nothing that is not deployed', () => {
     assert.deepEqual(sourcesOf(deployment), evidenceAndCover)
     const { governance: _, ...ungoverned } = governed
-    assert.equal(sourcesOf(ungoverned).length, 3 + 4 + 3 + 3 + 3 + 3 + 3 + 7)
+    assert.equal(sourcesOf(ungoverned).length, 2 + 4 + 1 + 3 + 3 + 1 + 2 + 7)
   })
 
   it('is refused without an address', () => {
@@ -291,11 +285,7 @@ describe('the README of the subgraph', () => {
 
   it('lists exactly those contracts of a manifest that are not indexed', () => {
     const { contracts } = createProject(governed, 'sepolia')
-    const byTemplates = [
-      ['RiskPool', 'pools'],
-      ['JuniorShares', 'seasonPools.*.juniorShares'],
-    ] as const
-    const indexed = [...placed, ...byTemplates].flatMap(([name, place]) => (contracts.includes(name) ? place : []))
+    const indexed = placed.flatMap(([name, place]) => (contracts.includes(name) ? place : []))
     // Officers are people's accounts, and `placed` has the names below `contracts`.
     const fields = listPlaces(manifestSchema).filter(place => !/^(officers\.|contracts$)/.test(place))
     const places = new Set([...fields, ...placed.map(([, place]) => place)])
