@@ -183,7 +183,9 @@ export const withChains: readonly Use[] = [
       edit('subgraph/indexer.json', { listen: { port }, ports: { graphql, index, admin, metrics, postgres } })
       start('indexer --config subgraph/indexer.json')
       await until('the indexer', () => getJson(`http://127.0.0.1:${port}/ready`))
-      const answer = await post(`http://127.0.0.1:${graphql}/subgraphs/name/nexus`, { query: '{ terms_collection { id } }' })
+      const answer = await post(`http://127.0.0.1:${graphql}/subgraphs/name/nexus`, {
+        query: '{ terms_collection { id } }',
+      })
       expect(answer).to.have.nested.property('data.terms_collection').that.is.not.empty
     },
   },

@@ -74,16 +74,14 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
       .and.to.include(revealBy)
     const [seat] = (await show('1')).seats
     const arbiter = arbiters.find(one => one.address === seat.arbiter) ?? expect.fail('no panel')
-    expect(await noticesTo(arbiter.address)).to.match(
-      /^Complaint 1, in which you are arbiter: Each arbiter must commit/,
-    )
+    expect(await noticesTo(arbiter.address)).to.match(/^Decide on complaint 1 as an arbiter.*grievance commit/s)
     const vote = ['1', '--file', world.file('vote.json')]
     await world.act(arbiter, 'grievance', 'commit', ...vote, '--uphold', '3', '--reasons-file', world.file('claim.txt'))
     await wait(7)
     expect(await next('1'))
       .to.include(`now, ${revealBy}`)
       .and.not.to.include('complaint commit')
-    expect(await noticesTo(arbiter.address)).to.include('must reveal the vote now')
+    expect(await noticesTo(arbiter.address)).to.match(/^Open your vote on complaint 1.*grievance reveal/s)
     await world.act(arbiter, 'grievance', 'reveal', ...vote)
     await does('advance', '1')
   })

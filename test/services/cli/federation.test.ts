@@ -1,9 +1,8 @@
-import { findConsentNotices } from '@nexus/governance/legacy/watch/consents'
 import { GRANT } from '@nexus/governance/powers/signatures'
 import { accounts } from '@nexus/practice/local/accounts'
-import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
 import { toFunctionSelector } from 'viem'
+import { firstNotices } from '../../support/watcher.ts'
 import { DAY, type RailCommands, type RailsWorld, railFile, startRails, terms, UNIT } from './rail-world.ts'
 
 const { underwriter: insurer, sponsor: envoy, keeper: outsider, holders, seats } = accounts
@@ -110,8 +109,9 @@ describe('two cities and their region (long)', () => {
     ])
     const proposalId = await queued(north, 'propose', '--calls', calls)
     const warning = 'Call 1 changes a safeguard: let the rail pay any amount to anyone by its own votes'
-    const [mail] = await findConsentNotices({ client: world.rpc.client, manifest: world.manifest }, readOrThrow)
-    expect(mail?.message.split('\n')[1]).to.include(warning)
+    const notices = await firstNotices({ client: world.rpc.client, manifest: world.manifest })
+    const mail = notices.find(({ duty }) => duty?.kind === 'nvm.consent')
+    expect(mail?.message.split('In detail')[1]?.split('\n')[1]).to.include(warning)
     expect((await consent(north, proposalId)).split('\n')[2]).to.include(warning)
     expect(await world.read('rail', 'charter', 'show', '1'))
       .to.include('NOT ENFORCED')

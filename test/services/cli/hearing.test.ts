@@ -21,8 +21,6 @@ import { namesOf } from '@nexus/governance/effects/names'
 import { statementText } from '@nexus/governance/effects/text'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { requireArbiterStep } from '@nexus/governance/grievance/hearing-steps'
-import { noticesOf } from '@nexus/governance/legacy/watch/notices'
-import { readWatched } from '@nexus/governance/legacy/watch/read'
 import { roleId } from '@nexus/governance/powers/roles'
 import { DRAW } from '@nexus/governance/powers/signatures'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -53,6 +51,7 @@ import { openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { simulate } from '../../../services/governance/src/effects/simulate.ts'
 import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
 import { eventually } from '../../support/process.ts'
+import { firstNotices } from '../../support/watcher.ts'
 import { buildInput, JANUARY, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
@@ -158,8 +157,8 @@ describe('rulings and hearings on evidence (long)', () => {
 
   /** The notices that institutions would get about disputes now. */
   async function told() {
-    const watched = await readWatched(await openNetwork({ rpc: w.chain.url, manifest: w.manifestFile }))
-    return noticesOf(watched, {}).filter(({ kind }) => kind.startsWith('dispute'))
+    const notices = await firstNotices(await openNetwork({ rpc: w.chain.url, manifest: w.manifestFile }))
+    return notices.filter(({ kind, subject }) => kind === 'hearing' || /^dispute\.(rule|hear|extend):/.test(subject))
   }
   const toldSteps = async () => (await told()).map(({ kind, subject }) => `${kind} ${subject}`)
 
@@ -242,7 +241,7 @@ describe('rulings and hearings on evidence (long)', () => {
 
   describe('after the hand-over, evidence', () => {
     let webhook: Server
-    const alerts: { kind: string; message: string }[] = []
+    const alerts: { kind: string; subject: string; message: string }[] = []
     before(async () => {
       const { rpc, manifest, clock } = w
       const { established } = await handOver({ rpc, manifest, clock, layout: runLayout(w.file('.')) })
@@ -267,12 +266,14 @@ describe('rulings and hearings on evidence (long)', () => {
       const file = await write('watch.json', JSON.stringify(config))
       const run = await w.nexus(governor, 'nvm', 'watch', '--once', '--config', file, ...w.on)
       expect(run.status, run.stderr).to.equal(0)
-      return alerts.splice(0).filter(({ kind, message }) => kinds.test(kind) && message.includes(aepId))
+      return alerts
+        .splice(0)
+        .filter(({ kind, subject, message }) => kinds.test(kind === 'duty' ? subject : kind) && message.includes(aepId))
     }
 
     it('is void at once, the first time', async () => {
       await disputed(truth, 1)
-      expect((await told())[0]?.message).to.include(`nexus dispute rule ${truth} --void`)
+      expect((await told())[0]?.message).to.include(`nexus duty dispute.rule:${truth}`)
       const { call, said } = await voiding(truth)
       expect(said).to.match(/NVM class +ruling/)
       await nvm.execute(await passed(call))
@@ -284,10 +285,10 @@ describe('rulings and hearings on evidence (long)', () => {
       await disputed(again, 2)
       expect(await show(again)).to.include({ decidedBy: 'panel', hearing: null })
       expect(await failing(governor, 'dispute', 'rule', again, '--void', ...WHY)).to.equal('for-a-panel')
-      expect(await toldSteps()).to.deep.equal([`dispute ${again} panel`])
-      expect((await told())[0]?.message).to.include(`nexus dispute hear ${again}`)
+      expect(await toldSteps()).to.deep.equal([`duty dispute.hear:${again}`])
+      expect((await told())[0]?.message).to.include(`nexus duty dispute.hear:${again}`)
       await w.clock.moveBy(3 * DAY + 60)
-      expect(await toldSteps()).to.deep.equal([`dispute-soon ${again} panel`])
+      expect(await toldSteps()).to.deep.equal([`duty dispute.hear:${again}`])
       await nvm.execute(await passed(onHearings('extendDispute', [again, zeroHash])))
       const attempts = [
         await agreed(callOf(w.manifest.registry, evidenceRegistryAbi, 'rule', [again, false, zeroHash])),
@@ -326,7 +327,7 @@ describe('rulings and hearings on evidence (long)', () => {
       expect(await failing(one, 'dispute', 'reveal', truth, '--file', w.file(one.address))).to.equal('bad-vote-file')
       for (const arbiter of [one, two])
         await w.act(arbiter, 'dispute', 'reveal', again, '--file', w.file(arbiter.address))
-      expect(await toldSteps()).to.deep.equal([`dispute ${again} count`])
+      expect(await toldSteps()).to.deep.equal([`duty dispute.extend:${again}`, `hearing ${again} count`])
       await w.act(stranger, 'dispute', 'advance', again)
       expect(await told()).to.deep.equal([])
       expect(await w.read('dispute', 'show', again))
@@ -407,11 +408,11 @@ describe('rulings and hearings on evidence (long)', () => {
       const deadline = formatUtcSeconds((await show(aepId)).hearing.finding.executableAt)
       expect(deadline.slice(0, 10)).to.equal(formatUtcSeconds(executableAt).slice(0, 10))
       expect(await w.read('nvm', 'show', '--decision', effects.decisionId)).to.include(`4 more yes before ${deadline}`)
-      const reminders = await watched(aepId, /^(vote|finding)/)
-      expect(reminders.map(({ kind }) => kind)).to.have.members(['vote-soon', 'finding-soon'])
+      const reminders = await watched(aepId, /^(nvm.vote|finding)/)
+      expect(reminders.map(({ kind }) => kind)).to.have.members(['duty', 'finding-soon'])
       const reminder = (wanted: string) => reminders.find(({ kind }) => kind === wanted)?.message
       const anHourEarlier = formatUtcSeconds(Date.parse(deadline) / 1_000 - 3_600)
-      expect(reminder('vote-soon')).to.include(`seat 2 until ${anHourEarlier}`)
+      expect(reminder('duty')).to.include(`Deadline: ${anHourEarlier}`)
       expect(reminder('finding-soon'))
         .to.include(`nexus nvm vote --decision ${effects.decisionId}`)
         .and.not.to.include('--overrule')
@@ -428,7 +429,7 @@ describe('rulings and hearings on evidence (long)', () => {
       await nvm.relay(decision, { 0: yes, 1: yes, 2: yes, 3: yes })
       await nvm.execute(decision)
       await w.clock.moveBy(2 * DAY)
-      const afterwards = await watched(aepId, /^(vote|hearing|finding)/)
+      const afterwards = await watched(aepId, /^(nvm.vote|hearing|finding)/)
       expect(afterwards.map(({ kind }) => kind)).to.deep.equal(['hearing-ended'])
       expect(afterwards[0]?.message).to.include('The finding was overruled')
       expect(await w.read('nvm', 'show', '--decision', second))

@@ -636,7 +636,7 @@ describe('nexus nvm', () => {
     async function news(decision: Hex) {
       const { status: exit, stderr } = await watch()
       expect(exit, stderr).to.equal(0)
-      return received.splice(0).filter(({ subject }) => subject.startsWith(decision))
+      return received.splice(0).filter(({ subject }) => subject.includes(decision))
     }
 
     it('say what a decision does and who could be harmed, what the vote of the seat counts for, and each thing once', async () => {
@@ -654,12 +654,12 @@ describe('nexus nvm', () => {
       expect(exit, stderr).to.equal(75)
       status = 200
       const [asked, ...more] = await news(decision)
-      expect([asked?.kind, more]).to.deep.equal(['vote', []])
+      expect([asked?.kind, more]).to.deep.equal(['duty', []])
       expect(asked?.message)
-        .to.include(`Decision ${shortId(decision)} needs the answer of seat 1`)
+        .to.include(`nexus duty nvm.vote:${decision}`)
         .and.to.include('Read first who could be harmed: https://city.example/assessment.md')
         .and.to.include(`RiskPool:local.removeUnderwriter(account: ${keeper.address})`)
-        .and.to.include('Seat 0 says why: because')
+        .and.to.include('Written by others, and not checked: "because"')
         .and.to.include(`https://nexus.example/#/decision/${decision}`)
       expect(await news(decision)).to.deep.equal([])
 

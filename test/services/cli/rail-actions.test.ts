@@ -1,12 +1,11 @@
-import { findConsentNotices } from '@nexus/governance/legacy/watch/consents'
 import { planAction } from '@nexus/governance/rail/actions/plan'
 import { findRail } from '@nexus/governance/rail/read'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds } from '@nexus/practice/local/scenario'
-import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
 import { type Address, type Hex, keccak256, toHex, zeroHash } from 'viem'
 import { dutiesIn, planDuty } from '../../support/duties.ts'
+import { firstNotices } from '../../support/watcher.ts'
 import { anchorReport } from './anchor-report.ts'
 import { DAY, type RailCommands, type RailsWorld, railFile, startRails, terms, UNIT } from './rail-world.ts'
 
@@ -37,8 +36,8 @@ describe('the ready-made proposals of a rail (long)', () => {
 
   const left = async () => BigInt((await rail.show()).budget.leftAssets)
   async function consentNotices(): Promise<string> {
-    const notices = await findConsentNotices({ client: world.rpc.client, manifest: world.manifest }, readOrThrow)
-    return notices.map(({ message }) => message).join('\n')
+    const notices = await firstNotices({ client: world.rpc.client, manifest: world.manifest })
+    return notices.flatMap(({ duty, message }) => (duty?.kind === 'nvm.consent' ? message : [])).join('\n')
   }
   async function openPool(more: object, offer: object = {}): Promise<string> {
     const pool = {
@@ -88,7 +87,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     const early = await world.nexus(ana, 'rail', 'execute', id, ...rail.of, ...world.on, ...sending)
     expect(early.status).to.equal(3)
     expect(await consentNotices()).to.match(
-      new RegExp(`let the rail spend 3000 nxUSD every 365 days[^]*nexus rail consent ${id}`),
+      new RegExp(`nexus duty nvm.consent:\\d+-${id}[^]*let the rail spend 3000 nxUSD every 365 days`),
     )
     const [chain, seat] = [
       { client: world.rpc.client, manifest: world.manifest },

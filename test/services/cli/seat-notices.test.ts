@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { openNetwork } from '@nexus/cli/shared/network'
-import { openWatch } from '@nexus/governance/legacy/watch/watch'
 import { readWatchConfig } from '@nexus/governance/watch/config'
+import { openDutyWatch } from '@nexus/lib/duties/watch/watch'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { zeroHash } from 'viem'
+import { post, serve } from '../../directory/limited-endpoint.ts'
 import { type Inbox, startInbox } from '../../support/inbox.ts'
 import { type GovernanceWorld, holders, startGovernance } from '../governance/fixture.ts'
 import { nvmCommands } from './nvm-commands.ts'
@@ -45,7 +46,7 @@ describe('notices to a seat (long)', () => {
     return inbox.take()
   }
   async function toldOf(id: string): Promise<string | undefined> {
-    return (await look()).find(({ subject }) => subject === id)?.message
+    return (await look()).find(({ subject }) => subject.endsWith(id))?.message
   }
 
   it('begin with a heartbeat, though nothing has happened', async () => {
@@ -94,22 +95,24 @@ describe('notices to a seat (long)', () => {
 
   it('warn of a decision that cannot be read, and report the others', async () => {
     const [broken, other] = [await open(grant(thief)), await open(grant(thief))]
-    const network = await openNetwork({ rpc: world.url, manifest: world.manifestFile })
-    const failure = new Error('https://rpc.example/secret-key failed')
-    const readContract: typeof network.client.readContract = call =>
-      Array.isArray(call.args) && call.args[0] === broken ? Promise.reject(failure) : network.client.readContract(call)
-    const watch = openWatch(
-      { ...network, client: { ...network.client, readContract } },
-      readWatchConfig(file('watch.json')),
-    )
-    expect(await watch.look().catch(error => error)).to.equal(failure)
+    const endpoint = await serve(async body => {
+      const { id, method } = JSON.parse(body)
+      if (method !== 'eth_call' || !body.includes(broken.slice(2))) return post(world.url, body)
+      const error = { code: -32601, message: 'https://rpc.example/secret-key failed' }
+      return JSON.stringify({ jsonrpc: '2.0', id, error })
+    })
+    const network = await openNetwork({ rpc: endpoint.url, manifest: world.manifestFile })
+    const watch = openDutyWatch(network, readWatchConfig(file('watch.json')))
+    const failure = await watch.look().catch(error => error)
     watch.close()
+    endpoint.stop()
+    expect(failure).to.be.an('error')
     const notices = inbox.take().filter(({ kind }) => kind !== 'heartbeat')
     expect(notices.map(({ kind, subject }) => [kind, subject])).to.deep.equal([
-      ['vote', other],
+      ['duty', `nvm.vote:${other}`],
       ['unreadable', `decision ${broken}`],
     ])
     expect(JSON.stringify(notices)).not.to.include('secret-key')
-    expect(await toldOf(broken)).to.include('needs the answer of seat 1')
+    expect(await toldOf(broken)).to.include(`nexus duty nvm.vote:${broken}`)
   })
 })

@@ -1,4 +1,6 @@
-import { noticesOf } from '@nexus/governance/legacy/watch/notices'
+import { messageText } from '@nexus/actions/message'
+import { findSeatDuties } from '@nexus/governance/disputes/duties/seat'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
@@ -29,7 +31,8 @@ describe('the governance watch, where a pool pays during disputes', () => {
     const manifest = { registry: w.registry.target, deployedAtBlock: 0, contracts: { CoverPools: w.pools.target } }
     const client = createPublicClient({ transport: custom(connection.provider) })
     const chain = { client, manifest } as unknown as SmallChainReader // all that it reads
-    return { disputedAt: await networkHelpers.time.latest(), paysEarlyAt: await readEarlyPayoutAt(chain, aepId) }
+    const disputedAt = await networkHelpers.time.latest()
+    return { chain, aepId, disputedAt, paysEarlyAt: await readEarlyPayoutAt(chain, aepId) }
   }
 
   it('finds when a disputed pack pays, only if such a pool counts its window', async () => {
@@ -39,14 +42,14 @@ describe('the governance watch, where a pool pays during disputes', () => {
     expect((await dispute(1, false)).paysEarlyAt).to.equal(undefined)
   })
 
-  it('tells institutions that time', () => {
-    const disputes = [
-      { aepId: '0x01', upheldAt: 14 * DAY, paysEarlyAt: 2 * DAY, decidedBy: 'institutions', hearing: null },
-    ] as const
-    const [notice] = noticesOf(
-      { decisions: [], announcements: [], replacement: null, rulings: [], disputes, now: 0 },
-      {},
-    )
-    expect(notice?.message).to.include('can pay on it from 1970-01-03T00:00:00Z')
+  it('tells institutions that time, and makes it their deadline', async () => {
+    const { chain, aepId, disputedAt: now } = await dispute(1, true)
+    // This chain has no stores, so what holders would get stays unread.
+    const readItem = (_: string, read: () => Promise<unknown>) => read().catch(() => undefined)
+    const context = { chain, now, readItem, log: [], decisions: [] }
+    const open = { aepId, isOpen: true, finalAt: now + 14 * DAY, hearing: null }
+    const [duty = expect.fail()] = await findSeatDuties(context as never, open as never, [])
+    expect(duty.deadline).to.equal(now + CHALLENGE)
+    expect(messageText(duty.ifSilent)).to.include(formatUtcSeconds(now + CHALLENGE))
   })
 })

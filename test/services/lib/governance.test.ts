@@ -1,8 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
-import { noticesOf } from '@nexus/governance/legacy/watch/notices'
-import { readWatched } from '@nexus/governance/legacy/watch/read'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import * as sdk from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -27,6 +25,7 @@ import type { Tool, World } from '../../../services/cli/src/mcp/tool.ts'
 import { listProposals, showProposal } from '../../../services/cli/src/mcp/tools/proposals.ts'
 import { type Network, openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { nexus } from '../../support/nexus.ts'
+import { firstNotices } from '../../support/watcher.ts'
 import { DAY, type GovernanceWorld, HOUR, holders, startGovernance } from '../governance/fixture.ts'
 
 const { keeper, deployer } = accounts
@@ -81,7 +80,7 @@ describe('the governance actions of the SDK', () => {
       }),
     })
   const mailAbout = async (decisionId: Hex) =>
-    noticesOf(await readWatched(await network()), { seat: 4 }).find(({ subject }) => subject === decisionId)?.message
+    (await firstNotices(await network(), { seat: 4 })).find(({ subject }) => subject.endsWith(decisionId))?.message
   const suite = async () => (await network()) as unknown as Suite
 
   /** Has the first seats vote yes until a decision has its votes, waits for its delay, and executes it. */

@@ -36,6 +36,10 @@ export const watchSchema = z
   )
 export type WatchConfig = z.infer<typeof watchSchema>
 
+/** Whether `alerts` hears what the seats hear: with a `seat`, or with nobody named at all. */
+export const isForSeats = ({ seat, account, rail, contactsFile }: WatchConfig): boolean =>
+  seat !== undefined || (account === undefined && rail === undefined && contactsFile === undefined)
+
 /** @throws NexusError `bad-config` */
 export function readWatchConfig(file: string): WatchConfig {
   const config = readConfig(file, watchSchema)

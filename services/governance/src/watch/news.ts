@@ -33,7 +33,7 @@ export function contentLines(decision: DecisionDescription, { page }: Reader): s
   ].map(indented)
 }
 
-export const answerOf = ({ tally }: DecisionDescription, seat: number): ChoiceName | undefined =>
+const answerOf = ({ tally }: DecisionDescription, seat: number): ChoiceName | undefined =>
   choiceNames.find(choice => tally[choice].includes(seat))
 
 /** Shows a seat on another screen what its vote counts for, so that a false page cannot hide it. */

@@ -8,7 +8,7 @@ import type { Hex } from 'viem'
 import { governanceOf, type Network } from '../contracts.ts'
 import { type DecisionView, listAnnouncements, listDecisions } from '../decisions.ts'
 import { readReplacement } from '../lost-seats.ts'
-import { describeDecision, readDecisionDescription } from '../nvm/describe.ts'
+import { type DecisionDescription, describeDecision, readDecisionDescription } from '../nvm/describe.ts'
 import { readQueue, readStanding } from '../nvm/standing.ts'
 import { findHearingNotices } from './hearings.ts'
 import { announcementNotices, answerNotice, executedNotice, type Reader, replacementNotice } from './news.ts'
@@ -23,7 +23,7 @@ export interface News extends Finding {
 /** An executed decision is reported until this long after it would have expired. */
 const EXECUTED_SECONDS = 7 * 86_400
 
-export const isRecent = ({ state, expiresAt }: Pick<DecisionView, 'state' | 'expiresAt'>, now: number): boolean =>
+const isRecent = ({ state, expiresAt }: Pick<DecisionView, 'state' | 'expiresAt'>, now: number): boolean =>
   ['open', 'passed', 'ready'].includes(state) || (state === 'executed' && now < expiresAt + EXECUTED_SECONDS)
 
 async function readEach<Item>(
@@ -66,11 +66,15 @@ async function listRecent(chain: Chain, now: number, readItem: ReadItem) {
   return all.filter(({ id }) => executed.includes(id) || live.some(one => one.id === id))
 }
 
-function decisionNews(chain: Chain, view: DecisionView, reader: Reader): News[] {
-  const noticesOf = (decision: Parameters<typeof answerNotice>[0]) => [
-    ...answerNotice(decision, reader),
-    ...executedNotice(decision, reader),
-  ]
+/** The decisions that are open, or were executed lately. */
+export const readRecentDecisions = (chain: Chain, now: number, readItem: ReadItem): Promise<DecisionView[]> =>
+  readEach(readItem, 'decision', () => listRecent(chain, now, readItem))
+
+export function decisionNews(
+  chain: Chain,
+  view: DecisionView,
+  noticesOf: (decision: DecisionDescription) => Finding[],
+): News[] {
   return noticesOf(describeDecision(view, [])).map(notice => ({
     ...notice,
     async readInFull() {
@@ -82,12 +86,13 @@ function decisionNews(chain: Chain, view: DecisionView, reader: Reader): News[] 
 
 export async function readSeatNews(chain: Chain, now: number, reader: Reader, readItem: ReadItem): Promise<News[]> {
   const [decisions, announcements, replacement] = await Promise.all([
-    readEach(readItem, 'decision', () => listRecent(chain, now, readItem)),
+    readRecentDecisions(chain, now, readItem),
     readEach(readItem, 'announcement', () => listAnnouncements(chain)),
     readItem('the replacement of seats', () => readReplacement(chain)),
   ])
+  const noticesOf = (one: DecisionDescription) => [...answerNotice(one, reader), ...executedNotice(one, reader)]
   return [
-    ...decisions.flatMap(view => decisionNews(chain, view, reader)),
+    ...decisions.flatMap(view => decisionNews(chain, view, noticesOf)),
     ...announcementNotices(announcements),
     ...(replacement ? [replacementNotice(replacement)] : []),
     ...(await findHearingNotices(chain, reader, readItem, decisions)),

@@ -6,8 +6,6 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { coverIdOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { openWatch } from '@nexus/governance/legacy/watch/watch'
-import { readWatchConfig } from '@nexus/governance/watch/config'
 import {
   createOffers,
   getCover,
@@ -19,6 +17,8 @@ import {
   sendPrepared,
 } from '@nexus/lib/index'
 import { accounts } from '@nexus/practice/local/accounts'
+import { alertsMigration } from '@nexus/runtime/alerts/journal'
+import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { type Hex, keccak256 } from 'viem'
 import { post, serve } from '../../../directory/limited-endpoint.ts'
@@ -225,18 +225,16 @@ describe('telling people of their duties (long)', () => {
     expect(stdout).to.match(/seat 3 by webhook: .*502/)
   })
 
-  it('goes on with the database of an earlier release, under the kinds that its receivers know', async () => {
+  it('goes on with a database that has only news: the vote that was told is a duty, and is not told again', async () => {
     const config = { seat: 4, databaseFile: 'old.sqlite', heartbeatHours: 0, alerts: inbox.alerts }
     writeFileSync(at('old.json'), JSON.stringify(config))
-    const earlier = openWatch({ client: world.rpc.client, manifest: world.manifest }, readWatchConfig(at('old.json')))
-    await earlier.look().finally(earlier.close)
-    expect(kinds(inbox)).to.deep.equal(['vote-soon'])
+    const earlier = openStore(at('old.sqlite'), [alertsMigration])
+    earlier.run("INSERT INTO alerts VALUES ('vote-soon', ?, '', 0)", decision)
+    earlier.close()
 
     const second = await open()
     expect((await look('old.json')).status).to.equal(0)
-    const [notice, ...more] = inbox.take()
-    expect(more).to.deep.equal([])
-    expect(notice).to.include({ kind: 'vote', subject: second }).and.have.nested.property('duty.kind', 'nvm.vote')
+    expect(inbox.take().map(({ kind, subject }) => [kind, subject])).to.deep.equal([['duty', `nvm.vote:${second}`]])
   })
 
   /** Each cover has 8,000 insured. It pays all at 100 mm, and nothing from 260 mm. @returns the IDs of two, whose season is over */

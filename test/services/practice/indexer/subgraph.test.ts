@@ -211,7 +211,7 @@ describe('a project for graph-cli', () => {
     rounds,
     rails: { ...base, rails },
     'the NVM': { ...base, governance },
-    covers: { ...governed, policyBook: undefined, covers: undefined, funding: undefined, governance: undefined },
+    covers: { ...governed, funding: undefined, governance: undefined },
     'the first release': deployment,
     everything: governed,
   }

@@ -19,14 +19,12 @@ const occasions: Record<Occasion, { kind: string; lead: string }> = {
   last: { kind: 'duty-soon', lead: 'Last reminder: ' },
 }
 
-const ABOUT_CASE = /^(ruling|appeal|complaint)$/
-const ABOUT_ID = /^(vote|veto|dispute|finding|hearing|consent|proposal|recovery|replacement|announcement)(-soon)?$/
+const ABOUT_ID = /^(veto|finding|proposal|recovery|replacement|announcement)(-soon)?$/
 /** Such news has a reminder of its own. */
-const REMINDS = /^(vote|veto|dispute|finding)(-soon)?$/
+const REMINDS = /^(veto|finding)(-soon)?$/
 
-/** Whether both are about the same thing. They are then one notice, with the kind and subject that receivers know. */
+/** Whether both are about the same thing. They are then one notice, with the kind and subject of the news. */
 function isAbout({ kind, subject }: News, { id, page }: Duty): boolean {
-  if (ABOUT_CASE.test(kind)) return page.split('?')[0] === `#/complaint/${subject.split(' ')[0]}`
   const longestWord = subject.split(' ').reduce((a, b) => (b.length > a.length ? b : a))
   return (
     ABOUT_ID.test(kind) && longestWord.length >= 40 && `${id} ${page}`.toLowerCase().includes(longestWord.toLowerCase())
@@ -89,7 +87,7 @@ export async function compose(
       duties.set(duty.id, told)
       const about = [...unclaimed].find(one => isAbout(one, duty))
       if (about) unclaimed.delete(about)
-      // An earlier release told it as news, or the news reminds by itself.
+      // The database has it as news alone, or the news reminds by itself.
       const isCovered =
         about && ((occasion === 'began' && !isKnown) || (occasion === 'soon' && REMINDS.test(about.kind)))
       if (about && !journal.isTold(to, about)) notices.push(write(snapshot, duty, 'began', about))

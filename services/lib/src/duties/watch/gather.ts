@@ -1,10 +1,11 @@
 /** Reads all that concerns one recipient. */
 import type { Duty } from '@nexus/actions/duty'
-import { findReleasedNotices, isForInstitutions } from '@nexus/governance/legacy/watch/watch'
 import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { readSeats } from '@nexus/governance/seats'
-import type { WatchConfig } from '@nexus/governance/watch/config'
+import { isForSeats, type WatchConfig } from '@nexus/governance/watch/config'
 import type { Contact } from '@nexus/governance/watch/contacts'
+import { readOwnNews } from '@nexus/governance/watch/own-news'
+import { findRailNotices } from '@nexus/governance/watch/rail'
 import { type News, readSeatNews } from '@nexus/governance/watch/read-news'
 import { failureCodeOf, type ReadItem } from '@nexus/runtime/alerts/watcher'
 import { type Address, getAddress } from 'viem'
@@ -55,6 +56,9 @@ export async function gatherForContact(snapshot: Snapshot, contact: Contact, pag
   return { ...found, duties, news }
 }
 
+/** The duties of the NVM that any one seat can do for all. Its others are each seat's own, such as a vote. */
+const SHARED_OF_NVM = ['nvm.consent', 'nvm.consentToRecovery', 'nvm.appeal', 'nvm.followAppeal']
+
 /** Without a seat, nobody is reminded to vote: these are the duties that every seat has alike. */
 function listShared(lists: readonly Gathered['duties'][]): Gathered['duties'] {
   const keyOf = ({ kind, page, task }: Duty) => JSON.stringify([kind, page, task])
@@ -62,7 +66,7 @@ function listShared(lists: readonly Gathered['duties'][]): Gathered['duties'] {
   return first.filter(
     duty =>
       duty.role === 'seat' &&
-      !duty.kind.startsWith('nvm.') &&
+      (!duty.kind.startsWith('nvm.') || SHARED_OF_NVM.includes(duty.kind)) &&
       others.every(list => list.some(other => keyOf(other) === keyOf(duty))),
   )
 }
@@ -70,13 +74,32 @@ function listShared(lists: readonly Gathered['duties'][]): Gathered['duties'] {
 /** For the settings `seat`, `account` and `rail`, or none of them. */
 export async function gatherForAlerts(snapshot: Snapshot, config: WatchConfig): Promise<Gathered> {
   const { found, readItem, readDuties, readHeldSeats } = startGathering(snapshot)
-  const seats = isForInstitutions(config) ? await readHeldSeats() : []
-  const owners = seats.filter(({ seatId, lapsed }) => (config.seat === undefined ? !lapsed : seatId === config.seat))
-  const [ofSeats, ofAccount, news = []] = await Promise.all([
-    Promise.all(owners.map(({ owner }) => readDuties(owner, config.seat === undefined))),
-    config.account ? readDuties(config.account) : [],
-    readItem('the chain', () => findReleasedNotices(snapshot, config, readItem)),
+  const { seat, account, rail, page } = config
+
+  /** A seat whose term is over has few duties of its own, and still hears of those that the others share. */
+  async function readSeatDuties(): Promise<Gathered['duties']> {
+    const seats = await readHeldSeats()
+    const own = seats.find(({ seatId }) => seatId === seat)
+    const sharing = own && !own.lapsed ? [] : seats.filter(({ lapsed }) => !lapsed)
+    const [duties, lists] = await Promise.all([
+      own ? readDuties(own.owner) : [],
+      Promise.all(sharing.map(({ owner }) => readDuties(owner, true))),
+    ])
+    return [...listShared(lists), ...duties]
+  }
+  const readNews = async (read: typeof readSeatNews) =>
+    (await readItem('the news', () => read(snapshot, snapshot.now, { seat, page }, readItem))) ?? []
+
+  const [duties, news] = await Promise.all([
+    Promise.all([isForSeats(config) ? readSeatDuties() : [], account ? readDuties(account) : []]),
+    Promise.all([
+      ...(isForSeats(config) ? [readNews(readSeatNews), readNews(readOwnNews)] : []),
+      rail ? readItem(`rail ${rail}`, () => findRailNotices(snapshot, rail, readItem)) : [],
+    ]),
   ])
-  const duties = [...(config.seat === undefined ? listShared(ofSeats) : ofSeats.flat()), ...ofAccount]
-  return { ...found, duties: [...new Map(duties.map(duty => [duty.id, duty])).values()], news }
+  return {
+    ...found,
+    duties: [...new Map(duties.flat().map(duty => [duty.id, duty])).values()],
+    news: news.flatMap(some => some ?? []),
+  }
 }

@@ -1,16 +1,9 @@
 /** Remembers what each recipient was told. A notice and its record are one transaction, so a kill loses and repeats none. */
-import { alertsMigration, CALM_SECONDS, type Finding, type Notice } from '@nexus/runtime/alerts/journal'
+import { CALM_SECONDS, type Finding, type Notice } from '@nexus/runtime/alerts/journal'
 import { openStore } from '@nexus/runtime/sqlite'
 import type { DutyDescription } from '../describe.ts'
+import { migrations } from './migrations.ts'
 import type { Told } from './reminders.ts'
-
-const dutiesMigration = `
-  ALTER TABLE notices ADD COLUMN duty TEXT;
-  CREATE TABLE duties (
-    recipient TEXT NOT NULL, id TEXT NOT NULL, since INTEGER NOT NULL, deadline INTEGER, reminders INTEGER NOT NULL,
-    PRIMARY KEY (recipient, id)
-  ) STRICT;
-  CREATE TABLE recipients (recipient TEXT PRIMARY KEY) STRICT`
 
 export interface DutyNotice extends Finding {
   duty?: DutyDescription & { account: string }
@@ -28,7 +21,7 @@ export interface Entry {
 }
 
 interface Addressee {
-  /** Empty for the watcher's own `alerts`, whose rows are those of earlier releases. */
+  /** Empty for the watcher's own `alerts`. */
   key: string
   channels: readonly { name: string }[]
 }
@@ -37,7 +30,7 @@ const kindFor = ({ key }: Addressee, kind: string) => (key ? `${kind} ${key}` : 
 const wallSeconds = () => Math.floor(Date.now() / 1_000)
 
 export function openDutyJournal(file: string) {
-  const store = openStore(file, [alertsMigration, dutiesMigration])
+  const store = openStore(file, migrations)
   store.run("DELETE FROM notices WHERE state = 'ended'") // nobody has to be told that a question is over
 
   function record(to: Addressee, { notices, news, duties, isComplete }: Entry): void {

@@ -1,5 +1,4 @@
 /** Each contact gets messages of its own, so nobody sees another's address, and nobody waits for another's server. */
-import { ownChannelsOf } from '@nexus/governance/legacy/watch/watch'
 import type { WatchConfig } from '@nexus/governance/watch/config'
 import type { Contact } from '@nexus/governance/watch/contacts'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -52,6 +51,10 @@ function toRecipient(contact: Contact, { alerts }: WatchConfig): Recipient {
 
 /** The first is the watcher's own `alerts`, which may have no channel. */
 export const listRecipients = (config: WatchConfig, contacts: readonly Contact[]): [Recipient, ...Recipient[]] => [
-  { key: '', label: 'alerts', channels: ownChannelsOf(config) },
+  {
+    key: '',
+    label: 'alerts',
+    channels: channelsOf(config.alerts, config.seat === undefined ? 'Nexus' : `Nexus, seat ${config.seat}`),
+  },
   ...contacts.map(contact => toRecipient(contact, config)),
 ]

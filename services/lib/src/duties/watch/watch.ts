@@ -1,7 +1,7 @@
 /** Tells people of their duties by e-mail and webhook. */
 
-import { senderOf } from '@nexus/governance/legacy/watch/watch'
-import type { WatchConfig } from '@nexus/governance/watch/config'
+import { governanceOf } from '@nexus/governance/contracts'
+import { isForSeats, type WatchConfig } from '@nexus/governance/watch/config'
 import { badContacts, type Contact, tryReadContacts } from '@nexus/governance/watch/contacts'
 import { tryAgainError } from '@nexus/kit/errors'
 import { listAlarms } from '@nexus/runtime/alarms'
@@ -11,6 +11,7 @@ import { failureCodeOf, heartbeatNotice, unreadableNotice } from '@nexus/runtime
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { isOverQuota } from '@nexus/runtime/failures'
 import { isToldByNode } from '@nexus/runtime/node/config'
+import { keccak256, toBytes } from 'viem'
 import { memoized } from '../../directory/chain.ts'
 import { type Snapshot, takeSnapshot } from '../snapshot/snapshot.ts'
 import { compose } from './compose.ts'
@@ -22,6 +23,14 @@ const HEARTBEAT_HOURS = { alerts: 24, contacts: 168 }
 /** A mail server may block a sender who keeps trying an address that it refuses. */
 const QUICK_TRIES = 3
 const RETRY_MS = 300_000
+
+/** Begins the IDs of messages, by which a receiver knows one that is sent again. @throws NexusError `no-governance` */
+function senderOf({ manifest }: ChainReader, config: WatchConfig): string {
+  const { seat, account, rail } = config
+  return isForSeats(config)
+    ? `nvm-${governanceOf(manifest).nvm}-${seat ?? 'all'}`
+    : `watch-${keccak256(toBytes(`${manifest.registry} ${account} ${rail}`)).slice(2, 18)}`
+}
 
 /** @param open gives the chain for each look, so that a running watcher follows a new manifest */
 export function openDutyWatch(chain: ChainReader, config: WatchConfig, open = async () => chain) {
