@@ -23,8 +23,6 @@ export interface Config {
   siteUrl?: string
   /** The page's address has `?full-scan`, so no event index is used. */
   isFullScan?: boolean
-  /** Signed offers of covers that everybody may buy. */
-  offers: readonly string[]
   /** Observatories that rehearse and fetch for the studio. */
   studioNodes: readonly string[]
   /** The subgraph of this deployment: it makes lists faster. */
@@ -67,7 +65,6 @@ export function readConfig(json: unknown): Config {
     manifest,
     title,
     relayers = [],
-    offers = [],
     studioNodes = [],
     subgraph = null,
     helpEmail = null,
@@ -84,7 +81,6 @@ export function readConfig(json: unknown): Config {
   if (!isList(rpcUrls) || rpcUrls.length === 0) throw new ConfigError('"rpcUrls" must be a list of URLs')
   if (!isList(relayers)) throw new ConfigError('"relayers" must be a list of URLs')
   if (title !== undefined && typeof title !== 'string') throw new ConfigError('"title" must be a text')
-  if (!isList(offers)) throw new ConfigError('"offers" must be a list of URLs')
   if (!isList(studioNodes)) throw new ConfigError('"studioNodes" must be a list of URLs')
   if (subgraph !== null && !URL.canParse(subgraph)) throw new ConfigError('"subgraph" must be a URL')
   if (manualUrl && !isList([manualUrl])) throw new ConfigError('"manualUrl" must be a URL')
@@ -112,7 +108,7 @@ export function readConfig(json: unknown): Config {
   const stores = new Set([...relayers, ...publicStores].map(url => url.replace(/\/+$/, '')))
   const known = Object.fromEntries(Object.entries(names).map(([account, name]) => [account.toLowerCase(), name]))
   return {
-    ...{ rpcUrls, manifest, offers, subgraph, helpEmail, explorerUrl, names: known },
+    ...{ rpcUrls, manifest, subgraph, helpEmail, explorerUrl, names: known },
     ...(title && { title }),
     ...(ens && { ens }),
     ...(manualUrl && { manualUrl }),

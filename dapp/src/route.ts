@@ -31,8 +31,9 @@ export type Route =
   /** `id`: the account that applied to the round, or the number of its project. */
   | { screen: 'project'; address: Address; id: string }
   | { screen: 'roundProposal'; address: Address; verb: string; query: string }
+  | { screen: 'offers' }
   /** `code` is empty for the page that opens files. */
-  | { screen: 'offers' | 'claim' | 'credential'; code: string }
+  | { screen: 'claim' | 'credential'; code: string }
   /** A request of an AI agent, and a decision that it prepared. */
   | { screen: 'agent' | 'propose'; code: string }
   /** A register of residents, and the code of a letter, if the link has one. */
@@ -71,10 +72,10 @@ export function routeOf(hash: string): Route {
     isAddress(id, { strict: false })
   )
     return { screen, address: getAddress(id) }
-  if (screen === 'offers' || screen === 'claim' || screen === 'credential') return { screen, code: id }
+  if (screen === 'claim' || screen === 'credential') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'studio') return { screen, task: id, id: rest }
-  if (screen === 'rails') return { screen }
+  if (screen === 'rails' || screen === 'offers') return { screen }
   if (screen === 'staking') return isAddress(id, { strict: false }) ? { screen, address: getAddress(id) } : { screen }
   if (screen === 'readings') return { screen }
   if (screen === 'packs') return { screen, id }

@@ -224,7 +224,7 @@ describe('the pages on which a rail is run (long)', () => {
 
     const decision = ['--decision', `${page.url().split('/').at(-1)}`]
     for (const [n, seat] of [...seats.entries()].slice(1, 4))
-      await world.act(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--rationale', 'Agreed')
+      await world.act(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--reason', 'Agreed')
     await world.clock.moveBy(3 * DAY)
     await world.act(ana, 'nvm', 'execute', ...decision)
     await world.clock.moveBy(60)

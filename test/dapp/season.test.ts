@@ -1,9 +1,4 @@
-import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
-import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
-import { juniorSharesAbi } from '@nexus/chain/abi/JuniorShares'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
-import { readQuote, type SignedCoverQuote } from '@nexus/cover/legacy/cover/quote-file'
-import { policyIdOf } from '@nexus/cover/legacy/policy/quote'
 import { viewPool } from '@nexus/cover/legacy/pool/read'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -12,8 +7,9 @@ import { scenario } from '@nexus/practice/local/scenario'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import { encodeFunctionData, erc20Abi } from 'viem'
+import { type Address, encodeFunctionData } from 'viem'
 import { SEASON_POOL } from '../support/frozen/deployment.ts'
+import { bindCover, depositInto, publishCover } from '../support/frozen/sell.ts'
 import { market, PREMIUM } from './support/market.ts'
 import type { RecordedRun } from './support/recorded-run.ts'
 import { startLaterRun, startSession } from './support/session.ts'
@@ -46,45 +42,37 @@ describe('the page of a cover that has not begun', () => {
   /** Buys a cover of an earthquake a month after the next season begins. @returns its number */
   async function buy(): Promise<bigint> {
     const { manifest } = run
-    const { client, request, send } = place.rpc
+    const { client, request } = place.rpc
     const season = await viewPool({ client, manifest }, manifest.pools[SEASON_POOL] ?? '0x')
     if (season.kind !== 'seasons') throw new Error('the recorded run has no pool with seasons')
     const day = (n: number) => new Date((season.startsAt + n * DAY) * 1000).toISOString().slice(0, 10)
     const quake = { ...scenario(loadCatalogue()).covers.hualien, coverAssets: 20_000n * USD }
-    const text = await place.coverQuote(holder, { ...quake, from: day(30), to: day(40) })
-    const signed = await readQuote(JSON.parse(text))
-    await allow(signed)
+    const chain = { rpc: place.rpc, manifest }
+    const part = await place.publishTerms({ ...quake, from: day(30), to: day(40) })
+    const { coverHash, template } = await publishCover(chain, [part], { refundBps: 8_000, refundSeconds: 14 * DAY })
+    await allow(season.address, template)
 
     const { shares } = season.layers.junior // the season begins only with enough capital in this layer
     const assets = 100_000n * USD
     await place.mint(depositor.address, assets)
-    await send(depositor, { address: place.asset, abi: erc20Abi, functionName: 'approve', args: [shares, assets] })
-    const deposit = { address: shares, abi: juniorSharesAbi, functionName: 'deposit' }
-    await send(depositor, { ...deposit, args: [assets, depositor.address] })
+    await depositInto(chain, depositor, shares, assets)
     await chainClock(request).moveTo(season.startsAt)
 
-    const { quote, underwriter, signature, book } = signed
     await place.mint(buyer.address, PREMIUM)
-    await send(buyer, { address: place.asset, abi: erc20Abi, functionName: 'approve', args: [quote.pool, PREMIUM] })
-    const abi = [...coverBookAbi, ...seasonPoolAbi] // with the refusals of the pool
-    await send(buyer, { address: book, abi, functionName: 'bind', args: [quote, underwriter, signature] })
-    return policyIdOf(quote.pool, quote.nonce)
+    return bindCover(chain, buyer, { coverHash, holder: holder.address, pool: season.address, premium: PREMIUM })
   }
 
   /** The institutions let the pool sell covers like this one. */
-  async function allow({ quote }: SignedCoverQuote): Promise<void> {
-    const { covers, governance } = run.manifest
-    const { client, request } = place.rpc
-    const store = { address: covers?.store ?? '0x', abi: coverStoreAbi } as const
-    const [index] = await client.readContract({ ...store, functionName: 'bindingOf', args: [quote.coverHash] })
-    const [template] = await client.readContract({ ...store, functionName: 'termsAt', args: [index] })
+  async function allow(pool: Address, template: Awaited<ReturnType<typeof publishCover>>['template']): Promise<void> {
+    const { governance } = run.manifest
+    const { request } = place.rpc
     const limits = {
       ...{ maxGroupAssets: 100_000n * USD, expectedLossWad: 10n ** 16n, group: 1 },
       ...{ maxWindowSeconds: 30 * DAY, minWaitingSeconds: 7 * DAY },
     }
     const data = encodeFunctionData({ abi: seasonPoolAbi, functionName: 'setTemplateLimits', args: [template, limits] })
     const nvm = seats(place.rpc, governance?.nvm ?? '0x')
-    const decision = await nvm.open(0, 'sell covers of earthquakes', [{ to: quote.pool, value: 0n, data }])
+    const decision = await nvm.open(0, 'sell covers of earthquakes', [{ to: pool, value: 0n, data }])
     await nvm.relay(decision, Object.fromEntries([0, 1, 2, 3].map(seat => [seat, ['yes', 'fine']])))
     await chainClock(request).moveTo((await nvm.decisionOf(decision.id)).readyAt)
     await nvm.execute(decision)

@@ -7,6 +7,7 @@ import { cases, startEndpoint } from '../services/lib/sending/cases.ts'
 import { barriers } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { market } from './support/market.ts'
+import { deployCoverPools } from './support/pools.ts'
 import { confirmReview, readReviews, reviewOf } from './support/review.ts'
 import { desktop } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
@@ -18,19 +19,24 @@ describe('a transaction that a wallet was asked for', () => {
   const [, , depositor] = accounts.holders
   let session: Session
   let place: ReturnType<typeof market>
+  let pools: Awaited<ReturnType<typeof deployCoverPools>>
+  let poolId: Hex
   let page: Page
   let wallet: TestWallet
 
   before(async function () {
     session = await startSession(this)
     place = market(session.run)
+    pools = await deployCoverPools(session.run)
+    ;({ poolId } = await pools.open())
   })
   beforeEach(async () => {
     await place.mint(depositor.address, 3_000n * USD)
     const context = await session.browser.newContext({ locale: 'en-KE', ...desktop })
     wallet = await installWallet(context, session.run.rpcUrl, depositor.privateKey)
+    await pools.showIn(context)
     page = await context.newPage()
-    await page.goto(`${session.run.url}/#/pool/${place.pool}`)
+    await page.goto(`${session.run.url}/#/pool/${poolId}`)
   })
   afterEach(() => page?.context().close())
 
@@ -60,9 +66,10 @@ describe('a transaction that a wallet was asked for', () => {
     await deposit('1234.567891')
     await review.waitFor()
     const shown = (await review.allInnerTexts()).join().replace(/\s+/g, ' ')
-    for (const text of ['Up to 1,234.567891 nxUSD', 'Deposit 1,234.567891 nxUSD', 'nothing is sent yet'])
+    for (const text of ['Up to 1,234.567891 nxUSD', 'Deposit as junior capital', 'nothing is sent yet'])
       expect(shown).to.include(text)
     expect(shown).to.include(depositor.address)
+    expect(shown).to.match(/junior capital.* 1,234\.567891 nxUSD/)
     if (process.env.NEXUS_SCREENSHOTS) await page.screenshot({ path: `${process.env.NEXUS_SCREENSHOTS}/review.png` })
     expect(await barriers(page)).to.deep.equal([])
     expect([prompts(), await page.getByRole('alert').count()]).to.deep.equal([[], 0])
@@ -72,7 +79,7 @@ describe('a transaction that a wallet was asked for', () => {
     await confirmReview(page)
     await says('arrived in the pool.')
     expect(requests.map(({ to }) => to)).to.deep.equal(contracts)
-    expect(contracts.map(one => getAddress(one))).to.deep.equal([getAddress(place.asset), getAddress(place.pool)])
+    expect(contracts.map(one => getAddress(one))).to.deep.equal([getAddress(place.asset), getAddress(pools.address)])
     expect(before - (await place.balanceOf(depositor.address))).to.equal(1_234_567_891n)
   })
 
@@ -116,7 +123,7 @@ describe('a transaction that a wallet was asked for', () => {
     await press('Continue with Test Wallet')
     await says('Your 700 nxUSD arrived in the pool.')
 
-    const approve = { address: place.asset, abi: erc20Abi, functionName: 'approve', args: [place.pool, 300n * USD] }
+    const approve = { address: place.asset, abi: erc20Abi, functionName: 'approve', args: [pools.address, 300n * USD] }
     await place.rpc.send(depositor, approve)
     wallet.losesAnswer = true
     await press('Back')
@@ -158,8 +165,32 @@ describe('a transaction that a wallet was asked for', () => {
     }
   })
 
+  it('is found again after its page was closed, and is not sent twice', async () => {
+    const approve = {
+      address: place.asset,
+      abi: erc20Abi,
+      functionName: 'approve',
+      args: [pools.address, 2_000n * USD],
+    }
+    await place.rpc.send(depositor, approve) // so that the deposit is the only step
+    await page.route(`${session.run.rpcUrl}/**`, async route =>
+      `${route.request().postData()}`.includes('eth_getTransactionReceipt') ? route.abort() : route.continue(),
+    )
+    await deposit('2000')
+    await says('Sent. Waiting for the blockchain. You can close this page and come back.')
+    await page.unrouteAll()
+    await page.reload()
+    await says('Your 2,000 nxUSD arrived in the pool.')
+    expect(sent()).to.equal(1)
+  })
+
   it('is over once another one took its place in the wallet, and cannot be sent twice before', async () => {
-    const approve = { address: place.asset, abi: erc20Abi, functionName: 'approve', args: [place.pool, 1_000n * USD] }
+    const approve = {
+      address: place.asset,
+      abi: erc20Abi,
+      functionName: 'approve',
+      args: [pools.address, 1_000n * USD],
+    }
     await place.rpc.send(depositor, approve) // so that the deposit is the only step
     const before = await place.balanceOf(depositor.address)
     wallet.holds = true
@@ -167,7 +198,7 @@ describe('a transaction that a wallet was asked for', () => {
     await changeAnswers(page, session.run.rpcUrl, ({ method, params }, result) => {
       const { hash, nonce = 0 } = wallet.held ?? {}
       if (method !== 'eth_getTransactionByHash' || params?.[0] !== hash) return result
-      const pending = { hash, nonce: numberToHex(nonce), from: depositor.address, to: place.pool, type: '0x2' }
+      const pending = { hash, nonce: numberToHex(nonce), from: depositor.address, to: pools.address, type: '0x2' }
       return { ...pending, value: '0x0', gas: '0x1', input: '0x' }
     })
     await deposit('1000')

@@ -84,7 +84,7 @@ describe('the pages of a network of `nexus deploy`', () => {
         `${n}`,
         '--choice',
         choice,
-        '--rationale',
+        '--reason',
         'Read',
         '--yes',
       )
@@ -246,7 +246,7 @@ describe('the pages of a network of `nexus deploy`', () => {
       [north, 1_200e6],
       [south, 5_400e6],
     ] as const) {
-      await site.run(who, 'pool', 'withdraw', poolId, '--yes')
+      await site.run(who, 'pool', 'collect', poolId, '--yes')
       expect(Number(await site.balance(who.address))).to.be.within(assets - 1, assets)
     }
     await site.open(`/cover/${coverId}`)

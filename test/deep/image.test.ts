@@ -76,7 +76,7 @@ describe('the image, built with buildah', () => {
     const on = ['--rpc', chain.url, '--manifest', 'manifest.json']
     const add = (...args: string[]) => buildah(...inside, ...Entrypoint, 'node', 'add', ...args, ...on)
     await add('relayer', '--url', `https://127.0.0.1:${relayerPort}`)
-    await add('keeper', '--port', `${keeperPort}`)
+    await add('keeper', '--listen', `${keeperPort}`)
     const file = at('home/node/node.json')
     const alerts = { ...inbox.alerts, pauseSeconds: 0 }
     writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), listen: { port }, alerts }))

@@ -51,7 +51,7 @@ describe('docs/how-to/marketplace.md, with the installed package', function () {
   async function decide(opened: string, seats: number, delayHours: number): Promise<void> {
     const decision = `--decision ${JSON.parse(opened).effects.decisionId} --yes`
     for (let seat = 0; seat < seats; seat++)
-      await network.nexus(`nvm vote ${decision} --seat ${seat} --choice yes --rationale Agreed`, `seat-${seat}`)
+      await network.nexus(`nvm vote ${decision} --seat ${seat} --choice yes --reason Agreed`, `seat-${seat}`)
     await network.passHours(delayHours)
     await network.nexus(`nvm execute ${decision}`, 'holder')
   }

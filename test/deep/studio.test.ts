@@ -504,7 +504,7 @@ describe('the studio, on a network of nexus deploy', function () {
     await press('send.with')
     await reads('3 covers are bought')
     writeFileSync(network.at('helpers.csv'), `account,weight\n${person('helper').address},1\n`)
-    await network.run('distribution list --input helpers.csv --claims-end 2030-01-01T00:00:00Z --out helpers.json')
+    await network.run('distribution create --input helpers.csv --claims-end 2030-01-01T00:00:00Z --out helpers.json')
     await press('season.follow')
     await press(`#/studio/members/${offers[0]?.coverId}`)
     await write('members.each', '600')

@@ -112,9 +112,9 @@ describe('seven operators that a decision of the NVM names', () => {
     const nvm = nvmCommands(world)
     const [opener, ...others] = holders
     if (!opener) throw new Error('there are seats')
-    const { effects } = await nvm.act(opener, 'open', '--seat', '0', '--calls', file, '--rationale', rationale)
+    const { effects } = await nvm.act(opener, 'open', '--seat', '0', '--calls', file, '--reason', rationale)
     expect(effects.class).to.equal('ratification')
-    const vote = ['--decision', effects.decisionId, '--choice', 'yes', '--rationale', rationale]
+    const vote = ['--decision', effects.decisionId, '--choice', 'yes', '--reason', rationale]
     for (const [index, holder] of [opener, ...others].slice(0, 4).entries())
       await nvm.act(holder, 'vote', '--seat', `${index}`, ...vote)
     await world.clock.moveBy(2 * DAY + 60)

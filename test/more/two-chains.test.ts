@@ -136,7 +136,7 @@ describe('one measurement on two chains', () => {
     const settle = async (node: PlainNode, where: string, ids: { pool?: string; cover?: string }) => {
       await node.moveTo(Number((await node.client.getBlock()).timestamp) + HOUR)
       await run(`nexus pool settle ${ids.cover} ${where}`)
-      await run(`nexus pool withdraw ${ids.pool} --account ${holder} ${where}`)
+      await run(`nexus pool collect ${ids.pool} --account ${holder} ${where}`)
     }
     const balanceOn = (node: PlainNode, address: Hex) =>
       node.client.readContract({ address, abi: erc20Abi, functionName: 'balanceOf', args: [holder] })

@@ -3,11 +3,12 @@ import { expect } from 'chai'
 import { nexus } from '../support/nexus.ts'
 import { isCorrected } from './kept/corrected.ts'
 import { missing, runLine, type Workplace } from './kept/results.ts'
+import { upgradeLine } from './kept/upgraded.ts'
 import { type Files, hasRecord, inFolder, type Kept, onChain, readRecord } from './kept/workplace.ts'
 import { isLater, type Release, releases } from './releases.ts'
 
 /** These read the file that they name and its tables, and write nothing. */
-const BACKTEST = /^cover (?:backtest|check) (\S+)$/
+const BACKTEST = /^cover (?:backtest|verify) (\S+)$/
 const backtests = new Map<string, unknown>()
 
 /** Most releases kept the same designs and tables, so today's result of each is computed once, and compared with every record. */
@@ -24,7 +25,9 @@ async function replay(release: Release, workplace: Workplace, { files, results }
   expect(Object.keys(results)).to.have.length.above(5)
   const found: string[] = []
   for (const [line, was] of Object.entries(results)) {
-    const now = await runOnce(workplace, line, files)
+    const today = upgradeLine(release, line)
+    if (today === null) continue
+    const now = await runOnce(workplace, today, files)
     const changes =
       now instanceof Error ? [now.message] : missing(was, now).filter(change => !isCorrected(release, line, change))
     found.push(...changes.slice(0, 5).map(change => `nexus ${line}: ${change}`))

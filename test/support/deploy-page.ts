@@ -15,7 +15,7 @@ import { compileCache, eventually, failOnDeath, quickly } from './process.ts'
 const page = readFileSync('docs/how-to/deploy-steps.md', 'utf8')
 /** These send nothing, so that there is nothing to agree to. */
 const looks =
-  /^nexus (doctor|deploy (key|verify)|nvm (key|seats)|operator (init|peers)|(observatory|keeper) init|pool audit|policy quote)\b|--dry-run/
+  /^nexus (doctor|deploy (key|verify)|nvm (key|seats)|operator (init|peers)|(observatory|keeper) init|pool audit)\b|--dry-run/
 
 /** Words as a shell splits them; quotes keep spaces. */
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')

@@ -263,12 +263,12 @@ export const commands: Record<string, Entry> = {
   },
   policy: {
     job: 'legacy',
-    summary: 'Policies of earlier versions: publish terms, sign quotes, buy, settle and close them',
+    summary: 'Policies of earlier versions: show, settle and close them',
     load: () => import('./legacy/policy/command.ts'),
   },
   charter: {
     job: 'legacy',
-    summary: 'Charters of earlier networks: read and amend them, and see which contract enforces each clause',
+    summary: 'Charters of earlier networks: read them, and see which contract enforces each clause',
     load: () => import('./legacy/charter/command.ts'),
   },
 }

@@ -5,7 +5,6 @@ import { Command, CommanderError } from 'commander'
 import { releasedName, shownName } from './aliases.ts'
 import { commands, jobs } from './commands.ts'
 import { helpLayout } from './help.ts'
-import { nameSuccessor } from './legacy/successors.ts'
 import { asksForAll, DESCRIPTION, formatOverview } from './overview.ts'
 import { guidePath } from './shared/manual.ts'
 import { reportError } from './shared/output.ts'
@@ -79,7 +78,6 @@ export async function run(words: readonly string[]): Promise<void> {
     inherit(program)
     await program.parseAsync(args, { from: 'user' })
   } catch (error) {
-    nameSuccessor(args, error)
     process.exitCode = exitStatus(error, process.stderr.isTTY === true && !args.includes('--json'))
   }
 }

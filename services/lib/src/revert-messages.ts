@@ -273,7 +273,7 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Covers_NonceUsed: () => 'This quote was already used, or the underwriter withdrew it. Ask for a new one.',
   Covers_QuoteExpired: expiry => `The quote expired on ${at(expiry)}. Ask the underwriter for a new one.`,
   Covers_TooLate: bindBy => `This cover could be bought until ${at(bindBy)}.`,
-  Covers_Unknown: () => 'The terms of this cover are not published. Run `nexus cover terms` with --rpc first.',
+  Covers_Unknown: () => 'The terms of this cover are not published.',
   Covers_UnknownPool: pool => `Pool ${pool} is not listed for covers. Use a pool that was opened for them.`,
   Covers_Withdrawn: () => 'The terms of this cover can no longer be bought: a template of its parts was withdrawn.',
   Covers_WrongHistory: () => 'New evidence arrived in the meantime. Try again.',
@@ -284,7 +284,7 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Limits_PremiumTooSmall: (premium, min) =>
     `The premium is ${premium} base units, and this pool asks for at least ${min}. Ask the underwriter for a new quote.`,
   Limits_TemplateNotAllowed: () =>
-    'The pool does not allow this kind of cover. `nexus cover terms` shows its template, which the owner of the pool must allow before a season starts.',
+    'The pool does not allow this kind of cover. The owner of the pool must allow its template before a season starts.',
   Limits_WaitingTooShort: (waiting, min) =>
     `The terms have a waiting time of ${days(waiting)} days, and the pool asks for at least ${days(min)}. Change waitingSeconds of each part.`,
   Limits_WindowTooLong: (window, max) =>

@@ -150,9 +150,9 @@ async function setUp(folder: string, districts: readonly District[], life: Retur
   for (const n of REPLICAS) {
     const flags = ['--replica', `${n}/${REPLICAS.length}`]
     const [port = 0, keeperPort = 0] = ports.splice(0, 2)
-    await run('observatory', 'init', '--dir', `observatory-${n}`, '--operator', `relayer-${n}`, '--port', `${port}`)
+    await run('observatory', 'init', '--dir', `observatory-${n}`, '--operator', `relayer-${n}`, '--listen', `${port}`)
     observatories.push(await serviceOf('observatory', n, port, { replica, sourceRetryMs }, flags))
-    await run('keeper', 'init', '--dir', `keeper-${n}`, '--port', `${keeperPort}`)
+    await run('keeper', 'init', '--dir', `keeper-${n}`, '--listen', `${keeperPort}`)
     for (const { district, list } of sales) writeFileSync(at(`keeper-${n}`, 'lists', `${district.name}.json`), list)
     await fund(`keeper-${n}`)
     keepers.push(await serviceOf('keeper', n, keeperPort, { replica, gas, transactions }, flags))

@@ -109,8 +109,10 @@ export async function startStudioNetwork(rainCsv: string, districtsCsv: string, 
   }
 
   const mirrored = ['nasa-power', 'geoglows'].map(name => `--source ${name}=${mirrors.at(name)}`).join(' ')
-  await run(`observatory init --operator operator-1 --port ${observatoryPort} --studio-port ${studioPort} ${mirrored}`)
-  await run(`keeper init --port ${keeperPort}`)
+  await run(
+    `observatory init --operator operator-1 --listen ${observatoryPort} --studio-port ${studioPort} ${mirrored}`,
+  )
+  await run(`keeper init --listen ${keeperPort}`)
   for (const dir of [...OPERATORS, 'keeper'])
     await chain.request(
       'anvil_setBalance',

@@ -112,14 +112,14 @@ export async function createOperatorNetwork(folder: string) {
         await fund(operator)
         quicken(`${operator}/relayer.json`)
       }
-      await run('node', 'add', 'observatory', '--operator', 'node/relayer', '--port', `${port()}`)
+      await run('node', 'add', 'observatory', '--operator', 'node/relayer', '--listen', `${port()}`)
       quicken('node/observatory/observatory.json', { sourceRetryMs: 5_000 })
       for (const name of ['keeper', 'keeper-2']) {
-        await run('node', 'add', 'keeper', '--name', name, '--port', `${port()}`)
+        await run('node', 'add', 'keeper', '--name', name, '--listen', `${port()}`)
         await fund(`node/${name}`)
         quicken(`node/${name}/keeper.json`, { drandUrls: [] })
       }
-      await run('node', 'add', 'gas-payer', '--port', `${port()}`)
+      await run('node', 'add', 'gas-payer', '--listen', `${port()}`)
       await fund('node/gas-payer')
       await run('node', 'add', 'gateway', '--device', 'gauge', '--listen', `127.0.0.1:${port()}`)
       await run('node', 'add', 'indexer')

@@ -207,7 +207,7 @@ describe('a farmer with a basic phone', () => {
     await helpers.measure(feedId, '2018-02-01', '2018-02-11', 50n)
     await world.clock.moveBy(60 * DAY)
     await world.act(accounts.keeper, 'pool', 'settle', maize)
-    await world.act(accounts.keeper, 'pool', 'withdraw', poolId, '--account', `${(await purchases(maize))[0]?.holder}`)
+    await world.act(accounts.keeper, 'pool', 'collect', poolId, '--account', `${(await purchases(maize))[0]?.holder}`)
     expect(await textTo(FARMER, 'Measured')).to.equal(
       `7,500 KES is due to you, and will come to your phone. Shamba, ${policy}: Maize. Sum insured: 10,000 KES. ${OWN_TRIGGER} Measured: 5 mm. Questions: 0800 720 600`,
     )

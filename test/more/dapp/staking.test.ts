@@ -284,7 +284,7 @@ describe('staking in the browser', function () {
         `${n}`,
         '--choice',
         choice,
-        '--rationale',
+        '--reason',
         'Read',
         '--yes',
       )

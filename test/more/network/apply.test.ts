@@ -489,10 +489,10 @@ describe('plan and apply', () => {
     await expectNothingToDo()
     const decisions: Hex[] = []
     for (const [n, topic] of ['committee', 'arbiters', 'issuers', 'seats'].entries()) {
-      const opened = await run(`nvm open --seat ${n} --calls decisions/${topic}.json --rationale agreed --yes`, n + 1)
+      const opened = await run(`nvm open --seat ${n} --calls decisions/${topic}.json --reason agreed --yes`, n + 1)
       const id = /decision: (\w+)/.exec(opened)?.[1] as Hex
       for (const seat of [0, 1, 2, 3, 4])
-        await run(`nvm vote --decision ${id} --seat ${seat} --choice yes --rationale agreed --yes`, seat + 1)
+        await run(`nvm vote --decision ${id} --seat ${seat} --choice yes --reason agreed --yes`, seat + 1)
       decisions.push(id)
     }
     await passDays(8)
@@ -522,7 +522,7 @@ describe('plan and apply', () => {
     const activeFrom = Number((await chain.client.getBlock()).timestamp) + 30 * DAY
     const { to, data } = await planNextCommittee(network, { operators, activeFrom })
     writeFileSync(at('again.json'), JSON.stringify([{ to, data }]))
-    const opened = await run('nvm open --seat 0 --calls again.json --rationale again --yes', 1)
+    const opened = await run('nvm open --seat 0 --calls again.json --reason again --yes', 1)
     const decision = /decision: (\w+)/.exec(opened)?.[1] as Hex
     await run(`deploy mint ${person(2)} --amount 10000nxUSD --yes`, 2)
     await run(`operator bond --decision ${decision} --operator ${operators[0]} --yes`, 2)

@@ -64,7 +64,7 @@ describe('an NVM of the first release', () => {
         { contract: 'Safe', function: 'enableModule', args: [module] },
       ]),
     )
-    const opening = ['open', '--seat', '0', '--calls', calls, '--rationale', 'r']
+    const opening = ['open', '--seat', '0', '--calls', calls, '--reason', 'r']
     const decision = (await today.act(holder(0), ...opening)).effects.decisionId
     for (const seat of [0, 1, 2, 3, 4]) await today.act(holder(seat), ...voting(decision, seat))
     await world.clock.moveBy(7 * DAY)
@@ -72,11 +72,11 @@ describe('an NVM of the first release', () => {
   }
 
   const voting = (decision: Hex, seat: number) => [
-    ...['vote', '--decision', decision, '--seat', `${seat}`, '--choice', 'yes', '--rationale', 'r'],
+    ...['vote', '--decision', decision, '--seat', `${seat}`, '--choice', 'yes', '--reason', 'r'],
   ]
   const opened = async (): Promise<Hex> => {
     const pause = ['--contract', 'EvidenceRegistry', '--function', 'pause', '--args', `[${HOUR}]`]
-    return (await nvm.act(holder(0), 'open', '--seat', '0', ...pause, '--rationale', 'because')).effects.decisionId
+    return (await nvm.act(holder(0), 'open', '--seat', '0', ...pause, '--reason', 'because')).effects.decisionId
   }
 
   it('decides through the commands of today', async () => {

@@ -36,6 +36,7 @@ import { expect } from 'chai'
 import { type Address, encodeFunctionData, type Hex } from 'viem'
 import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder } from '../../releases/run-folder.ts'
+import { openFirstPool } from '../../support/frozen/open-first-pool.ts'
 import { nexus } from '../../support/nexus.ts'
 import { until } from '../../support/process.ts'
 
@@ -121,7 +122,11 @@ describe("the network of the third release, with today's pools beside its own", 
     writeFileSync(at('pool.json'), JSON.stringify(pool))
     await mint(underwriter, 2_500n * USD)
     await mint(sponsor, 50n * USD)
-    const { poolId } = (await act(underwriter, manifest, 'pool', 'offer', 'pool.json')).effects
+    const offers = [{ terms, premiumPercent: 5 }]
+    const poolId =
+      manifest === 'manifest.json'
+        ? await openFirstPool({ rpc, manifest: first }, underwriter, { manager: underwriter.address, startsAt, offers })
+        : (await act(underwriter, manifest, 'pool', 'offer', 'pool.json')).effects.poolId
     await act(underwriter, manifest, 'pool', 'deposit', poolId, '--amount', '2000 nxUSD')
     await clock.moveTo(startsAt)
     const order = ['--offer', '0', '--amount', '1000 nxUSD', '--holder', holder]
@@ -191,7 +196,7 @@ describe("the network of the third release, with today's pools beside its own", 
   })
 
   it('announces its next committee through the new bonds, and none through the earlier ones', async () => {
-    const opening = ['nvm', 'open', '--seat', '2', '--calls', 'calls.json', '--rationale', 'New pools and bonds']
+    const opening = ['nvm', 'open', '--seat', '2', '--calls', 'calls.json', '--reason', 'New pools and bonds']
     expect(await act(accounts.seats[2] ?? sponsor, 'second.json', ...opening)).to.include({ sent: true })
     const written: Omit<NvmCall, 'value'>[] = JSON.parse(readFileSync(at('calls.json'), 'utf8'))
     await nvm.execute(

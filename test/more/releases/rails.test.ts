@@ -77,10 +77,10 @@ describe('the rail of the third release', () => {
 
     await run(proposer, 'rail', 'consent', proposalId, '--reason', 'It is needed', '--out', 'consent.json')
     const [opener = expect.fail('no seat')] = accounts.seats
-    const opened = await send(opener, 'nvm', 'open', '--seat', '0', '--calls', 'consent.json', '--rationale', 'Needed')
+    const opened = await send(opener, 'nvm', 'open', '--seat', '0', '--calls', 'consent.json', '--reason', 'Needed')
     const decision = ['--decision', opened.effects.decisionId]
     for (const [n, seat] of accounts.seats.slice(0, 4).entries())
-      await send(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--rationale', 'Needed')
+      await send(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--reason', 'Needed')
     await clock.moveBy(3 * DAY)
     await send(proposer, 'nvm', 'execute', ...decision)
     await send(proposer, 'rail', 'execute', proposalId)

@@ -37,7 +37,7 @@ export async function enrolHouseholds(network: Network, payments: Payments) {
     `fiat import households.csv --template mobile-money --consent forms --by officer ${officers} --accounts accounts.csv`,
   )
   const { holder } = await json(
-    'distribution list --input accounts.csv --claims-end 2030-01-01T00:00:00Z --out list.json',
+    'distribution create --input accounts.csv --claims-end 2030-01-01T00:00:00Z --out list.json',
   )
   copyFileSync(file('list.json'), file('node/keeper/lists/households.json'))
   const inbox = await startInbox()

@@ -265,7 +265,7 @@ export async function setUpPayments(network: Network) {
   write('connection.json', { url: sandbox })
   await network.start(
     'sandbox',
-    `pay sandbox sandbox --provider mobile-money --port ${sandboxPort}`,
+    `pay sandbox sandbox --provider mobile-money --listen ${sandboxPort}`,
     `${sandbox}/answers`,
   )
   await network.mint(network.addressIn('provider'), 30_000_000_000n)

@@ -149,7 +149,7 @@ export async function startNetwork(folder: string, feeds: number) {
       await run('node', 'add', 'relayer', '--dir', node.dir, '--config', at('relayer', 'relayer.json'))
       if (WITH_KEEPER.includes(index)) {
         const network = ['--rpc', chain.url, '--manifest', layout.manifest]
-        await run('node', 'add', 'keeper', '--dir', node.dir, ...network, '--port', `${otherPort}`)
+        await run('node', 'add', 'keeper', '--dir', node.dir, ...network, '--listen', `${otherPort}`)
         // A thousand covers fall due on one day.
         writeJson(at('keeper', 'keeper.json'), { ...readJson(at('keeper', 'keeper.json')), gas: { maxPerDay: 2e9 } })
         const to = `0x${readJson(at('keeper', 'keystore.json')).address}` as const

@@ -20,7 +20,7 @@ export const making = [
 
 /** Their results are kept. */
 export const withFiles = [
-  ...names.flatMap(name => [`cover backtest ${name}.json`, `cover check kept/${name}-certificate.json`]),
+  ...names.flatMap(name => [`cover backtest ${name}.json`, `cover verify kept/${name}-certificate.json`]),
   'cover price made.json',
   `cover backtest port.csv value=calls unit=ships operation=least by=month each=sum --model series --pays "under 130: 100 %" ${COVER}`,
   `cover new new-port.json value=calls operation=least by=month each=sum --template few-ships --station port.csv ${COVER}`,
@@ -41,10 +41,9 @@ export const withFiles = [
   `index run dry-spell --input rain.csv --param days=5 ${JANUARY}`,
   `index run quake-max-magnitude --input quakes.geojson --param lat=23.98 --param lon=121.6 --param radiusKm=100 ${JANUARY}`,
   'payout quote --terms terms.json --value 6.4',
-  'policy terms --terms terms.json',
   'fund match --variant linear --input round.csv --budget 100000000',
   'fund collusion --input round.csv --budget 100000000',
-  `distribution list --input households.csv --asset ${ACCOUNT} --claims-end 2040-01-01 --out list.json`,
+  `distribution create --input households.csv --asset ${ACCOUNT} --claims-end 2040-01-01 --out list.json`,
   'pay import uganda.csv --provider stellar --country UG --by officer --ledger stellar',
   'pay import uganda.csv --provider provider.json --country UG --by officer --ledger wallets',
   'pay import uganda.csv --provider mobile-money --country UG --currency UGX --by officer --ledger shillings',
@@ -91,7 +90,7 @@ export function withChain({ poolId, aeps, policies: [policy], flood, governance,
   const holder = policy?.holder
   const dryRuns = [
     'pool offer pool.json',
-    `pool withdraw ${poolId}`,
+    `pool collect ${poolId}`,
     'commons fund 1 --origin donation',
     'grievance bonds post 1',
     'fiat deposit 1',

@@ -310,9 +310,9 @@ describe('nexus cover backtest', () => {
     expect(found.differs.map(({ year }: Year) => year)).to.deep.equal([2001])
     expect(readFileSync(at('fallback/fallback-years.csv'), 'utf8')).to.match(/^2002,.*,90\.00,by chirps-v3\r$/m)
     const certificate = at('fallback/fallback-certificate.json')
-    expect((await nexus(['cover', 'check', certificate])).status).to.equal(0)
+    expect((await nexus(['cover', 'verify', certificate])).status).to.equal(0)
     await table('satellite.csv', { 2001: () => '3', 2002: () => '1.4', 2003: () => '1' }, 'date,chirps')
-    expect((await nexus(['cover', 'check', certificate])).status).to.equal(3)
+    expect((await nexus(['cover', 'verify', certificate])).status).to.equal(3)
   })
 
   it('goes on with the fallback after the station has ended', async () => {
@@ -471,7 +471,7 @@ describe('nexus cover backtest', () => {
     })
 
     it('certifies what anyone can repeat, also where the files were sent, and notices any change', async () => {
-      const check = (file: string) => nexus(['cover', 'check', file, '--json'])
+      const check = (file: string) => nexus(['cover', 'verify', file, '--json'])
       const { stdout, stderr: problem } = await check(at('dossier/dossier-certificate.json'))
       expect(JSON.parse(stdout || problem)).to.include({ repeated: true })
       await mkdir(at('sent'))

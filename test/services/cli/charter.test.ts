@@ -1,13 +1,12 @@
-import { writeFile } from 'node:fs/promises'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
-import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
 import { writeManifest } from '@nexus/chain/manifest'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from '@nexus/practice/local/accounts'
 import { scenario } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
-import { Interface, id } from 'ethers'
+import { id } from 'ethers'
 import type { Abi } from 'viem'
+import { carriers, sendToCharters } from '../../support/frozen/registries.ts'
 import { suite } from '../../support/frozen/suite.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
@@ -24,20 +23,16 @@ describe('nexus charter (long)', () => {
   })
   after(() => world?.stop())
 
-  const amendment = async (clauses: unknown) => {
-    await writeFile(world.file('amendment.json'), JSON.stringify({ clauses }))
-    return world.file('amendment.json')
-  }
-  const amending = async (clauses: unknown, ...more: string[]) => [
-    'charter',
-    'amend',
-    'rain rail',
-    '--file',
-    await amendment(clauses),
-    '--reason',
-    'the members agreed',
-    ...more,
-  ]
+  const amend = (version: number, clauses: object[]) =>
+    sendToCharters(
+      world,
+      governor,
+      'amend',
+      id('rain rail'),
+      version,
+      clauses.map(clause => ({ carriers: [], ...clause })),
+      id('the members agreed'),
+    )
 
   it('is empty before anybody opens one', async () => {
     expect((await world.look('charter', 'list')).json()).to.deep.equal([])
@@ -45,30 +40,15 @@ describe('nexus charter (long)', () => {
     expect([none.status, none.error().code]).to.deep.equal([2, 'which-charter'])
   })
 
-  it('opens one by the holder of the role, and for nobody else', async () => {
-    const args = ['charter', 'open', 'rain rail', '--keeper', governor.address]
-    expect(await world.refused(stranger, ...args)).to.equal('AccessManagedUnauthorized')
-    const { effects, transactions } = (await world.act(governor, ...args)).json()
-    expect(effects).to.deep.include({ charterId: id('rain rail'), keeper: governor.address })
-    expect(effects.needs).to.deep.equal({ role: 'CHARTERING', holders: [governor.address], class: 'ratification' })
-    expect(transactions[0].events[0].event).to.equal('CharterOpened')
-    expect(await world.refused(governor, ...args)).to.equal('Charter_AlreadyOpen')
-  })
-
-  it('words clauses, and shows each with what carries it out, the role and who holds it', async () => {
-    const args = await amending([
-      {
-        label: '1',
-        text: RAIN,
-        carriers: [
-          { contract: 'ComponentRegistry', function: 'suspend' },
-          { contract: 'PolicyBook', function: 'pause(uint40)' },
-        ],
-      },
-      { label: '2', text: OPEN, carriers: [{ contract: 'PolicyBook', function: 'settle(uint256,bytes32)' }] },
+  it('shows each clause with what carries it out, the role and who holds it', async () => {
+    const { policyBook, registries } = world.manifest
+    const suspend = carriers.function(registries?.component, 'suspend(bytes32,bytes32)')
+    await sendToCharters(world, governor, 'open', 'rain rail', governor.address)
+    await amend(0, [
+      { label: '1', text: RAIN, carriers: [suspend, carriers.function(policyBook, 'pause(uint40)')] },
+      { label: '2', text: OPEN, carriers: [carriers.function(policyBook, 'settle(uint256,bytes32)')] },
       { label: '3', text: 'We meet every spring.' },
     ])
-    await world.act(governor, ...args)
     const shown = (await world.look('charter', 'show', 'rain rail')).json()
     expect(shown).to.include({ name: 'rain rail', charterId: id('rain rail'), version: 1, latestVersion: 1 })
     expect(shown.clauses.map((one: { label: string }) => one.label)).to.deep.equal(['1', '2', '3'])
@@ -131,14 +111,15 @@ describe('nexus charter (long)', () => {
     await suiteOf.deposit(depositor, dry.coverAssets)
     await suiteOf.publishFeed(dry)
     const policyId = await suiteOf.bind(dry, insured)
-    await world.act(
-      governor,
-      ...(await amending([
-        { label: '2', text: '' },
-        { label: '1', text: 'No model is used under suspension.' },
-        { label: '4', text: 'Drought is paid.', carriers: [{ policy: `${policyId}` }, { feed: dry.feedId }] },
-      ])),
-    )
+    await amend(1, [
+      { label: '2', text: '' },
+      { label: '1', text: 'No model is used under suspension.' },
+      {
+        label: '4',
+        text: 'Drought is paid.',
+        carriers: [carriers.policy(world.manifest.policyBook, policyId), carriers.feed(dry.feedId)],
+      },
+    ])
     const now = (await world.look('charter', 'show', 'rain rail')).json()
     expect(now.clauses.map((one: { label: string; text: string | null }) => [one.label, one.text])).to.deep.equal([
       ['1', 'No model is used under suspension.'],
@@ -161,59 +142,9 @@ describe('nexus charter (long)', () => {
     expect((await world.look('charter', 'list')).json()[0]).to.include({ name: 'rain rail', version: 2, clauses: 4 })
   })
 
-  it('prints an amendment as calls that encode to what would have been sent', async () => {
-    const args = await amending([
-      { label: '5', text: 'Evidence first.', carriers: [{ contract: 'EvidenceRegistry', function: 'rule' }] },
-    ])
-    const printed = await world.nexus(sponsor, ...args, ...world.on, '--as-calls')
-    expect(printed.status, printed.stderr).to.equal(0)
-    expect(printed.stderr).to.include('CHARTER_KEEPING').and.to.include(governor.address)
-    const [call, ...others] = printed.json()
-    expect(others).to.deep.equal([])
-    expect(call).to.include({ contract: 'CharterRegistry', function: 'amend' })
-    const contract = new Interface(charterRegistryAbi)
-    const data = contract.encodeFunctionData('amend', call.args)
-    const [charterId, version, clauses, reason] = contract.decodeFunctionData('amend', data)
-    expect([charterId, version, reason]).to.deep.equal([id('rain rail'), 2n, id('the members agreed')])
-    expect(clauses[0].text).to.equal('Evidence first.')
-    expect(clauses[0].carriers[0].selector).to.equal(id('rule(bytes32,bool,bytes32)').slice(0, 10))
-    expect((await world.look('charter', 'show', 'rain rail')).json().version).to.equal(2)
-  })
-
-  it('changes the keeper, whose charter it then is alone', async () => {
-    const args = ['charter', 'change-keeper', 'rain rail', '--keeper', sponsor.address, '--reason', 'it has a rail now']
-    await world.act(governor, ...args)
+  it('shows the keeper of today, and names the charters that it knows', async () => {
+    await sendToCharters(world, governor, 'changeKeeper', id('rain rail'), sponsor.address, id('it has a rail now'))
     expect((await world.look('charter', 'show', 'rain rail')).json().keeper.address).to.equal(sponsor.address)
-    const amend = await amending([{ label: '6', text: 'Late.' }])
-    expect(await world.refused(governor, ...amend)).to.equal('Charter_NotKeeper')
-  })
-
-  it('says where an amendment is wrong, and sends nothing', async () => {
-    const wrong = async (clauses: unknown) => {
-      const run = await world.nexus(
-        governor,
-        ...(await amending(clauses)),
-        ...world.on,
-        '--key-env',
-        'THE_KEY',
-        '--yes',
-      )
-      expect([run.status, run.error().code]).to.deep.equal([2, 'bad-amendment'])
-      return run.error().details.at
-    }
-    expect(await wrong([{ label: '1', text: 'x', carriers: [{ contract: 'Nobody', function: 'f' }] }])).to.equal(
-      'clauses.0.carriers.0',
-    )
-    expect(await wrong([{ label: '1', text: 'x', carriers: [{ contract: 'PolicyBook', function: 'fly' }] }])).to.equal(
-      'clauses.0.carriers.0',
-    )
-    expect(
-      await wrong([
-        { label: '1', text: 'x' },
-        { label: '1', text: 'y' },
-      ]),
-    ).to.equal('clauses.1.label')
-    expect(await wrong([{ label: '1' }])).to.equal('clauses.0.text')
     const unknown = await world.nexus(governor, 'charter', 'show', 'sea rail', ...world.on)
     expect([unknown.status, unknown.error().details.known]).to.deep.equal([2, ['rain rail']])
   })

@@ -4,14 +4,15 @@ import path from 'node:path'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
-import { renderTerms } from '@nexus/cover/terms/terms'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { type Abi, getAddress, type Hex } from 'viem'
+import { bindCover, publishCover, publishPart } from '../../support/frozen/sell.ts'
 import { nexus as runNexus } from '../../support/nexus.ts'
 import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.ts'
+import { readPoolTerms } from './pool-terms.ts'
 
 const { deployer, governor, underwriter, sponsor, keeper, holders, depositors } = accounts
 const [holder] = holders
@@ -40,19 +41,12 @@ describe('nexus cover', () => {
     expect(run.status, `${args.join(' ')}: ${run.stderr}`).to.equal(0)
     return run.json()
   }
-  const quote = (...more: string[]) =>
-    nexus(
-      underwriter,
-      ...['cover', 'quote', '--terms', file('cover.json'), '--holder', `${holder?.address}`, '--pool', 'covers'],
-      ...['--premium', '10 nxUSD', '--expires', '2012-02-01', '--key-env', 'THE_KEY', ...on(), ...more],
-    )
+  let coverHash: Hex
   /** Buys a cover. @returns its ID */
   async function buy(): Promise<string> {
-    const signed = await quote()
-    expect(signed.status, signed.stderr).to.equal(0)
-    await writeFile(file('quote.json'), signed.stdout)
-    await world.mint(sponsor.address, 10_000_000n)
-    return (await done(sponsor, 'bind', '--quote', file('quote.json'))).effects.policyId
+    const sale = { coverHash, holder: holder.address, pool, premium: 10_000_000n }
+    await world.mint(sponsor.address, sale.premium)
+    return `${await bindCover({ rpc: world.rpc, manifest }, sponsor, sale)}`
   }
   const show = async (policyId: string) =>
     (await nexus(keeper, 'cover', 'show', '--policy', policyId, ...on(), '--json')).json()
@@ -85,96 +79,27 @@ describe('nexus cover', () => {
       ...{ pools: { covers: pool }, assets: { nxUSD: world.asset } },
     }
     writeManifest(file('manifest.json'), manifest)
-    const { terms, formula, feed } = world.terms('0', '160')
-    for (const [name, { from, to }] of Object.entries({ early, late })) {
-      const part = { ...terms, from: parseUtcSeconds(from), to: parseUtcSeconds(to) }
-      await writeFile(file(`${name}.json`), JSON.stringify(renderTerms(part, formula, feed)))
+    const document = world.terms('0', '160')
+    const chain = { rpc: world.rpc, manifest }
+    const parts: Hex[] = []
+    for (const { from, to } of [early, late]) {
+      const terms = { ...document.terms, from: parseUtcSeconds(from), to: parseUtcSeconds(to) }
+      parts.push(await publishPart(chain, { ...document, terms }))
     }
-    const cover = { version: 1, parts: ['early.json', 'late.json'], limitAssets: '1200000000' }
-    const refund = { refundBps: '90 %', refundSeconds: 14 * DAY }
-    await writeFile(file('cover.json'), JSON.stringify({ ...cover, ...refund }))
+    const limits = { limitAssets: 1_200_000_000n, refundBps: 9_000, refundSeconds: 14 * DAY }
+    ;({ coverHash } = await publishCover(chain, parts, limits))
   })
   after(async () => {
     await world?.stop()
     await rm(folder, { recursive: true, force: true })
   })
 
-  it('says what cover terms promise without a chain, and in which part something is wrong', async () => {
-    const { status, stdout, stderr } = await nexus(keeper, 'cover', 'terms', '--terms', file('cover.json'))
-    expect(status, stderr).to.equal(0)
-    expect(stdout)
-      .to.match(/max payout +1200000000 base units\n/)
-      .and.include('90 % of the premium, falling to nothing')
-    const wrong = async (name: string, json: unknown) => {
-      await writeFile(file(name), JSON.stringify(json))
-      const run = await nexus(keeper, 'cover', 'terms', '--terms', file(name))
-      expect(run.status).to.equal(2)
-      return run.error().message
-    }
-    expect(await wrong('order.json', { version: 1, parts: ['late.json', 'early.json'] })).to.include(
-      'parts.1 starts on 2012-03-01T00:00:00Z, before parts.0',
-    )
-    await writeFile(file('bad-part.json'), '{"version":1}')
-    expect(await wrong('bad.json', { version: 1, parts: ['early.json', 'bad-part.json'] })).to.match(
-      /^parts\.1: .*bad-part\.json: terms: feed is missing/,
-    )
-    expect(await wrong('none.json', { version: 1, parts: ['none-there.json'] })).to.match(
-      /none-there\.json does not exist/,
-    )
-    const part = JSON.parse(await readFile(file('early.json'), 'utf8'))
-    expect(await wrong('part.json', part)).to.include('"parts": ["part.json"]')
-  })
-
-  it('publishes cover terms once, with the parts that are missing', async () => {
-    const dry = await nexus(
-      keeper,
-      'cover',
-      'terms',
-      '--terms',
-      file('cover.json'),
-      ...on(),
-      '--key-env',
-      'THE_KEY',
-      '--dry-run',
-      '--json',
-    )
-    expect(dry.json(), dry.stderr).to.deep.include({ sent: false, transactions: [] })
-    const { transactions } = await done(keeper, 'terms', '--terms', file('cover.json'))
-    const events = transactions.map((sent: { events: { event: string }[] }) => sent.events[0]?.event)
-    // both parts have the same feed and formula
-    const published = ['FeedPublished', 'FormulaPublished', 'TermsPublished', 'TermsPublished', 'CoverPublished']
-    expect(events).to.deep.equal(published)
-    expect(await done(keeper, 'terms', '--terms', file('cover.json'))).to.deep.include({ sent: false })
-
-    // the same terms by the hashes of their parts
-    const summary = (await nexus(keeper, 'cover', 'terms', '--terms', file('cover.json'), '--json')).json()
-    const json = { ...JSON.parse(await readFile(file('cover.json'), 'utf8')), parts: summary.parts }
-    await writeFile(file('hashes.json'), JSON.stringify(json))
-    const byHash = await done(keeper, 'terms', '--terms', file('hashes.json'))
-    expect(byHash.effects).to.deep.equal({ ...summary, calls: 0 })
-  })
-
-  it('binds only what the underwriter signed, for this book', async () => {
-    const late = await quote('--expires', '2012-03-01')
-    expect(late.error().message).to.include('the cover can be bought until 2012-02-29T00:00:00Z at the latest')
+  it('shows a cover that was sold, with its limits', async () => {
     const policyId = await buy()
     expect(await show(policyId)).to.include({ status: 'active', holder: holder?.address, premiumAssets: '10000000' })
-    const again = await act(sponsor, 'bind', '--quote', file('quote.json'))
-    expect(again.status).to.not.equal(0)
-    const elsewhere = await nexus(
-      sponsor,
-      'policy',
-      'bind',
-      '--quote',
-      file('quote.json'),
-      ...on(),
-      '--key-env',
-      'THE_KEY',
-    )
-    expect(elsewhere.error().message).to.include('use `nexus cover bind`')
-    const signed = JSON.parse(await readFile(file('quote.json'), 'utf8'))
-    await writeFile(file('forged.json'), JSON.stringify({ ...signed, quote: { ...signed.quote, premium: '1' } }))
-    expect((await act(sponsor, 'bind', '--quote', file('forged.json'))).error().code).to.equal('bad-quote')
+    expect((await nexus(keeper, 'cover', 'show', '--policy', policyId, ...on())).stdout)
+      .to.match(/in all +at most 1200 nxUSD\n/)
+      .and.include('90 % of the premium, falling to nothing')
   })
 
   it('gives a cover back to its holder for the refund that it shows first', async () => {
@@ -238,7 +163,19 @@ describe('nexus cover', () => {
       .and.include('index 8.8, which pays 450 nxUSD')
   })
 
-  it('publishes a design, whose terms can be sold at once', async () => {
+  /** Prices a design for 2013, and writes the terms of its first phase into `terms.json`. */
+  async function firstTerms(design: string) {
+    const sale = ['--year', '2013', '--asset', 'nxUSD', '--manager', keeper.address, '--starts-at', '2012-12-01']
+    const made = await nexus(keeper, 'cover', 'pool', file(`${design}.json`), ...sale)
+    expect(made.status, made.stderr).to.equal(0)
+    const [terms] = readPoolTerms(file(`${design}-2013-pool.json`))
+    await writeFile(file('terms.json'), JSON.stringify(terms))
+    return terms
+  }
+  const share = async (value: string) =>
+    (await nexus(keeper, 'payout', 'quote', '--terms', file('terms.json'), '--value', value, '--json')).json().payoutWad
+
+  it('writes the terms of a design', async () => {
     const days = Array.from({ length: 4 * 366 }, (_, n) => {
       const date = new Date(Date.UTC(2008, 0, 1 + n)).toISOString().slice(0, 10)
       return `${date},${date.startsWith('2009') ? '0' : '5.0'}`
@@ -253,36 +190,15 @@ describe('nexus cover', () => {
       fallback: { source: 'chirps-v3', when: 'more than 3 days missing' },
     }
     await writeFile(file('rains.json'), JSON.stringify(design))
-    const deploy = ['deploy', file('rains.json'), '--year', '2013', '--asset', 'nxUSD']
-    const past = [...deploy.slice(0, 2), '--year', '2012', '--asset', 'nxUSD']
-    expect((await act(keeper, ...past)).error().message).to.include('had to be bought by 2012-02-16T00:00:00Z')
-    const { effects } = await done(keeper, ...deploy)
-    // at most the limit of the design, in the six decimals of the token
-    expect(effects.covers[0]).to.include({ mostAssets: '1500500000', buyBy: '2013-02-15T00:00:00Z' })
-    const folder = file('rains-2013')
-    const sowing = JSON.parse(await readFile(path.join(folder, 'ahero-rains-sowing.json'), 'utf8'))
-    expect(sowing).to.deep.include({
-      coverAssets: '1000000000',
-      window: { from: '2013-03-01T00:00:00Z', to: '2013-04-01T00:00:00Z' },
-    })
+    const sowing = await firstTerms('rains')
+    expect(sowing.window).to.deep.equal({ from: '2013-03-01T00:00:00Z', to: '2013-04-01T00:00:00Z' })
     expect(sowing.feed).to.deep.include({ model: 'rain-sum', params: { maxMissingDays: 3, lostDayMm: '5.0' } })
     expect(sowing.feed.source).to.deep.include({ adapter: 'csv-or-fallback', options: { fallback: 'chirps-v3' } })
     // half of the ramp from 60 to 20 mm
-    const sold = ['--terms', path.join(folder, 'ahero-rains-sowing.json'), '--value', '40']
-    expect((await nexus(keeper, 'payout', 'quote', ...sold, '--json')).json()).to.include({ paidAssets: '500000000' })
-    const terms = ['--terms', path.join(folder, 'ahero-rains-cover.json')]
-    const { coverHash } = (await nexus(keeper, 'cover', 'terms', ...terms, '--json')).json()
-    expect(coverHash).to.equal(effects.covers[0].coverHash)
-    expect((await done(keeper, ...deploy)).effects.covers[0].calls, 'all is published').to.equal(0)
-    const alone = await done(keeper, ...deploy, '--without-fallback', '--out', file('alone'))
-    expect(alone.effects.covers[0].coverHash).to.not.equal(coverHash)
-    const signed = await quote(...terms, '--expires', '2013-02-01')
-    expect(signed.status, signed.stderr).to.equal(0)
-    const checked = await nexus(keeper, 'cover', 'check', path.join(folder, 'ahero-rains-certificate.json'))
-    expect(checked.status, checked.stderr).to.equal(0)
+    expect(await share('40')).to.equal('500000000000000000')
   })
 
-  it('publishes covers on other indexes than rain', async () => {
+  it('writes terms on other indexes than rain', async () => {
     const levels = Array.from({ length: 6 * 366 }, (_, n) => {
       const date = new Date(Date.UTC(2004, 0, 1 + n)).toISOString().slice(0, 10)
       return `${date},${date.endsWith('-02-10') ? '5.25' : '1.50'}`
@@ -296,12 +212,10 @@ describe('nexus cover', () => {
       limit: '100 USD',
     }
     await writeFile(file('river.json'), JSON.stringify({ ...design, pays: 'over 5 m: 100 %', settings: { days: 1 } }))
-    await done(keeper, 'deploy', file('river.json'), '--year', '2013', '--asset', 'nxUSD')
-    const terms = JSON.parse(await readFile(path.join(file('river-2013'), 'river-terms.json'), 'utf8'))
+    const terms = await firstTerms('river')
     expect(terms.feed).to.deep.include({ model: 'river-level', params: { days: 1, maxMissingDays: 0 } })
     expect(terms.feed.source).to.include({ adapter: 'river-csv', dataset: 'levels' })
-    const quoted = ['--terms', path.join(file('river-2013'), 'river-terms.json'), '--value', '5.25']
-    expect((await nexus(keeper, 'payout', 'quote', ...quoted, '--json')).json()).to.include({ paidAssets: '100000000' })
+    expect(await share('5.25')).to.equal('1000000000000000000')
   })
 
   it('reports what was sold by pool, window and place, with a row for each cover', async () => {
@@ -357,9 +271,6 @@ describe('nexus cover', () => {
       '--manifest',
       file('without.json'),
     )
-    expect([run.status, run.error().message]).to.deep.equal([
-      2,
-      "this network lacks the contracts for this command. `nexus cover show` is for earlier contracts. For today's pools, use `nexus pool show`",
-    ])
+    expect([run.status, run.error().code]).to.deep.equal([2, 'no-covers'])
   })
 })

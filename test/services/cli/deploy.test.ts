@@ -120,17 +120,6 @@ describe('nexus deploy', () => {
       const { status, stderr } = await nexus([...args, '--json'], { cwd: folder, env })
       expect([status, JSON.parse(stderr).code], stderr).to.deep.equal([2, code])
     }
-    for (const [today, ...args] of [
-      ['pool show', 'policy', 'show', '--policy', '1'],
-      ['pool show', 'cover', 'show', '--policy', '1'],
-      ['pool collect', 'pool', 'leave', `0x${'0f'.repeat(30)}0000`],
-      ['pool create', 'pool', 'open', 'pool.json'],
-    ]) {
-      const { stderr } = await nexus([...args, '--json'], { cwd: folder, env })
-      expect(JSON.parse(stderr).message).to.include(
-        `is for earlier contracts. For today's pools, use \`nexus ${today}\``,
-      )
-    }
 
     const again = await run('--parameters', 'parameters.json', '--manifest', 'manifest.json', '--dry-run', '--json')
     expect(JSON.parse(again.stdout).effects.cost, again.stderr).to.include({ gas: '0', wei: '0' })

@@ -301,11 +301,11 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     )
     await writeFile(file('calls.json'), calls)
     const [opener = office] = seats
-    const open = ['nvm', 'open', '--seat', '0', '--calls', 'calls.json', '--rationale', 'a ninth arbiter', '--json']
+    const open = ['nvm', 'open', '--seat', '0', '--calls', 'calls.json', '--reason', 'a ninth arbiter', '--json']
     const { effects } = JSON.parse(await send(opener, ...open))
     const decision = ['--decision', effects.decisionId]
     for (const [n, seat] of seats.slice(0, 4).entries())
-      await send(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--rationale', 'able')
+      await send(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--reason', 'able')
     await clock((await now()) + 3 * DAY)
     await send(household, 'nvm', 'execute', ...decision)
     const { credentials } = await look('credential', 'show', latecomer.address)

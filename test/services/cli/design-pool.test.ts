@@ -12,6 +12,7 @@ import { expect } from 'chai'
 import { erc20Abi, type Hex, keccak256, parseAbi, toHex } from 'viem'
 import { poolHelpers } from '../lib/pool-fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
+import { readPoolTerms } from './pool-terms.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { keeper, sponsor: seller, governor, holders, operators } = accounts
@@ -89,8 +90,11 @@ describe('a design or a plan, sold by a pool', () => {
     })
     const sale = ['--year', '2027', '--asset', 'nxUSD']
     const startsAt = '2027-01-05T00:00:00Z'
-    await world.act(seller, 'cover', 'deploy', design, ...sale)
-    const phases = ['sowing', 'flowering'].map(name => ({ terms: `long-rains-2027/long-rains-${name}.json` }))
+    const about = ['--manager', seller.address, '--starts-at', startsAt, '--complaint-bond', '0']
+    const made = await world.nexus(seller, 'cover', 'pool', design, ...sale, ...about)
+    expect(made.stdout, made.stderr).to.include('offer 0: Long rains (sowing, flowering): premium 33.33 %')
+    const file = world.file('long-rains-2027-pool.json')
+    const phases: object[] = readPoolTerms(file).map((terms: object) => ({ terms }))
     const parts = phases.map(phase => ({ ...phase, limit: 200 }))
     const wrong = [phases, [{ parts, combine: 'sum', limit: 400 }], [{ parts, combine: 'largest', limit: 200 }]]
     for (const offers of wrong) {
@@ -100,10 +104,6 @@ describe('a design or a plan, sold by a pool', () => {
       expect(refused.error().code, refused.stderr).to.equal('shared-limit')
     }
 
-    const about = ['--manager', seller.address, '--starts-at', startsAt, '--complaint-bond', '0']
-    const made = await world.nexus(seller, 'cover', 'pool', design, ...sale, ...about)
-    expect(made.stdout, made.stderr).to.include('offer 0: Long rains (sowing, flowering): premium 33.33 %')
-    const file = world.file('long-rains-2027-pool.json')
     const open = (command: string, ...more: string[]) =>
       world.nexus(seller, 'pool', command, file, ...world.on, '--key-env', 'THE_KEY', '--json', ...more)
     const history = readFileSync(world.file('kisumu.csv'), 'utf8')

@@ -44,7 +44,7 @@ describe('nexus distribution (long)', () => {
 
   it('makes a list from a table, and says which holder a quote names', async () => {
     const end = new Date(((await world.clock.nowSeconds()) + 400 * DAY) * 1000).toISOString().slice(0, 10)
-    const made = ['distribution', 'list', '--input', table, '--claims-end', end, '--out', list, '--proofs', proofs]
+    const made = ['distribution', 'create', '--input', table, '--claims-end', end, '--out', list, '--proofs', proofs]
     const run = (await world.look(...made)).json()
     expect(run).to.include({ households: HOUSEHOLDS, weight: `${total}`, depth: 7, asset })
     holder = run.holder
@@ -52,7 +52,7 @@ describe('nexus distribution (long)', () => {
     expect([again.status, again.error().code]).to.deep.equal([2, 'file-exists'])
     const past = await world.nexus(
       stranger,
-      ...['distribution', 'list', '--input', table, '--claims-end', '2011-01-01', '--out', world.file('past.json')],
+      ...['distribution', 'create', '--input', table, '--claims-end', '2011-01-01', '--out', world.file('past.json')],
       ...world.on,
     )
     expect([past.status, past.error().code]).to.deep.equal([2, 'ended'])

@@ -299,7 +299,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
     expect(paid.status, paid.stderr).to.equal(0)
     expect((await balance()) - before).to.equal(COVER)
     expect((await claim(coverId)).json().sent).to.equal(true)
-    await w.act(household, 'pool', 'withdraw', toHex(poolId, { size: 32 }))
+    await w.act(household, 'pool', 'collect', toHex(poolId, { size: 32 }))
     expect((await balance()) - before).to.equal(COVER + OFFERED)
     expect(await owed()).to.deep.equal([])
     const again = await claim()

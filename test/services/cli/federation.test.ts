@@ -142,15 +142,7 @@ describe('two cities and their region (long)', () => {
       'cannot explain call 1, to Constitution': call('Constitution', 'remove', [63]),
     }
     for (const [warning, one] of Object.entries(cases)) {
-      const args = [
-        '--seat',
-        '0',
-        '--calls',
-        await world.save('calls.json', [one]),
-        '--rationale',
-        'Routine',
-        '--dry-run',
-      ]
+      const args = ['--seat', '0', '--calls', await world.save('calls.json', [one]), '--reason', 'Routine', '--dry-run']
       const { stderr } = await world.nexus(first, 'nvm', 'open', ...args, ...world.on, '--key-env', 'THE_KEY')
       expect(stderr.split(/^ +decision /m)[0]).to.include(warning)
       expect(stderr).not.to.include('gives a seat')

@@ -101,7 +101,7 @@ describe('the help', () => {
   })
 })
 
-describe('former names', () => {
+describe('names of commands and flags', () => {
   for (const [former, usual] of [
     ['aep verify', 'evidence verify'],
     ['grievance arbiters join', 'complaint arbiters join'],
@@ -124,43 +124,20 @@ describe('former names', () => {
     ])
   })
 
-  for (const [group, former, usual] of [
-    ['pool', 'withdraw', 'collect'],
-    ['pool', 'guarantee', 'list-for-compensation'],
-    ['distribution', 'list', 'create'],
-    ['station', 'check', 'record-check'],
-    ['cover', 'check', 'verify'],
-    ['log', 'check', 'verify'],
-  ] as const)
-    it(`${group} ${former} leads to ${usual}, and the help has only that`, async () => {
-      expect(await help(`${group} ${former}`)).to.include(`Usage: nexus ${group} ${usual} [options]`)
-      expect(await help(group))
-        .to.include(`\n  ${usual} `)
-        .and.not.include(`\n  ${former} `)
-    })
+  it('pool guarantee leads to list-for-compensation, and the help has only that', async () => {
+    expect(await help('pool guarantee')).to.include('Usage: nexus pool list-for-compensation [options]')
+    expect(await help('pool'))
+      .to.include('\n  list-for-compensation ')
+      .and.not.include('\n  guarantee ')
+  })
 
-  for (const [command, former, usual] of [
-    ['nvm open', '--rationale', '--reason-uri'],
-    ['nvm vote', '--rationale', '--reason-file'],
-    ['nvm show', '--rationale', '--reasons'],
-    ['keeper init', '--port', '--listen'],
-    ['gas-payer init', '--port', '--listen'],
-    ['observatory init', '--port', '--listen'],
-    ['pay sandbox', '--port', '--listen'],
-  ] as const)
-    it(`the help of ${command} has ${usual}, and no ${former}`, async () => {
-      expect(await help(command))
-        .to.include(`\n  ${usual} `)
-        .and.not.include(former)
-    })
-
-  it('a renamed flag gives one value under either name, and both together are refused', async () => {
+  it('--listen takes a port on this machine', async () => {
     async function parse(...words: string[]): Promise<unknown> {
       let result: unknown
       const run = (input: unknown) => {
         result = input
       }
-      return build('serve', action({ description: '', example: '', options: { port: listenField('', '7440') }, run }))
+      return build('serve', action({ description: '', example: '', options: { listen: listenField('', '7440') }, run }))
         .exitOverride()
         .configureOutput({ writeErr: () => {} })
         .parseAsync(words, { from: 'user' })
@@ -169,13 +146,11 @@ describe('former names', () => {
           error => error.code,
         )
     }
-    expect(await parse()).to.deep.equal({ port: 7440 })
-    expect(await parse('--port', '81')).to.deep.equal({ port: 81 })
-    expect(await parse('--listen', '82')).to.deep.equal({ port: 82 })
-    expect(await parse('--listen', '127.0.0.1:83')).to.deep.equal({ port: 83 })
+    expect(await parse()).to.deep.equal({ listen: 7440 })
+    expect(await parse('--listen', '82')).to.deep.equal({ listen: 82 })
+    expect(await parse('--listen', '127.0.0.1:83')).to.deep.equal({ listen: 83 })
     expect(await parse('--listen', '0.0.0.0:84')).to.equal('bad-port')
     expect(await parse('--listen', '65536')).to.equal('bad-port')
-    expect(await parse('--port', '81', '--listen', '82')).to.equal('commander.conflictingOption')
   })
 
   it('pool list shows no way to send, and fails for a script that lost its pool', async () => {

@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
-import { accounts } from '@nexus/practice/local/accounts'
+import { parseVersion } from '@nexus/governance/registry/version'
+import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { id } from 'ethers'
+import { sendToNips } from '../../support/frozen/registries.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { governor, sponsor: author, keeper: stranger } = accounts
@@ -11,173 +13,115 @@ const DAY = 86_400
 const SPEC = 'standards/report'
 const FIRST = '# Reports\n\nA report says what was seen.\n'
 const SECOND = '# Reports\n\nA report says what was seen, and by whom.\n'
+const THIRD = `${SECOND}And when.\n`
 /** As `sha256sum` prints it. */
 const sha256 = (text: string) => `0x${createHash('sha256').update(text).digest('hex')}`
-const why = (text: string) => ['--reason', text]
 
-describe('nexus nip (long)', () => {
+describe('nexus nip on a network with the frozen registry (long)', () => {
   let world: RecordsWorld
+  const send = (who: Account, name: string, ...args: unknown[]) => sendToNips(world, who, name, ...args)
   before(async () => {
     world = await startRecords({ frozen: true })
+    const until = (await world.clock.nowSeconds()) + 300 * DAY
+    await send(governor, 'grantEditor', editor.address, until, id('elected'))
+    await send(governor, 'grantMaintainer', id(SPEC), maintainer.address, until, id('elected'))
   })
   after(() => world?.stop())
 
-  if (!editor || !maintainer) throw new Error('too few accounts')
-  const submit = async (version: string, text: string, ...more: string[]) => {
-    await writeFile(world.file('spec.md'), text)
-    return [
-      ...['nip', 'submit', '--spec', SPEC, '--spec-version', version, '--file', world.file('spec.md')],
-      ...['--uri', 'ipfs://spec', ...why('it is needed'), ...more],
-    ]
+  const submitOld = (version: string, text: string, days = 0) => {
+    const draft = { specName: SPEC, version: parseVersion(version), specHash: sha256(text), uri: 'ipfs://spec' }
+    return send(author, 'submit', { ...draft, activationSeconds: days * DAY }, id('it is needed'))
   }
-  const inDays = async (days: number) =>
-    new Date(((await world.clock.nowSeconds()) + days * DAY) * 1000).toISOString().replace(/\.\d+Z/, 'Z')
-  const stateOf = async (nipId: number) => (await world.look('nip', 'show', `${nipId}`)).json()
-  /** Everything but the vote. */
-  const upToVote = async (nipId: string) => {
+  async function accept(nipId: bigint, text: string) {
     for (const [who, days] of [
       [editor, 2],
       [maintainer, 14],
       [stranger, 7],
     ] as const) {
       await world.clock.moveBy(days * DAY)
-      await world.act(who, 'nip', 'advance', nipId, ...why('read and found in order'))
+      await send(who, 'advance', nipId, id('read and found in order'))
     }
     await world.clock.moveBy(3 * DAY)
+    await send(governor, 'recordOutcome', nipId, sha256(text), true, id('41 to 2'))
+  }
+  const submitting = async (version: string, text: string) => {
+    await writeFile(world.file('spec.md'), text)
+    return ['nip', 'submit', '--spec', SPEC, '--spec-version', version, '--file', world.file('spec.md')]
+  }
+  const look = async (...args: string[]) => (await world.look('nip', ...args)).json()
+  const refusal = async (...args: string[]) => {
+    const run = await world.nexus(author, ...args, ...world.on, '--key-env', 'THE_KEY', '--yes')
+    expect(run.status, run.stdout).to.equal(2)
+    return run.error()
   }
 
-  it('gives terms to an editor and a maintainer, by the role that may', async () => {
-    const until = await inDays(300)
-    const grant = ['nip', 'grant-editor', editor.address, '--until', until, ...why('elected')]
-    expect(await world.refused(stranger, ...grant)).to.equal('AccessManagedUnauthorized')
-    const { effects } = (await world.act(governor, ...grant)).json()
-    expect(effects.needs).to.include({ role: 'NIP_OFFICES', class: 'ordinary' })
-    await world.act(
-      governor,
-      ...['nip', 'grant-maintainer', maintainer.address, '--spec', SPEC, '--until', until, ...why('elected')],
-    )
-  })
-
-  it('takes a proposal from draft to final, each step by whose it is and not before its time', async () => {
-    const { effects } = (await world.act(author, ...(await submit('1.0.0', FIRST)))).json()
-    expect(effects).to.include({ nipId: '1', specHash: sha256(FIRST), specId: id(SPEC), version: '1.0.0' })
-    const draft = await stateOf(1)
-    expect(draft).to.include({ state: 'draft', specName: SPEC, version: '1.0.0', nextBy: 'an editor' })
+  it('shows an old proposal with each of its steps', async () => {
+    await submitOld('1.0.0', FIRST)
+    const draft = await look('show', 'old-1')
+    expect(draft).to.include({ nipId: 'old-1', state: 'draft', specName: SPEC, version: '1.0.0', nextBy: 'an editor' })
     expect(Date.parse(draft.earliestAt) - Date.parse(draft.enteredAt)).to.equal(2 * DAY * 1000)
 
-    const advance = ['nip', 'advance', '1', ...why('read')]
-    expect(await world.refused(editor, ...advance)).to.equal('Nip_TooSoon')
     await world.clock.moveBy(2 * DAY)
-    expect(await world.refused(stranger, ...advance)).to.equal('Nip_NotEditor')
-    const moved = (await world.act(editor, ...advance)).json()
-    expect(moved.effects).to.include({ from: 'draft', to: 'review' })
-
-    await world.act(editor, 'nip', 'send-back', '1', ...why('a word is missing'))
-    await writeFile(world.file('spec.md'), SECOND)
-    const revise = ['nip', 'revise', '1', '--file', world.file('spec.md'), '--uri', 'ipfs://second', ...why('added')]
-    const revised = (await world.act(author, ...revise)).json()
-    expect(revised.effects).to.include({ specHash: sha256(SECOND), specHashBefore: sha256(FIRST) })
-    await upToVote('1')
-
-    const accept = ['nip', 'record-outcome', '1', '--accepted', ...why('41 to 2')]
-    expect(await world.refused(governor, ...accept, '--spec-hash', sha256(FIRST))).to.equal('Nip_OtherSpecification')
-    await world.act(governor, ...accept, '--file', world.file('spec.md'))
-    const final = await stateOf(1)
+    await send(editor, 'advance', 1n, id('read'))
+    await send(editor, 'sendBack', 1n, id('a word is missing'))
+    await send(author, 'revise', 1n, sha256(SECOND), 'ipfs://second', id('added'))
+    await accept(1n, SECOND)
+    const final = await look('show', 'old-1')
     expect(final).to.deep.include({ state: 'final', sendBacks: 1, uri: 'ipfs://second', earliestAt: null })
     expect(final.moves.map((one: { to?: string }) => one.to ?? 'revised')).to.deep.equal([
       ...['draft', 'review', 'draft', 'revised', 'review', 'last-call', 'vote', 'final'],
     ])
     expect(final.moves.at(-1)).to.include({ by: governor.address, reasonHash: id('41 to 2') })
-    const text = await world.read('nip', 'show', '1')
-    expect(text)
+    expect(await world.read('nip', 'show', 'old-1'))
       .to.match(/proposes +standards\/report 1\.0\.0/)
       .and.to.include('vote → final by')
   })
 
-  it('says which version is in force since when, and that the next one breaks it', async () => {
-    const early = await world.nexus(
-      author,
-      ...(await submit('2.0.0', FIRST)),
-      ...world.on,
-      '--key-env',
-      'THE_KEY',
-      '--yes',
-    )
-    expect([early.status, early.error().details.reason]).to.deep.equal([3, 'Nip_ActivationOutOfRange'])
-    // a text counts once, also when another one took its place
-    const third = `${SECOND}And when.\n`
-    await world.act(author, ...(await submit('2.0.0', third, '--activation-days', '30')))
-    await upToVote('2')
-
-    // what only a role may do can be put to the seats instead: the same call, in words
-    const outcome = ['nip', 'record-outcome', '2', '--accepted', ...why('30 to 9')]
-    const printed = await world.nexus(stranger, ...outcome, ...world.on, '--as-calls')
-    expect(printed.json()).to.deep.equal([
-      {
-        ...{ contract: 'NipRegistry', function: 'recordOutcome' },
-        args: ['2', sha256(third), true, id('30 to 9')],
-      },
-    ])
-    expect(printed.stderr).to.include('NIP_OUTCOME').and.to.include('ratification')
-    await world.act(governor, ...outcome)
-
-    const before = (await world.look('nip', 'versions', SPEC)).json()
+  it('says which old version is in force since when, and that the next one breaks it', async () => {
+    await submitOld('2.0.0', THIRD, 30)
+    await accept(2n, THIRD)
+    const before = await look('versions', SPEC)
     expect(before.inForce).to.equal('1.0.0')
     expect(before.versions.map((one: { version: string }) => one.version)).to.deep.equal(['1.0.0', '2.0.0'])
     const [first, second] = before.versions
-    expect(first).to.include({ inForce: true, nipId: 1, specHash: sha256(SECOND), inForceUntil: second.inForceFrom })
+    expect(first).to.include({ inForce: true, nipId: 'old-1', specHash: sha256(SECOND) })
+    expect(first.inForceUntil).to.equal(second.inForceFrom)
     expect(second).to.include({ inForce: false, compatible: false, inForceUntil: null })
     await world.clock.moveBy(30 * DAY)
-    expect((await world.look('nip', 'versions', SPEC)).json().inForce).to.equal('2.0.0')
-    expect((await stateOf(1)).state).to.equal('superseded')
+    expect((await look('versions', SPEC)).inForce).to.equal('2.0.0')
+    expect((await look('show', 'old-1')).state).to.equal('superseded')
     expect(await world.read('nip', 'versions', SPEC)).to.match(/^ {2}1\.0\.0 +first .*\n\* 2\.0\.0 +breaking /)
   })
 
-  it('lists proposals by state, and lets the author alone withdraw one', async () => {
-    await world.act(author, ...(await submit('2.0.1', 'another text\n')))
-    const withdraw = ['nip', 'withdraw', '3', ...why('found wanting')]
-    expect(await world.refused(stranger, ...withdraw)).to.equal('Nip_NotAuthor')
-    await world.act(author, ...withdraw)
-    const all = (await world.look('nip', 'list')).json()
-    expect(all.map((one: { state: string }) => one.state)).to.deep.equal(['superseded', 'final', 'withdrawn'])
-    expect((await world.look('nip', 'list', '--state', 'final')).json()).to.have.length(1)
+  it('submits a new proposal only above the old versions, and lists both', async () => {
+    expect((await refusal(...(await submitting('1.1.0', FIRST)))).message).to.include('a version above 2.0.0')
+    expect((await refusal(...(await submitting('2.1.0', THIRD)))).message).to.include('is ratified already')
+    await submitOld('2.0.1', 'a draft that was left\n')
+    await world.act(author, ...(await submitting('2.1.0', FIRST)))
+    const listed = async (...more: string[]) =>
+      (await look('list', ...more)).map(({ nipId, state }: Record<string, string>) => `${nipId} ${state}`)
+    expect(await listed()).to.deep.equal(['old-1 superseded', 'old-2 final', 'old-3 draft', '1 review'])
+    expect(await listed('--state', 'draft')).to.deep.equal(['old-3 draft'])
+    expect(await look('show', '1')).to.include({ version: '2.1.0', specHash: sha256(FIRST) })
+    expect(await look('show', 'old-1')).to.include({ version: '1.0.0' })
+    expect((await look('versions', SPEC)).inForce).to.equal('2.0.0')
   })
 
-  it('rejects what had no outcome for ninety days, by anyone, and not before', async () => {
-    await world.act(author, ...(await submit('2.0.1', 'a third text\n')))
-    await upToVote('4')
-    const lapse = ['nip', 'lapse', '4', ...why('nobody counted')]
-    expect(await world.refused(stranger, ...lapse)).to.equal('Nip_TooSoon')
-    await world.clock.moveBy(90 * DAY)
-    await world.act(stranger, ...lapse)
-    expect((await stateOf(4)).state).to.equal('rejected')
+  it('has the new version in force once it is ratified, after the old ones', async () => {
+    await world.clock.moveBy(60 * DAY)
+    await world.act(governor, 'nip', 'ratify', '1', '--reason', 'no objection')
+    const { inForce, versions } = await look('versions', SPEC)
+    expect(inForce).to.equal('2.1.0')
+    expect(versions.map(({ nipId }: { nipId: string }) => nipId)).to.deep.equal(['old-1', 'old-2', '1'])
+    expect((await world.read('nip', 'versions', SPEC)).match(/^\*.*/gm)?.join()).to.match(/^\* +1 +final .* 2\.1\.0$/)
   })
 
-  it('ends a term at once', async () => {
-    const { effects } = (await world.act(governor, 'nip', 'end-editor', editor.address, ...why('resigned'))).json()
-    expect(effects).to.include({ office: 'editor', holder: editor.address, until: null })
-  })
-
-  it('refuses what cannot be meant, with a code and nothing sent', async () => {
-    const bad = async (...args: string[]) => {
-      const run = await world.nexus(author, 'nip', ...args, ...world.on, '--key-env', 'THE_KEY')
-      expect(run.status, run.stdout).to.equal(2)
-      return run.error().code
+  it('changes no old proposal, and knows none that was not made', async () => {
+    expect((await refusal('nip', 'withdraw', 'old-3')).message).to.include('can only be read')
+    expect((await refusal('nip', 'withdraw', 'one')).code).to.equal('bad-nip')
+    for (const nip of ['2', 'old-4']) {
+      const none = await world.nexus(author, 'nip', 'show', nip, ...world.on)
+      expect([none.status, none.error().code]).to.deep.equal([2, 'no-such-nip'])
     }
-    expect(await bad('advance', 'one', ...why('x'))).to.equal('bad-nip')
-    expect(await bad('advance', '1')).to.equal('no-reason')
-    expect(await bad('advance', '1', '--reason', ' ')).to.equal('no-reason')
-    expect(await bad(...(await submit('1.0', FIRST)).slice(1))).to.equal('bad-version')
-    expect(await bad('revise', '1', '--file', world.file('none'), '--uri', 'u', ...why('x'))).to.equal('no-such-file')
-    expect(await bad('record-outcome', '1', '--accepted', '--rejected', ...why('x'))).to.equal('usage')
-    expect(await bad('versions')).to.equal('usage')
-    const unconfirmed = await world.nexus(
-      author,
-      ...(await submit('2.0.1', 'a fourth text\n')),
-      ...[...world.on, '--key-env', 'THE_KEY'],
-    )
-    expect([unconfirmed.status, unconfirmed.stderr.includes('not-confirmed')]).to.deep.equal([2, true])
-    const none = await world.nexus(author, 'nip', 'show', '99', ...world.on)
-    expect([none.status, none.error().code]).to.deep.equal([2, 'no-such-nip'])
   })
 })

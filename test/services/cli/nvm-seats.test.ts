@@ -23,10 +23,10 @@ describe('nexus nvm, for whoever holds a seat', () => {
   const at = (seconds: number) => new Date(seconds * 1000).toISOString().replace('.000Z', 'Z')
   const opened = async (contract: string, name: string, ...args: unknown[]): Promise<Hex> => {
     const call = ['--contract', contract, '--function', name, '--args', JSON.stringify(args)]
-    return (await nvm.act(holder(0), 'open', '--seat', '0', ...call, '--rationale', 'because')).effects.decisionId
+    return (await nvm.act(holder(0), 'open', '--seat', '0', ...call, '--reason', 'because')).effects.decisionId
   }
   const saying = (decision: Hex, seat: number, choice = 'yes') => [
-    ...['vote', '--decision', decision, '--seat', `${seat}`, '--choice', choice, '--rationale', 'r'],
+    ...['vote', '--decision', decision, '--seat', `${seat}`, '--choice', choice, '--reason', 'r'],
   ]
 
   before(async () => {

@@ -65,14 +65,14 @@ describe('nexus nvm', () => {
     const epoch = (await look('seats')).seats[seat].epoch
     const key = seat === P256_SEAT ? ['--pem', file('seat.pem')] : keystoreOf(seat)
     const about = ['--chain-id', '31337', '--module', world.established.nvm, '--epoch', `${epoch}`]
-    const say = ['--decision', decision, '--seat', `${seat}`, '--choice', choice, '--rationale', `${choice} by ${seat}`]
+    const say = ['--decision', decision, '--seat', `${seat}`, '--choice', choice, '--reason', `${choice} by ${seat}`]
     return nexus(keeper, 'vote', ...say, ...about, ...key, '--export', file(to), '--json', ...more)
   }
   const keystoreOf = (seat: number) => [
     ...['--keystore', file(`keystore-${seat}.json`), '--passphrase', file(`passphrase-${seat}`)],
   ]
   const opens = async (seat: number, content: unknown, ...more: string[]) => {
-    const from = ['--calls', await calls(`calls-${seat}.json`, content), '--seat', `${seat}`, '--rationale', 'because']
+    const from = ['--calls', await calls(`calls-${seat}.json`, content), '--seat', `${seat}`, '--reason', 'because']
     return done(act(holder(seat), 'open', ...from, '--yes', ...more))
   }
   const stateOf = async (decision: Hex) => (await look('show', '--decision', decision)).state
@@ -92,7 +92,7 @@ describe('nexus nvm', () => {
     const aepId = keccak256(toBytes('a pack'))
 
     it('is shown with its class and effects before anything is sent', async () => {
-      const from = ['--calls', await calls('calls.json', remove), '--seat', '0', '--rationale', 'too cheap']
+      const from = ['--calls', await calls('calls.json', remove), '--seat', '0', '--reason', 'too cheap']
       const before = await head()
       const dry = await done(act(holder(0), 'open', ...from, '--dry-run'))
       expect(dry).to.deep.include({ sent: false, transactions: [] })
@@ -112,7 +112,7 @@ describe('nexus nvm', () => {
     })
 
     it('is opened by a seat, cites a pack, and has the id that the module computes', async () => {
-      const opened = await opens(0, remove, '--cite', aepId, '--rationale-uri', 'https://example.org/why')
+      const opened = await opens(0, remove, '--cite', aepId, '--reason-uri', 'https://example.org/why')
       decision = opened.effects.decisionId
       expect(opened.transactions[0].events[0]).to.deep.include({ event: 'DecisionOpened' })
       expect(opened.transactions[0].events[0].args.id).to.equal(decision)
@@ -134,7 +134,7 @@ describe('nexus nvm', () => {
     })
 
     it('takes the owner’s own ballot, and another in its place', async () => {
-      const say = ['vote', '--decision', decision, '--seat', '0', '--choice', 'yes', '--rationale', 'I am for it']
+      const say = ['vote', '--decision', decision, '--seat', '0', '--choice', 'yes', '--reason', 'I am for it']
       await done(act(holder(0), ...say.map(word => (word === 'yes' ? 'no' : word)), '--yes'))
       const cast = await done(act(holder(0), ...say, '--yes'))
       expect(cast.transactions[0].events[0]).to.deep.include({ event: 'BallotCast' })
@@ -183,7 +183,7 @@ describe('nexus nvm', () => {
       const again = await refusal(act(keeper, 'relay', ...files, '--yes'))
       expect([again.status, again.details.reason]).to.deep.equal([3, 'Nvm_AlreadyCast'])
       // the words of the dissent, from its ballot; those of a seat that published none stay a hash
-      const worded = await look('show', '--decision', decision, '--rationales', file('ballot-3.json'))
+      const worded = await look('show', '--decision', decision, '--reasons', file('ballot-3.json'))
       expect(worded.ballots.map(({ rationale }: { rationale: string | null }) => rationale)).to.deep.equal([
         ...[null, null, null, 'no by 3', null],
       ])
@@ -275,7 +275,7 @@ describe('nexus nvm', () => {
 
   describe('the class that is said beforehand', () => {
     const dryClass = async (content: unknown) => {
-      const from = ['--calls', await calls('class.json', content), '--seat', '0', '--rationale', 'look']
+      const from = ['--calls', await calls('class.json', content), '--seat', '0', '--reason', 'look']
       return (await done(act(holder(0), 'open', ...from, '--dry-run'))).effects
     }
 
@@ -316,7 +316,7 @@ describe('nexus nvm', () => {
       const at = 2 + 2 * (4 + 32 + 32)
       const data = `${call.slice(0, at)}01${call.slice(at + 2)}`
       const from = ['--calls', await calls('smuggled.json', [{ to: world.established.multiSend, data }])]
-      const refused = await refusal(act(holder(0), 'open', ...from, '--seat', '0', '--rationale', 'trust me', '--yes'))
+      const refused = await refusal(act(holder(0), 'open', ...from, '--seat', '0', '--reason', 'trust me', '--yes'))
       expect([refused.status, refused.details.reason]).to.deep.equal([3, 'Actions_DelegateCall'])
     })
 
@@ -342,25 +342,14 @@ describe('nexus nvm', () => {
     it('of a P-256 key open decisions through anybody’s transaction', async () => {
       const from = ['--calls', await calls('p.json', [{ contract: 'PolicyBook', function: 'pause', args: [HOUR] }])]
       const opened = await done(
-        act(
-          keeper,
-          'open',
-          ...from,
-          '--seat',
-          `${P256_SEAT}`,
-          '--rationale',
-          'stop',
-          '--pem',
-          file('seat.pem'),
-          '--yes',
-        ),
+        act(keeper, 'open', ...from, '--seat', `${P256_SEAT}`, '--reason', 'stop', '--pem', file('seat.pem'), '--yes'),
       )
       expect(opened.transactions[0].events[0].args.seatId).to.equal(P256_SEAT)
       const wrong = await refusal(
-        act(keeper, 'open', ...from, '--seat', '0', '--rationale', 'stop', '--pem', file('seat.pem'), '--yes'),
+        act(keeper, 'open', ...from, '--seat', '0', '--reason', 'stop', '--pem', file('seat.pem'), '--yes'),
       )
       expect([wrong.status, wrong.code]).to.deep.equal([2, 'not-the-seats-key'])
-      const stranger = await refusal(act(keeper, 'open', ...from, '--seat', '0', '--rationale', 'stop', '--yes'))
+      const stranger = await refusal(act(keeper, 'open', ...from, '--seat', '0', '--reason', 'stop', '--yes'))
       expect([stranger.status, stranger.details.reason]).to.deep.equal([3, 'Nvm_NotOwner'])
     })
   })
@@ -374,7 +363,7 @@ describe('nexus nvm', () => {
 
     it('are completed by a signature made elsewhere', async () => {
       const unsigned = file('elsewhere.json')
-      const about = ['--decision', decision, '--seat', '4', '--choice', 'abstain', '--rationale', 'no view']
+      const about = ['--decision', decision, '--seat', '4', '--choice', 'abstain', '--reason', 'no view']
       const { ballot } = await done(
         nexus(keeper, 'vote', ...about, ...chain(), '--digest-only', '--export', unsigned, '--json'),
       )
@@ -397,7 +386,7 @@ describe('nexus nvm', () => {
         `${P256_SEAT}`,
         '--choice',
         'recuse',
-        '--rationale',
+        '--reason',
         'we own that pool',
       ]
       const cast = await done(act(keeper, 'vote', ...say, '--pem', file('seat.pem'), '--yes'))
@@ -410,12 +399,12 @@ describe('nexus nvm', () => {
       await done(act(keeper, 'withdraw', ...seat))
       expect((await look('show', '--decision', decision)).tally.recuse).to.deep.equal([])
       const until = new Date(((await world.clock.nowSeconds()) + HOUR) * 1000).toISOString().replace('.000', '')
-      await done(act(keeper, 'vote', ...seat, '--choice', 'recuse', '--rationale', 'we do own it', '--until', until))
+      await done(act(keeper, 'vote', ...seat, '--choice', 'recuse', '--reason', 'we do own it', '--until', until))
       expect((await look('show', '--decision', decision)).tally.recuse).to.deep.equal([P256_SEAT])
     })
 
     it('of another chain, module or epoch are refused by name', async () => {
-      const about = ['--decision', decision, '--seat', '1', '--choice', 'yes', '--rationale', 'r', ...keystoreOf(1)]
+      const about = ['--decision', decision, '--seat', '1', '--choice', 'yes', '--reason', 'r', ...keystoreOf(1)]
       const { nvm, nvmGuard } = world.established
       const cases = [
         ['another-chain', ['--chain-id', '1', '--module', nvm, '--epoch', '2']],
@@ -471,7 +460,7 @@ describe('nexus nvm', () => {
       [[{ contract: 'EvidenceRegistry', function: 'pause', args: ['long'] }], 'bad-calls', /calls\[0\]\.args\[0\]/],
     ]
     for (const [content, code, message] of wrong) {
-      const from = ['--calls', await calls('wrong.json', content), '--seat', '0', '--rationale', 'r', '--yes']
+      const from = ['--calls', await calls('wrong.json', content), '--seat', '0', '--reason', 'r', '--yes']
       const refused = await refusal(act(holder(0), 'open', ...from))
       expect([refused.status, refused.code], JSON.stringify(content)).to.deep.equal([2, code])
       expect(refused.message).to.match(message)
@@ -483,14 +472,14 @@ describe('nexus nvm', () => {
     const someId = `0x${'11'.repeat(32)}`
     const cases: [string[], number, string][] = [
       [['vote', '--decision', someId, '--seat', '0', ...about], 2, 'no-rationale'],
-      [['vote', '--decision', someId, '--seat', '0', '--rationale', ' ', ...about], 2, 'no-rationale'],
-      [['vote', '--decision', someId, '--seat', '9', '--rationale', 'r', ...about], 2, 'bad-seat'],
-      [['vote', '--decision', someId, '--seat', '6', '--rationale', 'r', ...about], 2, 'vacant-seat'],
-      [['vote', '--decision', '0x11', '--seat', '0', '--rationale', 'r', ...about], 2, 'bad-decision-id'],
-      [['vote', '--decision', someId, '--seat', '0', '--rationale', 'r', ...about], 2, 'no-such-decision'],
-      [['vote', '--decision', someId, '--seat', '0', '--rationale', 'r', '--choice', 'aye', '--yes'], 2, 'bad-choice'],
+      [['vote', '--decision', someId, '--seat', '0', '--reason', ' ', ...about], 2, 'no-rationale'],
+      [['vote', '--decision', someId, '--seat', '9', '--reason', 'r', ...about], 2, 'bad-seat'],
+      [['vote', '--decision', someId, '--seat', '6', '--reason', 'r', ...about], 2, 'vacant-seat'],
+      [['vote', '--decision', '0x11', '--seat', '0', '--reason', 'r', ...about], 2, 'bad-decision-id'],
+      [['vote', '--decision', someId, '--seat', '0', '--reason', 'r', ...about], 2, 'no-such-decision'],
+      [['vote', '--decision', someId, '--seat', '0', '--reason', 'r', '--choice', 'aye', '--yes'], 2, 'bad-choice'],
       [['vote', '--seat', '0', ...about], 2, 'usage'],
-      [['open', '--seat', '0', '--rationale', 'r', '--yes'], 2, 'usage'],
+      [['open', '--seat', '0', '--reason', 'r', '--yes'], 2, 'usage'],
       [['execute', '--decision', someId, '--yes'], 2, 'no-such-decision'],
     ]
     for (const [args, status, code] of cases) {
@@ -506,7 +495,7 @@ describe('nexus nvm', () => {
   })
 
   it('takes a P-256 key only from a file that is one and that nobody else can read', async () => {
-    const say = ['--decision', `0x${'11'.repeat(32)}`, '--seat', '5', '--choice', 'yes', '--rationale', 'r']
+    const say = ['--decision', `0x${'11'.repeat(32)}`, '--seat', '5', '--choice', 'yes', '--reason', 'r']
     const about = [
       '--chain-id',
       '31337',
@@ -663,7 +652,7 @@ describe('nexus nvm', () => {
         .and.to.include(`https://nexus.example/#/decision/${decision}`)
       expect(await news(decision)).to.deep.equal([])
 
-      const vote = ['vote', '--decision', decision, '--seat', '1', '--rationale', 'r', '--yes']
+      const vote = ['vote', '--decision', decision, '--seat', '1', '--reason', 'r', '--yes']
       await done(act(holder(1), ...vote, '--choice', 'yes'))
       const [answered, ...none] = await news(decision)
       expect([answered?.kind, none]).to.deep.equal(['answered', []])
@@ -692,7 +681,7 @@ describe('nexus nvm', () => {
         '0',
         '--calls',
         content,
-        '--rationale',
+        '--reason',
         'because',
         '--key-env',
         'THE_KEY',
@@ -725,7 +714,7 @@ describe('nexus nvm', () => {
     it('votes by a file for Safe’s app, which needs no key', async () => {
       const remove = [{ contract: 'RiskPool', function: 'removeUnderwriter', args: [holder(1).address] }]
       const decision: Hex = (await opens(0, remove)).effects.decisionId
-      const say = ['vote', '--decision', decision, '--seat', '1', '--choice', 'yes', '--rationale', 'We agree']
+      const say = ['vote', '--decision', decision, '--seat', '1', '--choice', 'yes', '--reason', 'We agree']
       const write = () => nexus(keeper, ...say, ...chain(), '--for-safe', file('vote.json'), '--json')
       expect((await refusal(write())).code).to.equal('not-a-safe')
 

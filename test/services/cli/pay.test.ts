@@ -115,7 +115,7 @@ describe('nexus pay', () => {
   })
 
   async function startSandbox(name: string, ...more: string[]) {
-    const args = ['services/cli/src/main.ts', 'pay', 'sandbox', file(name), '--port', '0', '--json', ...more]
+    const args = ['services/cli/src/main.ts', 'pay', 'sandbox', file(name), '--listen', '0', '--json', ...more]
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
     const exit = once(child, 'exit')
     const [line] = await once(child.stdout, 'data')

@@ -118,7 +118,7 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
 
   /** Runs a keeper as `nexus keeper init` configures it, with the list, and a webhook for each officer. */
   async function keep(): Promise<void> {
-    const { address } = JSON.parse(await run('nexus keeper init --port 0 --json'))
+    const { address } = JSON.parse(await run('nexus keeper init --listen 0 --json'))
     const hash = await w.rpc.walletOf(accounts.deployer).sendTransaction({ to: address, value: 10n ** 18n })
     await w.rpc.client.waitForTransactionReceipt({ hash })
     copyFileSync(w.file('list.json'), w.file('keeper/lists/list.json'))

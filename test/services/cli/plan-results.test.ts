@@ -57,7 +57,7 @@ describe('a plan for results on chain', () => {
     const test = ['--expected', '1', '--measured', measured, '--tolerance', '0', '--at', at, '--metric', metric]
     const rest = ['--checker', checker.address, '--report', 'sealed', '--file', world.file('check.json')]
     await world.nexus(witness, 'station', 'sign-check', site, ...test, ...rest, ...world.on, '--key-env', 'THE_KEY')
-    await world.act(checker, 'station', 'check', world.file('check.json'))
+    await world.act(checker, 'station', 'record-check', world.file('check.json'))
   }
 
   async function registerSites(): Promise<string[]> {
@@ -270,7 +270,7 @@ describe('a plan for results on chain', () => {
     ])
     await world.clock.moveBy(3_601)
     const { tx } = (await world.act(checker, 'pool', 'settle', coverId)).json().transactions.at(-1)
-    for (const account of [payee, funder]) await world.act(account, 'pool', 'withdraw', poolId)
+    for (const account of [payee, funder]) await world.act(account, 'pool', 'collect', poolId)
     // 661 of 672 hours at the good pump; the grid loses the hour of its reset: 671 times 3 kWh at 0.27
     const earned = 150n * USD + 543_510_000n
     expect((await balanceOf(payee)) - payeeHad).to.equal(earned)

@@ -1,23 +1,21 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { writeManifest } from '@nexus/chain/manifest'
-import { renderTerms } from '@nexus/cover/terms/terms'
 import { feedIdOf } from '@nexus/kit/feed'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { writeKeystore } from '@nexus/practice/local/keys'
 import { expect } from 'chai'
-import { erc20Abi, type Hex } from 'viem'
 import { nexus as runNexus } from '../../support/nexus.ts'
 import { CHAIN_ID, startChain, type World } from '../payout/reconstruct/fixture.ts'
 
-const { underwriter, sponsor, keeper, holders } = accounts
+const { keeper, holders } = accounts
 const [holder] = holders
 
 describe('nexus policy (long)', () => {
   let world: World
   let folder: string
   let manifest: string
+  let policyId: string
   const file = (name: string) => path.join(folder, name)
 
   /** Runs as `who`, whose key is in the environment; nothing it prints may show it. */
@@ -29,7 +27,6 @@ describe('nexus policy (long)', () => {
   }
   const act = (who: Account, ...args: string[]) =>
     nexus(who, ...args, '--rpc', world.url, '--manifest', manifest, '--key-env', 'THE_KEY', '--json')
-  const head = () => world.rpc.client.getBlockNumber()
 
   before(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-policy-'))
@@ -47,113 +44,29 @@ describe('nexus policy (long)', () => {
       },
       ...{ pools: { village: world.pool }, assets: { nxUSD: world.asset } },
     })
-    const { terms, formula, feed } = world.terms('0', '60')
-    await writeFile(file('terms.json'), JSON.stringify(renderTerms(terms, formula, feed)))
-    await writeKeystore(underwriter, file('keystore.json'), file('passphrase'))
+    policyId = `${(await world.bind(world.terms('0', '60'), holder)).policyId}`
   })
   after(async () => {
     await world?.stop()
     await rm(folder, { recursive: true, force: true })
   })
 
-  const quoting = (...more: string[]) =>
-    nexus(
-      keeper, // the keystore signs, not the environment
-      ...[
-        'quote',
-        '--terms',
-        file('terms.json'),
-        '--holder',
-        `${holder?.address}`,
-        '--pool',
-        'village',
-        '--nonce',
-        '7',
-      ],
-      ...['--expires', '2012-02-01T00:00:00Z', '--manifest', manifest],
-      ...['--keystore', file('keystore.json'), '--passphrase', file('passphrase'), ...more],
-    )
-
-  it('says what terms promise without any chain', async () => {
-    const { status, json } = await nexus(keeper, 'terms', '--terms', file('terms.json'), '--json')
-    expect(status).to.equal(0)
-    expect(json()).to.include({ coverAssets: '1000000001', mostAssets: '1000000001', minEql: 1 })
-    const older = await nexus(keeper, 'terms', '--file', file('terms.json'), '--json')
-    expect(older.json()).to.deep.equal(json())
-    await writeFile(file('broken.json'), '{"version":1}')
-    const broken = await nexus(keeper, 'terms', '--terms', file('broken.json'))
-    expect([broken.status, broken.error().message]).to.deep.equal([2, 'terms: feed is missing'])
-    expect(broken.error().details.problems).to.include('coverAssets is missing')
-  })
-
-  it('shows what it would publish and sends nothing, neither on a dry run nor unasked', async () => {
-    const before = await head()
-    const dry = await act(underwriter, 'terms', '--terms', file('terms.json'), '--dry-run')
-    expect(dry.json()).to.deep.include({ sent: false, transactions: [] })
-    expect(dry.json().effects.calls).to.equal(3)
-    const unasked = await act(underwriter, 'terms', '--terms', file('terms.json'))
-    expect(unasked.status).to.equal(2)
-    expect(unasked.stderr).to.include('not-confirmed')
-    expect(await head()).to.equal(before)
-  })
-
-  it('publishes terms once', async () => {
-    const first = await act(underwriter, 'terms', '--terms', file('terms.json'), '--yes')
-    expect(first.status, first.stderr).to.equal(0)
-    const events = first.json().transactions.map((sent: { events: { event: string }[] }) => sent.events[0]?.event)
-    expect(events).to.deep.equal(['FeedPublished', 'FormulaPublished', 'TermsPublished'])
-    const second = await act(underwriter, 'terms', '--terms', file('terms.json'), '--yes')
-    expect(second.json()).to.deep.include({ sent: false, transactions: [] })
-  })
-
-  it('binds a quote that the underwriter signed, once, and no other', async () => {
-    const quote = await quoting('--premium', '5.25 nxUSD', '--rpc', world.url)
-    expect(quote.status, quote.stderr).to.equal(0)
-    const signed = quote.json()
-    expect(signed.quote.premium).to.equal('5250000')
-    expect(signed.underwriter).to.equal(underwriter.address)
-    await writeFile(file('quote.json'), quote.stdout)
-
-    // a cheaper premium, another holder: the signature is of other fields
-    for (const change of [{ premium: '1' }, { holder: keeper.address }]) {
-      await writeFile(file('forged.json'), JSON.stringify({ ...signed, quote: { ...signed.quote, ...change } }))
-      const forged = await act(sponsor, 'bind', '--quote', file('forged.json'), '--yes')
-      expect([forged.status, forged.error().code]).to.deep.equal([2, 'bad-quote'])
-    }
-    const poor = await act(sponsor, 'bind', '--quote', file('quote.json'), '--yes')
-    expect([poor.status, poor.error().code]).to.deep.equal([2, 'premium-not-held'])
-    await world.mint(sponsor.address, 5_250_000n)
-    const bound = await act(sponsor, 'bind', '--quote', file('quote.json'), '--yes')
-    expect(bound.status, bound.stderr).to.equal(0)
-    expect(bound.json().effects).to.include({ premiumAssets: '5250000', approves: true, holder: holder?.address })
-    const again = await act(sponsor, 'bind', '--quote', file('quote.json'), '--yes')
-    expect(again.status).to.equal(2)
-
-    const shown = await act(keeper, 'show', '--policy', signed.policyId).catch(error => error)
+  it('shows a policy that was sold', async () => {
+    const shown = await act(keeper, 'show', '--policy', policyId).catch(error => error)
     expect(shown.status).to.equal(2) // `show` needs no key, and takes none
-    const seen = await nexus(
-      keeper,
-      'show',
-      '--policy',
-      signed.policyId,
-      '--rpc',
-      world.url,
-      '--manifest',
-      manifest,
-      '--json',
-    )
+    const seen = await nexus(keeper, 'show', '--policy', policyId, '--rpc', world.url, '--manifest', manifest, '--json')
     expect(seen.json()).to.include({
       status: 'active',
       holder: holder?.address,
       paidAssets: '0',
-      premiumAssets: '5250000',
+      premiumAssets: '5000000',
     })
     const { stdout } = await nexus(
-      ...([keeper, 'show', '--policy', signed.policyId, '--rpc', world.url, '--manifest', manifest] as const),
+      ...([keeper, 'show', '--policy', policyId, '--rpc', world.url, '--manifest', manifest] as const),
     )
     // the ramp of the terms, from all at 0 to nothing at 6 mm
     expect(stdout)
-      .to.match(/premium +5\.25 nxUSD\n/)
+      .to.match(/premium +5 nxUSD\n/)
       .and.to.match(/pays at +0\.0: 100 %\n/)
       .and.to.match(/pays at +6\.0: 0 %\n/)
   })
@@ -169,22 +82,6 @@ describe('nexus policy (long)', () => {
     expect(perils).to.deep.equal(['drought', 'unknown'])
   })
 
-  it('lets no stranger take a premium', async () => {
-    // answers every call with the address of the token, as a pool answers `asset()`
-    const data = `0x601d8060093d393df373${world.asset.slice(2)}60005260206000f3`
-    const { request, client } = world.rpc
-    const hash = (await request('eth_sendTransaction', { from: accounts.deployer.address, data })) as Hex
-    const pool = (await client.waitForTransactionReceipt({ hash })).contractAddress ?? '0x'
-    const quote = await quoting('--premium', '7', '--pool', pool)
-    await writeFile(file('stranger.json'), quote.stdout)
-    await world.mint(sponsor.address, 7n)
-    const bound = await act(sponsor, 'bind', '--quote', file('stranger.json'), '--yes')
-    expect([bound.status, bound.error().details.reason]).to.deep.equal([2, 'Policies_UnknownPool'])
-    const token = { address: world.asset, abi: erc20Abi } as const
-    const args = [sponsor.address, pool] as const
-    expect(await client.readContract({ ...token, functionName: 'allowance', args })).to.equal(0n)
-  })
-
   it('needs a chain where a manifest is named, and looks for a run where it is told to', async () => {
     const unreached = await nexus(keeper, 'show', '--policy', '1', '--manifest', manifest)
     expect([unreached.status, unreached.error().code]).to.deep.equal([2, 'no-rpc'])
@@ -194,12 +91,14 @@ describe('nexus policy (long)', () => {
   })
 
   it('waits for evidence, holds the policy meanwhile, then settles and shows what was paid', async () => {
-    const policyId = JSON.parse((await quoting('--premium', '1')).stdout).policyId
     const pack = await world.anchor({ untilFinal: false })
     const on = ['--policy', policyId, '--aep', pack.aepId]
     const early = await act(keeper, 'settle', ...on, '--yes')
     expect([early.status, early.error().details.reason]).to.deep.equal([75, 'Policies_EvidenceNotFinal'])
 
+    const before = await world.rpc.client.getBlockNumber()
+    expect((await act(keeper, 'hold', ...on)).stderr).to.include('not-confirmed')
+    expect(await world.rpc.client.getBlockNumber()).to.equal(before)
     const held = await act(keeper, 'hold', ...on, '--yes')
     expect(held.json().transactions[0].events[0].event).to.equal('PolicyHeld')
     const lapse = await act(keeper, 'lapse', '--policy', policyId, '--yes')

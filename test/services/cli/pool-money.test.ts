@@ -1,9 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
+import { readTerms } from '@nexus/cover/terms/written'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import { type Abi, erc20Abi, parseAbi } from 'viem'
+import { bindCover, depositInto, publishCover, publishPart } from '../../support/frozen/sell.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { governor, underwriter, sponsor, keeper, depositors } = accounts
@@ -26,6 +29,8 @@ describe('money in pools', () => {
       ...{ address: world.manifest.assets['nxUSD'] ?? '0x', abi: erc20Abi, functionName: 'balanceOf' },
       args: [address],
     } as const)
+  const deposit = (who: typeof governor, shares: `0x${string}` | undefined, whole: bigint) =>
+    depositInto(world, who, shares ?? '0x', whole * USD)
   const show = (who: { address: string }, pool = 'season') => world.read('pool', 'show', pool, '--account', who.address)
   /** @returns what a command says that it cannot do now */
   const notNow = async (who: typeof governor, ...args: string[]) => {
@@ -42,12 +47,12 @@ describe('money in pools', () => {
   })
   after(() => world?.stop())
 
-  it('goes in and out at once between seasons', async () => {
+  it('comes out at once between seasons', async () => {
     expect(await show(senior))
       .to.include('now it has 0 nxUSD, 0 % of it junior')
       .and.match(/payout +from 2018-04-08T00:00:00Z/)
-    await world.act(senior, 'pool', 'deposit', 'season', '--amount', '100000 nxUSD')
-    await world.act(junior, 'pool', 'deposit', 'season', '--amount', '20000 nxUSD', '--layer', 'junior')
+    await deposit(senior, world.manifest.pools['season'], 100_000n)
+    await deposit(junior, world.manifest.seasonPools?.['season']?.juniorShares, 20_000n)
     await world.act(senior, 'pool', 'leave', 'season', '--amount', '10000 nxUSD')
     expect(await balanceOf(senior)).to.equal(110_000n * USD)
     expect(await show(senior))
@@ -60,6 +65,15 @@ describe('money in pools', () => {
       ...[...world.on, '--key-env', 'THE_KEY', '--yes'],
     )
     expect([tooMuch.status, tooMuch.error().code]).to.deep.equal([2, 'not-held'])
+  })
+
+  it('no longer goes in', async () => {
+    for (const pool of ['season', 'local']) {
+      const args = ['pool', 'deposit', pool, '--amount', '1 nxUSD', ...world.on, '--key-env', 'THE_KEY', '--yes']
+      const run = await world.nexus(senior, ...args)
+      expect([run.status, run.error().code]).to.deep.equal([2, 'no-such-pool'])
+      expect(run.error().message).to.include('only those take deposits')
+    }
   })
 
   it('is at risk for a whole season; what open covers can take comes once they are closed', async () => {
@@ -75,41 +89,28 @@ describe('money in pools', () => {
       window: { from: `${from(SEASON_1.starts, 10)}Z`, to: `${from(SEASON_1.starts, 40)}Z` },
       ...{ minEql: 3, waitingSeconds: 7 * DAY, reportingDeadline: '2018-09-01T00:00:00Z' },
     }
-    writeFileSync(world.file('part.json'), JSON.stringify(part))
-    writeFileSync(world.file('cover.json'), JSON.stringify({ version: 1, parts: ['part.json'] }))
-    const terms = ['--terms', world.file('cover.json')]
-    const { template } = (await world.act(underwriter, 'cover', 'terms', ...terms)).json().effects
+    const { coverHash, template } = await publishCover(world, [
+      await publishPart(world, readTerms(part, feedCatalogue())),
+    ])
     const limits = { maxGroupAssets: 50_000n * USD, expectedLossWad: 10n ** 16n, group: 1 }
     const times = { maxWindowSeconds: 40 * DAY, minWaitingSeconds: DAY }
     const pool = world.manifest.pools['season']
-    const allowed = { ...template, evidence: 0, readings: 0 }
-    await send(governor, pool, seasonPoolAbi, 'setTemplateLimits', allowed, { ...limits, ...times })
+    await send(governor, pool, seasonPoolAbi, 'setTemplateLimits', template, { ...limits, ...times })
     await send(governor, pool, seasonPoolAbi, 'setUnderwriterLimit', underwriter.address, 50_000n * USD)
 
-    const quote = await world.nexus(
-      ...([underwriter, 'cover', 'quote', ...terms, '--holder', keeper.address, '--pool', 'season'] as const),
-      ...['--premium', '900 nxUSD', '--expires', from(SEASON_1.starts, 3).slice(0, 10), '--key-env', 'THE_KEY'],
-      ...world.on,
-    )
-    writeFileSync(world.file('quote.json'), quote.stdout)
-    const bind = ['cover', 'bind', '--quote', world.file('quote.json')]
-    // before the premium is approved
-    expect(await notNow(sponsor, ...bind, '--dry-run')).to.include(
-      'Season 1 of this pool starts on 2018-01-08T00:00:00Z',
-    )
     await moveTo(SEASON_1.starts)
-    const { policyId } = (await world.act(sponsor, ...bind)).json().effects
+    const sale = { coverHash, holder: keeper.address, pool: pool ?? '0x', premium: 900n * USD }
+    const policyId = `${await bindCover(world, sponsor, sale)}`
 
-    expect(await notNow(senior, 'pool', 'deposit', 'season', '--amount', '1 nxUSD')).to.include('from 2018-04-08')
     await world.act(senior, 'pool', 'leave', 'season')
     expect(await show(senior)).to.match(/leaving +90[\d.]+ nxUSD, senior, to withdraw from 2018-04-08T00:00:00Z/)
-    expect(await notNow(senior, 'pool', 'withdraw', 'season')).to.include('Try again from 2018-04-08T00:00:00Z')
+    expect(await notNow(senior, 'pool', 'collect', 'season')).to.include('Try again from 2018-04-08T00:00:00Z')
     expect(await notNow(keeper, 'pool', 'pay-out', 'season')).to.include('Season 1 can be paid out from 2018-04-08')
 
     await moveTo(SEASON_1.paysOut)
-    expect(await notNow(senior, 'pool', 'withdraw', 'season')).to.include('run `nexus pool pay-out`')
+    expect(await notNow(senior, 'pool', 'collect', 'season')).to.include('run `nexus pool pay-out`')
     await world.act(keeper, 'pool', 'pay-out', 'season')
-    await world.act(senior, 'pool', 'withdraw', 'season')
+    await world.act(senior, 'pool', 'collect', 'season')
     // the junior layer bears what the cover can take, so all of the senior one is free
     expect(await balanceOf(senior)).to.be.greaterThan(200_000n * USD)
     expect(await show(junior)).to.match(/\n {2}junior +11[\d.]+ nxUSD\n$/)
@@ -118,31 +119,31 @@ describe('money in pools', () => {
     await world.act(keeper, 'cover', 'settle', '--policy', policyId)
     expect(await show(junior)).to.match(/ready +9000(\.\d+)? nxUSD, junior: nexus pool collect/)
     const before = await balanceOf(junior)
-    const { effects } = (await world.act(junior, 'pool', 'withdraw', 'season')).json()
+    const { effects } = (await world.act(junior, 'pool', 'collect', 'season')).json()
     expect((await balanceOf(junior)) - before).to.equal(BigInt(effects.assets))
     expect(BigInt(effects.assets)).to.be.greaterThan(8_999n * USD)
   })
 
   it('leaves a pool without seasons after its notice', async () => {
-    await world.act(senior, 'pool', 'deposit', 'local', '--amount', '500 nxUSD')
+    await deposit(senior, world.manifest.pools['local'], 500n)
     await world.act(senior, 'pool', 'leave', 'local', '--amount', '200 nxUSD')
     const run = await world.look('pool', 'show', 'local', '--account', senior.address)
     const [holding] = run.json().holdings
     expect(holding).to.deep.include({ layer: null, assets: `${300n * USD - 1n}` })
     expect(holding.leaving[0].assets).to.equal(`${200n * USD}`)
-    expect(await notNow(senior, 'pool', 'withdraw', 'local')).to.include('Try again from')
+    expect(await notNow(senior, 'pool', 'collect', 'local')).to.include('Try again from')
     await world.clock.moveTo(holding.leaving[0].from)
     const before = await balanceOf(senior)
-    await world.act(senior, 'pool', 'withdraw', 'local')
+    await world.act(senior, 'pool', 'collect', 'local')
     expect((await balanceOf(senior)) - before).to.equal(200n * USD)
-    const layered = ['pool', 'deposit', 'local', '--amount', '1 nxUSD', '--layer', 'junior', ...world.on]
+    const layered = ['pool', 'leave', 'local', '--amount', '1 nxUSD', '--layer', 'junior', ...world.on]
     expect((await world.nexus(senior, ...layered, '--key-env', 'THE_KEY')).error().code).to.equal('no-layers')
   })
 
   it('finds who lost it by a false payout: whoever had shares then, also if asked back, and nobody who came later', async () => {
     await world.act(senior, 'pool', 'leave', 'local', '--amount', '100 nxUSD')
-    await world.act(junior, 'pool', 'deposit', 'local', '--amount', '50 nxUSD')
-    await world.act(junior, 'pool', 'deposit', 'local', '--amount', '5000 nxUSD')
+    await deposit(junior, world.manifest.pools['local'], 50n)
+    await deposit(junior, world.manifest.pools['local'], 5000n)
     const { number, transactions } = await world.rpc.client.getBlock()
     const table = await world.look('pool', 'holders', 'local', '--before', `${transactions[0]}`)
     const holders: { account: string; weight: string }[] = table.json().holders
@@ -160,7 +161,7 @@ describe('money in pools', () => {
       world.file('holders.csv'),
       await world.read('pool', 'holders', 'local', '--before', `${transactions[0]}`),
     )
-    const list = ['distribution', 'list', '--input', world.file('holders.csv'), '--claims-end', '2030-01-01']
+    const list = ['distribution', 'create', '--input', world.file('holders.csv'), '--claims-end', '2030-01-01']
     const made = await world.nexus(
       keeper,
       ...list,

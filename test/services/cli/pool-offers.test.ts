@@ -183,7 +183,7 @@ describe('pools with fixed offers', () => {
     expect(await settled(unknown)).to.deep.include({
       ...{ status: 'refunded', payoutAssets: '0', refundAssets: `${45n * USD}`, packs: [] },
     })
-    const collected = await world.act(sponsor, 'pool', 'withdraw', poolId)
+    const collected = await world.act(sponsor, 'pool', 'collect', poolId)
     expect(collected.json().effects.assets).to.equal(`${2045n * USD}`)
     expect(await world.read('pool', 'audit', poolId)).to.include('1 pool checked: 0 wrong payments')
 
@@ -293,7 +293,7 @@ describe('pools with fixed offers', () => {
     const listUntil = async (day: string) => {
       const file = world.file(`list-${day}.json`)
       const input = ['--input', world.file('households.csv'), '--claims-end', `${day}T00:00:00Z`]
-      await world.nexus(sponsor, 'distribution', 'list', ...input, '--out', file, ...world.on)
+      await world.nexus(sponsor, 'distribution', 'create', ...input, '--out', file, ...world.on)
       return ['--list', file]
     }
     const key = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']

@@ -41,7 +41,7 @@ describe('a seat with a key that withstands quantum computers', () => {
 
     const calls = [{ contract: 'PolicyBook', function: 'listPool', args: [world.established.safe] }]
     await writeFile(file('calls.json'), JSON.stringify(calls))
-    const seat = ['--seat', `${SEAT}`, '--rationale', 'a pool']
+    const seat = ['--seat', `${SEAT}`, '--reason', 'a pool']
     const open = async () =>
       (await done('nvm', 'open', '--calls', 'calls.json', ...seat, ...key, ...chain(), ...paid)).effects.decisionId
     const tally = async (decision: string) =>
@@ -69,7 +69,7 @@ describe('a seat with a key that withstands quantum computers', () => {
   it('has a key that is of no use without its passphrase, and is never written over', async () => {
     const vote = ['nvm', 'vote', '--decision', `0x${'11'.repeat(32)}`, '--choice', 'yes', '--seat', `${SEAT}`]
     const at = ['--chain-id', '31337', '--module', world.established.nvm, '--epoch', '1', '--export', 'none.json']
-    const locked = await run(...vote, '--rationale', 'r', ...at, '--pem', 'seat/seat.pem')
+    const locked = await run(...vote, '--reason', 'r', ...at, '--pem', 'seat/seat.pem')
     expect([locked.status, locked.stderr]).to.deep.include(2)
     expect(locked.stderr).to.include('--pem-passphrase')
     const again = await run('nvm', 'key', 'seat')

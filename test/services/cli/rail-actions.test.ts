@@ -153,7 +153,7 @@ describe('the ready-made proposals of a rail (long)', () => {
       args: [asset, 0, `${250_000n * UNIT}`, `0x${'11'.repeat(32)}`],
     })
     const calls = await world.save('limits.json', [announce(world.asset), announce(builder.address)])
-    const open = ['--seat', '0', '--calls', calls, '--rationale', 'More grants']
+    const open = ['--seat', '0', '--calls', calls, '--reason', 'More grants']
     const { effects } = (await world.act(accounts.seats[0] ?? ana, 'nvm', 'open', ...open)).json()
     const text = await world.read('nvm', 'show', '--decision', effects.decisionId)
     expect(text).to.include('limit of grants in any 30 days becomes 250000 nxUSD')
@@ -281,7 +281,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     await act(anyone, 'pool', 'settle', coverId)
     const { shareHolding } = (await world.look('pool', 'show', poolId, '--account', treasury)).json()
     expect(shareHolding.collectableAssets).to.equal(`${4n * UNIT}`)
-    await act(anyone, 'pool', 'withdraw', poolId, '--account', treasury)
+    await act(anyone, 'pool', 'collect', poolId, '--account', treasury)
     // Of the premium of 80, the fee is 4. The rail is the only depositor, and so earns the other 76 too.
     expect((await world.balance(treasury)) - held).to.equal((4n + 76n - 20n) * UNIT)
 
@@ -328,7 +328,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect((await rail.pass('facility', first, '--next', next))[0]).to.include(`into the facility ${next}`)
     await world.clock.moveBy(14 * DAY)
     await world.act(anyone, 'pool', 'roll', first, '--account', seller.address)
-    await world.act(anyone, 'pool', 'withdraw', first, '--account', treasury)
+    await world.act(anyone, 'pool', 'collect', first, '--account', treasury)
     expect(await world.balance(treasury), 'a pool that sold nothing pays no coupon').to.equal(held)
     const { holding } = (await world.look('pool', 'show', next, '--account', seller.address)).json()
     expect(holding).to.nested.include({ hasStandingOrder: true, 'positions[0].depositedAssets': '100000000' })

@@ -40,13 +40,13 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
       '0',
       '--calls',
       calls,
-      '--rationale',
+      '--reason',
       'Asked for',
     )
     const decision = ['--decision', opened.json().effects.decisionId]
     const text = await world.read('nvm', 'show', ...decision)
     for (const [n, seat] of seats.slice(0, 4).entries())
-      await world.act(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--rationale', 'Agreed')
+      await world.act(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--reason', 'Agreed')
     await world.clock.moveBy(3 * DAY)
     await eventually(
       'the execution',

@@ -74,11 +74,11 @@ export async function startRails(start: string) {
     const prepared = await world.nexus(ana, ...args, ...world.on)
     expect(prepared.status, prepared.stderr).to.equal(0)
     const open = ['--seat', '0', '--calls', await save('decision.json', prepared.stdout)]
-    const opened = await act(seats[0] ?? ana, 'nvm', 'open', ...open, '--rationale', `Decision ${++decisions}`)
+    const opened = await act(seats[0] ?? ana, 'nvm', 'open', ...open, '--reason', `Decision ${++decisions}`)
     const decision = ['--decision', opened.json().effects.decisionId]
     const text = await world.read('nvm', 'show', ...decision)
     for (const [n, seat] of seats.slice(0, 4).entries())
-      await act(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--rationale', 'Agreed')
+      await act(seat, 'nvm', 'vote', ...decision, '--seat', `${n}`, '--choice', 'yes', '--reason', 'Agreed')
     await clock.moveBy(3 * DAY)
     await act(ana, 'nvm', 'execute', ...decision)
     await clock.moveBy(60)

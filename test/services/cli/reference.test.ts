@@ -48,18 +48,17 @@ describe('the help of each command', () => {
       ...deploying.map(name => `deploy ${name}`),
       'rail apply', // it writes the calls of an admin that is a Safe
       ...['pay approve', 'station import', 'clock'], // they send no call
-      ...['cover terms', 'policy terms', 'pool open', 'pool more'], // anyone may publish or deploy for earlier contracts
     ])
   })
 
   it('agrees with the commands of the pages on selling covers', async () => {
     const pages = ['docs/how-to/cover.md', 'docs/released/season-pools.md']
       .map(page => readFileSync(page, 'utf8'))
-      .concat(readTranscript('season-pool'), readTranscript('demo-cover'))
+      .concat(readTranscript('demo-cover'))
       .join('')
     const blocks = [...pages.matchAll(/```sh\n([\s\S]*?)```/g)].map(([, text = '']) => text)
     const lines = blocks.flatMap(text => text.split('\n')).filter(line => line.startsWith('nexus '))
-    expect(lines).to.have.length.above(25)
+    expect(lines).to.have.length.above(20)
     for (const line of lines) {
       const [, group = '', ...args] = words(line.replace(/ +[>#] .*$/, ''))
       const top = (await commands[group]?.load())?.command()

@@ -296,29 +296,4 @@ describe('nexus registry (long)', () => {
     await writeFile(world.file(`copies/oracles/models/${MODEL}/v3/index.ts`), 'export const id = 1\n')
     expect(await bad('propose', '--pack', copy, '--model', MODEL, ...from())).to.equal('code-changed')
   })
-
-  it('gets the designs of covers as templates, with the hash of their certificate', async () => {
-    const rain = Array.from(
-      { length: 62 },
-      (_, n) => `${2015 + (n % 2)}-03-${`${1 + Math.floor(n / 2)}`.padStart(2, '0')},3`,
-    )
-    await writeFile(world.file('station.csv'), `date,rain (mm)\n${rain.sort().join('\n')}\n`)
-    const design = {
-      name: 'March rain',
-      station: 'station.csv',
-      limit: '50 USD',
-      season: '03-01..03-31',
-      pays: 'under 9 mm: 100 %',
-    }
-    await writeFile(world.file('march.json'), JSON.stringify(design))
-    const uri = ['--uri', 'https://example.org/march-certificate.json']
-    const deploy = ['cover', 'deploy', world.file('march.json'), '--year', '2030', '--asset', 'nxUSD', ...uri]
-    const { effects } = (await world.act(stranger, ...deploy)).json()
-    const hash = sha256(readFileSync(world.file('march-2030/march-rain-certificate.json')))
-    expect(effects.certificateHash).to.equal(hash)
-    const shown = (await world.look('registry', 'show', 'march-rain@2030.0.0')).json()
-    expect(shown).to.deep.include({ kind: 'template', sbomHash: hash, uri: uri[1], status: 'proposed' })
-    const again = await world.nexus(stranger, ...deploy, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json')
-    expect(again.json().transactions, again.stderr).to.deep.equal([])
-  })
 })

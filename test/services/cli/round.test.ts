@@ -8,6 +8,7 @@ import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
+import { openPairwiseRound } from '../../support/frozen/pairwise-round.ts'
 import { posterOn } from '../funding/watch/liar.ts'
 import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
@@ -48,8 +49,11 @@ describe('nexus round', () => {
   }
   /** An open round with projects, before anyone gives. */
   async function opened(change: Record<string, unknown> = {}, applicants: readonly Account[] = projects) {
-    const file = await termsFile(await documentOf(change))
-    const round = (await world.act(governor, 'round', 'open', file)).json().effects.round as Hex
+    const document = await documentOf(change)
+    const round: Hex =
+      document.variant === 'pairwise'
+        ? await openPairwiseRound(world, document)
+        : (await world.act(governor, 'round', 'open', await termsFile(document))).json().effects.round
     for (const one of applicants) {
       await world.act(one, 'round', 'apply', round, ...dossier, '--uri', 'data:,')
       await world.act(reviewer, 'round', 'accept', round, one.address, ...dossier, ...why)
@@ -67,11 +71,11 @@ describe('nexus round', () => {
     for (const [change, place] of [
       [{ surprise: 1 }, 'surprise'],
       [{ variant: 'cubic' }, 'variant'],
-      [{ variant: 'clr-fund' }, 'no longer offer the variant clr-fund: use linear, capital-constrained, pairwise'],
+      [{ variant: 'clr-fund' }, 'no longer offer the variant clr-fund: use linear, capital-constrained, cocm'],
       [{ capBps: 0 }, 'capBps'],
       [{ milestoneBps: [5_000, 4_000] }, 'milestoneBps'],
       [{ parameter: '25' }, 'parameter'],
-      [{ variant: 'pairwise' }, 'parameter'],
+      [{ variant: 'pairwise', parameter: '25' }, 'no longer offer the variant pairwise'],
       [{ reviewer: '0x12' }, 'reviewer'],
       [{ others: [{ token: gate, unitsWad: '1.5' }] }, 'others'],
     ] as const) {

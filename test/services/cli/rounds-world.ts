@@ -1,4 +1,3 @@
-import { writeFile } from 'node:fs/promises'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { easAbi } from '@nexus/chain/eas'
 import { residentSchemaId } from '@nexus/funding/chain/eas'
@@ -15,6 +14,7 @@ import {
   stringToHex,
   zeroHash,
 } from 'viem'
+import { openPairwiseRound } from '../../support/frozen/pairwise-round.ts'
 import { startRecords } from './records.ts'
 
 export const UNIT = 10n ** 6n
@@ -78,7 +78,7 @@ export async function closedPostedRound(
   terms: Record<string, unknown>,
   beforeItCloses: (round: Hex) => Promise<void> = async () => {},
 ): Promise<{ round: Hex; known: KnownRound }> {
-  const { clock, act, file, rpc, factory } = world
+  const { clock, act, rpc, factory } = world
   const { gate } = (await act(governor, 'round', 'gate', '--attester', attester.address, '--threshold', '20000')).json()
   const now = await clock.nowSeconds()
   const inDays = (days: number) => formatUtcSeconds(now + days * DAY)
@@ -87,8 +87,7 @@ export async function closedPostedRound(
     ...{ applyUntil: inDays(1), contributeFrom: inDays(2), contributeUntil: inDays(3) },
     ...{ reviewUntil: inDays(4), payoutUntil: inDays(90) },
   }
-  await writeFile(file('terms.json'), JSON.stringify(whole))
-  const round: Hex = (await act(governor, 'round', 'open', file('terms.json'))).json().effects.round
+  const round = await openPairwiseRound(world, whole)
   await act(governor, 'round', 'fund', round, '1000 nxUSD')
   const dossier = ['--dossier-hash', `0x${'11'.repeat(32)}`]
   for (const project of projects) {

@@ -37,7 +37,7 @@ describe('notices to a seat (long)', () => {
 
   async function open(call: object): Promise<string> {
     writeFileSync(file('calls.json'), JSON.stringify([call]))
-    const args = ['open', '--seat', '0', '--calls', file('calls.json'), '--rationale', 'Routine']
+    const args = ['open', '--seat', '0', '--calls', file('calls.json'), '--reason', 'Routine']
     return (await nvm.act(holder(0), ...args)).effects.decisionId
   }
   async function look() {
@@ -56,18 +56,7 @@ describe('notices to a seat (long)', () => {
   it('say what its yes did, also if the decision was executed between two looks', async () => {
     const id = await open({ contract: 'EvidenceRegistry', function: 'pause', args: [72 * 3600] })
     for (const seat of [0, 1])
-      await nvm.act(
-        holder(seat),
-        'vote',
-        '--decision',
-        id,
-        '--seat',
-        `${seat}`,
-        '--choice',
-        'yes',
-        '--rationale',
-        'Yes',
-      )
+      await nvm.act(holder(seat), 'vote', '--decision', id, '--seat', `${seat}`, '--choice', 'yes', '--reason', 'Yes')
     await nvm.act(holder(0), 'execute', '--decision', id)
     expect(await toldOf(id))
       .to.include('was carried out. Seat 1 had answered "yes"')

@@ -105,14 +105,14 @@ describe('seats without an account', () => {
     const seat = ['--seat', `${RSA_SEAT}`]
     const opened = await sends(
       ...([keeper, 'nvm', 'open', '--calls', file('rail.json'), ...seat, '--pem', file('card.pem')] as const),
-      ...['--rationale', 'the river has one'],
+      ...['--reason', 'the river has one'],
     )
     expect(opened.effects).to.include({ class: 'ratification', seatId: RSA_SEAT })
     expect(opened.effects.calls[0].function).to.match(/^openRail\(/)
     const { decisionId } = opened.effects as { decisionId: Hex }
 
     const says = (seatId: number) => [
-      ...['nvm', 'vote', '--decision', decisionId, '--seat', `${seatId}`, '--choice', 'yes', '--rationale', 'yes'],
+      ...['nvm', 'vote', '--decision', decisionId, '--seat', `${seatId}`, '--choice', 'yes', '--reason', 'yes'],
     ]
     // the wallet's holder signs without a chain, and who carries it is nobody to the NVM
     const { epoch } = (await look('nvm', 'seats')).seats[WALLET_SEAT]
@@ -154,10 +154,10 @@ describe('seats without an account', () => {
   it('open a decision for a contract wallet, by the signature of whoever signs for it', async () => {
     const calls = [{ contract: 'PolicyBook', function: 'listPool', args: [world.established.safe] }]
     const from = ['nvm', 'open', '--calls', await save('list.json', calls), '--seat', `${WALLET_SEAT}`]
-    const opened = await sends(holder(WALLET_SEAT), ...from, '--wallet', wallet, '--rationale', 'a pool')
+    const opened = await sends(holder(WALLET_SEAT), ...from, '--wallet', wallet, '--reason', 'a pool')
     expect(opened.transactions[0].events[0]).to.deep.include({ event: 'DecisionOpened' })
     const stranger = await refusal(
-      nexus(keeper, ...from, '--wallet', wallet, '--rationale', 'a pool', ...chain(), ...key, '--yes'),
+      nexus(keeper, ...from, '--wallet', wallet, '--reason', 'a pool', ...chain(), ...key, '--yes'),
     )
     expect([stranger.status, stranger.details.reason]).to.deep.equal([3, 'Nvm_BadSignature'])
   })

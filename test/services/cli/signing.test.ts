@@ -131,7 +131,7 @@ describe('a Safe and a hardware wallet (long)', () => {
   const sendByDevice = async (...args: string[]) => (await done(payer, ...(await signedByDevice(...args)))).effects
 
   const pause = ['--contract', 'EvidenceRegistry', '--function', 'pause', '--args', '[3600]']
-  const open = (seat: number) => ['nvm', 'open', '--seat', `${seat}`, ...pause, '--rationale', `Reason ${++files}`]
+  const open = (seat: number) => ['nvm', 'open', '--seat', `${seat}`, ...pause, '--reason', `Reason ${++files}`]
   const vote = (id: string, seat: number) => [
     'nvm',
     'vote',
@@ -141,7 +141,7 @@ describe('a Safe and a hardware wallet (long)', () => {
     `${seat}`,
     '--choice',
     'yes',
-    '--rationale',
+    '--reason',
     'Agreed',
   ]
   const yesOf = async (id: string) => (await done(null, 'nvm', 'show', '--decision', id)).tally.yes

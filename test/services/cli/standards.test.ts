@@ -71,11 +71,11 @@ describe('credentials and NIPs on a network that `nexus deploy` makes (long)', (
   /** Four seats pass the calls of a command. @returns the decision as they read it */
   async function decide(line: string): Promise<string> {
     const calls = save('calls.json', await run(`${line} --as-calls`))
-    const { effects } = await send(seats[0] ?? ana, `nvm open --seat 0 --calls ${calls} --rationale sound`)
+    const { effects } = await send(seats[0] ?? ana, `nvm open --seat 0 --calls ${calls} --reason sound`)
     const decision = `--decision ${effects.decisionId}`
     const shown = await run(`nvm show ${decision}`)
     for (const [n, seat] of seats.slice(0, 4).entries())
-      await send(seat, `nvm vote ${decision} --seat ${n} --choice yes --rationale sound`)
+      await send(seat, `nvm vote ${decision} --seat ${n} --choice yes --reason sound`)
     await skipDays(3)
     await send(ana, `nvm execute ${decision}`)
     return shown

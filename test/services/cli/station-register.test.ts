@@ -21,6 +21,7 @@ import { findOffer } from '../../../services/payments/src/policies/offers/record
 import { createOffers } from '../../../services/payments/src/policies/premiums/offer.ts'
 import { resolve } from '../cover/playbooks/city.ts'
 import { openFarmers } from '../payments/premiums/farmer-world.ts'
+import { readPoolTerms } from './pool-terms.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const DAY = 86_400
@@ -101,13 +102,13 @@ describe('stations in the register on chain, by command (long)', () => {
   }
 
   it('are in doubt after a failed test, until one passes', async () => {
-    await w.act(checker, 'station', 'check', await test('4.25'))
+    await w.act(checker, 'station', 'record-check', await test('4.25'))
     expect(await w.read('station', 'site', site)).to.match(/readings +in doubt(.|\n)*tests +\S+: failed/)
     await w.clock.moveBy(DAY)
     const passed = await test('9.5')
-    expect(await w.refused(owner, 'station', 'check', passed)).to.equal('Devices_NotChecker')
-    await w.act(checker, 'station', 'check', passed)
-    expect(await w.refused(checker, 'station', 'check', passed)).to.equal('Devices_CheckOutOfTime')
+    expect(await w.refused(owner, 'station', 'record-check', passed)).to.equal('Devices_NotChecker')
+    await w.act(checker, 'station', 'record-check', passed)
+    expect(await w.refused(checker, 'station', 'record-check', passed)).to.equal('Devices_CheckOutOfTime')
     const { inDoubt, tests } = (await w.look('station', 'site', site)).json()
     expect(inDoubt).to.equal(false)
     expect(tests.map((one: { passed: boolean }) => one.passed)).to.deep.equal([false, true])
@@ -115,9 +116,9 @@ describe('stations in the register on chain, by command (long)', () => {
 
   it('give a table of their daily rain, in which what does not count is missing', async () => {
     await w.clock.moveTo(Date.parse('2025-11-07T06:00Z') / 1_000)
-    await w.act(checker, 'station', 'check', await test('4.2'))
+    await w.act(checker, 'station', 'record-check', await test('4.2'))
     await w.clock.moveBy(DAY)
-    await w.act(checker, 'station', 'check', await test('10'))
+    await w.act(checker, 'station', 'record-check', await test('10'))
 
     const config = readBridgeConfig(w.file(bridgeFiles.config))
     const { id: device = zeroHash } = config.devices[0] ?? {}
@@ -202,8 +203,10 @@ describe('stations in the register on chain, by command (long)', () => {
     const register = w.manifest.devices?.toLowerCase()
     expect(written.json().design.gauges).to.deep.equal({ register, sites, metric: 'rain', trustsOneSigner: true })
     expect(written.json().notes.join()).to.include('signs for 3 of 3 gauges')
-    await w.act(owner, 'cover', 'deploy', w.file('rain.json'), '--year', '2027', '--asset', 'nxUSD', '--min-eql', '1')
-    const { source } = JSON.parse(await readFile(w.file('rain-2027/rain-terms.json'), 'utf8')).feed
+    const sale = ['--year', '2027', '--asset', 'nxUSD', '--min-eql', '1', '--starts-at', '2026-01-01']
+    const priced = await w.nexus(owner, 'cover', 'pool', w.file('rain.json'), ...sale, '--manager', owner.address)
+    expect(priced.status, priced.stderr).to.equal(0)
+    const { source } = readPoolTerms(w.file('rain-2027-pool.json'))[0].feed
     expect(source).to.deep.include({ adapter: 'variables', dataset: 'rain' })
     expect(source.options).to.deep.include({
       'rain.reader': 'stations',
@@ -276,7 +279,7 @@ describe('stations in the register on chain, by command (long)', () => {
     expect(await refusal(...about('x', '-0.17'))).to.contain('expected latitude and longitude')
     expect(await refusal(...about('x', '91,0'))).to.contain('expected latitude and longitude')
     expect(await refusal(...about('x'), '--metric', 'wind')).to.contain('use one of: rain')
-    expect(await refusal('station', 'check', w.file('devices.json'))).to.contain('nexus station sign-check')
+    expect(await refusal('station', 'record-check', w.file('devices.json'))).to.contain('nexus station sign-check')
     await writeFile(w.file('other.json'), '{"devices": []}')
     expect(await refusal(...about('x').slice(0, -1), w.file('other.json'))).to.contain('no device "ahero"')
     const none = await w.nexus(owner, 'station', 'site', zeroHash, ...w.on, '--json')

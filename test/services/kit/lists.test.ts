@@ -65,7 +65,7 @@ describe('A list of people', () => {
     commandRead(await nexus([...line.split(' '), ...sheetOption(sheet)], { cwd: path.dirname(save(bytes)) }), count)
 
   it('is read by `distribution list`', () => {
-    const line = `distribution list --input list --asset ${account(1)} --claims-end 2040-01-01 --out list.json`
+    const line = `distribution create --input list --asset ${account(1)} --claims-end 2040-01-01 --out list.json`
     return checkListCases(['takes a sheet'], command(line, /lists (\d+) households/))
   })
 

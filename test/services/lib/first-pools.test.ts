@@ -1,5 +1,3 @@
-import { createPlanPool } from '@nexus/cover/plan/pool'
-import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { sellerOf } from '@nexus/governance/grievance/seller'
 import {
   acceptPool,
@@ -9,19 +7,18 @@ import {
   getCover,
   getDirectory,
   getPool,
-  openPool,
   type PoolDefinition,
   prepareOpenPool,
   settleCover,
 } from '@nexus/lib/actions'
 import { accounts } from '@nexus/practice/local/accounts'
-import { planFor } from '@nexus/practice/local/early-action/scenario'
-import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256 } from 'viem'
 import { assertSameMarket, describeMarket } from '../../directory/compare.ts'
 import { withFirstPools } from '../../support/first-pools.ts'
+import { openFirstPool } from '../../support/frozen/open-first-pool.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms, failure, poolHelpers } from './pool-fixtures.ts'
 
@@ -53,47 +50,21 @@ describe('the SDK on pools of the first version', () => {
   })
   after(() => world?.stop())
 
-  it('refuses each term that these contracts cannot enforce', async () => {
-    const share = { account: underwriter.address, percent: 10 }
-    const basket = { parts: [{ terms: whole.terms, limit: 1 }], combine: 'sum', limit: 1, premiumPercent: 5 }
-    for (const changes of [
-      { paysDuringDispute: true },
-      { paysDuringDispute: false, maxBondPercent: 50 },
-      { shares: [{ kind: 'commission', ...share }] },
-      { offers: [{ ...whole, sponsor: share }] },
-      { offers: [{ ...anyReading, windows: { lengthSeconds: DAY, stepSeconds: DAY } }] },
-      { offers: [basket] },
-    ]) {
-      const asked = prepareOpenPool(help.clientFor(opener), {
-        manifest,
-        pool: { ...pool, ...changes } as PoolDefinition,
-      })
-      expect(await failure(asked), JSON.stringify(changes)).to.equal('not-supported')
-    }
-  })
-
-  it('still opens the pool of a plan', async () => {
-    const plan = planFor('https://forecasts.example/')
-    const made = createPlanPool(plan, loadCatalogue(), { year: 2018, asset: 'nxUSD', manager: opener.address })
-    const offers = made.pool.offers.map((offer, n) => ({ ...offer, terms: made.terms[n]?.json }))
-    const definition = { ...made.pool, version: 1, offers } as const
-    const { coverIds } = await prepareOpenPool(help.clientFor(opener), {
-      manifest,
-      pool: definition,
-      skipRehearsal: true,
-    })
-    expect(coverIds).to.have.length(plan.phases.length)
+  it('opens no new pool, and says how to get the contracts that do', async () => {
+    const error = await prepareOpenPool(help.clientFor(opener), { manifest, pool }).catch(error => error)
+    expect(error.code).to.equal('not-supported')
+    expect(error.message).to.include('nexus deploy pools')
   })
 
   it('names a seller only if the manager opened the pool', async () => {
     const client = help.clientFor(opener)
-    const open = (changes: object) =>
-      openPool(client, { manifest, pool: { ...pool, ...changes }, allowUnmeasured: true })
-    expect(await getPool(client, { manifest, poolId: (await open({})).poolId })).to.include({
+    const terms = { startsAt: seconds('2018-01-01'), offers: [anyReading, whole] }
+    const open = (manager: Hex) => openFirstPool({ rpc: world.rpc, manifest }, opener, { ...terms, manager })
+    expect(await getPool(client, { manifest, poolId: await open(opener.address) })).to.include({
       version: 1,
       seller: opener.address,
     })
-    poolId = (await open({ manager: underwriter.address })).poolId
+    poolId = await open(underwriter.address)
     expect(await getPool(client, { manifest, poolId })).to.include({ seller: null, awaitsConsent: false })
     expect(await failure(acceptPool(help.clientFor(underwriter), { manifest, poolId }))).to.equal('not-supported')
 

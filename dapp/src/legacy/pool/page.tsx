@@ -2,13 +2,12 @@ import { viewPool } from '@nexus/cover/legacy/pool/read'
 import type { Address } from 'viem'
 import { Dock } from '../../ui/dock.tsx'
 import { Answer } from '../../ui/headline.tsx'
-import { Card, Split } from '../../ui/layout.tsx'
+import { Card } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { Share } from '../../ui/share.tsx'
 import { Stats } from '../../ui/stats.tsx'
 import * as formats from '../../words/formats.ts'
 import { useMoneyWords } from '../../words/money/texts.ts'
-import { Deposit } from './deposit.tsx'
 import { EndSeason } from './end-season.tsx'
 import { Mine } from './mine.tsx'
 
@@ -18,12 +17,6 @@ export function PoolPage({ address }: { address: Address }) {
   if (!pool) return pending
   const amount = (assets: bigint) => formats.about(locale, assets, pool.asset)
   const capital = pool.kind === 'queue' ? pool.totalAssets : pool.layers.senior.assets + pool.layers.junior.assets
-  const isOpen = pool.kind === 'queue' || pool.phase === 'open'
-  const mine = (
-    <Card id="mine" title={say('pool.mine')}>
-      <Mine pool={pool} changed={changed} />
-    </Card>
-  )
   return (
     <article className="page payout">
       <Answer
@@ -49,16 +42,10 @@ export function PoolPage({ address }: { address: Address }) {
           { label: say('pool.leaving'), value: amount(pool.leavingAssets) },
         ]}
       />
-      <Split aside={mine}>
-        <Card id="deposit" title={say('pool.give')}>
-          <Deposit pool={pool} changed={changed} />
-        </Card>
-      </Split>
-      <Dock
-        title={<bdi>{say('pool.link', { pool: pool.name })}</bdi>}
-        action={say(isOpen ? 'pool.give' : 'pool.to-mine')}
-        target={isOpen ? 'deposit' : 'mine'}
-      />
+      <Card id="mine" title={say('pool.mine')}>
+        <Mine pool={pool} changed={changed} />
+      </Card>
+      <Dock title={<bdi>{say('pool.link', { pool: pool.name })}</bdi>} action={say('pool.to-mine')} target="mine" />
     </article>
   )
 }

@@ -62,7 +62,6 @@ const grant = transaction({
 const stream = transaction({
   description: `Award an amount that vests evenly over time. ${GRANTING}`,
   example: `${TO} --assets "12000 nxUSD" --start 2027-01-01 --cliff 2027-04-01 --end 2028-01-01 --reason "Maintains the flood model"`,
-  hidden: true,
   options: {
     ...awardOptions,
     start: required('time', 'Start of the vesting (UTC)'),
@@ -89,7 +88,6 @@ const stream = transaction({
 const pledge = transaction({
   description: `Award an amount that can be collected once evidence shows that a milestone is reached. ${GRANTING}`,
   example: `${TO} --assets "2000 nxUSD" --feed ${FEED} --at-least 640 --from 2027-03-01 --to-time 2027-10-01 --min-eql 3 --reason "Restores the wetland"`,
-  hidden: true,
   options: {
     ...awardOptions,
     feed: required('id', 'ID of the feed that measures the milestone'),

@@ -72,7 +72,6 @@ export const release = transaction({
   description:
     'Release a pledged award by presenting final evidence that its milestone is reached. Anyone can do this.',
   example: `${AWARD} --aep ${PACK}`,
-  hidden: true,
   args,
   options: { aep: required('id', 'ID of the evidence pack', parseAepId) },
   plan: ({ award, aep: aepId }, deps) =>
@@ -109,7 +108,6 @@ export const revoke = transaction({
   description:
     'Take back the part of a stream that has not vested yet. Needs the role REVOKING, which can do only this.',
   example: `${AWARD} --reason "The project has ended"`,
-  hidden: true,
   args: { award: required('award', 'ID of the stream', parseHash) },
   options: decisionOptions,
   sender: 'role',

@@ -2,7 +2,6 @@ import type { Command } from 'commander'
 import { coverBookCommands } from '../legacy/cover/commands.ts'
 import { build, group } from '../shared/define.ts'
 import { COVER_DESCRIPTION, designCommands } from './backtest/command.ts'
-import { deploy } from './design/deploy-command.ts'
 
 export const command = (): Command =>
-  build('cover', group(COVER_DESCRIPTION, { ...designCommands, deploy, ...coverBookCommands }))
+  build('cover', group(COVER_DESCRIPTION, { ...designCommands, ...coverBookCommands }))

@@ -42,7 +42,6 @@ const MAX_TABLE_BYTES = 128 * 1024 * 1024
 const MAX_REPORTED_CALLS = 2_002
 
 const create = action({
-  formerName: 'list',
   description:
     'Make a list from a table of accounts and weights. With --rpc, also print the policy holder that a quote must name.',
   example: '--input households.csv --claims-end 2028-01-01T00:00:00Z --out list.json',

@@ -17,7 +17,7 @@ const init = action({
   example: '--rpc $RPC_URL --manifest manifest.json',
   options: {
     dir: withDefault(optional('folder', 'New folder for the key, the configuration and the data'), 'gas-payer'),
-    port: listenField('Where it takes orders on this machine', `${DEFAULT_PORT}`),
+    listen: listenField('Where it takes orders on this machine', `${DEFAULT_PORT}`),
     maxGwei: withDefault(
       optional('number', 'Orders wait while gas costs more. Celo, Polygon and Gnosis have higher defaults'),
       `${DEFAULT_MAX_GWEI}`,
@@ -27,7 +27,7 @@ const init = action({
     ...jsonOption,
   },
   async run(options, command) {
-    const { dir, port, maxGwei, accounts } = options
+    const { dir, listen: port, maxGwei, accounts } = options
     if (!/^\d+(\.\d{1,6})?$/.test(maxGwei) || Number(maxGwei) === 0)
       throw inputError('usage', `invalid --max-gwei "${maxGwei}": expected a number above 0, such as 0.5`)
     if (accounts !== undefined && !isAddress(accounts))

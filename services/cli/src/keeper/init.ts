@@ -16,12 +16,12 @@ const definition = action({
   options: {
     ...networkOptions,
     dir: withDefault(optional('folder', 'New folder for the key, the configuration and the data'), 'keeper'),
-    port: listenField('Where the keeper answers /ready and /metrics on this machine', '7440'),
+    listen: listenField('Where the keeper answers /ready and /metrics on this machine', '7440'),
     relayers: optionalList('url', 'Relayers that give evidence packs. With them, the keeper accuses false reports too'),
     ...jsonOption,
   },
   async run(options, command) {
-    const { dir, port, relayers = [] } = options
+    const { dir, listen: port, relayers = [] } = options
     const { json } = command.optsWithGlobals() // `nexus keeper` takes this option first
     const rpc = requireRpc(options)
     const manifest = manifestOf(options)

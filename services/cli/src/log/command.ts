@@ -62,7 +62,6 @@ const commands = {
     run: ({ folder, signature }) => accept(folder, signature),
   }),
   verify: action({
-    formerName: 'check',
     description: 'Check signatures and entries of a log, and that nothing was changed since you last looked (exit 3)',
     example: EXAMPLE,
     args: { log },

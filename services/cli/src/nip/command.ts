@@ -1,16 +1,18 @@
-/** On a network with the frozen `NipRegistry`, each command that it knows goes to that registry. */
-import type { Manifest } from '@nexus/chain/manifest'
 import { withdrawalCall } from '@nexus/governance/nips/actions'
 import { planComment } from '@nexus/governance/nips/comments'
 import { readInstalledStandards } from '@nexus/governance/nips/installed'
-import { MAX_RATIFIED, MAX_TEXT_BYTES, planRatification, planSubmission } from '@nexus/governance/nips/plan'
-import { findNip, listSubmissions, listVersions, REVIEW_SECONDS } from '@nexus/governance/nips/read'
+import {
+  listRatified,
+  MAX_RATIFIED,
+  MAX_TEXT_BYTES,
+  planRatification,
+  planSubmission,
+} from '@nexus/governance/nips/plan'
+import { findNip, listSubmissions, REVIEW_SECONDS } from '@nexus/governance/nips/read'
 import { inputError } from '@nexus/kit/errors'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
 import { type Hex, sha256 } from 'viem'
-import { hasNipRegistry, nipArgument } from '../legacy/nip/options.ts'
-import * as legacy from '../legacy/nip/steps.ts'
 import { build, group } from '../shared/define.ts'
 import { optional, required, requiredList } from '../shared/fields.ts'
 import { readBytes, readDocument } from '../shared/files.ts'
@@ -20,15 +22,10 @@ import { listed, type Row, rows } from '../shared/output.ts'
 import { type ReasonOptions, reasonHashOf, reasonOptions } from '../shared/reason.ts'
 import { transaction } from '../shared/transaction.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
+import { parseNipId } from './number.ts'
 import { list, show, versions } from './show.ts'
 
-function requireComponents(manifest: Manifest): void {
-  if (hasNipRegistry({ manifest }))
-    throw inputError(
-      'not-supported',
-      'this network keeps proposals in the registry of an earlier release: see docs/released/nip-and-charter.md',
-    )
-}
+const nipArgument = { nipId: required('nip', 'Number of the proposal', parseNipId) }
 
 const publicReason = {
   reason: optional('text', 'Your reason. It is published as a comment'),
@@ -63,17 +60,10 @@ const submit = transaction({
     specVersion: required('version', 'A version above the last ratified one, or 1.0.0 for a new specification'),
     file: required('file', 'Full text of the specification'),
     uri: optional('uri', 'Where else the text is published'),
-    activationDays: legacy.activationDays,
     ...publicReason,
   },
   async plan(input, deps) {
     const { network } = deps
-    if (hasNipRegistry(network)) return legacy.planSubmit(input)
-    if (input.activationDays > 0)
-      throw inputError(
-        'usage',
-        'on this network a version is in force once it is ratified: leave out --activation-days',
-      )
     const { spec: specName, specVersion: version, uri = '' } = input
     const text = await readBytes(input.file, MAX_TEXT_BYTES)
     const author = deps.account.address
@@ -97,7 +87,6 @@ const submitStandards = transaction({
   description:
     'Propose each standard of this release as version 1.0.0, unless it has a ratified version. Anyone can do this.',
   example: '',
-  requires: requireComponents,
   needsKey: true,
   async plan(_, { network, account }) {
     const calls: PlannedCall[] = []
@@ -107,7 +96,7 @@ const submitStandards = transaction({
       // The text of an earlier release has this version already.
       const earlier = submitted.find(one => one.specName === draft.specName)
       if (earlier && earlier.release.contentHash !== sha256(draft.text)) continue
-      if ((await reading(() => listVersions(network, draft.specName))).length > 0) continue
+      if ((await reading(() => listRatified(network, draft.specName))).length > 0) continue
       const { calls: own, ...planned } = await reading(() => planSubmission(network, account.address, draft))
       calls.push(...own)
       proposals.push({ specName: draft.specName, ...planned })
@@ -131,7 +120,6 @@ const comment = transaction({
   description: 'Publish a signed comment on a proposal. Anyone can do this.',
   example: '12 "The test vectors are missing"',
   args: { ...nipArgument, text: required('text', 'Your comment. It stays public permanently') },
-  requires: requireComponents,
   async plan({ nipId, text }, deps) {
     const { componentId, specName, version } = await reading(() => findNip(deps.network, nipId))
     const calls = await planReason(deps, componentId, { reason: text })
@@ -147,7 +135,6 @@ const withdraw = transaction({
   options: publicReason,
   async plan(input, deps) {
     const { network } = deps
-    if (hasNipRegistry(network)) return legacy.planMove('withdraw', 'Withdraw', input, network)
     const nip = await reading(() => findNip(network, input.nipId))
     const { nipId, componentId, specName, version, state } = nip
     const call = withdrawalCall(network, nip)
@@ -176,7 +163,6 @@ const ratify = transaction({
   args: { ranges: requiredList('nip', 'Numbers of proposals, or ranges such as 1-40', parseRange) },
   options: reasonOptions,
   sender: 'role',
-  requires: requireComponents,
   async plan(input, { network }) {
     const reasonHash = await reasonHashOf(input)
     const { nips, expiresAt, args } = await reading(() => planRatification(network, input.ranges.flat(), reasonHash))
@@ -211,7 +197,6 @@ export function command(): Command {
         comment,
         withdraw,
         ratify,
-        ...legacy.commands,
       },
     ),
   )

@@ -36,7 +36,7 @@ export async function add(service: string, given: string[], { dir, name = servic
     process.stdout.write(`\n${name} belongs to the node now. Run all its services: nexus node run --dir ${dir}\n`)
 }
 
-/** A gas payer's default port is that of a network's first observatory. The user's own --port comes later, and wins. */
+/** A gas payer's default port is that of a network's first observatory. The user's own --listen comes later, and wins. */
 function choosePort(role: Role, dir: string): string[] {
   if (role !== roles['gas-payer'] || !existsSync(path.join(dir, NODE_FILE))) return []
   const config = readNodeConfig(dir)
@@ -46,7 +46,7 @@ function choosePort(role: Role, dir: string): string[] {
   if (!taken.includes(DEFAULT_PORT)) return []
   let port = DEFAULT_PORT - portOffsets.observatories + portOffsets.gasPayer
   while (taken.includes(port)) port++
-  return ['--port', `${port}`]
+  return ['--listen', `${port}`]
 }
 
 /** @param create makes the folder of the service. @returns its result */

@@ -10,7 +10,7 @@ import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { inputError } from '@nexus/kit/errors'
 import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
 import { draftNotes, findMadeFrom } from '@nexus/runtime/own-names'
-import { flag, type Input, optional, optionalList, renamed, required, withDefault } from '../shared/fields.ts'
+import { flag, type Input, optional, optionalList, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readJson } from '../shared/files.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
@@ -44,7 +44,7 @@ const options = {
   all: flag('With --overrule: all findings that wait against the pack’s committee'),
   ...paymentOptions,
   ...rationaleOptions,
-  rationaleUri: renamed('reasonUri', withDefault(optional('uri', 'Where the reason is published'), '')),
+  reasonUri: withDefault(optional('uri', 'Where the reason is published'), ''),
   assessment: optional(
     'file',
     'Human-rights assessment that voters see first (docs/how-to/seats.md). Its hash and the words of the reason go on chain',
@@ -136,7 +136,7 @@ export function showOpening(opening: OpeningPlan): Plan {
 }
 
 async function readRationale(input: Options): Promise<Rationale> {
-  const { assessment: file, assessmentUrl: url, rationaleUri } = input
+  const { assessment: file, assessmentUrl: url, reasonUri: rationaleUri } = input
   const { text: rationale } = await rationaleOf(input)
   if (file === undefined && url === undefined) return { rationale, rationaleUri }
   if (file === undefined || url === undefined || !/^https:\/\/\S+$/.test(url) || rationaleUri !== '')

@@ -2,7 +2,7 @@ import { rationaleHashOf } from '@nexus/governance/decision'
 import { MOST_SEATS } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
-import { optional, renamed } from '../shared/fields.ts'
+import { optional } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
 
 export const DECISION = '0x5d1f0c6be2a94c7f83a1d0e94b7c26f18e35ab90d7c4f2613be08a97d5e4c312'
@@ -18,25 +18,22 @@ export function parseWhole(text: string, what: string, most = 2n ** 64n - 1n): b
 }
 
 export interface RationaleOptions {
-  rationale?: string
-  rationaleFile?: string
+  reason?: string
+  reasonFile?: string
 }
 
 export const rationaleOptions = {
-  rationale: renamed('reason', optional('text', 'Reason for the decision or vote; its keccak256 hash goes on chain')),
-  rationaleFile: renamed('reasonFile', optional('file', 'Read the reason from this UTF-8 file')),
+  reason: optional('text', 'Reason for the decision or vote; its keccak256 hash goes on chain'),
+  reasonFile: optional('file', 'Read the reason from this UTF-8 file'),
 }
 
 /** Nobody decides without saying why. @throws NexusError `no-rationale` */
-export async function rationaleOf({
-  rationale,
-  rationaleFile,
-}: RationaleOptions): Promise<{ text: string; hash: Hex }> {
-  if ((rationale === undefined) === (rationaleFile === undefined))
+export async function rationaleOf({ reason, reasonFile }: RationaleOptions): Promise<{ text: string; hash: Hex }> {
+  if ((reason === undefined) === (reasonFile === undefined))
     throw inputError('no-rationale', 'a reason is required: give either --reason TEXT or --reason-file FILE')
-  const text = rationale ?? (await readText(`${rationaleFile}`))
+  const text = reason ?? (await readText(`${reasonFile}`))
   if (text.trim() === '')
-    throw inputError('no-rationale', 'the reason is empty: write at least one word', { file: rationaleFile ?? null })
+    throw inputError('no-rationale', 'the reason is empty: write at least one word', { file: reasonFile ?? null })
   return { text, hash: rationaleHashOf(text) }
 }
 

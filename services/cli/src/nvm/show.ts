@@ -15,7 +15,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { getDecision } from '@nexus/lib/actions/get-decision'
 import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import type { Hex } from 'viem'
-import { optional, optionalList, orName, renamed } from '../shared/fields.ts'
+import { optional, optionalList, orName } from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { withProjectNames } from '../shared/project-names.ts'
@@ -32,13 +32,13 @@ export const show = query({
   options: {
     decision: orName(optional('id', 'ID of the decision', parseDecisionId), 'decision'),
     aep: optional('id', 'List only decisions that cite this evidence pack', parseAepId),
-    rationales: renamed(
-      'reasons',
-      optionalList('files', 'Text or ballot files. Where the hash of a text is on chain, the text is shown next to it'),
+    reasons: optionalList(
+      'files',
+      'Text or ballot files. Where the hash of a text is on chain, the text is shown next to it',
     ),
   },
-  async read({ decision: decisionId, aep, rationales = [] }, network): Promise<{ document: object; text: string }> {
-    const words = await rationalesIn(rationales)
+  async read({ decision: decisionId, aep, reasons = [] }, network): Promise<{ document: object; text: string }> {
+    const words = await rationalesIn(reasons)
     if (!decisionId) return overviewOf(network, words, aep)
     const decision = await getDecision(network.client, { manifest: network.manifest, decisionId })
     return {

@@ -20,7 +20,7 @@ export const init = action({
   options: {
     operator: optional('folder', 'Folder of your operator. The observatory uses its sources, peers and certificate'),
     dir: withDefault(optional('folder', 'New folder for the configuration and the data'), 'observatory'),
-    port: listenField('Where the observatory shows its jobs, /ready and /metrics on this machine', '7430'),
+    listen: listenField('Where the observatory shows its jobs, /ready and /metrics on this machine', '7430'),
     studioPort: optional(
       'number',
       'Also rehearse and fetch for the studio of the web app, on this port',
@@ -31,7 +31,7 @@ export const init = action({
     ...jsonOption,
   },
   async run(input) {
-    const { files = [], dir, operator, port, json } = input
+    const { files = [], dir, operator, listen: port, json } = input
     const made = await createObservatory({
       folder: dir,
       rpcUrls: splitRpcUrls(requireRpc(input)),

@@ -5,7 +5,6 @@ import {
   oneOf,
   optional,
   optionalRepeated,
-  renamed,
   repeated,
   required,
   withDefault,
@@ -113,9 +112,10 @@ export const inviteOptions = {
 
 export const sandboxOptions = {
   days: optional('count', 'Let so many days pass, write what the bank answers until then, and stop'),
-  port: renamed(
-    'listen',
-    optional('port', 'Run until it is stopped, and take files over HTTP too, on this computer only', localPortText),
+  listen: optional(
+    'port',
+    'Run until it is stopped, and take files over HTTP too, on this computer only',
+    localPortText,
   ),
   provider: optional(
     'name',

@@ -17,10 +17,10 @@ export async function runSandbox(folder: string, options: SandboxOptions): Promi
   if (options.provider === 'sms') return runSmsGateway(folder, options)
   if (options.provider === 'token') return runSecondChain(folder, options)
   const institution = await institutionOf(options.provider)
-  if (options.port !== undefined) {
+  if (options.listen !== undefined) {
     if (options.days !== undefined)
       throw inputError('bad-option', 'use --days or --listen: over HTTP, POST /days?count=8 lets days pass')
-    const port = numberIn('--listen', options.port, 65_535)
+    const port = numberIn('--listen', options.listen, 65_535)
     const { serveBank } = await import('@nexus/practice/sandbox/bank/serve')
     const stopped = terminationSignal()
     const token = options.tokenFile === undefined ? {} : { token: readLimited(options.tokenFile).toString().trim() }
@@ -43,7 +43,14 @@ export async function runSandbox(folder: string, options: SandboxOptions): Promi
 }
 
 /** It has an interface of its own, and keeps nothing. */
-async function runPawaPay({ port, tokenFile, balance, country, publicKey, json }: SandboxOptions): Promise<void> {
+async function runPawaPay({
+  listen: port,
+  tokenFile,
+  balance,
+  country,
+  publicKey,
+  json,
+}: SandboxOptions): Promise<void> {
   if (port === undefined || tokenFile === undefined)
     throw inputError('bad-option', 'pawaPay is asked over HTTP: add --listen and --token-file')
   if (balance !== undefined && !/^\d{1,12}(\.\d\d?)?$/.test(balance))
@@ -63,7 +70,7 @@ async function runPawaPay({ port, tokenFile, balance, country, publicKey, json }
   await server.close()
 }
 
-async function runSmsGateway(folder: string, { port, json }: SandboxOptions): Promise<void> {
+async function runSmsGateway(folder: string, { listen: port, json }: SandboxOptions): Promise<void> {
   const { serveSmsGateway } = await import('@nexus/practice/sandbox/sms-gateway')
   const stopped = terminationSignal()
   const { url, close } = await serveSmsGateway(folder, numberIn('--listen', port ?? '0', 65_535))
@@ -74,7 +81,7 @@ async function runSmsGateway(folder: string, { port, json }: SandboxOptions): Pr
 }
 
 /** A chain of its own. */
-async function runSecondChain(folder: string, { port, json }: SandboxOptions): Promise<void> {
+async function runSecondChain(folder: string, { listen: port, json }: SandboxOptions): Promise<void> {
   const { startSecondChain } = await import('@nexus/practice/sandbox/second-chain')
   const stopped = terminationSignal()
   const chain = await startSecondChain(folder, numberIn('--listen', port ?? '0', 65_535))

@@ -3,7 +3,7 @@ import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import type { Command } from 'commander'
 import { earlierPoolCommands, layerField } from '../legacy/pool/commands.ts'
-import { planDeposit as planEarlierDeposit, planWithdraw } from '../legacy/pool/money.ts'
+import { planWithdraw } from '../legacy/pool/money.ts'
 import { action, build, group } from '../shared/define.ts'
 import { asPayee, flag, optional, orBridge, orName, repeated, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
@@ -102,10 +102,9 @@ export const poolCommands = {
     plan: ({ pool }, deps) => planEnd(deps, pool),
   }),
   deposit: transaction({
-    description:
-      'Put money into a pool or facility before it starts, to earn premiums and bear losses. Pools with seasons take it between seasons.',
+    description: 'Put money into a pool or facility before it starts, to earn premiums and bear losses',
     example: '0x0f…0000 --amount "5000 nxUSD"',
-    args: { pool: anyPool },
+    args: { pool: orName(required('pool', 'ID of the pool, or address of a facility'), 'pool', 'facility') },
     options: {
       amount: required('amount', 'amount with its token, such as "5000 nxUSD", or base units'),
       layer: layerField,
@@ -115,9 +114,12 @@ export const poolCommands = {
       const address = await findFacility(deps.network, input.pool)
       if (address) return planFacilityDeposit(deps, address, input)
       if (input.roll) throw inputError('usage', `--roll is only for facilities, and ${input.pool} is none`)
-      return isPoolId(input.pool)
-        ? planDeposit(deps, input.pool, input)
-        : planEarlierDeposit(deps, poolOf(deps.network.manifest, input.pool), input)
+      if (isPoolId(input.pool)) return planDeposit(deps, input.pool, input)
+      throw inputError(
+        'no-such-pool',
+        `${input.pool} is neither a pool with fixed offers nor a facility, and only those take deposits: choose one from \`nexus pool list\``,
+        { pool: input.pool },
+      )
     },
   }),
   facility,
@@ -193,7 +195,6 @@ export const poolCommands = {
     plan: ({ cover }, deps) => planSettle(deps, cover),
   }),
   collect: transaction({
-    formerName: 'withdraw',
     description:
       'Collect all that is due in a pool or facility: payouts and refunds of covers, premium shares, unspent subsidies, and what payouts have left of capital and premiums, once sales have ended and as covers close',
     example: '0x0f…0000',

@@ -137,10 +137,7 @@ async function toPlan(
     }),
     ...calls.map(({ label }, n): Row => [`call ${n + 1}`, label]),
   ])
-  const consent =
-    parsed.version === 1
-      ? `The pool has no seller and no bond, because it names ${manager}, who does not open it.`
-      : `The pool sells nothing until its seller ${manager} runs: nexus pool accept ${poolId}`
+  const consent = `The pool sells nothing until its seller ${manager} runs: nexus pool accept ${poolId}`
   const remarks = [...warnings, ...(seller ? [] : [consent])]
   const implausible = [...wouldHavePaidLines(rehearsals), ...stoppedLines(rehearsals), ...implausibleOffers(parsed)]
   const text = [
@@ -176,15 +173,12 @@ const implausibleOffers = ({ offers }: ParsedPool): string[] =>
   })
 
 /** What an offer has beyond one product with one reading. */
-function offerFacts({ version, offers, terms }: ParsedPool, index: number): string[] {
+function offerFacts({ offers, terms }: ParsedPool, index: number): string[] {
   const [offer, { sponsor = null, subsidyBps = 0 } = {}] = [offers[index], terms.offers[index]]
   const combine = offer?.basket && combineModes[offer.basket.combine]
   return [
     ...(combine ? [combineText(combine, offer.parts.length)] : []),
     ...new Set(offer?.parts.flatMap(({ windows }) => (windows ? windowsText(windows) : []))),
     ...(sponsor ? [`${sponsor} pays ${subsidyBps / 100} % of the premium`] : []),
-    ...(version === 1 && offer?.publicDocument
-      ? ['WITHOUT its document, which pools of the first version cannot have']
-      : []),
   ]
 }

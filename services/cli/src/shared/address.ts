@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { type Field, optional, renamed, withDefault } from './fields.ts'
+import { type Field, optional, withDefault } from './fields.ts'
 
 /** Reads where a server listens. @throws NexusError `usage` */
 export function addressOf(option: string, text: string): { host: string; port: number } {
@@ -28,4 +28,4 @@ export function parseLocalPort(text: string, option: string): number {
 
 /** `--listen`, of a service that starts on loopback. */
 export const listenField = (help: string, defaultPort: string): Field<number> =>
-  renamed('listen', withDefault(optional('port', help, parseLocalPort), defaultPort))
+  withDefault(optional('port', help, parseLocalPort), defaultPort)

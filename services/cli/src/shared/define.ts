@@ -25,10 +25,6 @@ export interface Spec<A extends Fields, O extends Fields> {
   options?: O
   /** The command serves frozen contracts only. The help lists it apart. */
   legacy?: true
-  /** The help of its group leaves the command out. */
-  hidden?: boolean
-  /** The name under which the command was released. It still works, and no help shows it. */
-  formerName?: string
   /** Text at the end of the help, before the example. */
   moreHelp?: string
   commands?: Record<string, Definition>
@@ -64,8 +60,6 @@ async function withManifestFile(path: readonly string[], input: Invocation['inpu
   return { input: { ...input, manifest: file }, publisher }
 }
 
-const hiddenCommands = new WeakSet<Command>()
-
 export function action<A extends Fields = NoFields, O extends Fields = NoFields>(
   spec: Spec<A, O> & { run(input: Input<A> & Input<O>, command: Command): unknown },
 ): Definition {
@@ -75,18 +69,13 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
     for (const field of Object.values(args)) command.addArgument(toArgument(field))
     addOptions(command, options)
     if (spec.legacy) command.helpGroup(LEGACY_HEADING)
-    if (spec.hidden) hiddenCommands.add(command)
-    if (spec.formerName) command.alias(spec.formerName)
     if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
     withExample(command, [...shownPath(path), spec.example].join(' ').trim())
     return command.action(async () => {
       const given = { ...command.opts(), ...typedForParent(command) }
       const words: Words[] = [
         ...Object.entries(args).map(([key, field], n) => ({ key, field, value: command.processedArgs[n], label: key })),
-        ...Object.entries(options).map(([key, field]) => {
-          const typed = command.getOptionValueSource(key) === 'cli' ? key : (field.usualKey ?? key)
-          return { key, field, value: given[typed], label: flagName(typed) }
-        }),
+        ...Object.entries(options).map(([key, field]) => ({ key, field, value: given[key], label: flagName(key) })),
       ]
       // A name holds for one network, so it waits for the manifest.
       const { input, publisher } = await withManifestFile(path, parseAll(words.filter(one => !hasName(one))), options)
@@ -119,7 +108,7 @@ export const group =
     const built = Object.entries(commands).map(([name, define]) => define([...path, name]))
     const isLegacy = (one: Command) => Number(one.helpGroup() === LEGACY_HEADING)
     for (const one of built.sort((a, b) => isLegacy(a) - isLegacy(b)))
-      command.addCommand(one, { isDefault: one.name() === defaultName, hidden: hiddenCommands.has(one) })
+      command.addCommand(one, { isDefault: one.name() === defaultName })
     return command
   }
 
@@ -128,13 +117,10 @@ export const build = (name: string, definition: Definition): Command => definiti
 
 export function addOptions(command: Command, options: Fields): Command {
   for (const [key, field] of Object.entries(options)) {
-    const { before, usualKey } = field
-    const spellings = [toOption(usualKey ?? key, field)]
-    if (usualKey) spellings.push(toOption(key, field).hideHelp().conflicts(usualKey))
-    for (const option of spellings) {
-      if (isPayeeOrAmount(key, field)) refuseSecondValue(command, option)
-      command.addOption(option)
-    }
+    const { before } = field
+    const option = toOption(key, field)
+    if (isPayeeOrAmount(key, field)) refuseSecondValue(command, option)
+    command.addOption(option)
     if (before) command.hook('preAction', (_, running) => before(running))
   }
   return command

@@ -31,8 +31,6 @@ export interface Field<T = unknown> {
   hidden?: true
   /** See `asPayee`. */
   isPayee?: true
-  /** See `renamed`. */
-  usualKey?: string
   /** A `repeated` option that was not given is absent, not an empty list. */
   absentByDefault?: true
   /** Runs before any field is parsed, and may change the values of the command. */
@@ -101,9 +99,6 @@ export const negated = (help: string): Field<boolean> => field('negated', '', he
 export function withDefault<T>({ parsed: _, ...optionalField }: Field<T | undefined>, text: string): Field<T> {
   return { ...optionalField, default: text }
 }
-
-/** Gives an optional flag the name that the help shows. The released flag still works, and its key still holds the value. */
-export const renamed = <T>(usualKey: string, released: Field<T>): Field<T> => ({ ...released, usualKey })
 
 /** Lets a field also take a name from the user's folder. Its parser and its command get the ID. */
 export const orName = <T>(field: Field<T>, ...kinds: NameKind[]): Field<T> => ({

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
@@ -45,14 +44,6 @@ export function parsePolicyId(text: string): bigint {
     `invalid policy ID "${text}": expected a decimal number, or 0x and up to 64 hex digits`,
     { text },
   )
-}
-
-/** Of a quote: random where none is given. */
-export function nonceOf(text: string | undefined): bigint {
-  if (text === undefined) return BigInt(`0x${randomBytes(12).toString('hex')}`)
-  if (!/^(0|[1-9]\d{0,28})$/.test(text) || BigInt(text) >= 2n ** 96n)
-    throw inputError('bad-nonce', `invalid --nonce "${text}": expected a whole number below 2^96`, { text })
-  return BigInt(text)
 }
 
 export function parseAepId(text: string): `0x${string}` {

@@ -8,6 +8,7 @@ import { writeNotes } from '@nexus/runtime/own-names'
 import { type Abi, type Account, toHex, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { invocation } from './define.ts'
+import { toIntent } from './intent.ts'
 import { type NamedPlan, type RoleOptions, resolveNamedPlan } from './named-calls.ts'
 import { type NetworkOptions, openNetwork, reading } from './network.ts'
 import { networkOptions } from './network-options.ts'
@@ -134,7 +135,7 @@ export function transact(
 function readIntent({ remarks = [] }: TransactSettings): Record<string, unknown> | undefined {
   const { path, input = {} } = invocation.getStore() ?? {}
   const asked = Object.entries(input).filter(([name]) => !(name in writeOptions) && !remarks.includes(name))
-  return path && { ...Object.fromEntries(asked), command: `nexus ${path.join(' ')}` }
+  return path && toIntent(path, Object.fromEntries(asked))
 }
 
 /** Without a key, a command fails only when it reads the account. So a dry run may need none, and wrong input is reported first. */

@@ -14,17 +14,8 @@ import { editionForDesign, withDesignPack } from '../marketplace/design.ts'
 import { countsFrom } from '../sale/first-day.ts'
 import { asSold } from '../sheet/long-table.ts'
 import { phaseSource } from '../sheet/sources.ts'
-import { NO_LIMIT } from '../terms/covers/formula.ts'
-import { type CoverTerms, MAX_PARTS, renderCover } from '../terms/covers/terms.ts'
 import { formulaId } from '../terms/formula.ts'
-import {
-  bindableTerms,
-  LEAST_REPORTING_SECONDS,
-  renderTerms,
-  type TermsDocument,
-  type TermsJson,
-  termsHash,
-} from '../terms/terms.ts'
+import { LEAST_REPORTING_SECONDS, renderTerms, type TermsDocument, type TermsJson } from '../terms/terms.ts'
 import type { Design, DesignPhase } from './design.ts'
 import { feedSource } from './feed-source.ts'
 import { editionOfReport } from './grid.ts'
@@ -37,60 +28,19 @@ export interface Sale {
   year: number
   /** Edition of the data. */
   edition: string
-  asset: Asset
   minEql: number
   waitingDays: number
-}
-
-/** The terms of one cover, as the chain has them and as files. */
-export interface DesignTerms {
-  terms: CoverTerms
-  documents: readonly (TermsDocument | null)[]
-  files: readonly { name: string; json: unknown }[]
 }
 
 /** Evidence can come so long after the last day: the least that terms allow, and a month. */
 const REPORTING_SECONDS = LEAST_REPORTING_SECONDS + 30 * SECONDS_PER_DAY
 
-/** Exactly what the backtest assumed, for one year. @throws NexusError `asset-decimals` */
-export function createCoverTerms(catalogue: Catalogue, report: Report, sale: Sale): DesignTerms {
-  const { design } = report
-  if (design.phases.length > MAX_PARTS)
-    throw inputError('bad-design', `such a cover has at most ${MAX_PARTS} phases: sell it with \`nexus cover pool\``)
-  const name = slug(design.name)
-  const documents = design.phases.map(phase => createPhaseTerms(catalogue, report, phase, sale))
-  const parts = documents.map(document => termsHash(bindableTerms(document)))
-  const limitAssets = inAsset(design.limit, sale.asset)
-  const terms = {
-    parts,
-    combination: design.combination,
-    limitAssets,
-    occurrenceAssets: NO_LIMIT,
-    annualAssets: NO_LIMIT,
-    reinstatementBps: 0,
-    refundBps: 0,
-    refundSeconds: 0,
-  }
-  const partFiles = documents.map((document, n) => ({
-    name: `${name}-${documents.length === 1 ? 'terms' : slug(design.phases[n]?.name ?? '')}.json`,
-    json: renderPhaseTerms(design, document, limitAssets),
-  }))
-  const cover = { ...renderCover(terms), parts: partFiles.map(file => file.name) }
-  return { terms, documents, files: [...partFiles, { name: `${name}-cover.json`, json: cover }] }
-}
-
-/** The terms of one phase in one year. Without an asset, they suit any pool. @throws NexusError `eql-out-of-reach`, `fallback` */
-export function createPhaseTerms(
-  catalogue: Catalogue,
-  report: Report,
-  phase: DesignPhase,
-  sale: Omit<Sale, 'asset'> & { asset?: Asset },
-): TermsDocument {
+/** The terms of one phase in one year. They name no asset, so they suit any pool. @throws NexusError `eql-out-of-reach`, `fallback` */
+export function createPhaseTerms(catalogue: Catalogue, report: Report, phase: DesignPhase, sale: Sale): TermsDocument {
   const { design, code, source } = report
   const { model } = code
   const hasMissingDays = Object.hasOwn(model.paramSchema.properties ?? {}, 'maxMissingDays')
-  // Only pools take cumulative readings, and their terms name no asset.
-  const isEarly = phase.isEarly === true && sale.asset === undefined
+  const isEarly = phase.isEarly === true
   const ofSheet = design.sheet && phaseSource(catalogue, report, phase)
   const { params, formula } = asSold(phase)
   const recipe = feedSpecFor({
@@ -125,8 +75,8 @@ export function createPhaseTerms(
     version: 1,
     feedId: feedIdOf(feed),
     formulaId: formulaId(formula),
-    asset: sale.asset?.address ?? null,
-    coverAssets: sale.asset ? inAsset(phase.limit, sale.asset) : phase.limit.assets,
+    asset: null,
+    coverAssets: phase.limit.assets,
     from,
     to,
     minEql: sale.minEql,

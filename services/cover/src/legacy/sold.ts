@@ -1,16 +1,14 @@
 import { type Readable, reading } from '@nexus/actions/reading'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
-import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
-import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
-import type { Address, Hex } from 'viem'
+import type { Address } from 'viem'
 import type { CoverPart, CoverTerms } from '../terms/covers/terms.ts'
-import { coversOf, publishedCover } from './cover/read.ts'
+import { publishedCover } from './cover/read.ts'
 import { publishedTerms } from './policy/read.ts'
 
-/** Terms that can be sold: of a policy, which has one part, or of a cover. */
+/** The published terms of a policy, which has one part, or of a cover. */
 export interface Published {
   /** How the parts of a cover add up; null for a policy. */
   limits: CoverTerms | null
@@ -26,30 +24,6 @@ export async function published(network: Readable, kind: 'policy' | 'cover', ter
   const { terms, parts } = await publishedCover(network, termsIndex)
   return { limits: terms, parts }
 }
-
-/** Terms that can be bought. */
-export interface Binding {
-  termsIndex: number
-  asset: Address
-  /** Unix seconds: the last moment to buy. */
-  buyBy: number
-  mostAssets: bigint
-}
-
-/** @throws NexusError `would-revert` for terms that are not published, or were withdrawn */
-export const bindingOf = ({ client, manifest }: Readable, kind: 'policy' | 'cover', hash: Hex): Promise<Binding> =>
-  reading(async () => {
-    if (kind === 'policy') {
-      const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
-      const found = await client.readContract({ ...store, functionName: 'bindingOf', args: [hash] })
-      const [termsIndex, asset, from, waitingSeconds, mostAssets] = found
-      return { termsIndex, asset, buyBy: from - waitingSeconds, mostAssets }
-    }
-    const store = { address: coversOf(manifest).store, abi: coverStoreAbi } as const
-    const found = await client.readContract({ ...store, functionName: 'bindingOf', args: [hash] })
-    const [termsIndex, asset, buyBy, mostAssets] = found
-    return { termsIndex, asset, buyBy, mostAssets }
-  })
 
 /** A policy or cover that somebody bought. */
 export interface Sold extends Published {

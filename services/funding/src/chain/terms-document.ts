@@ -1,7 +1,6 @@
 import { findAsset } from '@nexus/actions/asset'
 import { type Readable, reading } from '@nexus/actions/reading'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
-import { requireMatchPosts } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
@@ -36,8 +35,6 @@ const schema = z.strictObject({
   reviewer: address,
   /** Left out: the gate in the manifest. */
   gate: address.optional(),
-  /** Of `pairwise`: M, in base units. */
-  parameter: whole.optional(),
   /** Of `cocm`: who posts the match, and who can void a post. */
   teller: address.optional(),
   guard: address.optional(),
@@ -56,23 +53,14 @@ const schema = z.strictObject({
   metadataURI: z.string().min(1).max(2_048),
 })
 
-/** An error recommends only what this network can open. @throws NexusError `bad-terms`, `no-posted-results` */
-function chooseVariant(file: string, name: string, { funding }: Manifest) {
-  const offered = offeredVariants.filter(one => one !== 'pairwise' || funding?.posts)
-  const variant = offered.find(one => one === name)
+/** @throws NexusError `bad-terms` */
+function chooseVariant(file: string, name: string) {
+  const variant = offeredVariants.find(one => one === name)
   if (variant) return variant
-  const advice = `use ${offered.join(', ')}`
-  const details = { file, variant: name }
-  if (name === 'pairwise')
-    throw inputError(
-      'no-posted-results',
-      `${file}: the variant pairwise needs MatchPosts, which this network lacks: ${advice}`,
-      details,
-    )
   const problem = variantNames.some(one => one === name)
     ? `new rounds no longer offer the variant ${name}`
     : `unknown variant "${name.slice(0, 80)}"`
-  throw inputError('bad-terms', `${file}: ${problem}: ${advice}`, details)
+  throw inputError('bad-terms', `${file}: ${problem}: use ${offeredVariants.join(', ')}`, { file, variant: name })
 }
 
 /** Adds the file's name to a refusal of its terms. */
@@ -113,26 +101,19 @@ function readCocmFields(
 /**
  * Checks the terms of a new round. `asset` stays as it was written.
  * @param file names the document in errors
- * @throws NexusError `bad-terms`, `no-posted-results`
+ * @throws NexusError `bad-terms`
  */
 export function parseRoundTerms(
   file: string,
   json: unknown,
   manifest: Manifest,
 ): Omit<RoundTerms, 'asset'> & { asset: string } {
+  // A variant that is not offered explains the fields that only it has, so it is named first.
+  if (typeof Object(json).variant === 'string') chooseVariant(file, Object(json).variant)
   const parsed = schema.safeParse(json)
   if (!parsed.success) throw inputError('bad-terms', `${file}: ${explainIssues(parsed.error, json)[0]}`, { file })
-  const { parameter, others, milestoneBps } = parsed.data
-  const variant = chooseVariant(file, parsed.data.variant, manifest)
-  const isPairwise = variant === 'pairwise'
-  if (isPairwise !== (parameter !== undefined))
-    throw inputError(
-      'bad-terms',
-      `${file}: ${isPairwise ? `parameter is missing: the variant ${variant} needs it` : `remove parameter: the variant ${variant} has none`}`,
-      {
-        file,
-      },
-    )
+  const { others, milestoneBps } = parsed.data
+  const variant = chooseVariant(file, parsed.data.variant)
   const sum = milestoneBps.reduce((a, b) => a + b, 0)
   if (sum !== 10_000)
     throw inputError('bad-terms', `${file}: milestoneBps add up to ${sum}, expected 10000`, { file, sum })
@@ -164,8 +145,8 @@ export function parseRoundTerms(
     payoutUntil: readTime('payoutUntil'),
     reviewer: getAddress(data.reviewer),
     gate: getAddress(gate),
-    results: isPairwise ? requireMatchPosts(manifest) : zeroAddress,
-    postedParameter: BigInt(parameter ?? 0),
+    results: zeroAddress,
+    postedParameter: 0n,
     others: others.map(one => ({ token: getAddress(one.token), unitsWad: BigInt(one.unitsWad) })),
   }
   return { ...terms, ...readCocmFields(file, data, terms) }

@@ -16,8 +16,8 @@ export const variantNames = [
 /** The factory has no number for `cocm`. Such a round has that of `pairwise`, and a TellerResults as its `results`. */
 export type VariantName = (typeof variantNames)[number] | 'cocm'
 
-/** The variants that new rounds offer; `pairwise` only on a network with MatchPosts. Those of the first release can have any. */
-export const offeredVariants = ['linear', 'capital-constrained', 'pairwise', 'cocm'] as const
+/** The variants that new rounds offer. A stored round can have any of `variantNames`. */
+export const offeredVariants = ['linear', 'capital-constrained', 'cocm'] as const
 
 /** Whether the result is computed off chain and posted. */
 export const isPosted = (variant: VariantName): variant is 'pairwise' | 'cluster' | 'cocm' =>

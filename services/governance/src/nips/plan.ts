@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, type Hex, keccak256, sha256 } from 'viem'
+import { versionsOf as listOldVersions } from '../legacy/nip/nip.ts'
 import { componentIdOf } from '../registry/component.ts'
 import { parseVersion, versionText } from '../registry/version.ts'
 import {
@@ -32,6 +33,12 @@ export interface Draft {
   text: Uint8Array
   uri: string
 }
+
+/** Lists the versions of a specification that a new one must follow: those of the frozen `NipRegistry`, and today's. */
+export const listRatified = async (chain: ChainReader, specName: string) => [
+  ...(await listOldVersions(chain, specName)),
+  ...(await listVersions(chain, specName)),
+]
 
 /**
  * The calls that publish a text and propose it. It leaves out what is done, so an interrupted run can be repeated.
@@ -65,7 +72,7 @@ export async function planSubmission(chain: ChainReader, author: Address, draft:
   if (own.some(one => one.componentId === componentId && one.release.contentHash === release.contentHash))
     return planned
 
-  const ratified = await listVersions(chain, specName)
+  const ratified = await listRatified(chain, specName)
   const same = ratified.find(({ specHash }) => specHash === release.contentHash)
   if (same)
     throw inputError('bad-nip', `this text is ratified already, as ${specName} ${same.version}: change it first`)

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { startBridge } from '@nexus/edge-bridge/bridge'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
@@ -12,6 +12,7 @@ import { expect } from 'chai'
 import { type Hex, keccak256, parseAbi, toHex } from 'viem'
 import { auditJson } from '../../payout/reconstruct/auditor.ts'
 import { anchorReport } from '../anchor-report.ts'
+import { readPoolTerms } from '../pool-terms.ts'
 import { type RecordsWorld, startRecords } from '../records.ts'
 import { probeOf } from './probes.ts'
 import {
@@ -267,10 +268,21 @@ describe('covers of six sectors, and one that nobody thought of', () => {
       const station = words.includes('--station') ? [] : ['--station', input]
       if (words.length > 0) await run('cover', 'new', file, ...design, ...station, ...words)
       const sale = ['--year', from.slice(0, 4), '--asset', 'nxUSD']
-      await world.act(governor, 'cover', 'deploy', file, ...sale)
-      const folder = `${name}-${from.slice(0, 4)}`
-      const terms = readdirSync(world.file(folder)).find(one => one.endsWith('-terms.json'))
-      offers.push({ terms: `${folder}/${terms}`, premiumPercent: 5, cancelFeePercent: 10 })
+      const priced = world.file(`${name}-pool.json`)
+      await run(
+        'cover',
+        'pool',
+        file,
+        ...sale,
+        '--manager',
+        governor.address,
+        '--starts-at',
+        '2013-12-01',
+        '--out',
+        priced,
+      )
+      save(`${name}-terms.json`, JSON.stringify(readPoolTerms(priced)[0]))
+      offers.push({ terms: `${name}-terms.json`, premiumPercent: 5, cancelFeePercent: 10 })
     }
 
     const pool = { version: 1, asset: 'nxUSD', manager: governor.address, startsAt: '2013-12-01T00:00:00Z', offers }

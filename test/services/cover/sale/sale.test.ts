@@ -269,7 +269,7 @@ describe('opening pools and selling covers (long)', () => {
       await shop.start()
       for (const phone of [dry, unmeasured]) {
         const { holder } = await reach(phone, 'covered')
-        await world.act(keeper, 'pool', 'withdraw', poolIdOf(market.cover('sound')), '--account', holder)
+        await world.act(keeper, 'pool', 'collect', poolIdOf(market.cover('sound')), '--account', holder)
       }
       const terms = ['--approver', manager.address, '--provider', seller.address, '--template', 'pawapay']
       expect(await getJson(`${shop.url()}/shop/rates/${market.cover('sound')}`)).to.include({ rate: '125' })
@@ -288,7 +288,7 @@ describe('opening pools and selling covers (long)', () => {
     it("a pack's author collects 2 % of a premium of 50 nxUSD", async () => {
       const { balance } = poolHelpers(world)
       const before = await balance(author)
-      await world.act(author, 'pool', 'withdraw', poolIdOf(market.cover('lake')))
+      await world.act(author, 'pool', 'collect', poolIdOf(market.cover('lake')))
       expect((await balance(author)) - before).to.equal(USD)
     })
   })

@@ -91,7 +91,7 @@ describe('the public log', () => {
       const { port } = server.address() as { port: number }
       const url = `http://127.0.0.1:${port}`
       const line = await run('countersign', url, ...logKey, '--key', at('watch.key'), '--seen', at('seen'))
-      const early = await nexus(['log', 'check', url, ...logKey, '--witness', witness, '--json'])
+      const early = await nexus(['log', 'verify', url, ...logKey, '--witness', witness, '--json'])
       expect([early.status, JSON.parse(early.stderr).code]).to.deep.equal([3, 'not-countersigned'])
       await run('accept', log, line)
       const sha256 = '3b9e31a4a4e5bd8e3dc7a1a4c3c1e2ff' // of another package
@@ -130,7 +130,7 @@ describe('the public log', () => {
       expect((await add('--finality-depth', '3')).stdout).to.include('1 added')
       hasTag = true
       expect((await add()).stdout).to.include('0 added')
-      const { stdout } = await nexus(['log', 'check', own, '--log-key', publicText(key), '--find', hash, '--json'])
+      const { stdout } = await nexus(['log', 'verify', own, '--log-key', publicText(key), '--find', hash, '--json'])
       expect(JSON.parse(stdout).found).to.deep.equal([
         { place: 0, entry: { kind: 'block', chainId: 777_777, number: 7, hash } },
       ])
@@ -145,7 +145,7 @@ describe('the public log', () => {
     const check = async (where: string) => {
       const { status, stderr } = await nexus([
         'log',
-        'check',
+        'verify',
         where,
         '--log-key',
         publicText(key),

@@ -35,7 +35,7 @@ describe('nexus gas-payer (long)', () => {
   })
 
   it('says what is wrong with its options', async () => {
-    for (const option of ['--port', '--max-gwei', '--accounts']) {
+    for (const option of ['--listen', '--max-gwei', '--accounts']) {
       const { status, stderr } = await run('gas-payer', 'init', ...network, option, 'much')
       expect([status, JSON.parse(stderr).message.split(':')[0]]).to.deep.equal([2, `invalid ${option} "much"`])
     }
@@ -43,7 +43,7 @@ describe('nexus gas-payer (long)', () => {
 
   it('is a service of a node, asks for ether, and then opens an account', async () => {
     const [port] = await freePorts(1)
-    const { stdout } = await run('node', 'add', 'gas-payer', ...network, '--port', `${port}`, '--max-gwei', '5')
+    const { stdout } = await run('node', 'add', 'gas-payer', ...network, '--listen', `${port}`, '--max-gwei', '5')
     expect(stdout).to.contain('Its limits allow 1.3 ether a day.') // 260 million gas, with the votes on rails
     const [payer, contract] = new Set(stdout.match(/0x\w{40}/g)) as Set<Hex>
     if (!payer || !contract) throw new Error(`no account and no contract in: ${stdout}`)

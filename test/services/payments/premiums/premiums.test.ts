@@ -542,7 +542,7 @@ describe('premiums by mobile money (long)', () => {
       await world.clock.moveBy(60 * DAY)
       for (const cover of [maize, beans]) await world.act(keeper, 'pool', 'settle', cover)
       await alarm('premium-payouts-due', 'can collect')
-      for (const holder of holders) await world.act(keeper, 'pool', 'withdraw', poolId, '--account', holder)
+      for (const holder of holders) await world.act(keeper, 'pool', 'collect', poolId, '--account', holder)
       await alarm('premium-payouts-due', `${officer.address.toLowerCase()} runs nexus fiat order`)
 
       const terms = ['--approver', manager.address, '--provider', seller.address, '--template', 'pawapay']

@@ -187,7 +187,7 @@ describe('an outage cover in the formats of others (long)', () => {
   })
 
   it('reaches nobody as final before it is', async () => {
-    const { address } = JSON.parse(await w.run('keeper init --port 0 --json'))
+    const { address } = JSON.parse(await w.run('keeper init --listen 0 --json'))
     await w.node.request('anvil_setBalance', address, toHex(10n ** 20n))
     const config = readJsonFile(w.file('keeper/keeper.json'))
     w.write('keeper/sms.json', {

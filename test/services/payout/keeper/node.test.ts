@@ -121,7 +121,7 @@ describe('a node, which runs several services', () => {
       `127.0.0.1:${relayer}`,
       ...network,
     )
-    await run('node', 'add', 'keeper', ...network, '--port', `${keeper}`)
+    await run('node', 'add', 'keeper', ...network, '--listen', `${keeper}`)
     await run('station', 'init', '--dir', 'gauges', '--device', 'ahero', '--listen', `127.0.0.1:${gateway}`)
     await run('node', 'add', 'gateway', '--name', 'ahero', '--config', 'gauges/bridge.json')
     expect(json(inNode('node.json')).roles).to.deep.equal({

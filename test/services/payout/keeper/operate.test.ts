@@ -34,7 +34,7 @@ describe('somebody who runs a keeper', () => {
   it('makes it with one command, and the doctor names what is missing until it runs', async () => {
     const [port = 0] = await freePorts(1)
     const network = ['--rpc', suite.chain.url, '--manifest', layout.manifest]
-    const init = ['keeper', 'init', '--dir', 'keeper', ...network, '--port', `${port}`, '--json']
+    const init = ['keeper', 'init', '--dir', 'keeper', ...network, '--listen', `${port}`, '--json']
     const made = JSON.parse((await nexus(init, { cwd: folder })).stdout) as { address: `0x${string}`; config: string }
     const doctor = async () => {
       const { stdout, status } = await nexus(['keeper', 'doctor', '--json'], { cwd: folder })

@@ -29,7 +29,6 @@ const price = action({
 })
 
 const verify = action({
-  formerName: 'check',
   description:
     'Repeat a backtest from its certificate and the measurements beside it. If anything differs, say what, with exit status 3.',
   example: 'long-rains-certificate.json',

@@ -62,7 +62,7 @@ export function parseWhole(text: string, name: string): number {
   throw inputError('usage', `invalid ${name} "${text}": expected a whole number`)
 }
 
-export const saleOptions = {
+const saleOptions = {
   year: required('year', 'Year in which the cover begins', parseWhole),
   asset: required('symbol|address', 'Token in which it pays; its unit counts as that of the limit'),
   minEql: optional(
@@ -104,10 +104,3 @@ export const renewOptions = {
   ...jsonOption,
 }
 export type RenewInput = Input<typeof renewOptions> & { pool: string }
-
-export const deployOptions = {
-  ...saleOptions,
-  out: optional('folder', 'Where to write the files (default: beside the design, with the year in its name)'),
-  uri: optional('uri', 'Where the certificate can be downloaded: also propose the cover as a template'),
-}
-export type DeployInput = Input<typeof deployOptions>

@@ -1,47 +1,11 @@
 import { amountText } from '@nexus/actions/asset'
-import { bindCall } from '@nexus/cover/legacy/bind'
 import { cancelCall, settleCall } from '@nexus/cover/legacy/cover/calls'
-import type { SignedCoverQuote } from '@nexus/cover/legacy/cover/quote-file'
 import { type CoverView, coversOf } from '@nexus/cover/legacy/cover/read'
-import { policyIdOf } from '@nexus/cover/legacy/policy/quote'
-import { premiumOf } from '@nexus/cover/legacy/premium'
-import { requireBook } from '@nexus/cover/legacy/quote-file'
-import { bindingOf } from '@nexus/cover/legacy/sold'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { requireBindable } from '../../shared/bindable.ts'
 import { type Row, rows } from '../../shared/output.ts'
-import { type Deps, type Plan, type PlannedCall, simulate } from '../../shared/write.ts'
+import { type Deps, type Plan, simulate } from '../../shared/write.ts'
 import { evidenceText, partDocument } from './text.ts'
-
-/** Approves the premium where needed, and binds. */
-export async function planBind(deps: Deps, signed: SignedCoverQuote): Promise<Plan> {
-  const { manifest } = deps.network
-  const { quote } = signed
-  requireBook(signed, { chainId: manifest.chainId, book: coversOf(manifest).book })
-  const { buyBy, mostAssets: most } = await bindingOf(deps.network, 'cover', quote.coverHash)
-  const { asset, payer, approval } = await premiumOf(deps, quote)
-  const bind: PlannedCall = {
-    ...bindCall(signed),
-    ...(approval ? { afterOthers: true as const } : {}),
-  }
-  await simulate(deps, approval ?? bind)
-  if (approval) await requireBindable(deps, bind)
-  const policyId = policyIdOf(quote.pool, quote.nonce)
-  const effects = {
-    ...{ policyId, coverHash: quote.coverHash, holder: quote.holder, payer, premiumAssets: quote.premium },
-    ...{ lockedAssets: most, buyBy: formatUtcSeconds(buyBy), approves: approval !== null },
-  }
-  const text = rows('Buy a cover', [
-    ['policy ID', `${policyId}`],
-    ['holder', quote.holder],
-    ['premium', `${amountText(quote.premium, asset)}, paid by ${payer}`],
-    ['max payout', `${amountText(most, asset)}, reserved in pool ${quote.pool}`],
-    ['terms', quote.coverHash],
-    ...(approval ? [['first step', approval.label] as const] : []),
-  ])
-  return { calls: approval ? [approval, bind] : [bind], effects, text }
-}
 
 /** @throws NexusError `cover-closed` */
 function requireActive({ policyId, status, paidAssets, asset }: CoverView): void {

@@ -1,52 +1,28 @@
 /** The subcommands of `nexus cover` for CoverBook. */
-import { readQuote } from '@nexus/cover/legacy/cover/quote-file'
 import { coversOf, viewCover } from '@nexus/cover/legacy/cover/read'
 import { isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { isNexusError } from '@nexus/lib/errors'
 import { action } from '../../shared/define.ts'
 import { optional, required } from '../../shared/fields.ts'
-import { readJson } from '../../shared/files.ts'
 import { lookOptions } from '../../shared/look.ts'
 import type { Network } from '../../shared/network.ts'
-import { emit, rows } from '../../shared/output.ts'
 import { query } from '../../shared/query.ts'
 import { parsePolicyId, suiteAbi } from '../../shared/suite.ts'
-import { transact, writeOptions } from '../../shared/transact.ts'
 import { transaction } from '../../shared/transaction.ts'
-import { quoteOptions } from '../quote-options.ts'
-import { planBind, planCancel, planSettle } from './actions.ts'
-import { planCover, summaryOf, summaryRows } from './publish.ts'
-import { signQuote } from './quote.ts'
-import { partsInFiles, readCoverTerms } from './terms-file.ts'
+import { planCancel, planSettle } from './actions.ts'
 import { coverDocument, coverText } from './text.ts'
 
-const TERMS = 'Cover terms (JSON), which name the terms files of their parts'
 /** The address of a pool and the number of the cover in it. */
 const EXAMPLE = '--policy 0x5fbdb2315678afecb367f032d93f642f64180aa3000000000000000000000007'
 
 const policy = required(
   'id',
-  'ID of the cover, as `nexus cover bind` printed it: a decimal number, or hex starting with 0x',
+  'ID of the cover, as `nexus policy list` shows it: a decimal number, or hex starting with 0x',
   parsePolicyId,
 )
 const settings = { abi: suiteAbi, requires: coversOf, legacy: true } as const
 
 export const coverBookCommands = {
-  terms: action({
-    description:
-      'Check cover terms, and show their hash and highest payout. With --rpc, publish them on chain, with the parts that are missing there.',
-    example: '--terms cover.json',
-    legacy: true,
-    options: { terms: required('file', TERMS), ...writeOptions },
-    async run(input) {
-      const file = await readCoverTerms(input.terms)
-      const parts = partsInFiles(file)
-      // This reports a mistake in the parts before any chain or key is needed.
-      const summary = summaryOf(file.terms, parts)
-      if (input.rpc) return transact(input, deps => planCover(deps, file), settings)
-      emit(input.json === true, summary, () => rows('Cover terms', summaryRows(file.terms, parts, null)))
-    },
-  }),
   report: action({
     description: 'List all covers and policies with their limits, premiums and payouts, by pool, window and place',
     example: '--out covers.csv',
@@ -58,22 +34,6 @@ export const coverBookCommands = {
     moreHelp:
       'This lists only what earlier contracts sold. For pools with fixed offers, use: nexus report\nFor bordereaux of policies sold for mobile money, use: nexus pay close --out FOLDER',
     run: async input => (await import('./report.ts')).report(input),
-  }),
-  quote: action({
-    description:
-      'Sign a quote for one cover, as an underwriter of the pool, and print it. Anyone who has it can buy the cover, once, until it expires.',
-    example:
-      '--terms cover.json --holder 0x70997970c51812dc3a010c7d01b50e0d17dc79c8 --premium 5250000 --pool harvest --expires 2018-01-15T12:00:00Z --keystore key.json --passphrase passphrase.txt',
-    legacy: true,
-    options: quoteOptions('cover', TERMS),
-    run: signQuote,
-  }),
-  bind: transaction({
-    description: 'Buy the cover of a signed quote, by paying its premium. Anyone can pay; the holder owns the cover.',
-    example: '--quote quote.json',
-    options: { quote: required('file', 'Signed quote (JSON), as printed by `nexus cover quote`') },
-    ...settings,
-    plan: async ({ quote }, deps) => planBind(deps, await readQuote(await readJson(quote))),
   }),
   settle: transaction({
     description:

@@ -1,11 +1,11 @@
 import { type Asset, amountText } from '@nexus/actions/asset'
 import type { CoverView, PartView } from '@nexus/cover/legacy/cover/read'
-import { coverHash, renderCover } from '@nexus/cover/terms/covers/terms'
+import { NO_LIMIT } from '@nexus/cover/terms/covers/formula'
+import { type CoverTerms, coverHash, renderCover } from '@nexus/cover/terms/covers/terms'
 import { termsHash } from '@nexus/cover/terms/terms'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Row, rows } from '../../shared/output.ts'
-import { limitRows } from './publish.ts'
 
 /** The evidence of a part in words, and when it is certain. */
 export function evidenceText(
@@ -68,6 +68,33 @@ export const partDocument = ({ terms, formula, reading, outlook, packs, ...part 
   certainFrom: reading.verdict === 'counts' || reading.verdict === 'none' ? null : formatUtcSeconds(part.certainFrom),
   packs: packs.map(({ aepId, state }) => ({ aepId, state })),
 })
+
+const percent = (bps: number) => `${bps / 100} %`
+
+/** The limits of all parts together, if there are any. */
+function limitRows(terms: CoverTerms, asset: Asset): Row[] {
+  const limit = (name: string, assets: bigint): Row[] =>
+    assets === NO_LIMIT ? [] : [[name, `at most ${amountText(assets, asset)}`]]
+  const days = Number((terms.refundSeconds / 86_400).toFixed(2))
+  return [
+    [
+      'parts pay',
+      { sum: 'their sum', largest: 'the largest of them', smallest: 'the smallest of them' }[terms.combination],
+    ],
+    ...(terms.occurrenceAssets === terms.annualAssets ? [] : limit('each event', terms.occurrenceAssets)),
+    ...limit('each year', terms.annualAssets),
+    ...limit('in all', terms.limitAssets),
+    ...(terms.reinstatementBps
+      ? [['kept back', `${percent(terms.reinstatementBps)} of what restores the limit of an event`] as Row]
+      : []),
+    [
+      'refund',
+      terms.refundBps
+        ? `${percent(terms.refundBps)} of the premium, falling to nothing in the last ${days} days before the first window`
+        : 'none',
+    ],
+  ]
+}
 
 export function coverText(cover: CoverView): string {
   const { asset, terms } = cover

@@ -1,44 +1,22 @@
-import {
-  listNips,
-  type NipView,
-  nextMover,
-  nipStates,
-  specIdOf,
-  type VersionView,
-  versionsOf,
-  viewNip,
-} from '@nexus/governance/legacy/nip/nip'
-import { inputError } from '@nexus/kit/errors'
+/** The proposals and versions of the frozen `NipRegistry`, for `--json` and for people. */
+import { listNips, type NipView, nextMover, OLD_PREFIX, versionsOf, viewNip } from '@nexus/governance/legacy/nip/nip'
 import { printable } from '@nexus/kit/printable'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { timeOrNull } from '../../nip/shown.ts'
 import type { Network } from '../../shared/network.ts'
 import { type Row, rows } from '../../shared/output.ts'
-import { type Shown, timeOrNull } from './options.ts'
-
-const STATES = nipStates.slice(1).join(', ')
-
-function parseState(state: string): string {
-  if (nipStates.some(known => known === state)) return state
-  throw inputError('bad-state', `unknown state "${state}"; use one of: ${STATES}`, { state })
-}
 
 const nipDocument = <T extends Omit<NipView, 'moves'>>(nip: T) => ({
   ...nip,
+  nipId: `${OLD_PREFIX}${nip.nipId}`,
   enteredAt: formatUtcSeconds(nip.enteredAt),
   earliestAt: timeOrNull(nip.earliestAt),
   nextBy: nextMover[nip.state] ?? null,
 })
 
-export async function list(network: Network, state: string | undefined): Promise<Shown> {
-  const wanted = state && parseState(state)
-  const all = (await listNips(network)).filter(nip => !wanted || nip.state === wanted)
-  const lines = all.map(
-    nip => `${`${nip.nipId}`.padStart(4)}  ${nip.state.padEnd(10)}  ${printable(nip.specName)} ${nip.version}`,
-  )
-  return { document: all.map(nipDocument), text: lines.join('\n') || 'No proposals found.' }
-}
+export const list = async (network: Network) => (await listNips(network)).map(nipDocument)
 
-export async function show(network: Network, nipId: bigint): Promise<Shown> {
+export async function show(network: Network, nipId: bigint) {
   const view = await viewNip(network, nipId)
   const nip = { ...nipDocument(view), moves: view.moves.map(one => ({ ...one, at: formatUtcSeconds(one.at) })) }
   const about: Row[] = [
@@ -49,7 +27,6 @@ export async function show(network: Network, nipId: bigint): Promise<Shown> {
     ['author', nip.author],
     ['in force', `${nip.activationSeconds / DAY} days after acceptance`],
     ['times sent back', `${nip.sendBacks}`],
-    ...(nip.earliestAt ? [['next step', `by ${nip.nextBy}, from ${nip.earliestAt}`] as const] : []),
     ...nip.moves.map(
       (one): Row => [
         one.at,
@@ -62,24 +39,19 @@ export async function show(network: Network, nipId: bigint): Promise<Shown> {
   return { document: nip, text: rows(`Proposal ${nip.nipId}`, about) }
 }
 
-const versionLine = (one: VersionView, first: boolean) => {
-  const breaks = first ? 'first' : one.compatible ? 'compatible' : 'breaking'
-  return `${one.inForce ? '*' : ' '} ${one.version.padEnd(12)} ${breaks.padEnd(11)} from ${formatUtcSeconds(one.inForceFrom)}  proposal ${one.nipId}  ${one.specHash}`
-}
-
-export async function versions(network: Network, spec: string): Promise<Shown> {
-  const { timestamp } = await network.client.getBlock()
-  const found = await versionsOf(network, spec, Number(timestamp))
-  const document = {
-    spec,
-    specId: specIdOf(spec),
-    inForce: found.find(({ inForce }) => inForce)?.version ?? null,
-    versions: found.map(one => ({
+/** @param isSuperseded today's registry has ratified a version, so none of these is in force */
+export async function versions(network: Network, spec: string, isSuperseded: boolean) {
+  return (await versionsOf(network, spec)).map((one, n) => {
+    const document = {
       ...one,
+      nipId: `${OLD_PREFIX}${one.nipId}`,
+      inForce: one.inForce && !isSuperseded,
       inForceFrom: formatUtcSeconds(one.inForceFrom),
       inForceUntil: timeOrNull(one.inForceUntil),
-    })),
-  }
-  const lines = found.map((one, n) => versionLine(one, n === 0))
-  return { document, text: lines.join('\n') || `No version of ${spec} has been accepted.` }
+    }
+    const { inForce, version, inForceFrom, nipId, specHash } = document
+    const breaks = n === 0 ? 'first' : one.compatible ? 'compatible' : 'breaking'
+    const line = `${inForce ? '*' : ' '} ${version.padEnd(12)} ${breaks.padEnd(11)} from ${inForceFrom}  proposal ${nipId}  ${specHash}`
+    return { document, line }
+  })
 }

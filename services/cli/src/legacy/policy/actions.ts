@@ -1,85 +1,12 @@
-import { amountText, assetAt } from '@nexus/actions/asset'
+import { amountText } from '@nexus/actions/asset'
 import { requirePolicyBook } from '@nexus/chain/frozen'
-import { bindCall } from '@nexus/cover/legacy/bind'
 import { holdCall, lapseCall, settleCall } from '@nexus/cover/legacy/policy/calls'
-import { planTermsCalls } from '@nexus/cover/legacy/policy/publish'
-import { policyIdOf } from '@nexus/cover/legacy/policy/quote'
-import type { SignedQuote } from '@nexus/cover/legacy/policy/quote-file'
-import { type PolicyView, readAnchor, readTermsByHash } from '@nexus/cover/legacy/policy/read'
-import { premiumOf } from '@nexus/cover/legacy/premium'
-import { requireBook } from '@nexus/cover/legacy/quote-file'
-import { mostAssets } from '@nexus/cover/terms/most'
-import { bindableTerms, type TermsDocument, termsHash } from '@nexus/cover/terms/terms'
+import { type PolicyView, readAnchor } from '@nexus/cover/legacy/policy/read'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
-import { requireBindable } from '../../shared/bindable.ts'
 import { rows } from '../../shared/output.ts'
-import { type Deps, type Plan, type PlannedCall, simulate } from '../../shared/write.ts'
-
-/** Publishes what is not on chain yet: feed specification, formula, terms. */
-export async function planTerms(deps: Deps, document: TermsDocument): Promise<Plan> {
-  const terms = bindableTerms(document)
-  const hash = termsHash(terms)
-  const asset = await assetAt(deps.network, terms.asset)
-  const most = mostAssets(document.formula, terms.coverAssets)
-  const calls = await planTermsCalls(deps.network, document)
-  for (const call of calls) if (!call.afterOthers) await simulate(deps, call)
-  const text = rows(calls.length ? 'Publish insurance terms' : 'These terms are already published; nothing to do', [
-    ['terms hash', hash],
-    ['cover', amountText(terms.coverAssets, asset)],
-    ['max payout', amountText(most, asset)],
-    ...calls.map((call, n): [string, string] => [`call ${n + 1}`, call.label]),
-  ])
-  return {
-    calls,
-    effects: {
-      termsHash: hash,
-      formulaId: terms.formulaId,
-      feedId: terms.feedId,
-      mostAssets: most,
-      calls: calls.length,
-    },
-    text,
-  }
-}
-
-/** Approves the premium where needed, and binds. */
-export async function planBind(deps: Deps, signed: SignedQuote): Promise<Plan> {
-  const { manifest } = deps.network
-  const { quote } = signed
-  requireBook(signed, { chainId: manifest.chainId, book: requirePolicyBook(manifest) })
-  const { terms, mostAssets: most } = await readTermsByHash(deps.network, quote.termsHash)
-  const { asset, payer, approval } = await premiumOf(deps, quote)
-  const bind: PlannedCall = {
-    ...bindCall(signed),
-    ...(approval ? { afterOthers: true as const } : {}),
-  }
-  await simulate(deps, approval ?? bind)
-  if (approval) await requireBindable(deps, bind)
-  const policyId = policyIdOf(quote.pool, quote.nonce)
-  const effects = {
-    policyId,
-    holder: quote.holder,
-    payer,
-    premiumAssets: quote.premium,
-    coverAssets: terms.coverAssets,
-    lockedAssets: most,
-    from: formatUtcSeconds(terms.from),
-    to: formatUtcSeconds(terms.to),
-    approves: approval !== null,
-  }
-  const text = rows('Buy a policy', [
-    ['policy ID', `${policyId}`],
-    ['holder', quote.holder],
-    ['window', `${effects.from} to ${effects.to}`],
-    ['premium', `${amountText(quote.premium, asset)}, paid by ${payer}`],
-    ['cover', amountText(terms.coverAssets, asset)],
-    ['capital', `${amountText(most, asset)} reserved in pool ${quote.pool}`],
-    ...(approval ? [['first step', approval.label] as [string, string]] : []),
-  ])
-  return { calls: approval ? [approval, bind] : [bind], effects, text }
-}
+import { type Deps, type Plan, simulate } from '../../shared/write.ts'
 
 const evidenceRows = (
   evidence: Awaited<ReturnType<typeof readAnchor>>,

@@ -1,17 +1,16 @@
-import { paymentOf } from '@nexus/actions/approval'
 import { amountText, parseAmount } from '@nexus/actions/asset'
-import { depositCall, leaveCalls, payOutCall, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
+import { leaveCalls, payOutCall, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
 import {
   type Holding,
   holdingsOf,
   type LayerName,
   type PoolView,
+  readSeasonStart,
   readyAssets,
   viewPool,
 } from '@nexus/cover/legacy/pool/read'
-import { readSeasonStart } from '@nexus/cover/legacy/pool/settings'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { type Row, rows } from '../../shared/output.ts'
 import { type Deps, type Plan, simulate } from '../../shared/write.ts'
@@ -22,57 +21,6 @@ function sharesOf(pool: PoolView, layer: LayerName | undefined): Address {
   if (layer === undefined) return pool.address
   throw inputError('no-layers', `${pool.name} has no ${layer} layer: leave out --layer`, { pool: pool.address })
 }
-
-/** @throws NexusError `not-held`, `no-deposits` (exit 75) */
-export async function planDeposit(
-  deps: Deps,
-  address: Address,
-  { amount, layer }: { amount: string; layer?: LayerName },
-): Promise<Plan> {
-  const { network, account } = deps
-  const pool = await viewPool(network, address)
-  const shares = sharesOf(pool, layer)
-  const assets = parseAmount(amount, pool.asset)
-  if (assets === 0n) throw inputError('bad-amount', 'the amount is 0: give what you want to deposit')
-  if (pool.kind === 'seasons' && pool.phase !== 'open') throw noDeposits(pool.season, pool.paysOutAt)
-  const { balance, approval } = await paymentOf(network, account.address, {
-    asset: pool.asset,
-    spender: shares,
-    assets,
-  })
-  if (balance < assets)
-    throw inputError(
-      'not-held',
-      `${account.address} cannot deposit ${amountText(assets, pool.asset)}: it holds only ${amountText(balance, pool.asset)}`,
-      { account: account.address, balance, assets },
-    )
-  const deposit = depositCall(shares, assets, account.address)
-  const calls = approval ? [approval, { ...deposit, afterOthers: true as const }] : [deposit]
-  await simulate(deps, calls[0] ?? deposit)
-  const text = rows(`Deposit into ${pool.name}`, [
-    ['amount', amountText(assets, pool.asset)],
-    ...(pool.kind === 'seasons' ? seasonRows(pool, layer ?? 'senior') : queueRows(pool)),
-    ...(approval ? ([['first step', approval.label]] as const) : []),
-  ])
-  const effects = { pool: address, layer: pool.kind === 'seasons' ? (layer ?? 'senior') : null, assets }
-  return { calls, effects, text }
-}
-
-const noDeposits = (season: number, paysOutAt: number) =>
-  tryAgainError(
-    'no-deposits',
-    `season ${season} has started, and takes no deposits. The next season takes them once this one is paid out, from ${formatUtcSeconds(paysOutAt)}`,
-    { season, tryAgainAt: formatUtcSeconds(paysOutAt) },
-  )
-
-const seasonRows = (pool: PoolView & { kind: 'seasons' }, layer: LayerName): Row[] => [
-  ['layer', layer === 'senior' ? 'senior: bears losses last' : 'junior: bears losses first and earns more premium'],
-  ['leave until', `${formatUtcSeconds(pool.startsAt)}, at once and without loss`],
-  ['at risk', `from then until the payout, ${formatUtcSeconds(pool.paysOutAt)} or later`],
-]
-const queueRows = (pool: PoolView & { kind: 'queue' }): Row[] => [
-  ['at risk', `until you leave, which takes ${durationText(pool.noticeSeconds)} or longer`],
-]
 
 /** Between seasons the money comes at once; else it is asked for. @throws NexusError `not-held` */
 export async function planLeave(

@@ -11,13 +11,12 @@ export function poolRows(pool: PoolView): Row[] {
     return [
       ['capital', `${money(pool.totalAssets)}, of which policies can take ${money(pool.lockedAssets)}`],
       ['available', `${money(pool.capacityAssets)} for new policies`],
-      ['deposits', 'at any time'],
       ['leaving', `takes ${durationText(pool.noticeSeconds)}, or longer while policies need the capital`],
     ]
   const { season, startsAt, endsAt, paysOutAt, layers } = pool
   const phase = {
-    open: `season ${season} starts on ${at(startsAt)}: until then, anyone can deposit or leave`,
-    running: `season ${season} runs until ${at(endsAt)}: no deposits, and who asks to leave is paid after it`,
+    open: `season ${season} starts on ${at(startsAt)}: until then, depositors can leave at once`,
+    running: `season ${season} runs until ${at(endsAt)}: who asks to leave is paid after it`,
     waiting: `season ${season} ended on ${at(endsAt)} and waits for its payout`,
   }[pool.phase]
   return [

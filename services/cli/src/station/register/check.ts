@@ -95,7 +95,6 @@ function parseDecimal(text: string, name: string): Decimal {
 }
 
 export const check = transaction({
-  formerName: 'check',
   description:
     'As the checker, record a test that the witness has signed. If the sensor failed, its readings since the last passed test are in doubt.',
   example: 'check.json',

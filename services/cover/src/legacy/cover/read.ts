@@ -5,9 +5,8 @@ import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
-import type { Address, Hex } from 'viem'
+import type { Address } from 'viem'
 import { readClock, readHistory } from '../../onchain/history.ts'
-import { isPublished } from '../../onchain/publish.ts'
 import { type Reading, readWindow } from '../../terms/covers/counted.ts'
 import { type AnchoredPack, certainFrom } from '../../terms/covers/expected.ts'
 import { type CoverPart, type CoverTerms, coverOfStruct } from '../../terms/covers/terms.ts'
@@ -45,16 +44,6 @@ export async function publishedCover({ client, manifest }: Readable, termsIndex:
     pausedSeconds,
   }
 }
-
-export const isCoverPublished = ({ client, manifest }: Readable, coverHash: Hex): Promise<boolean> =>
-  isPublished(() =>
-    client.readContract({
-      address: coversOf(manifest).store,
-      abi: coverStoreAbi,
-      functionName: 'bindingOf',
-      args: [coverHash],
-    }),
-  )
 
 /** A part with the evidence of its window. */
 export interface PartView extends CoverPart {

@@ -33,19 +33,6 @@ export async function publishedTerms({ client, manifest }: Readable, termsIndex:
   return { terms, termsHash, formula: decodeFormula({ header, words }), mostAssets }
 }
 
-/** @throws NexusError `would-revert` for terms that are not published */
-export async function readTermsByHash({ client, manifest }: Readable, termsHash: Hex): Promise<PublishedTerms> {
-  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
-  const [struct, , mostAssets] = await reading(() =>
-    client.readContract({ ...store, functionName: 'termsOf', args: [termsHash] }),
-  )
-  const terms = termsOfStruct(struct)
-  const [header, words] = await reading(() =>
-    client.readContract({ ...store, functionName: 'formulaOf', args: [terms.formulaId] }),
-  )
-  return { terms, termsHash, formula: decodeFormula({ header, words }), mostAssets }
-}
-
 /** The reading of an evidence pack, and its state. */
 export async function readAnchor({ client, manifest }: Readable, aepId: Hex) {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const

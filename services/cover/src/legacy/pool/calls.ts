@@ -19,10 +19,6 @@ export const payOutCall = (pool: Address): PlannedCall => ({
   args: [],
 })
 
-/** After the pool was allowed to take the assets. */
-export const depositCall = (shares: Address, assets: bigint, who: Address): PlannedCall =>
-  onShares(shares, 'deposit', 'deposit', [assets, who])
-
 /** Between seasons, a second call takes the money at once. */
 export function leaveCalls(
   pool: PoolView,

@@ -247,3 +247,9 @@ async function queueHolding({ client, manifest }: Readable, pool: QueueView, acc
 /** All that an account can have now. */
 export const readyAssets = ({ claimableAssets, released }: Holding): bigint =>
   released.reduce((sum, { assets }) => sum + assets, claimableAssets)
+
+/** Reads when a season starts, in unix seconds. */
+export const readSeasonStart = ({ client }: Readable, address: Address, season: number): Promise<number> =>
+  reading(() =>
+    client.readContract({ address, abi: seasonPoolAbi, functionName: 'startsAt', args: [BigInt(season)] }),
+  ).then(Number)

@@ -24,7 +24,7 @@ export async function planAcceptance(sender: Sender, poolId: Hex): Promise<{ cal
   if (version === 1)
     throw inputError(
       'not-supported',
-      "this chain has pools of the first version, which cannot record consent: open a new pool from the seller's account",
+      "this chain has pools of the first version, which cannot record consent: add today's pools with `nexus deploy pools`, and open a new pool there",
       { poolId },
     )
   const call = acceptCall(network.manifest, poolId)

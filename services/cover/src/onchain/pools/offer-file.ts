@@ -4,7 +4,6 @@ import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { assembleWording, type EncodedWording } from '@nexus/evidence/wording/wording'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
-import type { PoolsVersion } from '@nexus/runtime/pools/version'
 import { countWindows } from '@nexus/runtime/pools/windows'
 import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
@@ -51,7 +50,7 @@ export interface OfferDefinition {
   reportDays?: number | undefined
   /** Pays this part of each premium from a budget. Only the seller whom it names can then buy the offer. */
   sponsor?: { account: Address; percent: number } | undefined
-  /** The JSON of the offer's public document, as standards/offer.md defines it. Pools of the first version leave it out. */
+  /** The JSON of the offer's public document, as standards/offer.md defines it. */
   document?: unknown
   /** Clauses beside the common ones and those of installed packs, as standards/clauses.md defines them. They need a `document`. */
   clauses?: readonly Clause[] | undefined
@@ -145,7 +144,6 @@ export interface OfferContext {
   asset: Address
   manager: Address
   catalogue: FeedCatalogue
-  version: PoolsVersion
 }
 
 /** Adds the place in the file to the errors of `parse`. */
@@ -177,8 +175,7 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
   if (offer.clauses?.length && !offer.document)
     throw inputError('bad-pool', 'clauses need a document, which holds their hash: add one, or remove them')
   const facts = toOfferFacts(context.manager, { combine: offer.combine ?? 'sum', limit: offer.limit ?? 1n, parts })
-  // A document moves no money, and every generated file has one. So the first version sells without it.
-  const wording = offer.document && context.version === 2 ? assembleOfferWording(offer, parts, context) : null
+  const wording = offer.document ? assembleOfferWording(offer, parts, context) : null
   const publicDocument = wording && encodeOfferDocument({ ...offer.document, wordingHash: wording.hash }, facts)
   const productId = basket ? basketIdOf(basket) : first.productId
   const from = Math.min(...parts.map(part => part.from))
@@ -281,7 +278,7 @@ function parsePart(part: WrittenPart, reportDays: number | undefined, context: O
   if (reportDays !== undefined) product.reportSeconds = reportDays * SECONDS_PER_DAY
   if (part.windows && !product.paysAnyReading)
     throw inputError('bad-pool', 'windows is only for terms with "readings": "any": remove it, or change the terms')
-  const windows = product.paysAnyReading && context.version === 2 ? (part.windows ?? SINGLE_DAYS) : null
+  const windows = product.paysAnyReading ? (part.windows ?? SINGLE_DAYS) : null
   requireMatchingFeed(document, windows)
   const { from, to } = document.terms
   if (windows && windows.lengthSeconds > to - from)

@@ -41,7 +41,7 @@ export async function planOpening(network: Readable, pool: ParsedPool, overrides
   return { poolId: tokenIdText(id), isOpen, tooLate: late ? findingError(late) : null, calls, offers, findings }
 }
 
-async function planProducts(network: Readable, { version, offers }: ParsedPool): Promise<PlannedCall[]> {
+async function planProducts(network: Readable, { offers }: ParsedPool): Promise<PlannedCall[]> {
   const { client, manifest } = network
   const address = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
   const products = { address, abi: coverProductsAbi } as const
@@ -67,7 +67,7 @@ async function planProducts(network: Readable, { version, offers }: ParsedPool):
   for (const [hash, bytes] of wordings)
     if (!(await readPublishedDocument(network, address, hash)))
       publish(`publish wording ${hash}`, 'publishDocument', [bytesToHex(bytes)])
-  for (const { publicDocument } of version === 2 ? offers : []) {
+  for (const { publicDocument } of offers) {
     if (!publicDocument || (await readPublishedDocument(network, address, publicDocument.documentHash))) continue
     publish(`publish document ${publicDocument.documentHash}`, 'publishDocument', [bytesToHex(publicDocument.bytes)])
   }

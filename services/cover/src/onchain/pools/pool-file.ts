@@ -7,7 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
-import { type PoolsVersion, readPoolsVersion, takesCumulativeReadings } from '@nexus/runtime/pools/version'
+import { readPoolsVersion, takesCumulativeReadings } from '@nexus/runtime/pools/version'
 import { isCumulative } from '@nexus/runtime/pools/windows'
 import type { Address } from 'viem'
 import { z } from 'zod'
@@ -138,7 +138,6 @@ type WrittenPool = z.infer<typeof schema>
 
 export interface ParsedPool {
   /** The contracts that it was checked for. */
-  version: PoolsVersion
   terms: PoolTerms
   asset: Asset
   offers: readonly PlannedOffer[]
@@ -151,8 +150,6 @@ export interface ParseOptions {
   catalogue: FeedCatalogue
   /** Manages the pool if the definition names no manager. */
   sender?: Address
-  /** Default: that of the chain's pools. */
-  version?: PoolsVersion
 }
 
 /**
@@ -166,9 +163,12 @@ export async function parsePool(network: Readable, definition: unknown, options:
   const { manager = options.sender, startsAt, maxBondPercent = 0 } = pool
   if (!manager) throw inputError('bad-pool', 'manager is missing')
   const asset = await findAsset(network, pool.asset)
-  const version = options.version ?? (await readPoolsVersion(network))
-  if (version === 1) requireFirstVersion(pool)
-  const context = { asset: asset.address, manager, catalogue: options.catalogue, version }
+  if ((await readPoolsVersion(network)) === 1)
+    throw inputError(
+      'not-supported',
+      "this chain has pools of the first version, where no new pool opens: add today's pools with `nexus deploy pools`",
+    )
+  const context = { asset: asset.address, manager, catalogue: options.catalogue }
   const offers = pool.offers.map((offer, index) => withPlace('offer', index, () => parseOffer(offer, context)))
   const bonds = maxBondPercent > 0 ? network.manifest.operatorBonds : null
   // A test network has the contract for bonds, with a bond of zero.
@@ -185,10 +185,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
       `this chain's pools cannot pay before a season ends: add "early": false to the design`,
     )
   const shares = await addAuthorShares(network, planned, await resolveShares(network, await listShares(network, pool)))
-  if (version === 1 && shares.length > 0)
-    throw inputError('not-supported', "this chain has pools of the first version, which cannot pay a pack's author")
   return {
-    version,
     terms: {
       asset: asset.address,
       manager,
@@ -208,25 +205,6 @@ export async function parsePool(network: Readable, definition: unknown, options:
     sources: pool.sources,
     histories: pool.histories,
   }
-}
-
-/** A pool must not open without a term that its file asks for. */
-function requireFirstVersion({ paysDuringDispute, maxBondPercent, shares, offers }: WrittenPool): void {
-  const fields = [
-    // There, a listed pool with a limit pays during some disputes, whatever its file says, and a pool without one never does.
-    ...(paysDuringDispute === (maxBondPercent === undefined) ? ['paysDuringDispute'] : []),
-    ...(shares.length > 0 ? ['shares'] : []),
-    ...offers.flatMap((offer, index) =>
-      (['parts', 'windows', 'sponsor'] as const).flatMap(name => (offer[name] ? `offers.${index}.${name}` : [])),
-    ),
-  ]
-  if (fields.length === 0) return
-  const named = fields.length > 4 ? `${fields.slice(0, 4).join(', ')} and ${fields.length - 4} more` : fields.join(', ')
-  throw inputError(
-    'not-supported',
-    `this chain has pools of the first version, which cannot enforce ${named}. Use a chain with today's pools, or sell without that`,
-    { fields },
-  )
 }
 
 /** A design does not know its network, so its share for operators must not keep it from an earlier one. */

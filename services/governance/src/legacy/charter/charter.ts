@@ -204,9 +204,7 @@ export async function onlyCharterName(deps: CharterDeps): Promise<string> {
   const known = all.map(({ name }) => name)
   throw inputError(
     'which-charter',
-    known.length === 0
-      ? 'there are no charters yet: open one with `nexus charter open`'
-      : `several charters exist; name one of: ${known.join(', ')}`,
+    known.length === 0 ? 'this network has no charters' : `several charters exist; name one of: ${known.join(', ')}`,
     { known },
   )
 }

@@ -28,6 +28,9 @@ export const nextMover: Partial<Record<NipState, string>> = {
   vote: 'the outcome of the vote',
 }
 
+/** This registry and today's both count from 1, so a proposal of this one is written as `old-12`. */
+export const OLD_PREFIX = 'old-'
+
 export const specIdOf = (name: string): Hex => keccak256(stringToBytes(name))
 
 export interface NipView {
@@ -53,13 +56,14 @@ const registryOf = ({ manifest }: ChainReader) =>
 
 async function submissions(chain: ChainReader) {
   const { client, manifest } = chain
+  if (!manifest.registries?.nip) return []
   return readEvents(client, {
     ...{ ...registryOf(chain), eventName: 'NipSubmitted' },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
   } as const)
 }
 
-/** All proposals, oldest first, without what happened to each. */
+/** Lists all proposals, oldest first, without what happened to each. A network without this registry has none. */
 export async function listNips(chain: ChainReader): Promise<Omit<NipView, 'moves'>[]> {
   const submitted = await submissions(chain)
   return Promise.all(submitted.map(({ args }) => summaryOf(chain, args.nipId, args.draft)))
@@ -92,7 +96,9 @@ async function summaryOf(
 export async function viewNip(chain: ChainReader, nipId: bigint): Promise<NipView> {
   const submitted = (await submissions(chain)).find(({ args }) => args.nipId === nipId)
   if (!submitted)
-    throw inputError('no-such-nip', `there is no proposal ${nipId}: \`nexus nip list\` lists them`, { nipId })
+    throw inputError('no-such-nip', `there is no proposal ${OLD_PREFIX}${nipId}: \`nexus nip list\` lists them`, {
+      nipId,
+    })
   const { client, manifest } = chain
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true, args: { nipId } } as const
   const [moved, revised] = await Promise.all([
@@ -127,8 +133,10 @@ export interface VersionView {
   compatible: boolean
 }
 
-/** All accepted versions of a specification, oldest first, and which is in force at a time. */
-export async function versionsOf(chain: ChainReader, specName: string, atSeconds: number): Promise<VersionView[]> {
+/** Lists the accepted versions of a specification, oldest first. A network without this registry has none. */
+export async function versionsOf(chain: ChainReader, specName: string): Promise<VersionView[]> {
+  if (!chain.manifest.registries?.nip) return []
+  const atSeconds = Number((await chain.client.getBlock()).timestamp)
   const registry = registryOf(chain)
   const specId = specIdOf(specName)
   const count = await chain.client.readContract({ ...registry, functionName: 'versionCount', args: [specId] })
@@ -145,27 +153,4 @@ export async function versionsOf(chain: ChainReader, specName: string, atSeconds
       ...{ inForceFrom, inForceUntil, inForce, compatible },
     }
   })
-}
-
-/** Reads the state of a proposal and the hash of its text. */
-export async function readNipState(chain: ChainReader, nipId: bigint): Promise<{ state: NipState; specHash: Hex }> {
-  const registry = registryOf(chain)
-  const [{ specHash }, state] = await Promise.all([
-    chain.client.readContract({ ...registry, functionName: 'nipOf', args: [nipId] }),
-    chain.client.readContract({ ...registry, functionName: 'stateOf', args: [nipId] }),
-  ])
-  return { state: nipStates[state] ?? 'none', specHash }
-}
-
-export type NipMove = 'advance' | 'sendBack' | 'withdraw' | 'lapse'
-
-const transitions: Record<'advance' | 'sendBack', Partial<Record<NipState, NipState>>> = {
-  advance: { draft: 'review', review: 'last-call', 'last-call': 'vote' },
-  sendBack: { review: 'draft', 'last-call': 'review' },
-}
-
-/** The state after a move, or null if the move is not possible. */
-export function stateAfter(move: NipMove, from: NipState): NipState | null {
-  if (move === 'withdraw') return 'withdrawn'
-  return move === 'lapse' ? 'rejected' : (transitions[move][from] ?? null)
 }

@@ -1,7 +1,7 @@
+import { type CoverPart, type CoverTerms, coverHash } from '@nexus/cover/terms/covers/terms'
+import { evidenceGrades, type Terms } from '@nexus/cover/terms/terms'
 import type { Hex } from 'viem'
 import { concatHex, keccak256, toHex } from 'viem/utils'
-import { type CoverPart, type CoverTerms, coverHash } from '../../terms/covers/terms.ts'
-import { evidenceGrades, type Terms } from '../../terms/terms.ts'
 
 /** The subject of the limits that the owner of a pool with seasons sets. */
 export type Template = Pick<Terms, 'feedId' | 'formulaId' | 'minEql' | 'evidence' | 'readings'>

@@ -1,0 +1,24 @@
+/**
+ * The intent of a command is its name and input, whose hash names its journal. If a key or a default of the input changed, the
+ * repetition of an interrupted command would miss that journal, and could send its transactions twice. So the intent keeps the
+ * form that stored journals have.
+ */
+type Input = Record<string, unknown>
+
+const REASON_KEYS = { reason: 'rationale', reasonFile: 'rationaleFile', reasonUri: 'rationaleUri' }
+
+/** For each command, the options that have another key in the intent. */
+const STORED_KEYS: Record<string, Record<string, string>> = {
+  'nvm open': REASON_KEYS,
+  'nvm vote': REASON_KEYS,
+  'nvm brake': REASON_KEYS,
+}
+
+/** For each command, the values that its intent has although no option sets them. */
+const STORED_VALUES: Record<string, Input> = { 'nip submit': { activationDays: 0 } }
+
+export function toIntent(path: readonly string[], input: Input): Input {
+  const command = path.join(' ')
+  const entries = Object.entries(input).map(([key, value]) => [STORED_KEYS[command]?.[key] ?? key, value])
+  return { ...STORED_VALUES[command], ...Object.fromEntries(entries), command: `nexus ${command}` }
+}
