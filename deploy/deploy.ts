@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { tryAgainError } from '@nexus/kit/errors'
-import { localFetch } from '@nexus/runtime/local-fetch'
+import { localFetch } from '@nexus/runtime/http/local-fetch'
 import {
   type ArtifactResolver,
   type DeploymentParameters,

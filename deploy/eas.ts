@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { chainProfiles, OP_STACK_EAS } from '@nexus/runtime/chain-profiles'
+import { chainProfiles, OP_STACK_EAS } from '@nexus/runtime/chain/profiles'
 import type { Artifact } from '@nomicfoundation/ignition-core'
 import type { Abi, Address, Hex } from 'viem'
 

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { findPackage } from './check/packages.ts'
 import { type FindNeeds, openReferences } from './check/references.ts'
 import { sumSeconds } from './check/schedule.ts'
-import type { Step } from './check/steps.ts'
+import type { CheckStep } from './check/steps.ts'
 import { shortJourneys } from './check/tiers.ts'
 
 export interface Change {
@@ -80,7 +80,7 @@ function selectTests(
 }
 
 /** Loading the modules again takes longer than a few files do, so steps with few files left share a process. */
-function mergeSmallSteps(steps: readonly Step[]): Step[] {
+function mergeSmallSteps(steps: readonly CheckStep[]): CheckStep[] {
   const groups = Map.groupBy(steps, step => {
     const { tier, tests, run, env, after, locks } = step
     return tier === 'quick' && tests && tests.length < FEW_FILES ? JSON.stringify([run, env, after, locks]) : step
@@ -98,7 +98,7 @@ function mergeSmallSteps(steps: readonly Step[]): Step[] {
 }
 
 /** Leaves out the steps, test files and files to lint that the change cannot reach. */
-export function narrowSteps(root: string, steps: readonly Step[], change: Change): Step[] {
+export function narrowSteps(root: string, steps: readonly CheckStep[], change: Change): CheckStep[] {
   const { files, code } = change
   if (files.some(file => UNDER_EVERY_TEST.test(file))) return [...steps]
   const findNeeds = openReferences(root)

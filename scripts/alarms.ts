@@ -1,10 +1,10 @@
 /** Writes docs/reference/alarms.md from the catalogue of alarms: `npm run alarms`. */
 import { writeFileSync } from 'node:fs'
-import { ALARM_CATALOGUE } from '@nexus/runtime/alarm-catalogue'
+import { ALARM_CATALOGUE } from '@nexus/runtime/alarms/catalogue'
 
 const INTRODUCTION = `# Alarms
 
-For whoever is on call: what each alarm means, and what to do. \`npm run alarms\` writes this page from [the catalogue](../../services/runtime/src/alarm-catalogue.ts) that the services use.
+For whoever is on call: what each alarm means, and what to do. \`npm run alarms\` writes this page from [the catalogue](../../services/runtime/src/alarms/catalogue.ts) that the services use.
 
 An alarm has a code, a subject, a message with the facts of its case, and the remedy below. It ends by itself when its cause is gone. Other work goes on, and the service stays ready, unless the table says otherwise.
 

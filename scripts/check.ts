@@ -15,7 +15,7 @@ import { MAX_FLAKY_FILES, planRerun, type Rerun } from './check/flaky.ts'
 import { openPassed, type Result } from './check/passed.ts'
 import { listCosts, recordRun } from './check/record.ts'
 import { runSteps, splitShards, sumSeconds } from './check/schedule.ts'
-import { BUILD, listSteps, omitCiTests, type Step, usesMocha } from './check/steps.ts'
+import { BUILD, type CheckStep, listSteps, omitCiTests, usesMocha } from './check/steps.ts'
 import { CI_SECONDS, root } from './check/tiers.ts'
 import { killAll, listTree, readChildSeconds, readIdleSeconds } from './processor-time.ts'
 
@@ -69,7 +69,7 @@ if (values.record && (values.full || readChildSeconds() === null))
 
 const tier = values.deep ? 'deep' : values.more ? 'more' : 'quick'
 
-function selectNamed(all: readonly Step[]): Step[] {
+function selectNamed(all: readonly CheckStep[]): CheckStep[] {
   const steps = all.filter(step => values.deep || step.tier === tier || (values.changed && step.reads))
   for (const word of values.only ?? []) {
     if (steps.some(({ name }) => name.includes(word))) continue
@@ -83,7 +83,7 @@ function selectNamed(all: readonly Step[]): Step[] {
   )
 }
 
-function selectChanged(steps: readonly Step[]): Step[] {
+function selectChanged(steps: readonly CheckStep[]): CheckStep[] {
   const base = findBase(root, positionals[0])
   if (!base) exit(2, `git finds no commit "${positionals[0] ?? 'HEAD'}" in ${root}: name another after --changed`)
   const change = readChange(root, base)
@@ -99,7 +99,7 @@ const describeCounts = ({ passed, failed, skipped }: Pick<Result, 'passed' | 'fa
   `${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`
 
 /** A step without test files counts as one test. */
-function countTests(step: Step, output: string, status: number) {
+function countTests(step: CheckStep, output: string, status: number) {
   if (!step.tests) return { passed: status === 0 ? 1 : 0, failed: status === 0 ? 0 : 1, skipped: 0 }
   const count = (word: string) =>
     [...output.matchAll(new RegExp(`^\\s*(\\d+) ${word}`, 'gm'))].reduce((sum, match) => sum + Number(match[1]), 0)
@@ -107,7 +107,7 @@ function countTests(step: Step, output: string, status: number) {
 }
 
 /** A step that `--changed` has merged is known only by the names of its parts. */
-function getRepeatCommand(step: Step): string[] {
+function getRepeatCommand(step: CheckStep): string[] {
   const names = step.name.split('; ').map((name, n) => (n === 0 ? name : `test: ${name}`))
   const options = [...(values.full ? ['--full'] : []), ...(isAfterCi ? ['--after-ci'] : [])]
   return [
@@ -129,10 +129,10 @@ function stopRun(): void {
   for (const { pid } of running) if (pid) killAll(listTree(pid))
 }
 
-const nameRun = ({ name, part }: Step) => (part ? `${name}, ${part}` : name)
+const nameRun = ({ name, part }: CheckStep) => (part ? `${name}, ${part}` : name)
 
 /** @returns undefined if another step's failure has ended it */
-async function runStep(step: Step): Promise<{ result: Result; output: string } | undefined> {
+async function runStep(step: CheckStep): Promise<{ result: Result; output: string } | undefined> {
   if (isStopped) return undefined
   const began = Date.now()
   const log = path.join(logs, `${nameRun(step).replace(/[^a-zA-Z0-9]+/g, '-')}.log`)
@@ -220,7 +220,7 @@ const flakyList = process.env['TEST_FLAKY_LIST']
 const flaky: string[] = flakyList && existsSync(flakyList) ? (readFileSync(flakyList, 'utf8').match(/.+/g) ?? []) : []
 const reruns: Rerun[] = []
 
-async function takeStep(step: Step, mayRerun = values.bail): Promise<void> {
+async function takeStep(step: CheckStep, mayRerun = values.bail): Promise<void> {
   const { result, output = '' } = (await runStep(step)) ?? {}
   if (!result) return
   if (!step.part) passed.record(step, result)
@@ -238,7 +238,7 @@ async function takeStep(step: Step, mayRerun = values.bail): Promise<void> {
 }
 
 // The quick tier ends first: later steps write packages and types, which the linters must not see half written.
-const isEarly = (step: Step) => step.tier === 'quick' || tier === 'quick'
+const isEarly = (step: CheckStep) => step.tier === 'quick' || tier === 'quick'
 for (const phase of [steps.filter(isEarly), steps.filter(step => !isEarly(step))]) {
   await runSteps(phase, Number(values.jobs), step => takeStep(step), values.bail ? CI_SECONDS : 0)
   for (const { file, cause, again } of reruns.splice(0)) {
@@ -249,15 +249,15 @@ for (const phase of [steps.filter(isEarly), steps.filter(step => !isEarly(step))
   }
 }
 
-const sum = (key: keyof Result) => [...results.values()].reduce((total, result) => total + result[key], 0)
-const total = { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped') }
+const sumResults = (key: keyof Result) => [...results.values()].reduce((total, result) => total + result[key], 0)
+const total = { passed: sumResults('passed'), failed: sumResults('failed'), skipped: sumResults('skipped') }
 const seconds = Math.round((Date.now() - began) / 1000)
 console.log(`\n${seconds} s; the output of every step is in .nexus/check`)
 if (idleBefore !== null) {
   const idle = Math.round((readIdleSeconds() ?? 0) - idleBefore)
   const predicted = `costs.json has ${sumSeconds(steps)} s for them`
   console.log(
-    `${sum('processorSeconds')} s of processor time in all steps; ${predicted}; the processors idled for ${idle} s`,
+    `${sumResults('processorSeconds')} s of processor time in all steps; ${predicted}; the processors idled for ${idle} s`,
   )
 }
 if (values.record) console.log(recordRun(costs, path.join(logs, 'pace')).join('\n'))

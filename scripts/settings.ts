@@ -1,6 +1,6 @@
 /** Writes docs/reference/settings.md from the services' schemas and their doc comments: `npm run settings`. */
 import { writeFileSync } from 'node:fs'
-import { chainSchema } from '@nexus/runtime/config'
+import { chainSchema } from '@nexus/runtime/service/config'
 import ts from 'typescript'
 import { z } from 'zod'
 

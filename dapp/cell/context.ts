@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Breach } from '@nexus/payments/transfers/cash/log'
-import type { Book } from '@nexus/payments/transfers/cash/phone'
+import type { VoucherBook } from '@nexus/payments/transfers/cash/phone'
 import { createContext, useContext } from 'react'
 import type { Stored } from './storage.ts'
 import type { Words } from './words.ts'
@@ -23,7 +23,7 @@ export function useCell(): Cell {
 
 /** A change of one list, which fails if the rules forbid it. */
 export const inBook =
-  (id: string, work: (book: Book) => Breach | null) =>
+  (id: string, work: (book: VoucherBook) => Breach | null) =>
   ({ books }: Stored): void => {
     const book = books.find(one => one.id === id)
     const breach = book ? work(book) : 'unknown-code'

@@ -1,7 +1,7 @@
 /** Sends reports to the office whenever there is a connection. */
 import { tryAgainError } from '@nexus/kit/errors'
 import { documentId } from '@nexus/payments/formats/cash/documents'
-import { type Book, makeReport } from '@nexus/payments/transfers/cash/phone'
+import { makeReport, type VoucherBook } from '@nexus/payments/transfers/cash/phone'
 import { useEffect, useRef } from 'react'
 import type { Cell } from './context.ts'
 
@@ -9,7 +9,7 @@ const RETRY_MS = 60_000
 const TIMEOUT_MS = 30_000
 
 /** Only the report's own ID counts as a receipt: the sign-in page of a hotspot answers 200 too. @throws NexusError `not-sent` */
-export async function deliver({ phone, change }: Cell, book: Book): Promise<void> {
+export async function deliver({ phone, change }: Cell, book: VoucherBook): Promise<void> {
   if (book.list.reportTo === null) return
   const report = makeReport(phone, book)
   try {

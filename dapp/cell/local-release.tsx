@@ -3,12 +3,12 @@ import { readCode } from '@nexus/payments/formats/cash/codes'
 import type { GaugeBatch, LocalRules } from '@nexus/payments/formats/cash/documents'
 import { highGauges } from '@nexus/payments/transfers/cash/gauges'
 import { cardHolders } from '@nexus/payments/transfers/cash/log'
-import { type Book, readGaugeFile, releaseLocally } from '@nexus/payments/transfers/cash/phone'
+import { readGaugeFile, releaseLocally, type VoucherBook } from '@nexus/payments/transfers/cash/phone'
 import { useMemo, useState } from 'react'
 import { inBook, useCell } from './context.ts'
 import { CodeInput, FileInput } from './inputs.tsx'
 
-export function LocalRelease({ book, rules }: { book: Book; rules: LocalRules }) {
+export function LocalRelease({ book, rules }: { book: VoucherBook; rules: LocalRules }) {
   const { say, cash, change, attempt } = useCell()
   const [batches, setBatches] = useState<GaugeBatch[]>([])
   const [cards, setCards] = useState<string[]>([])

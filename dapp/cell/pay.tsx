@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { replay, voucherUnits } from '@nexus/payments/transfers/cash/log'
-import { type Book, bookTitle, pay, type Scanned, scan } from '@nexus/payments/transfers/cash/phone'
+import { bookTitle, pay, type Scanned, scan, type VoucherBook } from '@nexus/payments/transfers/cash/phone'
 import { useState } from 'react'
 import { useCell } from './context.ts'
 import { CodeInput } from './inputs.tsx'
@@ -72,7 +72,7 @@ function Verdict({ found }: { found: Scanned }) {
   )
 }
 
-function Standing({ book }: { book: Book }) {
+function Standing({ book }: { book: VoucherBook }) {
   const { say, cash, time } = useCell()
   const { list, log } = book
   const { release, counted, paidAt } = replay(list, log)

@@ -1,7 +1,7 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { replay } from '@nexus/payments/transfers/cash/log'
-import { type Book, bookTitle, makeReport, record } from '@nexus/payments/transfers/cash/phone'
+import { bookTitle, makeReport, record, type VoucherBook } from '@nexus/payments/transfers/cash/phone'
 import { readDecimal } from '../src/words/read-decimal.ts'
 import { Carry } from './carry.tsx'
 import { inBook, useCell } from './context.ts'
@@ -23,7 +23,7 @@ export function ReportScreen() {
   )
 }
 
-function ListReport({ book }: { book: Book }) {
+function ListReport({ book }: { book: VoucherBook }) {
   const cell = useCell()
   const { phone, language, say, cash, change, attempt } = cell
   const { id, list, log } = book

@@ -1,6 +1,6 @@
 import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
-import { chainProfile, nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
+import { chainProfile, nativeCurrencyOf } from '@nexus/runtime/chain/profiles'
 
 /** Where the pages look up ENS names: an endpoint of Ethereum, or of Sepolia for tests. */
 export interface EnsConfig {

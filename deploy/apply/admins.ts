@@ -2,7 +2,7 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { type Address, getAddress } from 'viem'
 import { ADMIN, listEverAdmins } from '../network/hand-over.ts'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import type { Folder } from './folder.ts'
 import { readSafe, type Safe } from './safes/safe.ts'
 import type { NetworkFile } from './schema.ts'
@@ -25,7 +25,7 @@ export const listRecordedAdmins = ({ lock }: Folder): Address[] =>
   [lock.fixed?.['admin'] ?? [], lock.admins ?? []].flat().map(one => getAddress(`${one}`))
 
 export async function findSafe(
-  client: Network['client'],
+  client: DeployedNetwork['client'],
   file: NetworkFile,
   address: Address,
 ): Promise<Safe | undefined> {
@@ -35,7 +35,7 @@ export async function findSafe(
 
 export async function readAdmins(
   { file, folder }: { file: NetworkFile; folder: Folder },
-  network: Network & { deployer: Address; contracts: unknown },
+  network: DeployedNetwork & { deployer: Address; contracts: unknown },
 ): Promise<Admins> {
   const { client, manifest, deployer, contracts } = network
   const ever = contracts ? [] : await listEverAdmins(network)

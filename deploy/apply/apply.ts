@@ -1,11 +1,11 @@
 /** Plan and apply of a network file. */
 
 import path from 'node:path'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { hasSystem } from '@nexus/chain/systems'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { systemClock } from '@nexus/runtime/clock'
+import { systemClock } from '@nexus/runtime/service/clock'
 import type { Address, LocalAccount, PublicClient } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { listTexts } from '../engine/items.ts'
@@ -132,7 +132,7 @@ const chooseSteps = (callsFile?: string) => (callsFile === undefined ? networkSt
 /** Compares a network file with the chain and with the files beside it. It sends and writes nothing, and needs no key. */
 export async function planNetwork(deps: ApplyDeps, fileName: string, callsFile?: string): Promise<NetworkPlan> {
   const file = readNetworkFile(fileName)
-  return reading(async () =>
+  return withChainErrors(async () =>
     createPlan(chooseSteps(callsFile), await readWorld(deps, file, fileName, openBeside(fileName))),
   )
 }

@@ -1,7 +1,7 @@
 /** What a plan costs, and who lacks money for it. */
 
 import { amountText, readBalance } from '@nexus/actions/asset'
-import { readGasFactor, scaleGas } from '@nexus/runtime/gas-schedule'
+import { readGasFactor, scaleGas } from '@nexus/runtime/gas/schedule'
 import type { Address } from 'viem'
 import { TEST_TOKEN_SUPPLY } from '../modules/network.ts'
 import { getDefaultMaxFee } from '../network/contracts.ts'
@@ -25,12 +25,12 @@ export interface Funding {
   } | null
 }
 
-const sum = (changes: readonly (Change | Calls)[], field: 'gas' | 'wei' | 'assets') =>
+const sumField = (changes: readonly (Change | Calls)[], field: 'gas' | 'wei' | 'assets') =>
   changes.reduce((total, change) => total + (change[field] ?? 0n), 0n)
 const lack = (needed: bigint, held: bigint) => (needed > held ? needed - held : 0n)
 
 async function scaleToChain({ client }: World, changes: (Change | Calls)[]): Promise<(Change | Calls)[]> {
-  if (sum(changes, 'gas') === 0n) return changes
+  if (sumField(changes, 'gas') === 0n) return changes
   const factor = await readGasFactor(client)
   return changes.map(one => (one.gas && !one.isGasMeasured ? { ...one, gas: scaleGas(one.gas, factor) } : one))
 }
@@ -43,8 +43,8 @@ export async function readCost(world: World, items: readonly Item[]): Promise<Fu
   )
   const price = await readGasPrice(world)
   const maxGweiPerGas = contracts?.maxGweiPerGas ?? world.deps.maxFee ?? getDefaultMaxFee(file.chain.id, price)
-  const feesOf = (some: typeof changes) => (contracts?.cost.wei ?? 0n) + sum(some, 'gas') * price
-  const [feesWei, servicesWei, assets] = [feesOf(changes), sum(changes, 'wei'), sum(changes, 'assets')]
+  const feesOf = (some: typeof changes) => (contracts?.cost.wei ?? 0n) + sumField(some, 'gas') * price
+  const [feesWei, servicesWei, assets] = [feesOf(changes), sumField(changes, 'wei'), sumField(changes, 'assets')]
   const native = (wei: bigint) => etherText(wei, file.chain.id)
   const parts = [
     `about ${native(feesWei)} in fees`,
@@ -72,7 +72,7 @@ export async function readCost(world: World, items: readonly Item[]): Promise<Fu
   }
   async function readLastSignerLack() {
     const fees =
-      sum(
+      sumField(
         changes.filter(change => 'from' in change && change.from === file.admin),
         'gas',
       ) * price

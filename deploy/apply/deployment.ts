@@ -8,7 +8,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import { type Address, zeroAddress } from 'viem'
 import { type Layer, listLayers } from '../modules/layers.ts'
 import { type ContractsPlan, planContracts, unfinished } from '../network/contracts.ts'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import type { Finding } from '../network/requirements.ts'
 import { readRules } from '../network/rules.ts'
 import { testToken } from '../network/test-token.ts'
@@ -26,7 +26,7 @@ export interface Given {
   folder: Folder
 }
 
-export interface Deployment extends Network {
+export interface Deployment extends DeployedNetwork {
   /** Undefined once the deployment is complete. */
   contracts: ContractsPlan | undefined
   /** The first admin. The contracts' addresses follow from it. */
@@ -46,14 +46,18 @@ export const listFixed = ({ chain, token, admin, rules }: NetworkFile) => ({
 })
 
 /** The test token has no address yet. @throws NexusError `no-such-asset` */
-export async function readToken(client: Network['client'], token: NetworkFile['token']): Promise<Asset> {
+export async function readToken(client: DeployedNetwork['client'], token: NetworkFile['token']): Promise<Asset> {
   if (token === 'test token') return { ...testToken, address: zeroAddress }
   if (await client.getCode({ address: token })) return assetAt({ client }, token)
   throw inputError('no-such-asset', `token: there is no contract at ${token} on chain ${client.chain.id}`)
 }
 
 export async function readDeployment(
-  deps: { client: Network['client']; maxFee?: number | undefined; openNetwork(manifestFile: string): Promise<Network> },
+  deps: {
+    client: DeployedNetwork['client']
+    maxFee?: number | undefined
+    openNetwork(manifestFile: string): Promise<DeployedNetwork>
+  },
   given: Given,
   /** Deploys a new network. */
   payer = given.file.admin,
@@ -76,7 +80,7 @@ export async function readDeployment(
   const isTried = !deployed && file.token !== 'test token'
   const tokenWarning = isTried ? await tryToken(deps.client, token, file.admin) : undefined
   const amounts = parseBonds(given, token)
-  const complete = ({ client, manifest }: Network, contracts?: ContractsPlan): Deployment => {
+  const complete = ({ client, manifest }: DeployedNetwork, contracts?: ContractsPlan): Deployment => {
     const asset = { ...token, address: manifest.assets[token.symbol] ?? token.address }
     return { ...amounts, client, manifest, contracts, deployer, asset, tokenWarning }
   }

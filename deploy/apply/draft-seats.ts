@@ -2,7 +2,7 @@ import { MAX_SEATS, MIN_SEATS } from '@nexus/governance/establish'
 import { inputError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import { readSafe } from './safes/safe.ts'
 
 const FIRST_TERM_DAYS = 2 * 365
@@ -10,7 +10,11 @@ const FIRST_TERM_DAYS = 2 * 365
 const DAYS_BETWEEN_TERMS = 120
 
 /** The fields `seats` and `nvm` of a new network file. Without holders, the Safe's owners get the seats. @throws NexusError `bad-seats` */
-export async function draftSeats(client: Network['client'], holders: readonly Address[], safe: Address | undefined) {
+export async function draftSeats(
+  client: DeployedNetwork['client'],
+  holders: readonly Address[],
+  safe: Address | undefined,
+) {
   if (holders.length === 0 && !safe) return {}
   const owners = safe && holders.length === 0 ? (await readSafe(client, safe))?.owners : holders
   if (!owners) throw inputError('bad-seats', `there is no Safe at ${safe} on this chain: check the address`)

@@ -1,12 +1,12 @@
 import { amountText, parseAmount } from '@nexus/actions/asset'
 import { resolveSystems } from '@nexus/chain/system-choice'
 import type { System } from '@nexus/chain/systems'
-import { headOf } from '@nexus/runtime/chain'
-import { readFeeData } from '@nexus/runtime/fees'
-import { readGasFactor, scaleGas } from '@nexus/runtime/gas-schedule'
+import { headOf } from '@nexus/runtime/chain/chain'
+import { readFeeData } from '@nexus/runtime/gas/fees'
+import { readGasFactor, scaleGas } from '@nexus/runtime/gas/schedule'
 import { DEFAULT_NODE_PORT } from '@nexus/runtime/node/config'
 import { type Address, formatEther, type PublicClient } from 'viem'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import { listenForSite, portOffsets } from './addresses.ts'
 import { readToken } from './deployment.ts'
 import { names } from './folder.ts'
@@ -33,7 +33,7 @@ const SERVICE_GAS = 50_000_000n
 const FUNDING_STEP_WEI = 5n * 10n ** 15n
 
 /** The network file of one organisation. Its rules are those of a full network, since they can never change. */
-export async function draftNetworkFile(chain: Network['client'], answers: Answers) {
+export async function draftNetworkFile(chain: DeployedNetwork['client'], answers: Answers) {
   const { organisation, token, admin, siteUrl, publicRpc, sources, port, run } = answers
   const client = chain as PublicClient // it only reads
   const asset = await readToken(chain, token)

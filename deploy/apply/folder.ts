@@ -3,7 +3,7 @@
 import { manifestSchema } from '@nexus/chain/manifest'
 import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
 import { REVOKED_FOLDER } from '@nexus/runtime/backup/plan'
-import { address } from '@nexus/runtime/config'
+import { address } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { type LockedFolder, openLockedFolder, ownedSchema } from '../engine/folder.ts'
 import { lockedFeedSchema } from './feeds/schema.ts'

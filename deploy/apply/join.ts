@@ -11,12 +11,12 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import { isInside, readSettings } from '@nexus/runtime/backup/named-files'
-import { isChainOf } from '@nexus/runtime/chain-identity'
-import { NODE_FILE, parseConfig } from '@nexus/runtime/config'
-import { ignoreInGit } from '@nexus/runtime/gitignore'
-import { httpTransport, jsonOf } from '@nexus/runtime/transport'
+import { isChainOf } from '@nexus/runtime/chain/identity'
+import { ignoreInGit } from '@nexus/runtime/files/gitignore'
+import { httpTransport, jsonOf } from '@nexus/runtime/http/transport'
+import { NODE_FILE, parseConfig } from '@nexus/runtime/service/config'
 import { z } from 'zod'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import { listConsent, listenFor, listenForSite, portOffsets, siteRole } from './addresses.ts'
 import { findEndpointCopies, removeEndpoints } from './endpoints.ts'
 import { names, openFolder, toJson } from './folder.ts'
@@ -50,7 +50,7 @@ const PUBLIC_FOLDER = 'public'
 const claimSchema = z.object({ organisation: networkSchema.shape.organisation, url: operatorUrl })
 
 /** Repeating it keeps the keys, and signs a new card if the name or a URL has changed. */
-export async function joinNetwork(client: Network['client'], options: JoinOptions) {
+export async function joinNetwork(client: DeployedNetwork['client'], options: JoinOptions) {
   const { siteUrl, publicUrl, rpcUrls, sources, packsS3, signer } = options
   const { organisation, url } = parseConfig(options, claimSchema, 'the options')
   const source = `${siteUrl}/${names.published}`

@@ -1,7 +1,7 @@
 /** The sources that operators read for rails. A rail's request can add an address, and never changes or removes one. */
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
-import { url } from '@nexus/runtime/config'
+import { url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import type { NetworkFile } from './schema.ts'
 

@@ -2,11 +2,11 @@
 
 import { sourcesSchema } from '@nexus/evidence/packs/sources-config'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
+import { bucketSchema, publicUrlSchema } from '@nexus/runtime/backup/bucket'
 import { backupSchema } from '@nexus/runtime/backup/config'
-import { bucketSchema, publicUrlSchema } from '@nexus/runtime/bucket'
-import { listenSchema, url } from '@nexus/runtime/config'
 import { claimsSchema } from '@nexus/runtime/network/card'
 import { DEFAULT_NODE_PORT, heartbeatSchema } from '@nexus/runtime/node/config'
+import { listenSchema, url } from '@nexus/runtime/service/config'
 import { signerSchema } from '@nexus/runtime/signer/schema'
 import { zeroAddress } from 'viem'
 import { z } from 'zod'

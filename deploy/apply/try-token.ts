@@ -1,10 +1,10 @@
 import { type Asset, amountText, readBalance } from '@nexus/actions/asset'
 import { isFalseAnswer, transferCall } from '@nexus/chain/token'
 import { inputError } from '@nexus/kit/errors'
-import { explainFailure, isRefusal } from '@nexus/runtime/failures'
+import { explainFailure, isRefusal } from '@nexus/runtime/rpc/failures'
 import { type Address, encodeFunctionData, erc20Abi, hexToBigInt } from 'viem'
 import { simulateBlocks } from 'viem/actions'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 
 /** Large enough that a fee in basis points does not round to 0. */
 const TRIAL_TOKENS = 100n
@@ -16,7 +16,11 @@ const RECEIVER: Address = '0x7070707070707070707070707070707070707070'
  * @returns a warning, if the endpoint cannot show what arrives
  * @throws NexusError `unfit-token`
  */
-export async function tryToken(client: Network['client'], asset: Asset, from: Address): Promise<string | undefined> {
+export async function tryToken(
+  client: DeployedNetwork['client'],
+  asset: Asset,
+  from: Address,
+): Promise<string | undefined> {
   const held = await readBalance({ client }, asset.address, from)
   const trial = TRIAL_TOKENS * 10n ** BigInt(asset.decimals)
   const assets = held < trial ? held : trial

@@ -5,13 +5,13 @@ import { generationOf, listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { hasSystem } from '@nexus/chain/systems'
 import { tryAgainError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { readSignerAddress } from '@nexus/runtime/signer/open'
 import { resolveSigner } from '@nexus/runtime/signer/schema'
 import { readClosedVersions } from '@nexus/staking/committee/committees'
 import { requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { type Address, getAddress, type Hex } from 'viem'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import type { Successor } from '../upgrade/successor.ts'
 import { readWork, type Work } from '../upgrade/work.ts'
 import { type Admins, findSafe, readAdmins } from './admins.ts'
@@ -27,7 +27,7 @@ import { hasFiles } from './signers.ts'
 import { withoutOracle } from './systems.ts'
 
 export interface ApplyDeps {
-  client: Network['client']
+  client: DeployedNetwork['client']
   /** For the services. They may contain keys, so they go only into the node's folder. */
   rpcUrls: readonly string[]
   /** In gwei. Left out: twice the present fee, within the chain's own limit. */
@@ -35,7 +35,7 @@ export interface ApplyDeps {
   /** Where `nexus fiat` keeps names and numbers by default. A new bridge shares it. */
   vault: { folder: string; keyFile: string }
   /** Checks that the chain is that of the manifest. */
-  openNetwork(manifestFile: string): Promise<Network>
+  openNetwork(manifestFile: string): Promise<DeployedNetwork>
   /** @returns the folder with the web app, which a checkout first builds into `scratch` */
   buildPages(scratch: string): Promise<string>
   /** The chart's values for a node, without secrets. */
@@ -180,7 +180,7 @@ async function guessPayer({ client }: ApplyDeps, file: NetworkFile, folder: Fold
   return signer && hasFiles(signer) ? getAddress(await readSignerAddress(signer)) : (safe?.owners[0] ?? file.admin)
 }
 
-async function listSlashed(network: Network): Promise<string[]> {
+async function listSlashed(network: DeployedNetwork): Promise<string[]> {
   const events = await readEvents(network.client, {
     ...requireBonds(network),
     eventName: 'BondSlashed',
@@ -190,7 +190,7 @@ async function listSlashed(network: Network): Promise<string[]> {
   return events.map(({ args }) => args.operator.toLowerCase())
 }
 
-async function readCommittees(client: Network['client'], manifest: Manifest) {
+async function readCommittees(client: DeployedNetwork['client'], manifest: Manifest) {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const current = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
   const range = { ...registry, strict: true, fromBlock: BigInt(manifest.deployedAtBlock) } as const

@@ -1,10 +1,10 @@
 import { brakeText, readBrake } from '@nexus/cover/onchain/brake'
 import { findBrake, isBrakeEnabled } from '@nexus/governance/brake'
-import type { Network } from '@nexus/governance/contracts'
-import { type Finding, good, warning } from '@nexus/runtime/finding'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
+import { type Finding, good, warning } from '@nexus/runtime/doctor/finding'
 
 /** A contract without a brake is in the table of weaknesses. */
-export async function checkBrakes(network: Network): Promise<Finding> {
+export async function checkBrakes(network: GovernedNetwork): Promise<Finding> {
   let count = 0
   for (const scope of ['pools', 'facilities'] as const) {
     const brake = await findBrake(network, scope)

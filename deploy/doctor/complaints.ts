@@ -7,15 +7,15 @@ import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { countsAbsences } from '@nexus/governance/grievance/register'
 import { deskTerms } from '@nexus/governance/grievance/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
+import { bad, type Finding, good, warning } from '@nexus/runtime/doctor/finding'
 import type { PublicClient } from 'viem'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import { testToken } from '../network/test-token.ts'
 import { byRole, WAIT } from './remedy.ts'
 
 const ACCREDIT = 'nexus credential issue ADDRESS… --until DATE --reason TEXT'
 
-export async function checkIssuer(network: Network): Promise<Finding> {
+export async function checkIssuer(network: DeployedNetwork): Promise<Finding> {
   const safe = network.manifest.governance?.safe
   const issuers = (await listIssuers(network)).filter(({ field }) => field === ARBITRATION).map(({ issuer }) => issuer)
   const others = issuers.filter(issuer => issuer !== safe)
@@ -36,7 +36,7 @@ export async function checkIssuer(network: Network): Promise<Finding> {
 }
 
 /** Whether enough accounts could join for a panel and its appeal. */
-export async function checkAccredited(network: Network): Promise<Finding> {
+export async function checkAccredited(network: DeployedNetwork): Promise<Finding> {
   const [{ terms }, accredited] = await Promise.all([deskTerms(network), listAccredited(network)])
   const count = accredited.filter(({ level }) => level >= terms.leastLevel).length
   const needed = terms.panelSize + terms.appealPanelSize
@@ -44,7 +44,7 @@ export async function checkAccredited(network: Network): Promise<Finding> {
   return count >= needed ? good('credentials', found) : bad('credentials', found, byRole(network, ACCREDIT))
 }
 
-export async function checkArbiters(network: Network): Promise<Finding> {
+export async function checkArbiters(network: DeployedNetwork): Promise<Finding> {
   const { terms } = await deskTerms(network)
   return countArbiters(network, {
     check: 'arbiters',
@@ -55,7 +55,7 @@ export async function checkArbiters(network: Network): Promise<Finding> {
 }
 
 /** The first panel is barred from the appeal. A hearing on evidence has a panel of the same size as an appeal. */
-export async function checkAppeals(network: Network): Promise<Finding> {
+export async function checkAppeals(network: DeployedNetwork): Promise<Finding> {
   const { terms } = await deskTerms(network)
   return countArbiters(network, {
     check: 'appeals',
@@ -72,7 +72,7 @@ interface Need {
   purpose: string
 }
 
-async function countArbiters(network: Network, { check, needed, minLevel, purpose }: Need): Promise<Finding> {
+async function countArbiters(network: DeployedNetwork, { check, needed, minLevel, purpose }: Need): Promise<Finding> {
   const [arbiters, credentials] = await Promise.all([
     listArbiters(network),
     listCredentials(network, { field: ARBITRATION }),
@@ -97,7 +97,7 @@ async function countArbiters(network: Network, { check, needed, minLevel, purpos
   return bad(check, found, steps.join('; '))
 }
 
-async function joinStep(network: Network, count: number): Promise<string> {
+async function joinStep(network: DeployedNetwork, count: number): Promise<string> {
   const { bondAssets, asset } = await arbiterBond(network)
   const bond = amountText(bondAssets, await assetAt(network, asset))
   const step = `${count} more run \`nexus complaint arbiters join\`, each with some money for gas and a bond of ${bond}`
@@ -106,7 +106,7 @@ async function joinStep(network: Network, count: number): Promise<string> {
 }
 
 /** Cases are decided without a reserve too, so a small one is only a warning. */
-export async function checkReserve(network: Network): Promise<Finding> {
+export async function checkReserve(network: DeployedNetwork): Promise<Finding> {
   const [{ terms }, { asset }, reserve] = await Promise.all([
     deskTerms(network),
     grievanceAssets(network),
@@ -124,7 +124,7 @@ export async function checkReserve(network: Network): Promise<Finding> {
 }
 
 /** The commons in the token of complaints. */
-async function readCommons(network: Network) {
+async function readCommons(network: DeployedNetwork) {
   const { asset } = await grievanceAssets(network)
   const [view, token] = await Promise.all([
     viewAsset({ client: network.client as PublicClient, manifest: network.manifest }, asset),
@@ -133,7 +133,7 @@ async function readCommons(network: Network) {
   return { view, text: (assets: string | bigint) => amountText(BigInt(assets), token) }
 }
 
-export async function checkLimit(network: Network): Promise<Finding> {
+export async function checkLimit(network: DeployedNetwork): Promise<Finding> {
   const { view, text } = await readCommons(network)
   const { current = '0', next } = view.settings.find(({ setting }) => setting === 'compensation-limit') ?? {}
   if (current !== '0') return good('limit', `the commons can award ${text(current)} of compensation in 30 days`)
@@ -145,7 +145,7 @@ export async function checkLimit(network: Network): Promise<Finding> {
   return bad('limit', found, `${byRole(network, command)}; it is in force two weeks later`)
 }
 
-export async function checkCommons(network: Network): Promise<Finding> {
+export async function checkCommons(network: DeployedNetwork): Promise<Finding> {
   const { view, text } = await readCommons(network)
   if (view.free !== '0') return good('commons', `${text(view.free)} is free for compensation`)
   const { terms } = await deskTerms(network)

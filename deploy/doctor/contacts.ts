@@ -4,12 +4,12 @@ import path from 'node:path'
 import { listArbiters } from '@nexus/governance/grievance/case'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
 import { type Contact, readContacts } from '@nexus/governance/watch/contacts'
-import { NODE_FILE } from '@nexus/runtime/config'
-import { type Finding, good, warning } from '@nexus/runtime/finding'
+import { type Finding, good, warning } from '@nexus/runtime/doctor/finding'
+import { NODE_FILE } from '@nexus/runtime/service/config'
 import { currentCommittees } from '@nexus/staking/committee/committees'
 import { type Address, getAddress } from 'viem'
 import { names } from '../apply/folder.ts'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 
 export interface Officials {
   seats: readonly { seatId: SeatView['seatId']; owner: Address | undefined }[]
@@ -24,7 +24,7 @@ export function findNodeContacts(folder: string): Contact[] | undefined {
   return existsSync(path.join(folder, names.node, NODE_FILE)) ? [] : undefined
 }
 
-export async function readOfficials(network: Network): Promise<Officials> {
+export async function readOfficials(network: DeployedNetwork): Promise<Officials> {
   const { governance, grievance } = network.manifest
   const [seats, arbiters, committees] = await Promise.all([
     governance ? readSeats(network) : [],
@@ -60,7 +60,7 @@ export function listGaps({ seats, arbiters, operators }: Officials, contacts: re
   ]
 }
 
-export async function checkContacts(network: Network, contacts: readonly Contact[]): Promise<Finding> {
+export async function checkContacts(network: DeployedNetwork, contacts: readonly Contact[]): Promise<Finding> {
   const gaps = listGaps(await readOfficials(network), contacts)
   if (gaps.length === 0) return good('contacts', 'each seat, arbiter and operator is told of its duties')
   const remedy = 'unless they run their own watchers, add them to the contacts file (docs/how-to/duties.md)'

@@ -1,14 +1,14 @@
 import { amountText, assetAt } from '@nexus/actions/asset'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import {
   bondSize,
   type CommitteeView,
   currentCommittees,
   readClosedVersions,
 } from '@nexus/staking/committee/committees'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import { byRole, WAIT } from './remedy.ts'
 
 const FILES = 'operator-*/operator.json'
@@ -20,7 +20,7 @@ const awaitOrReplace = (successor: CommitteeView | undefined): string =>
     ? `${WAIT} ${formatUtcSeconds(successor.activeFrom)}, when committee ${successor.configVersion} takes over`
     : REPLACE
 
-export async function checkCommittee(network: Network): Promise<Finding> {
+export async function checkCommittee(network: DeployedNetwork): Promise<Finding> {
   const [committee, successor] = await currentCommittees(network)
   if (!committee)
     return bad(
@@ -39,7 +39,7 @@ export async function checkCommittee(network: Network): Promise<Finding> {
   return bad('committee', `${size} are announced`, `${WAIT} ${formatUtcSeconds(committee.activeFrom)}`)
 }
 
-export async function checkBonds(network: Network): Promise<Finding> {
+export async function checkBonds(network: DeployedNetwork): Promise<Finding> {
   const bond = await bondSize(network)
   if (!bond || bond.assets === 0n) return good('bonds', 'operators need no bond here')
   const amount = amountText(bond.assets, await assetAt(network, bond.asset))
@@ -63,7 +63,7 @@ export async function checkBonds(network: Network): Promise<Finding> {
   )
 }
 
-export async function checkStores({ manifest }: Network): Promise<Finding> {
+export async function checkStores({ manifest }: DeployedNetwork): Promise<Finding> {
   const { publicStores = [] } = manifest
   if (publicStores.length > 0) return good('stores', `the manifest names ${publicStores.join(', ')}`)
   return bad(

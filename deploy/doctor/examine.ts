@@ -1,8 +1,8 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { leavesOut, type System } from '@nexus/chain/systems'
 import { NexusError } from '@nexus/kit/errors'
-import { type Finding, unknown } from '@nexus/runtime/finding'
-import type { Network } from '../network/network.ts'
+import { type Finding, unknown } from '@nexus/runtime/doctor/finding'
+import type { DeployedNetwork } from '../network/network.ts'
 import { checkBrakes } from './brakes.ts'
 import {
   checkAccredited,
@@ -20,7 +20,7 @@ import { checkAttestations, checkGate } from './rounds.ts'
 import { checkWeaknesses } from './weaknesses.ts'
 
 /** A check, and the system that it is about. */
-type Check = readonly [run: (network: Network) => Promise<Finding>, system?: System]
+type Check = readonly [run: (network: DeployedNetwork) => Promise<Finding>, system?: System]
 
 /** In the order of the steps that mend them. */
 const checks: Readonly<Record<string, Check>> = {
@@ -40,11 +40,11 @@ const checks: Readonly<Record<string, Check>> = {
 }
 
 /** What a network still needs before a cover, a round and a complaint work, and the weaknesses of earlier contracts. A check that fails holds up no other. */
-export const examineNetwork = async (network: Network): Promise<Finding[]> =>
+export const examineNetwork = async (network: DeployedNetwork): Promise<Finding[]> =>
   (await Promise.all([runChecks(network, checks), checkWeaknesses(network)])).flat()
 
 /** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. */
-export async function examineBeforeHandOver(network: Network): Promise<Finding[]> {
+export async function examineBeforeHandOver(network: DeployedNetwork): Promise<Finding[]> {
   const findings = await runChecks(network, {
     committee: [checkCommittee, 'oracle'],
     credentials: [checkAccredited, 'oracle'],
@@ -54,11 +54,13 @@ export async function examineBeforeHandOver(network: Network): Promise<Finding[]
   return findings.filter(({ state, remedy }) => state !== 'good' && !remedy?.startsWith(WAIT))
 }
 
-function runChecks(network: Network, chosen: typeof checks): Promise<Finding[]> {
+function runChecks(network: DeployedNetwork, chosen: typeof checks): Promise<Finding[]> {
   return Promise.all(
     Object.entries(chosen)
       .filter(([, [, system]]) => !leavesOut(network.manifest, system))
-      .map(([name, [check]]) => reading(() => check(network)).catch((error: unknown) => notChecked(name, error))),
+      .map(([name, [check]]) =>
+        withChainErrors(() => check(network)).catch((error: unknown) => notChecked(name, error)),
+      ),
   )
 }
 

@@ -1,13 +1,13 @@
 import { leavesOut } from '@nexus/chain/systems'
 import { holdersOf } from '@nexus/governance/powers/powers'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import type { PublicClient } from 'viem'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 
 const ADMIN = 0n
 
 /** The admin gives every other role, so the chain's answer counts, whatever the manifest says. */
-export async function checkHandOver({ client, manifest }: Network): Promise<Finding> {
+export async function checkHandOver({ client, manifest }: DeployedNetwork): Promise<Finding> {
   const holders = await holdersOf(client as PublicClient, manifest.accessManager, BigInt(manifest.deployedAtBlock))
   const admins = holders.get(ADMIN) ?? []
   const safe = manifest.governance?.safe

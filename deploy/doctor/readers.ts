@@ -5,9 +5,9 @@ import { describeFeedFaults, describeFeeds } from '@nexus/cover/design/reader-fa
 import { feedSpecOf, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { fromHex } from '@nexus/kit/canonical'
-import { readEvents } from '@nexus/runtime/events'
-import { type Finding, warning } from '@nexus/runtime/finding'
-import type { Network } from '../network/network.ts'
+import { type Finding, warning } from '@nexus/runtime/doctor/finding'
+import { readEvents } from '@nexus/runtime/events/read'
+import type { DeployedNetwork } from '../network/network.ts'
 
 const MAX_NAMED = 20
 const REMEDY =
@@ -15,7 +15,7 @@ const REMEDY =
 const MODEL_REMEDY = `Sold covers keep their model: watch their data, and ask the publisher to mend a fault before the season ends. Sell the next season as a term sheet with bounds; a rail gets these with "version": ${RAIL_FILE_VERSION} in its file.`
 
 /** The published feeds whose reader or model has known faults, the newest first. */
-export async function checkReaders({ client, manifest }: Network): Promise<Finding[]> {
+export async function checkReaders({ client, manifest }: DeployedNetwork): Promise<Finding[]> {
   const published = await readEvents(client, {
     address: manifest.termsStore,
     abi: termsStoreAbi,

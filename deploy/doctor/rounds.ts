@@ -4,13 +4,13 @@ import { readAttestationService } from '@nexus/funding/chain/eas'
 import { readGate } from '@nexus/funding/chain/gate'
 import { defaultGate, requireFunding } from '@nexus/funding/chain/network'
 import { getNewestGate } from '@nexus/funding/chain/newest-gate'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
-import type { Network } from '../network/network.ts'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
+import type { DeployedNetwork } from '../network/network.ts'
 
 const ADD_SERVICE = '`nexus deploy attestations`'
 const ADD_GATE = '`nexus round gate --attester ADDRESS --threshold 1 --save`'
 
-export async function checkAttestations({ client, manifest }: Network): Promise<Finding> {
+export async function checkAttestations({ client, manifest }: DeployedNetwork): Promise<Finding> {
   const { attestations } = requireFunding(manifest)
   if (!attestations) return bad('EAS', 'the manifest names no attestation service, which rounds need', ADD_SERVICE)
   const service = await readAttestationService(client, attestations)
@@ -20,7 +20,7 @@ export async function checkAttestations({ client, manifest }: Network): Promise<
   return bad('EAS', `the schema of residents is not registered with ${attestations}`, ADD_SERVICE)
 }
 
-export async function checkGate(network: Network): Promise<Finding> {
+export async function checkGate(network: DeployedNetwork): Promise<Finding> {
   const address = defaultGate(network.manifest) ?? (await getNewestGate(network))
   if (!address) return bad('gate', 'no gate says who counts as a person in a round', ADD_GATE)
   const clerk = await unlessRefused(() =>

@@ -1,6 +1,6 @@
 import { leavesOut } from '@nexus/chain/systems'
-import { type Finding, good, unknown, warning } from '@nexus/runtime/finding'
-import type { Network } from '../network/network.ts'
+import { type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
+import type { DeployedNetwork } from '../network/network.ts'
 import { type Examined, examineWeaknesses } from '../network/weaknesses.ts'
 
 /** These checks also have a line when all is well. */
@@ -19,7 +19,7 @@ function toFindings(one: Examined): Finding[] {
 }
 
 /** One finding for each weakness of a contract of an earlier release. */
-export async function checkWeaknesses(network: Network): Promise<Finding[]> {
+export async function checkWeaknesses(network: DeployedNetwork): Promise<Finding[]> {
   const found = (await examineWeaknesses(network)).flatMap(toFindings)
   const byCheck = new Map(found.map(finding => [finding.check, finding]))
   const sound = Object.entries(SOUND).filter(

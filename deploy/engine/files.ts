@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
 import { isInside, readSettings } from '@nexus/runtime/backup/named-files'
-import { ignoreInGit, isIgnored } from '@nexus/runtime/gitignore'
+import { ignoreInGit, isIgnored } from '@nexus/runtime/files/gitignore'
 import { applyOverlay, listDifferences, listLeaves, type Settings } from '../apply/overlay.ts'
 import { type LockedFolder, toJson } from './folder.ts'
 import type { ChangeBy } from './items.ts'

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
-import { readConfig } from '@nexus/runtime/config'
+import { readConfig } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 /** By file: the settings that apply wrote. */

@@ -1,7 +1,7 @@
 /** Plan and apply, for networks and rails. Each step reads what is missing, so a killed apply goes on where it stopped. */
 import path from 'node:path'
-import { reading } from '@nexus/actions/reading'
-import { lockFolder } from '@nexus/runtime/lock'
+import { withChainErrors } from '@nexus/actions/reading'
+import { lockFolder } from '@nexus/runtime/files/lock'
 
 type Steps<World, Item> = readonly ((world: World) => Promise<Item[]>)[]
 
@@ -37,5 +37,5 @@ export async function applySteps<World, Item>(
 /** One apply at a time works in a file's folder. @throws NexusError `run-in-progress` */
 export function withApplyLock<T>(fileName: string, work: () => Promise<T>): Promise<T> {
   const unlock = lockFolder(path.resolve(path.dirname(fileName), '.apply'))
-  return reading(work).finally(unlock)
+  return withChainErrors(work).finally(unlock)
 }

@@ -1,5 +1,5 @@
 import { type Compilation, readCompiler } from '@nexus/chain/compiler'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { bytesToHex, type Hex, hexToBytes } from 'viem'
 import { matchReleased, releasedContracts } from './released-code.ts'
 

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs'
 import { rename } from 'node:fs/promises'
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { createWallet } from '@nexus/actions/send-calls'
 import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
-import { hasSameBlocks, identifyChain } from '@nexus/runtime/chain-identity'
-import { chainProfile } from '@nexus/runtime/chain-profiles'
-import { systemClock } from '@nexus/runtime/clock'
-import { ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
-import { readGasSchedule } from '@nexus/runtime/gas-schedule'
+import { ensureSingletonFactory, ownArtifact } from '@nexus/runtime/chain/create2'
+import { hasSameBlocks, identifyChain } from '@nexus/runtime/chain/identity'
+import { chainProfile } from '@nexus/runtime/chain/profiles'
+import { readGasSchedule } from '@nexus/runtime/gas/schedule'
+import { systemClock } from '@nexus/runtime/service/clock'
 import type { Address, LocalAccount, PublicClient } from 'viem'
 import { easArtifact } from '../eas.ts'
 import { createManifest } from '../manifest.ts'
@@ -18,7 +18,7 @@ import { chooseAttestations, withAttestations } from './attestations.ts'
 import { carryOut, contractsThere } from './carry-out.ts'
 import { readEarlierRelease } from './earlier-release.ts'
 import { recoverManifest } from './lost-manifest.ts'
-import type { Network } from './network.ts'
+import type { DeployedNetwork } from './network.ts'
 import type { WrittenParameters } from './parameters.ts'
 import type { Plan } from './plan.ts'
 import { rehearse, reprice } from './rehearse.ts'
@@ -42,7 +42,7 @@ const MAX_FEE_GWEI = 500
 export type ContractsPlan = Awaited<ReturnType<typeof planContracts>>
 
 /** Rehearses what is missing of a deployment, and checks the chain. Only `execute` sends or writes. */
-export async function planContracts(client: Network['client'], options: ContractsOptions) {
+export async function planContracts(client: DeployedNetwork['client'], options: ContractsOptions) {
   const { deployer, parameters: given, manifestFile, maxFee, rules } = options
   const asset = given.asset?.startsWith('0x') ? await assetAt({ client }, given.asset as Address) : null
   if (!asset && given.asset === undefined && given.preset !== 'testnet')
@@ -93,7 +93,7 @@ export async function planContracts(client: Network['client'], options: Contract
 
 /** Rehearses a plan, and compares what it needs with what the chain has. @param token undefined if the plan brings its own */
 export async function examinePlan(
-  client: Network['client'],
+  client: DeployedNetwork['client'],
   options: Pick<RequirementsOptions, 'deployer' | 'plan' | 'there' | 'draws'>,
   token: Asset | undefined,
 ) {
@@ -132,13 +132,13 @@ interface BegunOptions {
  * @throws NexusError `manifest-exists` if the file is of another one; `manifest-missing`
  */
 async function begun(
-  client: Network['client'],
+  client: DeployedNetwork['client'],
   file: string,
   { written, settings, attestations, isNew }: BegunOptions,
 ): Promise<{ manifest: Manifest; isOfRelease: boolean }> {
-  const identity = await reading(() => identifyChain(client))
+  const identity = await withChainErrors(() => identifyChain(client))
   // where the file of an earlier run is lost, events are looked for in all blocks
-  const deployedAtBlock = isNew ? Number(await reading(() => client.getBlockNumber())) : 0
+  const deployedAtBlock = isNew ? Number(await withChainErrors(() => client.getBlockNumber())) : 0
   const manifest = createManifest(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
   const earlier = [file, unfinished(file)].find(one => existsSync(one))
   if (!earlier) {
@@ -149,7 +149,7 @@ async function begun(
   }
   const known = readManifest(earlier)
   const isOtherChain =
-    known.chainId !== manifest.chainId || (await reading(() => hasSameBlocks(client, known))) === false
+    known.chainId !== manifest.chainId || (await withChainErrors(() => hasSameBlocks(client, known))) === false
   const isSame = !isOtherChain && known.accessManager === manifest.accessManager
   if (!isSame)
     throw inputError(

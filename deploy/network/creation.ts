@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { ownArtifact, SINGLETON_FACTORY } from '@nexus/runtime/create2'
-import { isAnswer } from '@nexus/runtime/failures'
+import { ownArtifact, SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
+import { isAnswer } from '@nexus/runtime/rpc/failures'
 import {
   type Abi,
   type Address,

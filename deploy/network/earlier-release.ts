@@ -2,8 +2,8 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { addressAt, placed } from '@nexus/chain/contracts'
 import type { Manifest } from '@nexus/chain/manifest'
 import { roleId } from '@nexus/governance/powers/roles'
-import { readChain } from '@nexus/runtime/chain'
-import { isDeployed } from '@nexus/runtime/create2'
+import { readChain } from '@nexus/runtime/chain/chain'
+import { isDeployed } from '@nexus/runtime/chain/create2'
 import type { PublicClient } from 'viem'
 
 /**

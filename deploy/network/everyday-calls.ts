@@ -17,7 +17,7 @@ import {
   zeroAddress,
 } from 'viem'
 import { z } from 'zod'
-import type { Network } from './network.ts'
+import type { DeployedNetwork } from './network.ts'
 
 /** Without the names of arguments, and with `uint256` for `uint`. Undefined for any other text. */
 function normalizeSignature(text: string): string | undefined {
@@ -76,7 +76,7 @@ export const isOwnContract = (manifest: Manifest, target: Address): boolean =>
 
 /** @throws NexusError `bad-seats` */
 export async function resolveEverydayCalls(
-  { client, manifest }: Network,
+  { client, manifest }: DeployedNetwork,
   { safe, everydayCalls = [] }: { safe?: Address | undefined; everydayCalls?: EverydayCalls },
 ): Promise<EverydayCall[]> {
   const resolved: EverydayCall[] = []

@@ -11,7 +11,7 @@ import { type Address, decodeFunctionData, type Hex, type PublicClient, zeroAddr
 import { suiteAddresses } from '../manifest.ts'
 import { systemsModule } from '../modules/network.ts'
 import { chooseAttestations, withAttestations } from './attestations.ts'
-import type { Network } from './network.ts'
+import type { DeployedNetwork } from './network.ts'
 import type { WrittenParameters } from './parameters.ts'
 import { listNeeded, type Plan, planOf } from './plan.ts'
 import { resolveParameters } from './settings.ts'
@@ -41,7 +41,7 @@ function mapAddresses(manifest: Manifest): Map<string, Address> {
  * @param recorded the grown manifest, if its contracts are deployed already
  */
 export async function planGrowth(
-  { client, manifest }: Network,
+  { client, manifest }: DeployedNetwork,
   written: WrittenParameters,
   asset: Asset,
   recorded: Manifest = manifest,
@@ -77,7 +77,7 @@ export async function planGrowth(
 }
 
 /** Says whether the new contracts have their roles. All calls are made in one transaction, so the assignments of functions tell. */
-export async function hasGrown({ client }: Network, { manifest, calls }: Growth): Promise<boolean> {
+export async function hasGrown({ client }: DeployedNetwork, { manifest, calls }: Growth): Promise<boolean> {
   const manager = { address: manifest.accessManager, abi: accessManagerAbi } as const
   for (const data of calls) {
     const { functionName, args } = decodeFunctionData({ abi: accessManagerAbi, data })
@@ -90,7 +90,7 @@ export async function hasGrown({ client }: Network, { manifest, calls }: Growth)
 }
 
 /** Lists what the admin sends as one transaction, or the seats pass as one decision. */
-export async function listGrowthCalls(network: Network, { plan, calls, manifest }: Growth): Promise<Call[]> {
+export async function listGrowthCalls(network: DeployedNetwork, { plan, calls, manifest }: Growth): Promise<Call[]> {
   if (!manifest.governance) return [{ ...wiringOf({ ...plan, calls }), value: 0n }]
   // A decision holds at most 64 calls, and a call through the manager counts twice.
   const direct = calls.map((data): Call => {

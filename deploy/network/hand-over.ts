@@ -1,5 +1,5 @@
 import { assetAt, parseAmount } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { createWallet } from '@nexus/actions/send-calls'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { writeManifest } from '@nexus/chain/manifest'
@@ -8,13 +8,13 @@ import { type FoundOptions, foundedSafe, foundNvm } from '@nexus/governance/foun
 import { type HandOverOptions, handOverTo, readPresentDisputeBond } from '@nexus/governance/hand-over'
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { inputError } from '@nexus/kit/errors'
-import { systemClock } from '@nexus/runtime/clock'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
+import { systemClock } from '@nexus/runtime/service/clock'
 import type { Address, LocalAccount, PublicClient } from 'viem'
 import { examineBeforeHandOver } from '../doctor/examine.ts'
 import { awaitEarlier } from './carry-out.ts'
 import { createClassCall } from './everyday-calls.ts'
-import type { Network } from './network.ts'
+import type { DeployedNetwork } from './network.ts'
 import { requireDistinctHolders, requireTerm, type SeatsFile } from './seats.ts'
 import { readSuccession } from './succession.ts'
 import { createTakeOver, reviewSafe, type SendAsSafe } from './take-over.ts'
@@ -32,7 +32,7 @@ const refuseToSend: SendAsSafe = label => {
 
 /** Reads who has which power, and what the admin would keep. Only `execute` sends or writes. @throws NexusError `bad-seats`, `not-admin` */
 export async function planHandOver(
-  network: Network,
+  network: DeployedNetwork,
   account: LocalAccount,
   seats: SeatsFile,
   /** For an admin other than the account, which then only deploys. */
@@ -52,21 +52,23 @@ export async function planHandOver(
     throw inputError('bad-seats', 'the file of the seats lacks "disputeBond": give the price of a dispute')
   const bond = { asset: address, assets: seats.disputeBond ? parseAmount(seats.disputeBond, asset) : 0n }
   await awaitEarlier({ client, account, clock: systemClock, pollMs: network.client.pollingInterval })
-  const holders = await reading(() => holdersOf(client, manifest.accessManager, BigInt(manifest.deployedAtBlock)))
+  const holders = await withChainErrors(() =>
+    holdersOf(client, manifest.accessManager, BigInt(manifest.deployedAtBlock)),
+  )
   const admins = holders.get(ADMIN) ?? []
   const safe = seats.safe ?? foundedSafe(founding)
   if (seats.safe && manifest.governance && manifest.governance.safe !== safe)
     throw inputError('not-admin', `the powers are with the Safe ${manifest.governance.safe}, and cannot move`, {
       admins,
     })
-  const { everyday, isInstalled, notes } = await reading(() => reviewSafe(network, seats))
+  const { everyday, isInstalled, notes } = await withChainErrors(() => reviewSafe(network, seats))
   const isDone = admins.includes(safe) && (!seats.safe || isInstalled)
   // with the Safe, an earlier run was cut off before it had checked everything
   if (!admins.includes(admin) && !admins.includes(safe))
     throw inputError('not-admin', `${admin} cannot hand over the powers: ${admins.join(', ') || 'nobody'} can`, {
       admins,
     })
-  const { issuers, arbiters, left } = await reading(() =>
+  const { issuers, arbiters, left } = await withChainErrors(() =>
     readSuccession(network, {
       admin,
       safe,
@@ -75,9 +77,9 @@ export async function planHandOver(
     }),
   )
   const missing = admins.includes(admin) ? await examineBeforeHandOver(network) : []
-  const { timestamp } = await reading(() => client.getBlock())
+  const { timestamp } = await withChainErrors(() => client.getBlock())
   if (!isDone) for (const [seat, endsAt] of seats.termEndsAt.entries()) requireTerm(seat, endsAt, Number(timestamp))
-  const disputes = await reading(() => readPresentDisputeBond(client, manifest, bond))
+  const disputes = await withChainErrors(() => readPresentDisputeBond(client, manifest, bond))
   return { bond, holders, safe, issuers, arbiters, left, missing, disputes, notes, execute }
 
   async function execute(manifestFile: string, say: (line: string) => void) {
@@ -114,7 +116,7 @@ export async function planHandOver(
 }
 
 /** The deployer comes first. */
-export async function listEverAdmins({ client, manifest }: Network): Promise<Address[]> {
+export async function listEverAdmins({ client, manifest }: DeployedNetwork): Promise<Address[]> {
   const events = await readEvents(client, {
     address: manifest.accessManager,
     abi: accessManagerAbi,

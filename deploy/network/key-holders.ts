@@ -1,7 +1,7 @@
 /** Reads from a chain who has each key of the table of powers. */
 
 import { readPosting } from '@nexus/actions/posting'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
@@ -26,11 +26,11 @@ import { holdersOf } from '@nexus/governance/powers/powers'
 import { roleName } from '@nexus/governance/powers/roles'
 import { listRails } from '@nexus/governance/rail/list'
 import { safeAbi } from '@nexus/governance/safe'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { bondStates, currentCommittees } from '@nexus/staking/committee/committees'
 import { requireBonds } from '@nexus/staking/operator-bonds/terms'
 import { type Address, getAddress, type PublicClient, zeroAddress } from 'viem'
-import type { Network } from './network.ts'
+import type { DeployedNetwork } from './network.ts'
 import { canRemovedIssuerRevoke } from './weaknesses.ts'
 
 export interface Holding {
@@ -43,7 +43,7 @@ export interface Holding {
 /** The chain has no list of these, or they have power over nobody else. */
 export const unlistedKeys = ['officer', 'resident', 'member', 'party', 'holder', 'trusted', 'tokenIssuer'] as const
 type ListedKey = Exclude<KeyId, (typeof unlistedKeys)[number]>
-type Reader = (network: Network) => Promise<Holding[]>
+type Reader = (network: DeployedNetwork) => Promise<Holding[]>
 
 const SHOWN = 6
 
@@ -57,8 +57,9 @@ export function listOver(holdings: readonly Holding[]): string {
 }
 
 const hold = (key: KeyId, account: Address, over: string): Holding => ({ key, account: getAddress(account), over })
-const since = ({ manifest }: Network) => ({ fromBlock: BigInt(manifest.deployedAtBlock), strict: true }) as const
-const readNow = async ({ client }: Network) => Number((await client.getBlock()).timestamp)
+const since = ({ manifest }: DeployedNetwork) =>
+  ({ fromBlock: BigInt(manifest.deployedAtBlock), strict: true }) as const
+const readNow = async ({ client }: DeployedNetwork) => Number((await client.getBlock()).timestamp)
 
 /** Strangers can open any number of pools, so the requests go in batches. */
 async function readAll<Item>(items: Iterable<Item>, read: (item: Item) => Promise<Holding[]>): Promise<Holding[]> {
@@ -224,7 +225,7 @@ const readProviders: Reader = async network => {
   return deposits.map(({ args }) => hold('provider', args.provider, 'the orders that name it'))
 }
 
-async function readGate({ client }: Network, address: Address): Promise<Holding[]> {
+async function readGate({ client }: DeployedNetwork, address: Address): Promise<Holding[]> {
   const over = `the gate ${address}`
   const unknown = [hold('attester', address, 'a gate of an unknown kind, which decides by its own rules')]
   if (!(await client.getCode({ address }))) return unknown
@@ -301,13 +302,15 @@ const readers: Readonly<Record<ListedKey, Reader>> = {
 }
 
 /** A failed request hides no other key. The caller must report `unread`, which has the reason for each key. */
-export async function readKeyHolders(network: Network): Promise<{ holdings: Holding[]; unread: Map<KeyId, Error> }> {
+export async function readKeyHolders(
+  network: DeployedNetwork,
+): Promise<{ holdings: Holding[]; unread: Map<KeyId, Error> }> {
   const holdings = new Map<string, Holding>()
   const unread = new Map<KeyId, Error>()
   const byReader = Map.groupBy(Object.keys(readers) as ListedKey[], key => readers[key]) // its own keys
   for (const [read, ids] of byReader)
     try {
-      for (const one of await reading(() => read(network)))
+      for (const one of await withChainErrors(() => read(network)))
         if (one.account !== zeroAddress) holdings.set(`${one.key} ${one.account} ${one.over}`, one)
     } catch (error) {
       if (!(error instanceof Error)) throw error

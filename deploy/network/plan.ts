@@ -1,5 +1,5 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
-import { ownArtifact, placed } from '@nexus/runtime/create2'
+import { ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import {
   type DeploymentParameters,
   type Future,

@@ -1,10 +1,11 @@
-import { headOf, isDevelopmentChain, readChain } from '@nexus/runtime/chain'
-import { formatNative } from '@nexus/runtime/chain-profiles'
-import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
-import { isAnswer, isMissingBlock } from '@nexus/runtime/failures'
-import { readFeeData } from '@nexus/runtime/fees'
-import { readL1Fee } from '@nexus/runtime/l1-fee'
+import { HOUR } from '@nexus/kit/time'
+import { headOf, isDevelopmentChain, readChain } from '@nexus/runtime/chain/chain'
+import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
+import { formatNative } from '@nexus/runtime/chain/profiles'
+import { readFeeData } from '@nexus/runtime/gas/fees'
+import { readL1Fee } from '@nexus/runtime/gas/l1-fee'
 import { countsParentBlocks } from '@nexus/runtime/rpc/block-numbers'
+import { isAnswer, isMissingBlock } from '@nexus/runtime/rpc/failures'
 import { type Address, formatGwei, type Hex, hexToBytes, type PublicClient, size } from 'viem'
 import { isComplete } from './carry-out.ts'
 import type { Plan } from './plan.ts'
@@ -182,7 +183,6 @@ async function checkPasskeys(client: PublicClient): Promise<Finding> {
 
 /** How many blocks the time between two is measured over. */
 const MEASURED_BLOCKS = 100n
-const HOUR = 3_600
 
 /** So many blocks before the head, or fewer where the chain is shorter or the node has dropped them. */
 async function blockBefore(

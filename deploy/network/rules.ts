@@ -1,14 +1,14 @@
 import { assetAt } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { readNoticeSeconds } from '@nexus/governance/committee/start'
-import type { Network } from '@nexus/governance/contracts'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
 import type { FirstSeat } from '@nexus/governance/establish'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, size } from 'viem'
 
 export interface Committee {
@@ -30,8 +30,8 @@ export interface ChainRules {
   seats: readonly (SeatView & { isOwnerContract: boolean })[] | null
 }
 
-export const readRules = (network: Network): Promise<ChainRules> =>
-  reading(async () => {
+export const readRules = (network: GovernedNetwork): Promise<ChainRules> =>
+  withChainErrors(async () => {
     const { client, manifest } = network
     const { registry, operatorBonds, disputeBond, governance } = manifest
     const challengeSeconds = await client.readContract({
@@ -67,7 +67,7 @@ export const readRules = (network: Network): Promise<ChainRules> =>
   })
 
 /** The committee in force. */
-async function readCommittee({ client, manifest }: Network): Promise<Committee | null> {
+async function readCommittee({ client, manifest }: GovernedNetwork): Promise<Committee | null> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const version = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
   const announced = await readEvents(client, {
@@ -84,7 +84,7 @@ async function readCommittee({ client, manifest }: Network): Promise<Committee |
 const SPARE_SECONDS = 3_600
 
 /** The earliest start of a new committee, in unix seconds. The first one begins immediately, later ones after a challenge window. */
-export async function getEarliestCommitteeStart(network: Network): Promise<number> {
+export async function getEarliestCommitteeStart(network: GovernedNetwork): Promise<number> {
   const notice = await readNoticeSeconds(network)
   const { timestamp } = await network.client.getBlock()
   return Number(timestamp) + (notice === 0 ? 0 : notice + SPARE_SECONDS)

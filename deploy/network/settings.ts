@@ -1,6 +1,7 @@
 import { type Asset, parseAmount } from '@nexus/actions/asset'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { DAY, HOUR } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
 import type { DeploymentParameters } from '../deploy.ts'
 import type { CommonsShare } from '../modules/commons.ts'
@@ -10,9 +11,6 @@ import { quicknet } from '../modules/quicknet.ts'
 import type { WrittenParameters } from './parameters.ts'
 import { type Plan, planOf } from './plan.ts'
 import { testToken } from './test-token.ts'
-
-const HOUR = 3_600
-const DAY = 24 * HOUR
 
 export { testToken }
 

@@ -5,7 +5,7 @@ import { type IssuerChanges, planIssuers } from '@nexus/governance/powers/issuer
 import { type KeyId, keys } from '@nexus/governance/powers/keys'
 import type { Address } from 'viem'
 import { type Holding, listOver, readKeyHolders, toIssuerHolding } from './key-holders.ts'
-import type { Network } from './network.ts'
+import type { DeployedNetwork } from './network.ts'
 import type { SeatsFile } from './seats.ts'
 import { canRemovedIssuerRevoke } from './weaknesses.ts'
 
@@ -24,7 +24,7 @@ interface Succession {
 const MOVING: readonly KeyId[] = ['admin', 'seat', 'owner', 'arbiterIssuer', 'inspectorIssuer', 'otherIssuer']
 
 /** @throws if a key cannot be read: the plan must not say "nothing" then */
-export async function readSuccession(network: Network, succession: Succession) {
+export async function readSuccession(network: DeployedNetwork, succession: Succession) {
   const { admin, safe, seats, isDone, planned = [] } = succession
   const issuers: IssuerChanges =
     isDone && network.manifest.rails
@@ -45,7 +45,7 @@ export async function readSuccession(network: Network, succession: Succession) {
 }
 
 /** The credentials that issuers can still revoke once they are removed. */
-async function readRevocable(network: Network, { ending }: IssuerChanges): Promise<Holding[]> {
+async function readRevocable(network: DeployedNetwork, { ending }: IssuerChanges): Promise<Holding[]> {
   if (ending.length === 0 || !(await canRemovedIssuerRevoke(network))) return []
   return (await listCredentials(network))
     .filter(

@@ -6,17 +6,17 @@ import { checkSafe, type SafeBefore, type TakeOver } from '@nexus/governance/tak
 import { prepareTakeOver } from '@nexus/governance/take-over/prepare'
 import { requireUnaltered } from '@nexus/governance/take-over/tampering'
 import { inputError } from '@nexus/kit/errors'
-import type { Wiring } from '@nexus/runtime/create2'
+import type { Wiring } from '@nexus/runtime/chain/create2'
 import { type Address, isAddressEqual, type PublicClient } from 'viem'
 import { describeClasses, resolveEverydayCalls } from './everyday-calls.ts'
-import type { Network } from './network.ts'
+import type { DeployedNetwork } from './network.ts'
 import { describeOfficerConflict } from './officer-safe.ts'
 import type { SeatsFile } from './seats.ts'
 
 /** Has the Safe make these calls in one transaction, and ends when that is mined. */
 export type SendAsSafe = (label: string, calls: readonly Call[]) => Promise<unknown>
 
-const toTakeOver = ({ manifest }: Network, { seats, termEndsAt }: SeatsFile, safe: Address): TakeOver => ({
+const toTakeOver = ({ manifest }: DeployedNetwork, { seats, termEndsAt }: SeatsFile, safe: Address): TakeOver => ({
   safe,
   seats,
   termEndsAt,
@@ -44,7 +44,7 @@ const describeLosses = (safe: Address, { threshold }: SafeBefore, owners: number
  * Checks the file's Safe and everyday calls.
  * @returns what its owners must know before they sign @throws NexusError `unsuitable-safe`, `bad-seats`
  */
-export async function reviewSafe(network: Network, seats: SeatsFile) {
+export async function reviewSafe(network: DeployedNetwork, seats: SeatsFile) {
   const { safe } = seats
   const everyday = await resolveEverydayCalls(network, seats)
   const classes = safe || everyday.length > 0 ? describeClasses(everyday) : []
@@ -69,7 +69,7 @@ export async function reviewSafe(network: Network, seats: SeatsFile) {
  * A Safe gets the network's powers only once it is guarded. One that has them already passes roles on first, while its owners still can.
  */
 export function createTakeOver(
-  network: Network,
+  network: DeployedNetwork,
   wiring: Wiring,
   seats: SeatsFile,
   { safe, isAdmin, send }: { safe: Address; isAdmin: boolean; send: SendAsSafe },

@@ -1,6 +1,6 @@
 /** Deployed contracts keep their rules. This table says what those of earlier releases still allow, and what to do about it today. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
@@ -200,7 +200,7 @@ export const examineWeaknesses = (network: Readable): Promise<Examined[]> =>
   Promise.all(
     weaknesses.map(async (weakness): Promise<Examined> => {
       try {
-        return { ...weakness, verdict: await reading(() => weakness.check(network)) }
+        return { ...weakness, verdict: await withChainErrors(() => weakness.check(network)) }
       } catch (error) {
         if (!(error instanceof NexusError)) throw error
         return { ...weakness, verdict: 'unread', error }
@@ -210,4 +210,4 @@ export const examineWeaknesses = (network: Readable): Promise<Examined[]> =>
 
 /** Code that no release knows counts as the weaker one. */
 export const canRemovedIssuerRevoke = async (network: Readable): Promise<boolean> =>
-  (await reading(() => isRevocableByRemoved(network))) !== 'absent'
+  (await withChainErrors(() => isRevocableByRemoved(network))) !== 'absent'

@@ -1,10 +1,10 @@
 /** Plan and apply of a rail's file. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { systemClock } from '@nexus/runtime/clock'
-import { writeNotes } from '@nexus/runtime/own-names'
+import { writeNotes } from '@nexus/runtime/files/own-names'
+import { systemClock } from '@nexus/runtime/service/clock'
 import type { Address, Hex, LocalAccount, PublicClient } from 'viem'
 import { listTexts } from '../engine/items.ts'
 import { applySteps, planSteps, withApplyLock } from '../engine/run.ts'
@@ -48,7 +48,7 @@ export interface RailPlan {
 
 /** Compares a rail's file with the chain. It sends and writes nothing, and needs no key. */
 export const planRail = (deps: RailDeps, fileName: string): Promise<RailPlan> =>
-  reading(async () => createPlan(await readRailWorld(await readInput(deps, fileName))))
+  withChainErrors(async () => createPlan(await readRailWorld(await readInput(deps, fileName))))
 
 export interface RailApplyOptions {
   fileName: string
@@ -85,7 +85,7 @@ export const applyRail = (deps: RailDeps, { fileName, account, say, confirm }: R
     async function carryOut(items: RailItem[]): Promise<string[]> {
       const made: string[] = []
       for (const change of items.filter(item => item.kind === 'change'))
-        await reading(() => change.run({ network, account, abi: eventsAndErrorsAbi, say })).then(
+        await withChainErrors(() => change.run({ network, account, abi: eventsAndErrorsAbi, say })).then(
           () => made.push(change.text),
           error => refused.push(`cannot ${change.text}: ${refusalText(error)}`),
         )

@@ -5,18 +5,18 @@ import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { coverPoolsOf, findOpening, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { indexKey } from '@nexus/cover/resilience/curve'
 import { findObstacle } from '@nexus/cover/resilience/layer-offers'
-import type { Network, Rail } from '@nexus/governance/contracts'
+import type { GovernedNetwork, Rail } from '@nexus/governance/contracts'
 import { readEndorsements } from '@nexus/governance/rail/dealings'
 import type { Ceding } from '@nexus/governance/rail/file/ceding'
 import { listRails } from '@nexus/governance/rail/list'
 import { railNumberIn } from '@nexus/governance/rail/rail-file'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, isAddress, isAddressEqual } from 'viem'
 
 const PPM_PER_PERCENT = 10_000
 
 /** Anybody can name a manager, so only its consent counts. */
-async function listPools(network: Network, to: string): Promise<Hex[]> {
+async function listPools(network: GovernedNetwork, to: string): Promise<Hex[]> {
   const number = railNumberIn(to)
   if (number) {
     const rail = (await listRails(network)).find(({ id }) => `${id}` === number)
@@ -36,7 +36,7 @@ async function listPools(network: Network, to: string): Promise<Hex[]> {
 type Season = Pick<OfferDescription, 'windowStartsAt' | 'windowEndsAt'>
 
 /** The reinsurer's pools that have an offer for any part of that time. */
-export async function listSeasonPools(network: Network, ceding: Ceding, season: Season): Promise<Hex[]> {
+export async function listSeasonPools(network: GovernedNetwork, ceding: Ceding, season: Season): Promise<Hex[]> {
   const pools: Hex[] = []
   for (const poolId of await listPools(network, ceding.to)) {
     const offered = (await findOpening(network, poolId))?.terms.offers
@@ -66,7 +66,7 @@ function findMismatch(
 
 /** @returns the reinsurer's usable offers, and why its others for that time are not */
 export async function findLayerOffers(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   ceding: Ceding,
   own: OfferDescription,

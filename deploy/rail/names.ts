@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
-import { describeName, NAMES_FILE, resolveName } from '@nexus/runtime/own-names'
+import { describeName, NAMES_FILE, resolveName } from '@nexus/runtime/files/own-names'
 import { names } from '../apply/folder.ts'
 import { BRIDGE_WORD, describeBridgeAccount, findBridgeAccount } from '../apply/own-bridge.ts'
 import { replaceNames } from '../engine/named-ids.ts'

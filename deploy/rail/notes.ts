@@ -1,5 +1,5 @@
 /** The names that the apply of a rail's file gives. */
-import { draftNotes, type Made, type Note, slugOf } from '@nexus/runtime/own-names'
+import { draftNotes, type Made, type Note, slugOf } from '@nexus/runtime/files/own-names'
 import type { RailWorld } from './world.ts'
 
 /** The rail, and what it has opened in the file's year. */

@@ -23,6 +23,7 @@ import { waitingDaysWith } from '@nexus/governance/rail/file/ceding'
 import { listProtections } from '@nexus/governance/rail/file/projects'
 import { findMotion, hasFailed, motionKey } from '@nexus/governance/rail/file/proposals'
 import type { PoolSettings } from '@nexus/governance/rail/file/schema'
+import { sum } from '@nexus/kit/bigint'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, zeroAddress } from 'viem'
@@ -30,7 +31,7 @@ import { lastDayBefore, yearOf } from './days.ts'
 import { badRail } from './input.ts'
 import { modelKey } from './models.ts'
 import { type RailResults, readPromised, readResults } from './results.ts'
-import { amountAt, type RailState, sum } from './state.ts'
+import { amountAt, type RailState } from './state.ts'
 
 const DEFAULT_SALES_SECONDS = 30 * DAY
 /** A longer sale is a first day that lies after the last. */

@@ -3,7 +3,6 @@
 import { parseAmount } from '@nexus/actions/asset'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { Rail } from '@nexus/governance/contracts'
 import { ruleOf } from '@nexus/governance/decisions'
 import { readDecisionSeconds } from '@nexus/governance/rail/actions/limits'
@@ -19,6 +18,7 @@ import { listRepeated, type NumberedProposal, readNumberedProposals } from '@nex
 import { listRails } from '@nexus/governance/rail/list'
 import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
 import { readVotes } from '@nexus/governance/rail/roster'
+import { max, sum } from '@nexus/kit/bigint'
 import { NexusError } from '@nexus/kit/errors'
 import { type Address, decodeFunctionData, isAddressEqual } from 'viem'
 import { yearOf } from './days.ts'
@@ -82,7 +82,7 @@ async function readProposerVotes({ network }: RailInput, rail: Rail, account: Ad
       args: [account, now - 1n],
     }),
   ])
-  return maxOf(held, past)
+  return max(held, past)
 }
 
 async function findOwnRail({ network, file, fileName, folder, terms }: RailInput): Promise<Rail | undefined> {
@@ -140,8 +140,6 @@ export const listTreasuryCalls = ({ rail }: RailState, proposals: readonly FileP
         return [] // the treasury refuses it too
       }
     })
-
-export const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, one) => total + one, 0n)
 
 /** What these proposals take from the budget. */
 export const sumSpending = (state: RailState, proposals: readonly FileProposal[]): bigint =>

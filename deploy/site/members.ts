@@ -5,8 +5,8 @@
 import { MAX_BLOB_BYTES } from '@nexus/cover/runs/list'
 import { tryAgainError } from '@nexus/kit/errors'
 import { BLOB_TYPE, memberPath, SIGNATURE_HEADER } from '@nexus/payments/payouts/list-store/protocol'
-import { admission, type FastifyInstance } from '@nexus/runtime/server'
-import { httpTransport } from '@nexus/runtime/transport'
+import { admission, type FastifyInstance } from '@nexus/runtime/http/server'
+import { httpTransport } from '@nexus/runtime/http/transport'
 
 /** A member's other routes are for the bridge alone. */
 const LIST_PATH = /^\/lists\/(rule|0x[0-9a-f]{64}(\/\d{1,9})?)$/

@@ -5,9 +5,9 @@ import { pipeline } from 'node:stream'
 import { createGzip } from 'node:zlib'
 import { inputError } from '@nexus/kit/errors'
 import { readSettings } from '@nexus/runtime/backup/named-files'
-import { createLog } from '@nexus/runtime/log'
-import { createMetrics } from '@nexus/runtime/metrics'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer, listen } from '@nexus/runtime/http/server'
+import { createLog } from '@nexus/runtime/service/log'
+import { createMetrics } from '@nexus/runtime/service/metrics'
 
 /** By extension. */
 export const PAGE_TYPES: Readonly<Record<string, string>> = {

@@ -11,7 +11,7 @@ import {
 } from '@nexus/payments/store/onchain/contract'
 import { knownOrders } from '@nexus/payments/store/onchain/known-orders'
 import { type Address, encodeFunctionData, isAddressEqual } from 'viem'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import { readRuns } from './work.ts'
 
 interface Owner {
@@ -27,7 +27,7 @@ export interface Withdrawal {
 const isOf = (owner: Owner, { provider, asset }: Owner) =>
   isAddressEqual(provider, owner.provider) && isAddressEqual(asset, owner.asset)
 
-async function releaseOrders(network: Network, owner: Owner): Promise<Withdrawal> {
+async function releaseOrders(network: DeployedNetwork, owner: Owner): Promise<Withdrawal> {
   const { abi } = ordersAt(network.manifest)
   const paid = (await knownOrders(network)).filter(({ state, order }) => state === 'paid' && isOf(owner, order))
   const progress = await readEach(
@@ -44,7 +44,7 @@ async function releaseOrders(network: Network, owner: Owner): Promise<Withdrawal
   }
 }
 
-async function releaseRuns(network: Network, owner: Owner, address: Address): Promise<Withdrawal> {
+async function releaseRuns(network: DeployedNetwork, owner: Owner, address: Address): Promise<Withdrawal> {
   const runs = (await readRuns(network)).filter(({ run, progress }) => progress.heldAssets > 0n && isOf(owner, run))
   return {
     calls: runs.map(({ run }) => ({
@@ -62,7 +62,7 @@ async function releaseRuns(network: Network, owner: Owner, address: Address): Pr
  * The provider's calls that take it all out.
  * @param withBonds also those that a stopped bridge has not released. The generation must then have no work
  */
-export async function planWithdrawal(network: Network, owner: Owner, withBonds = true): Promise<Withdrawal> {
+export async function planWithdrawal(network: DeployedNetwork, owner: Owner, withBonds = true): Promise<Withdrawal> {
   const { manifest } = network
   const whole: Withdrawal = { calls: [], assets: 0n }
   for (const [escrow, release] of [

@@ -16,8 +16,8 @@ import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { roleId } from '@nexus/governance/powers/roles'
 import { DAY } from '@nexus/kit/time'
 import { isProvider } from '@nexus/payments/payouts/duties/owed'
-import { readEvents } from '@nexus/runtime/events'
-import type { Network } from '../network/network.ts'
+import { readEvents } from '@nexus/runtime/events/read'
+import type { DeployedNetwork } from '../network/network.ts'
 
 /** Long enough for a yearly cover that was sold a year ahead. */
 const OTHER_POOLS_SECONDS = 730 * DAY
@@ -34,7 +34,7 @@ export interface OpenItem {
 }
 
 /** When the next generation got its roles. Undefined until then. */
-async function findUpgrade({ client, manifest }: Network) {
+async function findUpgrade({ client, manifest }: DeployedNetwork) {
   const [granted] = await readEvents(client, {
     address: manifest.accessManager,
     abi: accessManagerAbi,
@@ -51,7 +51,11 @@ async function findUpgrade({ client, manifest }: Network) {
  * that it guarantees, or from which its bridge has bought. Any other pool must be older than the upgrade, and end in time.
  * @param otherPoolsUntil that time, in unix seconds; by default two years after the upgrade
  */
-export async function listOpenItems(network: Network, now: number, otherPoolsUntil?: number): Promise<OpenItem[]> {
+export async function listOpenItems(
+  network: DeployedNetwork,
+  now: number,
+  otherPoolsUntil?: number,
+): Promise<OpenItem[]> {
   const { client, manifest } = network
   const poolIds = await openedPools(network, Object.values(manifest.assets))
   if (poolIds.length === 0) return []

@@ -9,9 +9,9 @@ import { isProvider, type Payout, readPayouts, readUnordered } from '@nexus/paym
 import { readWithoutRun } from '@nexus/payments/payouts/duties/runs'
 import { ordersAt, readEach } from '@nexus/payments/store/onchain/contract'
 import { type KnownOrder, knownOrders } from '@nexus/payments/store/onchain/known-orders'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
-import type { Network } from '../network/network.ts'
+import type { DeployedNetwork } from '../network/network.ts'
 import { listOpenItems, type OpenItem } from './open-pools.ts'
 
 export interface Work {
@@ -38,7 +38,7 @@ const count = (name: string, ends: readonly number[]): Work[] =>
  * @returns also, in words, what is open and does not count, since a stranger could put off the retirement with it
  */
 export async function readWork(
-  network: Network,
+  network: DeployedNetwork,
   now: number,
   otherPoolsUntil?: number,
 ): Promise<{ work: Work[]; ignored: string[] }> {
@@ -73,7 +73,7 @@ export async function readWork(
   }
 }
 
-export const listWork = async (network: Network, now: number, otherPoolsUntil?: number): Promise<Work[]> =>
+export const listWork = async (network: DeployedNetwork, now: number, otherPoolsUntil?: number): Promise<Work[]> =>
   (await readWork(network, now, otherPoolsUntil)).work
 
 /** The largest come first, so that a flood of small pools cannot hide a real one. */
@@ -88,7 +88,7 @@ function describePools(items: readonly OpenItem[]): string[] {
 
 /** A payment is the network's own if it pays its buyers, or its provider has taken it. Naming that provider is not enough: anyone can. */
 function splitPayments(
-  { manifest }: Network,
+  { manifest }: DeployedNetwork,
   { orders, runs }: Payments,
   payouts: readonly Payout[],
 ): Record<'own' | 'others', Payments> {
@@ -108,7 +108,7 @@ function splitPayments(
 }
 
 async function listOwed(
-  network: Network,
+  network: DeployedNetwork,
   orders: readonly KnownOrder[],
   payouts: readonly Payout[],
   now: number,
@@ -122,7 +122,7 @@ async function listOwed(
   }))
 }
 
-async function listPayments(network: Network, { orders: known, runs }: Payments, now: number): Promise<Work[]> {
+async function listPayments(network: DeployedNetwork, { orders: known, runs }: Payments, now: number): Promise<Work[]> {
   const orders = known.filter(({ order }) => isListedAsset(network.manifest, order.asset))
   const paidIds = orders.filter(({ state }) => state === 'paid').map(one => one.orderId)
   const paid = paidIds.length > 0 ? await readEach(network, 'progressOf', paidIds) : []
@@ -140,7 +140,7 @@ async function listPayments(network: Network, { orders: known, runs }: Payments,
   ]
 }
 
-export async function readRuns({ client, manifest }: Network) {
+export async function readRuns({ client, manifest }: DeployedNetwork) {
   if (!manifest.payoutRuns) return []
   const contract = { address: manifest.payoutRuns, abi: payoutRunsAbi } as const
   const fromBlock = BigInt(manifest.deployedAtBlock)
@@ -157,7 +157,7 @@ export async function readRuns({ client, manifest }: Network) {
 }
 
 /** The commons read only the first generation's registry. */
-async function listMilestones(network: Network, now: number): Promise<Work[]> {
+async function listMilestones(network: DeployedNetwork, now: number): Promise<Work[]> {
   const awards = network.manifest.earlier ? [] : await listAwards(network)
   return count(
     'milestones of the commons',

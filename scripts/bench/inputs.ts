@@ -1,11 +1,11 @@
 /** How time and memory of an index grow with its input: `node scripts/bench/inputs.ts`. */
 import { spawnSync } from 'node:child_process'
+import { DAY_MS } from '@nexus/kit/time'
 import { run as drySpell } from '../../oracles/models/dry-spell/v2/index.ts'
 import { run as strongest } from '../../oracles/models/quake-max-magnitude/v2/index.ts'
 import { merge, parse as parseCsv } from '../../oracles/sources/csv/v2/parse.ts'
 import { parse as parseQuakes } from '../../oracles/sources/usgs-geojson/v2/parse.ts'
 
-const DAY_MS = 86_400_000
 const RAIN_FROM = Date.UTC(1820, 0, 1)
 const daysOf = (years: number): number => Math.round(years * 365.25)
 

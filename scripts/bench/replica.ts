@@ -1,8 +1,8 @@
 /** A book's replica in a folder: `node scripts/bench/replica.ts [POLICIES]`. */
 import assert from 'node:assert/strict'
 import path from 'node:path'
-import { silentLog } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { silentLog } from '@nexus/runtime/service/log'
 import { eraseFromRegister } from '../../services/payments/src/people/register/erase.ts'
 import { openReplicaFiles } from '../../services/payments/src/people/replica/files.ts'
 import { openReplica } from '../../services/payments/src/people/replica/replica.ts'

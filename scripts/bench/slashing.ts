@@ -2,12 +2,12 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { DAY } from '@nexus/kit/time'
 import { AbiCoder, Interface, type Signer, solidityPacked, ZeroAddress } from 'ethers'
 import { network } from 'hardhat'
 import { slashInEigenLayer } from './eigenlayer.ts'
 
 const PACKAGE = '@symbioticfi/core@1.0.3'
-const DAY = 86_400
 const STAKE = 10_000n * 10n ** 6n
 
 const abi = new Interface([

@@ -11,9 +11,9 @@ import { openSpool } from '@nexus/edge-bridge/spool'
 import { signBatch } from '@nexus/evidence/stations/signed/batch'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
-import { systemClock } from '@nexus/runtime/clock'
-import { createGroupCommit } from '@nexus/runtime/group-commit'
-import { openStore } from '@nexus/runtime/sqlite'
+import { createGroupCommit } from '@nexus/runtime/database/group-commit'
+import { openStore } from '@nexus/runtime/database/sqlite'
+import { systemClock } from '@nexus/runtime/service/clock'
 
 interface Load {
   what: string

@@ -1,6 +1,6 @@
 /** Which failures say nothing about the code, so that `--bail` runs their file once more. */
 import { nameTest } from './costs.ts'
-import type { Step } from './steps.ts'
+import type { CheckStep } from './steps.ts'
 
 /** A run with more flaky files fails. */
 export const MAX_FLAKY_FILES = 2
@@ -35,13 +35,13 @@ export interface Rerun {
   file: string
   cause: string
   /** The file that failed, to be run alone. */
-  again: Step
+  again: CheckStep
   /** The files that it kept from running, if there are any. */
-  rest: Step | undefined
+  rest: CheckStep | undefined
 }
 
 /** Undefined unless all failures of the step are of one file, and none is real. */
-export function planRerun(step: Step, output: string): Rerun | undefined {
+export function planRerun(step: CheckStep, output: string): Rerun | undefined {
   const failures: Failure[] = output
     .split('\n')
     .filter(isFailureLine)

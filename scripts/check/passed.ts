@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { openReferences } from './references.ts'
-import type { Step } from './steps.ts'
+import type { CheckStep } from './steps.ts'
 
 export interface Result {
   passed: number
@@ -37,7 +37,7 @@ export function openPassed(root: string, folder: string, env: NodeJS.ProcessEnv)
   const tree = hashFiles(root)
   const variables = Object.entries(env).filter(([name]) => name.startsWith('NEXUS_'))
   const findNeeds = openReferences(root)
-  const fileOf = ({ inputs, tests = [], run, lints, env }: Step) => {
+  const fileOf = ({ inputs, tests = [], run, lints, env }: CheckStep) => {
     const needs = inputs && findNeeds([...inputs, ...tests, 'package.json', 'package-lock.json'])
     const files = tree?.filter(([name]) => !needs || name.endsWith('.sol') || needs.has(name))
     const key = JSON.stringify([files, process.version, variables.sort(), run, lints?.all, tests, env])
@@ -45,13 +45,13 @@ export function openPassed(root: string, folder: string, env: NodeJS.ProcessEnv)
   }
   return {
     /** A step that skipped tests runs again: what they lacked may be there now. */
-    find(step: Step): Result | undefined {
+    find(step: CheckStep): Result | undefined {
       const file = fileOf(step)
       if (tree === null || !existsSync(file)) return undefined
       const result: Result = JSON.parse(readFileSync(file, 'utf8'))
       return result.failed + result.skipped === 0 ? result : undefined
     },
-    record(step: Step, result: Result): void {
+    record(step: CheckStep, result: Result): void {
       mkdirSync(folder, { recursive: true })
       const file = fileOf(step)
       writeFileSync(`${file}.tmp`, JSON.stringify(result))

@@ -1,11 +1,11 @@
 /** Turns what a run has measured into costs, for `--record`. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { type Cost, findPace, findSeconds, nameStart, nameTest, parseFileSeconds, recordCosts } from './costs.ts'
-import { type Step, usesMocha } from './steps.ts'
+import { type CheckStep, usesMocha } from './steps.ts'
 import { getTier } from './tiers.ts'
 
 /** The costs of a step that has passed. @param isWhole all its files ran, so the rest of its time is that of its start */
-export function listCosts(step: Step, output: string, processorSeconds: number, isWhole: boolean): Cost[] {
+export function listCosts(step: CheckStep, output: string, processorSeconds: number, isWhole: boolean): Cost[] {
   if (!usesMocha(step)) return [[step.name, processorSeconds]]
   const files = [...parseFileSeconds(output)].map(
     ([file, seconds]): Cost => [nameTest(file) + (step.variant ?? ''), seconds],

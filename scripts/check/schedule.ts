@@ -1,6 +1,6 @@
-import type { Step } from './steps.ts'
+import type { CheckStep } from './steps.ts'
 
-type Job = Pick<Step, 'name' | 'seconds' | 'after' | 'locks'>
+type Job = Pick<CheckStep, 'name' | 'seconds' | 'after' | 'locks'>
 
 /**
  * Runs at most `lanes` steps at once. The longest start first, so that no processor is idle at the end.

@@ -5,7 +5,7 @@ import { findSeconds, nameStart, nameTest } from './costs.ts'
 import { findPackageTests, PACKAGES } from './packages.ts'
 import { CI_SECONDS, getTier, imports, journeys, reductions, root, type Tier } from './tiers.ts'
 
-export interface Step {
+export interface CheckStep {
   name: string
   /** Tells a run of some of its files from the whole step. */
   part?: string
@@ -39,7 +39,7 @@ export type Size = 'usual' | 'deep' | 'full'
 export const BUILD = 'build: committed ABIs and bytecode are current'
 const COMPILE = 'compile: Solidity gives the committed artifacts'
 
-type UnpricedStep = Omit<Step, 'seconds'>
+type UnpricedStep = Omit<CheckStep, 'seconds'>
 
 const bin = (name: string) => path.join('node_modules', name)
 const MOCHA = [bin('mocha/bin/mocha.js'), '--exit']
@@ -147,7 +147,7 @@ const runMocha = (size: Size, pattern = '') => [
 
 export const usesMocha = ({ run }: UnpricedStep): boolean => run.some(word => word.includes('mocha'))
 
-function addCost(step: UnpricedStep): Step {
+function addCost(step: UnpricedStep): CheckStep {
   const { name, tests = [], variant = '' } = step
   // Until its deep tests are recorded, a file counts as it does without them.
   const findCost = (test: string) => findSeconds(test + variant) ?? findSeconds(test + variant.replace(' (deep)', ''))
@@ -158,7 +158,7 @@ function addCost(step: UnpricedStep): Step {
   }
 }
 
-function addLocks(step: Step): Step {
+function addLocks(step: CheckStep): CheckStep {
   // Services poll for as long as they run, so several large networks at once leave no time for their work.
   // The deep tests have two queues of them: one would outlast all other steps.
   const queue = step.seconds >= LONGEST_SECONDS ? 'a second large network' : 'a large network'
@@ -222,7 +222,7 @@ function listPackageSteps(name: string, size: Size): UnpricedStep[] {
   return [...listGroupSteps(name, plain, size), ...listGroupSteps(`${name}, with Hardhat`, hardhat, size, true)]
 }
 
-export function listSteps(size: Size): Step[] {
+export function listSteps(size: Size): CheckStep[] {
   const packages = Object.keys(PACKAGES)
     .filter(name => name !== 'contracts')
     .flatMap(name => listPackageSteps(name, size))
@@ -246,7 +246,7 @@ export function listSteps(size: Size): Step[] {
 }
 
 /** Leaves out each check and test file that the CI runs in the same way. */
-export function omitCiTests(steps: readonly Step[]): Step[] {
+export function omitCiTests(steps: readonly CheckStep[]): CheckStep[] {
   return steps.flatMap(step => {
     if (step.tier === 'deep') return [step]
     const marks = step.env?.['NEXUS_DEEP'] ? /\(deep\)|NEXUS_DEEP/ : /\(deep\)/

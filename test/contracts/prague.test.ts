@@ -1,6 +1,6 @@
 import { readCompiler } from '@nexus/chain/compiler'
 import { isFrozen } from '@nexus/chain/contracts'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
 import { slice } from 'viem'
 import { hasOpcode } from '../../deploy/network/requirements.ts'

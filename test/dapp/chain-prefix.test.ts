@@ -1,4 +1,4 @@
-import { chainProfiles } from '@nexus/runtime/chain-profiles'
+import { chainProfiles } from '@nexus/runtime/chain/profiles'
 import { getEip3770NetworkPrefixFromChainId } from '@safe-global/protocol-kit'
 import { expect } from 'chai'
 import { withoutOwnPrefix } from '../../dapp/src/ui/chain-prefix.ts'

@@ -1,4 +1,5 @@
-import { formula, type Knot, payoutAt, WAD } from '@nexus/cover/terms/formula'
+import { WAD } from '@nexus/kit/bigint'
+import { formula, type Knot, payoutAt } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import { nextOf } from '../../dapp/src/cover/next.ts'
 import { triggerOf } from '../../dapp/src/index/trigger.ts'

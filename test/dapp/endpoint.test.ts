@@ -6,7 +6,7 @@ import { type Session, startDemoSession } from './support/session.ts'
 
 /** As hosted endpoints say it. */
 const REFUSAL = { code: -32600, message: 'eth_getLogs is limited to a 25 block range' }
-const MOST_BLOCKS = 25
+const MAX_BLOCKS = 25
 /** Where the server always fails. */
 const BROKEN = '/broken'
 
@@ -28,7 +28,7 @@ describe('an endpoint', () => {
       const blocksOf = ({ method, params }: { method: string; params: { fromBlock: string; toBlock: string }[] }) =>
         method === 'eth_getLogs' ? Number(params[0]?.toBlock) - Number(params[0]?.fromBlock) + 1 : 0
       const blocks = [asked].flat().map(blocksOf)
-      if (blocks.some(count => count > MOST_BLOCKS)) {
+      if (blocks.some(count => count > MAX_BLOCKS)) {
         const refused = [asked].flat().map(({ id }) => ({ jsonrpc: '2.0', id, error: REFUSAL }))
         return response.writeHead(200, headers).end(JSON.stringify(Array.isArray(asked) ? refused : refused[0]))
       }

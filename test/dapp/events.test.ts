@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:http'
 import { json } from 'node:stream/consumers'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { expect } from 'chai'
 import { erc20Abi, zeroHash } from 'viem'
 import { openSuite, WrongChainError } from '../../dapp/src/chain/open.ts'

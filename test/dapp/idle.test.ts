@@ -10,7 +10,7 @@ interface Asked {
 }
 
 /** Then it has not come to rest. */
-const MOST_LOOKS = 10
+const MAX_LOOKS = 10
 
 describe('a page that is open and idle', () => {
   let session: Session
@@ -37,7 +37,7 @@ describe('a page that is open and idle', () => {
     for (let looks = 0; ; looks++) {
       await nextLook()
       const methods = requests.flat().map(({ method }) => method)
-      if (looks === MOST_LOOKS || methods.every(method => method === 'eth_blockNumber')) return methods
+      if (looks === MAX_LOOKS || methods.every(method => method === 'eth_blockNumber')) return methods
       requests = []
     }
   }

@@ -1,6 +1,6 @@
 import { serveWebApplication } from '@nexus/practice/local/web-application'
 import { passOnTo } from '@nexus/practice/sandbox/faulty-endpoint'
-import { silentLog as log } from '@nexus/runtime/log'
+import { silentLog as log } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import type { Browser, Page } from 'playwright-core'
 import { type GroupSeason, playGroupSeason } from '../services/payout/reconstruct/group-season.ts'

@@ -1,6 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { DAY } from '@nexus/kit/time'
 import { accounts } from '@nexus/practice/local/accounts'
-import { DAY, USD } from '@nexus/practice/local/scenario'
+import { USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import { encodeFunctionData, erc20Abi, getAddress, type Hex, maxUint256, toHex } from 'viem'
 import { market } from './support/market.ts'

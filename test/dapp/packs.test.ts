@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { accounts } from '@nexus/practice/local/accounts'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { type RecordsWorld, startRecords } from '../services/cli/records.ts'

@@ -1,7 +1,7 @@
 import { planDocument } from '@nexus/actions/documents'
 import { accounts } from '@nexus/practice/local/accounts'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import type { Browser } from 'playwright-core'
 import { type Hex, keccak256, stringToBytes } from 'viem'

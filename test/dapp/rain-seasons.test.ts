@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { Formula } from '@nexus/cover/terms/formula'
+import type { Formula } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import { seasonsOf } from '../../dapp/src/pictures/seasons.ts'
 import * as rainSum from '../../oracles/models/rain-sum/v2/index.ts'

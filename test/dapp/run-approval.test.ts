@@ -1,5 +1,5 @@
 import { serveWebApplication } from '@nexus/practice/local/web-application'
-import { silentLog as log } from '@nexus/runtime/log'
+import { silentLog as log } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { parseEther, sha256, toHex } from 'viem'
 import { draftPayouts } from '../../services/payments/src/payouts/draft.ts'

@@ -1,8 +1,8 @@
 /** The figures of docs/explanation/scaling.md for a bridge that sells. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { DAY } from '@nexus/practice/local/scenario'
-import { systemClock } from '@nexus/runtime/clock'
+import { DAY } from '@nexus/kit/time'
 import { chainClock } from '@nexus/runtime/localchain/clock'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { expect } from 'chai'
 import { openGroupSeller, startGroupWorld } from '../services/payments/premiums/group-world.ts'
 import { manualClock } from '../services/runtime/support.ts'

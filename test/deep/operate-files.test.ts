@@ -3,7 +3,7 @@
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { parse } from 'yaml'
 import { mailServer } from '../support/mail-server.ts'

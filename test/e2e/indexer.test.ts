@@ -22,9 +22,9 @@ import { type Indexer, type IndexerOptions, startIndexer } from '@nexus/practice
 import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { NEXUS } from '@nexus/practice/local/stack'
-import { keepRunning } from '@nexus/runtime/keep-running'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
-import { freePorts } from '@nexus/runtime/ports'
+import { keepRunning } from '@nexus/runtime/process/keep-running'
 import { nexus } from '../support/nexus.ts'
 import { eventually, getJson, WITHIN_MS } from '../support/process.ts'
 

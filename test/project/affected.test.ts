@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 import { findBase, narrowSteps, readChange } from '../../scripts/affected.ts'
-import { BUILD, listSteps, type Step } from '../../scripts/check/steps.ts'
+import { BUILD, type CheckStep, listSteps } from '../../scripts/check/steps.ts'
 
 const NEXUS = "import '../services/cli/src/commands.ts'\n"
 
@@ -43,14 +43,14 @@ const files = {
 
 describe('npm test -- --changed', () => {
   let root: string
-  let steps: Step[]
+  let steps: CheckStep[]
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=t', '-c', 'user.email=t@example.org', ...args], { cwd: root, stdio: 'pipe' })
   const write = (file: string, text: string) => {
     mkdirSync(path.dirname(path.join(root, file)), { recursive: true })
     writeFileSync(path.join(root, file), text)
   }
-  const listTests = (narrowed: Step[]) =>
+  const listTests = (narrowed: CheckStep[]) =>
     narrowed.flatMap(({ tests = [] }) => tests.map(file => file.replace(/^test\/|\.(test\.ts|t\.sol)$/g, ''))).sort()
   const narrowTo = (file: string) => narrowSteps(root, steps, { files: [file], code: [file] })
   const narrow = () => narrowSteps(root, steps, readChange(root, 'HEAD'))
@@ -94,7 +94,13 @@ describe('npm test -- --changed', () => {
   })
 
   it('runs few files of several packages in one process, but not beside Hardhat', () => {
-    const step = (name: string, test: string): Step => ({ name, tier: 'quick', run: [], tests: [test], seconds: 1 })
+    const step = (name: string, test: string): CheckStep => ({
+      name,
+      tier: 'quick',
+      run: [],
+      tests: [test],
+      seconds: 1,
+    })
     const all = [
       step('test: kit', 'test/import.test.ts'),
       { ...step('test: payout, with Hardhat', 'test/named.test.ts'), after: BUILD },
@@ -129,7 +135,7 @@ describe('npm test -- --changed', () => {
     expect(names).to.deep.equal(['lint: Solidity', 'lint: Solidity, by forge', 'format: Solidity', 'tests'])
     expect(listTests(narrow())).to.deep.equal(['project/text'])
     write('test/project/docs.test.ts', '')
-    const docs: Step = { name: 'docs', tier: 'quick', run: [], tests: ['test/project/docs.test.ts'], seconds: 1 }
+    const docs: CheckStep = { name: 'docs', tier: 'quick', run: [], tests: ['test/project/docs.test.ts'], seconds: 1 }
     expect(narrowSteps(root, [docs], { files: ['contracts/Money.sol'], code: [] })).to.deep.equal([docs])
   })
 

@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs'
-import { ALARM_CATALOGUE } from '@nexus/runtime/alarm-catalogue'
-import { clearAlarm, listAlarms, raiseAlarm, recordAlarm } from '@nexus/runtime/alarms'
-import { startService } from '@nexus/runtime/frame'
-import { silentLog } from '@nexus/runtime/log'
+import { clearAlarm, listAlarms, raiseAlarm, recordAlarm } from '@nexus/runtime/alarms/alarms'
+import { ALARM_CATALOGUE } from '@nexus/runtime/alarms/catalogue'
+import { startService } from '@nexus/runtime/service/frame'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { renderAlarms } from '../../scripts/alarms.ts'
 

@@ -9,7 +9,7 @@ import { describeFailure } from '../../scripts/check/failure.ts'
 import { openPassed } from '../../scripts/check/passed.ts'
 import { leavesCi } from '../../scripts/check/record.ts'
 import { runSteps, splitShards } from '../../scripts/check/schedule.ts'
-import { BUILD, listSteps, omitCiTests, type Size, type Step } from '../../scripts/check/steps.ts'
+import { BUILD, type CheckStep, listSteps, omitCiTests, type Size } from '../../scripts/check/steps.ts'
 import { getTier } from '../../scripts/check/tiers.ts'
 
 describe('the runner of all checks', () => {
@@ -194,7 +194,7 @@ describe('the runner of all checks', () => {
       write('.gitignore', 'results')
       write('a.ts', '1')
       const open = (env = {}) => openPassed(root, path.join(root, 'results'), env)
-      const step: Step = { name: 'a', tier: 'deep', run: ['a.ts'], seconds: 1 }
+      const step: CheckStep = { name: 'a', tier: 'deep', run: ['a.ts'], seconds: 1 }
       const result = { passed: 2, failed: 0, skipped: 0, seconds: 1, processorSeconds: 1 }
       open().record(step, result)
       expect(open({ NEXUS_FUZZ_SEED: '1' }).find(step)).to.equal(undefined)
@@ -204,7 +204,7 @@ describe('the runner of all checks', () => {
       write('a.ts', '1')
       expect(open().find(step)).to.deep.equal(result)
 
-      const contracts: Step = { ...step, inputs: [], tests: ['pool.test.ts'] }
+      const contracts: CheckStep = { ...step, inputs: [], tests: ['pool.test.ts'] }
       write('pool.test.ts', "import './a.ts'")
       const resumesAfter = (name: string) => {
         open().record(contracts, result)

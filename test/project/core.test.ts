@@ -113,12 +113,12 @@ describe('events', () => {
     'services/lib/src/duties/snapshot/snapshot.ts', // it answers such requests, from one scan
     'services/lib/src/event-transport.ts',
     'services/practice/src/sandbox/faulty-endpoint.ts',
-    'services/runtime/src/ask-for-logs.ts',
+    'services/runtime/src/events/ask-for-logs.ts',
     'services/runtime/src/doctor/chain.ts',
-    'services/runtime/src/endpoints.ts',
-    'services/runtime/src/event-reader.ts',
-    'services/runtime/src/events.ts',
-    'services/runtime/src/late-events.ts',
+    'services/runtime/src/rpc/endpoints.ts',
+    'services/runtime/src/events/reader.ts',
+    'services/runtime/src/events/read.ts',
+    'services/runtime/src/events/late-events.ts',
     'services/runtime/src/node/shared-reads.ts',
     'standards/auditor/reconstruct.mjs',
   ]

@@ -18,7 +18,7 @@ interface CompilerOutput {
 }
 
 /** Work, not time, so that a busy machine proves as much as an idle one. */
-const MOST_WORK = '3000000'
+const MAX_WORK = '3000000'
 /** One more than any loop goes round: then the last turn is the one that ends it. */
 const LOOP_TURNS = 17
 
@@ -73,7 +73,7 @@ let started: ReturnType<typeof init> | undefined
 async function solve(query: string): Promise<Verdict> {
   started ??= init()
   const { Z3 } = await started
-  Z3.global_param_set('rlimit', MOST_WORK)
+  Z3.global_param_set('rlimit', MAX_WORK)
   const config = Z3.mk_config()
   const context = Z3.mk_context(config)
   const [answer] = (await Z3.eval_smtlib2_string(context, query)).split(/\s/, 1)

@@ -1,7 +1,7 @@
 import { readCompiler } from '@nexus/chain/compiler'
 import { codeBook } from '@nexus/deploy/network/code'
 import { matchReleased, type ReleasedContract, releasedContracts } from '@nexus/deploy/network/released-code'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
 import { bytesToHex, hexToBytes, sha256 } from 'viem'
 import { layoutOf } from './contract-code.ts'

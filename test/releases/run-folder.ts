@@ -4,7 +4,7 @@ import path from 'node:path'
 import { brotliDecompressSync, constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import type { Manifest } from '@nexus/chain/manifest'
 import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import type { Release } from './releases.ts'
 
 export const fixture = (file: string) => path.join(import.meta.dirname, 'v1/fixture', file)

@@ -1,7 +1,7 @@
 import { planDeclared } from '@nexus/actions/action'
 import type { Duty } from '@nexus/actions/duty'
 import { messageText } from '@nexus/actions/message'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { expect } from 'chai'
 import type { Address } from 'viem'
 import { areas } from '../../services/lib/src/duties/areas.ts'

@@ -5,7 +5,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { accounts } from '@nexus/practice/local/accounts'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { type Abi, type Hex, toFunctionSelector } from 'viem'
 
 /** Puts the first contract for operators' bonds, which older chains have, in the place of today's. @returns the manifest with it */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { reserve } from '@nexus/runtime/ports'
+import { reserve } from '@nexus/runtime/http/ports'
 import { noteProgress } from './progress/watch.ts'
 
 const claimed = new Map<number, Promise<void>>()

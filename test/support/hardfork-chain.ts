@@ -1,6 +1,6 @@
 /** Hardhat's chain in this process, under the rules of one fork. Anvil does not have Amsterdam's gas schedule. */
 import { FACTORY_CODE } from '@nexus/deploy/network/rehearse'
-import { SINGLETON_FACTORY } from '@nexus/runtime/create2'
+import { SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
 import type { SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { createHardhatRuntimeEnvironment } from 'hardhat/hre'
 import { toHex } from 'viem'

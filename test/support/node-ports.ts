@@ -1,5 +1,5 @@
 import { portOffsets } from '@nexus/deploy/apply/addresses'
-import { freePorts, isFree, reserve } from '@nexus/runtime/ports'
+import { freePorts, isFree, reserve } from '@nexus/runtime/http/ports'
 
 /** Reserves the ports of a node with so many operators. @returns that of its status page */
 export async function reserveNodePorts(operators = 5): Promise<number> {

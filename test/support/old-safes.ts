@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
-import { ensureDeployed, ensureSingletonFactory, mined, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, mined, type Wiring } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
 import { type Abi, type Address, encodeFunctionData, getAddress, type Hex, keccak256, slice, zeroAddress } from 'viem'
 import { alone, cacheFolder, npm } from '../../services/runtime/src/install.mjs'

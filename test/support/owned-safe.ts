@@ -1,7 +1,7 @@
 /** A Safe as its app makes it, whose owners sign without the code of Nexus. */
 import type { Call } from '@nexus/governance/call'
 import { createSafe } from '@nexus/governance/create-safe'
-import { ensureDeployed, ensureSingletonFactory, mined, safeArtifact, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, mined, safeArtifact, type Wiring } from '@nexus/runtime/chain/create2'
 import {
   type Address,
   concat,

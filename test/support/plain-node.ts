@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib'
-import { localFetch } from '@nexus/runtime/local-fetch'
+import { localFetch } from '@nexus/runtime/http/local-fetch'
 import { createPublicClient, http } from 'viem'
 import { spawnAnvil } from './anvil.ts'
 import { WITHIN_MS } from './process.ts'

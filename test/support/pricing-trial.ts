@@ -2,7 +2,7 @@
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { type Basis, planRegion, priceRegion } from '../../services/cover/src/pricing/method.ts'
 import { measurePlans, summarisePhase } from '../../services/cover/src/pricing/phase-past.ts'
-import { clamp, mean, sum, variance } from '../../services/cover/src/pricing/statistics.ts'
+import { clamp, mean, sumNumbers, variance } from '../../services/cover/src/pricing/statistics.ts'
 import type { PhaseWeather } from '../../services/cover/src/pricing/weather.ts'
 import { readWritten } from '../../services/cover/src/sheet/fit-history.ts'
 
@@ -53,7 +53,7 @@ const countHot = (days: Float64Array) => days.filter(degrees => degrees >= 35).l
 
 /** Each begins to pay about once in 5 years, and pays all once in 20. */
 const COVERS = {
-  drought: { ...RAIN, index: sum, trigger: 185, exit: 135 },
+  drought: { ...RAIN, index: sumNumbers, trigger: 185, exit: 135 },
   'dry spell': { ...RAIN, index: longestDrySpell, trigger: 13, exit: 19 },
   downpour: { ...RAIN, index: (days: Float64Array) => Math.max(...days), trigger: 42, exit: 60 },
   heat: { ...HEAT, index: countHot, trigger: 12, exit: 18 },

@@ -1,4 +1,4 @@
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address } from 'viem'
 import { stakingArea } from '../../services/governance/src/committee/staking-area.ts'
 

@@ -1,7 +1,7 @@
 import { watchSchema } from '@nexus/governance/watch/config'
 import type { DutyNotice } from '@nexus/lib/duties/watch/journal'
 import { openDutyWatch } from '@nexus/lib/duties/watch/watch'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { startInbox } from './inbox.ts'
 
 /** What a new watcher with these settings sends to its own `alerts` at its first look. */

@@ -1,5 +1,5 @@
-import { systemClock } from '@nexus/runtime/clock'
-import { isDisconnect, isTimeOut, isTooFast, revertDataOf } from '@nexus/runtime/failures'
+import { isDisconnect, isTimeOut, isTooFast, revertDataOf } from '@nexus/runtime/rpc/failures'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { createTransport, type EIP1193RequestFn, http, type Transport } from 'viem'
 import { type Ask, loadIndexes, type RpcRequest, withEvents } from './events.ts'
 import type { History } from './history.ts'
@@ -10,7 +10,7 @@ const TIMEOUT_MS = 10_000
 const MAX_ATTEMPTS = 4
 /** Before the second attempt after a broken connection. Later pauses are longer. */
 const PAUSE_MS = 200
-const MOST_TOGETHER = 50
+const MAX_TOGETHER = 50
 const FEW_BLOCKS = 1_000
 
 /** Events of many blocks take long, and nothing else waits for them. */
@@ -24,7 +24,7 @@ function isLong({ method, params }: RpcRequest): boolean {
 function askOf(url: string, timeoutMs: number): Ask {
   const limits = { timeout: timeoutMs, retryCount: 0 }
   const one = http(url, limits)({}).request as Ask
-  const together = http(url, { ...limits, batch: { batchSize: MOST_TOGETHER } })({}).request as Ask
+  const together = http(url, { ...limits, batch: { batchSize: MAX_TOGETHER } })({}).request as Ask
   let takesMany: boolean | undefined
   return async request => {
     if (takesMany === false || isLong(request)) return one(request)
@@ -49,7 +49,7 @@ function slowingDown(ask: Ask): Ask {
     slowly?.(request) ??
     ask(request).catch(async error => {
       if (!isTooFast(error)) throw error
-      const { paced, PATIENT } = await import('@nexus/runtime/rate-limit')
+      const { paced, PATIENT } = await import('@nexus/runtime/rpc/rate-limit')
       slowly ??= paced(ask, systemClock, PATIENT)
       return slowly(request)
     })

@@ -1,7 +1,7 @@
-import { askForLogs } from '@nexus/runtime/ask-for-logs'
-import type { ReadCached } from '@nexus/runtime/event-cache'
-import type { EventFilter } from '@nexus/runtime/late-events'
-import type { LogRange } from '@nexus/runtime/logs'
+import { askForLogs } from '@nexus/runtime/events/ask-for-logs'
+import type { ReadCached } from '@nexus/runtime/events/cache'
+import type { EventFilter } from '@nexus/runtime/events/late-events'
+import type { LogRange } from '@nexus/runtime/events/logs'
 import type { History } from './history.ts'
 
 export interface RpcRequest {

@@ -18,6 +18,3 @@ export function transfersIn(
     .filter(({ address, args }) => isAddressEqual(address, token) && isOneOf(from, args.from) && isOneOf(to, args.to))
     .map(({ args }) => ({ to: args.to, assets: args.value }))
 }
-
-export const sumOf = (transfers: readonly { assets: bigint }[]): bigint =>
-  transfers.reduce((sum, { assets }) => sum + assets, 0n)

@@ -1,5 +1,5 @@
 import type { ChainReader } from '@nexus/payout/reconstruct/reader'
-import { confirmChain, isChainOf } from '@nexus/runtime/chain-identity'
+import { confirmChain, isChainOf } from '@nexus/runtime/chain/identity'
 import { type Client, createClient, type PublicClient } from 'viem'
 import {
   call,

@@ -1,8 +1,9 @@
 /** Gives the event reader a browser's storage, and tells the page what it does. It loads with the first read of many blocks. */
-import type { CacheEntry, EventSource, EventStore, ReadCached } from '@nexus/runtime/event-cache'
+
 import { createHints, type Hints } from '@nexus/runtime/event-index/hints'
-import { createEventReader } from '@nexus/runtime/event-reader'
-import type { LogProgress } from '@nexus/runtime/logs'
+import type { CacheEntry, EventSource, EventStore, ReadCached } from '@nexus/runtime/events/cache'
+import type { LogProgress } from '@nexus/runtime/events/logs'
+import { createEventReader } from '@nexus/runtime/events/reader'
 import type { History } from './history.ts'
 
 /** A shorter scan ends before anybody could read of it. */

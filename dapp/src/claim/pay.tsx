@@ -3,9 +3,10 @@ import { claimCall, preparation } from '@nexus/cover/onchain/distribution/calls'
 import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'
 import type { Claim } from '@nexus/cover/terms/distribution/list'
+import { sumAssets } from '@nexus/kit/bigint'
 import type { ReactNode } from 'react'
 import type { Address, Log } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { useRead } from '../ui/read.ts'
 import { sentenceOf } from '../wallet/messages.ts'
@@ -58,7 +59,7 @@ export function Pay({ claims, ...rest }: PayProps) {
   function result(logs: readonly Log[]) {
     const to = claims.flatMap(({ entries }) => entries.map(({ account }) => account))
     const arrived = transfersIn(logs, { token: terms.asset, to })
-    const amount = asset ? formats.about(locale, sumOf(arrived), asset) : ''
+    const amount = asset ? formats.about(locale, sumAssets(arrived), asset) : ''
     return say('claim.done', { amount, households: arrived.length })
   }
 

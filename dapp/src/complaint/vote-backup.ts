@@ -5,7 +5,7 @@
  * The backup holds only what her reveal makes public: in a complaint the hash of her reasons, never their words.
  */
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import {
   type Address,
   bytesToHex,

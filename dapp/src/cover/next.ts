@@ -1,9 +1,9 @@
 import type { Terms } from '@nexus/cover/terms/terms'
-import type { Reading } from './read.ts'
+import type { AnchoredReading } from './read.ts'
 
 interface Measured {
   terms: Pick<Terms, 'from' | 'to' | 'reportingDeadline'>
-  reading: Pick<Reading, 'isWhole' | 'isFinal' | 'finalAt'> | null
+  reading: Pick<AnchoredReading, 'isWhole' | 'isFinal' | 'finalAt'> | null
 }
 
 /** The next event of a cover, and when it happens (unix seconds). Null: nothing any more. */

@@ -1,6 +1,7 @@
-import type { Formula } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
+import { DAY } from '@nexus/kit/time'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
@@ -10,27 +11,25 @@ import { useMeasured } from '../statement/measured.ts'
 import { Facts } from '../ui/lists.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
-import type { Reading } from './read.ts'
-
-const DAY_SECONDS = 86_400
+import type { AnchoredReading } from './read.ts'
 
 export interface Part {
   terms: Pick<Terms, 'from' | 'to'>
   formula: Formula
   feed: FeedSpec
   /** Null while nothing was measured: that is not 0. */
-  reading: Omit<Reading, 'finalAt'> | null
+  reading: Omit<AnchoredReading, 'finalAt'> | null
 }
 
 /** A season in progress is no result: how far it is, such as "so far, after 51 of 92 days". */
 export const progressText = (
   { say, locale }: Words,
   { from, to }: Part['terms'],
-  reading: Pick<Reading, 'to'>,
+  reading: Pick<AnchoredReading, 'to'>,
 ): string =>
   say('cover.progress', {
-    days: Math.floor((reading.to - from) / DAY_SECONDS),
-    all: Math.ceil((to - from) / DAY_SECONDS),
+    days: Math.floor((reading.to - from) / DAY),
+    all: Math.ceil((to - from) / DAY),
     end: formats.utcDay(locale, to - 1),
   })
 

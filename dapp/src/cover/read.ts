@@ -1,16 +1,16 @@
 import { isFinal } from '@nexus/chain/states'
 import { readFinality, readingsWithin } from '@nexus/cover/onchain/evidence'
-import type { Formula } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
 import { publishedFeed } from '@nexus/evidence/onchain/feed'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { loadPlaces } from '../index/places.ts'
 
 /** A reading on chain for the time of a cover, or for a part of that time. */
-export interface Reading {
+export interface AnchoredReading {
   aepId: Hex
   value: bigint
   /** Unix seconds: the end of what it measures. */
@@ -27,7 +27,7 @@ export interface CoverPart {
   formula: Formula
   feed: FeedSpec
   /** Null while nothing was measured: that is not 0. */
-  reading: Reading | null
+  reading: AnchoredReading | null
 }
 
 /** @throws NexusError `unknown-feed`, `bad-feed` */
@@ -44,7 +44,7 @@ export async function feedOf(suite: Suite, feedId: Hex): Promise<FeedSpec> {
 export async function readSoFar(
   suite: Suite,
   terms: Pick<Terms, 'feedId' | 'from' | 'to' | 'minEql' | 'readings'>,
-): Promise<Reading | null> {
+): Promise<AnchoredReading | null> {
   for (const { aepId, value, to, isWhole, blockNumber } of await readingsWithin(suite, terms)) {
     const { state, finalAt } = await readFinality(suite, aepId)
     if (state === 'void') continue

@@ -5,7 +5,7 @@ import { proposalStates, rationaleOf } from '@nexus/governance/rail/proposal'
 import { readContent } from '@nexus/governance/rail/read'
 import { readTurnout } from '@nexus/governance/rail/turnout'
 import { readSeats } from '@nexus/governance/seats'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { directoryOf } from '../chain/directory.ts'
 import type { Suite } from '../chain/open.ts'
 

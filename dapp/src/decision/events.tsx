@@ -4,7 +4,7 @@ import type { Hex } from 'viem'
 import { useRailWords } from '../rail/words.ts'
 import { Card } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
-import { type Step, Steps } from '../ui/steps.tsx'
+import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import * as formats from '../words/formats.ts'
 import { useSeatName } from './seats.tsx'
 
@@ -27,7 +27,7 @@ export function DecisionEvents({ max, titles }: EventsProps) {
       : `${who}: ${say(`choice.${kind}`)}`
   }
   const steps = data?.map(
-    (event, n): Step => ({
+    (event, n): ProgressStep => ({
       title: textOf(event),
       time: formats.moment(locale, event.at),
       detail: event.decisionId !== data[n - 1]?.decisionId && (

@@ -1,6 +1,6 @@
-import { WAD } from '@nexus/cover/terms/formula'
 import { roundUpToMembers } from '@nexus/governance/rail/roster'
 import { outlookOf, type Turnout } from '@nexus/governance/rail/turnout'
+import { WAD } from '@nexus/kit/bigint'
 import { useVotesText } from '../rail/members/use-votes.ts'
 import { useMemberWords } from '../rail/members/words.ts'
 import { useRailWords } from '../rail/words.ts'

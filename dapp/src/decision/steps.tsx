@@ -2,7 +2,7 @@
 import { shownState } from '@nexus/governance/nvm/describe'
 import { expiryOf } from '@nexus/governance/rail/activity'
 import { useRailWords } from '../rail/words.ts'
-import { type Step, Steps } from '../ui/steps.tsx'
+import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
 import type { Proposal } from './proposal-read.ts'
@@ -12,7 +12,7 @@ const ORDER = ['proposed', 'vote', 'wait', 'execute', 'over'] as const
 type Stage = (typeof ORDER)[number]
 
 /** @param hasFailed it ended at the stage `reached` */
-function stateOf(stage: Stage, reached: Stage, hasFailed: boolean): Step['state'] {
+function stateOf(stage: Stage, reached: Stage, hasFailed: boolean): ProgressStep['state'] {
   if (stage === reached) return hasFailed ? 'failed' : 'current'
   return ORDER.indexOf(stage) < ORDER.indexOf(reached) ? 'done' : 'upcoming'
 }
@@ -34,7 +34,7 @@ export function DecisionSteps({ decision, executedAt }: { decision: Decision; ex
   const hasDelay = rule.delaySeconds > 0
   const endedAt = quorumAt === null ? 'vote' : state === 'killed' && hasDelay ? 'wait' : 'execute'
   const reached = next?.kind ?? (state === 'executed' ? 'over' : endedAt)
-  function step(stage: Stage, title: string, doneAt: number | null | undefined, planned?: string): Step {
+  function step(stage: Stage, title: string, doneAt: number | null | undefined, planned?: string): ProgressStep {
     const standing = stateOf(stage, reached, next === null)
     const time = {
       done: day(doneAt),
@@ -74,7 +74,7 @@ export function ProposalSteps({ proposal, proposedAt, executedAt }: ProposalStep
   const { state, votingStartsAt, votingEndsAt, readyAt, describedAt } = proposal
   const { day, left } = useTimes(describedAt)
   const failure = state === 'defeated' || state === 'canceled' || state === 'expired' ? say(`state.${state}`) : null
-  function step(stage: Stage, title: string, doneAt: number | null | undefined, current?: string): Step {
+  function step(stage: Stage, title: string, doneAt: number | null | undefined, current?: string): ProgressStep {
     const standing = stateOf(stage, stageOf(proposal), failure !== null)
     const time = { done: day(doneAt), current, failed: failure ?? undefined, upcoming: undefined }[standing]
     return { title, time, state: standing }

@@ -1,5 +1,5 @@
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
-import type { Pack } from '@nexus/evidence/aep/open-pack'
+import type { FetchedPack } from '@nexus/evidence/aep/open-pack'
 import { canonicalJson } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult } from '@nexus/kit/observation'
@@ -25,7 +25,7 @@ export interface Computed {
  * elsewhere. It counts only if it is what the feed names on the chain, byte for byte.
  * @returns null when these pages have other code than the feed names
  */
-export async function computeAgain(pack: Pack, feed: FeedSpec): Promise<Computed | null> {
+export async function computeAgain(pack: FetchedPack, feed: FeedSpec): Promise<Computed | null> {
   const method = await loadMethod(pack, feed)
   if (!method) return null
   const { dataset, window } = method

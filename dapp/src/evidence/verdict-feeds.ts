@@ -1,7 +1,7 @@
 /** Tells the verdicts on payments from other evidence. Their feeds have no published description: each is derived from a provider's account. */
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { feedOf } from '@nexus/payments/formats/orders/order'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, parseAbi } from 'viem'
 import type { Suite } from '../chain/open.ts'
 

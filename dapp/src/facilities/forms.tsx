@@ -1,7 +1,8 @@
 import { type FacilityDescription, facilitiesContract, readSeasons } from '@nexus/cover/onchain/facilities/read'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
+import { sumAssets } from '@nexus/kit/bigint'
 import type { Address } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { DepositForm, depositName } from '../pools/deposit-form.tsx'
 import { detailAssets, usePrepare } from '../pools/prepare.ts'
@@ -106,7 +107,7 @@ export function Holding({ facility: shown, account, changed }: Props & { account
           changed={moved}
           result={logs =>
             money.say('pool.collected', {
-              amount: amount(sumOf(transfersIn(logs, { token: asset.address, to: [account] }))),
+              amount: amount(sumAssets(transfersIn(logs, { token: asset.address, to: [account] }))),
             })
           }
         />

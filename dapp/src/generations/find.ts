@@ -1,9 +1,9 @@
-import { findLogs, findNamedGeneration, type Network } from '@nexus/lib/find-generations'
+import { findLogs, findNamedGeneration, type GenerationsReader } from '@nexus/lib/find-generations'
 import type { Hash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 
 /** All generations, whichever the page shows. */
-export const wholeNetwork = ({ client, config }: Suite): Network => ({
+export const wholeNetwork = ({ client, config }: Suite): GenerationsReader => ({
   client,
   manifest: { ...(config.newest ?? config.manifest), publicStores: [...config.relayers] },
 })

@@ -1,5 +1,5 @@
 import { nexusValidationModuleAbi as abi } from '@nexus/chain/abi/NexusValidationModule'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Suite } from '../chain/open.ts'
 
 /** Open, passed and ready, in the contract's `DecisionState`. */

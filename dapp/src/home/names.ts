@@ -63,7 +63,7 @@ export async function placeOfReceipt(suite: Suite, text: string): Promise<string
 }
 
 /** Of the released policy books. Older covers are found by their number. */
-const MOST_COVERS = 50
+const MAX_COVERS = 50
 
 /** Without accents and in one letter case, as people type it. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
@@ -116,7 +116,7 @@ export async function findByName(suite: Suite, words: HomeWords, text: string): 
   const isWanted = (name: string) => wanted.every(word => plain(name).includes(word))
   const [listed, covers, rails, titled] = await Promise.all([
     findListed(suite, words, text),
-    findCovers(suite, undefined, MOST_COVERS),
+    findCovers(suite, undefined, MAX_COVERS),
     readRails(suite),
     findByTitle(suite, words, isWanted),
   ])

@@ -1,5 +1,5 @@
 /** It names the events of a governor here, because the whole ABI would make the first page heavier. */
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { parseAbi } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { readRails } from '../rail/opened.ts'

@@ -9,7 +9,7 @@ import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
 import { sinceWhen } from './since.ts'
 
-const MOST_LISTED = 5
+const MAX_LISTED = 5
 
 interface Described {
   /** Null where nobody can read how it measures. */
@@ -50,11 +50,11 @@ const described = (suite: Suite, policyId: bigint, blockNumber: bigint): Promise
 
 export async function recentPayouts(suite: Suite, since?: bigint): Promise<PayoutItem[]> {
   const fromBlock = since ?? (await sinceWhen(suite))
-  const paid = await atLeast(suite, { since: fromBlock, count: MOST_LISTED }, async from =>
+  const paid = await atLeast(suite, { since: fromBlock, count: MAX_LISTED }, async from =>
     (await settlementsIn(suite, { fromBlock: from })).filter(({ args }) => args.paidAssets > 0n).sort(newestFirst),
   )
   return Promise.all(
-    paid.slice(0, MOST_LISTED).map(async ({ args: { policyId, paidAssets }, blockNumber, transactionHash }) => {
+    paid.slice(0, MAX_LISTED).map(async ({ args: { policyId, paidAssets }, blockNumber, transactionHash }) => {
       return { tx: transactionHash, paidAssets, ...(await described(suite, policyId, blockNumber)) }
     }),
   )
@@ -78,7 +78,7 @@ export async function allPayouts(suite: Suite): Promise<(Described & { paidAsset
  * @param holder only those that were sold to this account, however long ago
  * @param count of the others
  */
-export async function findCovers(suite: Suite, holder?: Address, count = MOST_LISTED): Promise<CoverItem[]> {
+export async function findCovers(suite: Suite, holder?: Address, count = MAX_LISTED): Promise<CoverItem[]> {
   const fromBlock = holder ? suite.chain.firstBlock : await sinceWhen(suite)
   const found = await atLeast(suite, { since: fromBlock, count: holder ? undefined : count }, async from =>
     (await salesIn(suite, { fromBlock: from, ...(holder ? { holder } : {}) })).sort(newestFirst),

@@ -8,7 +8,7 @@ interface City extends Point {
 }
 
 /** Beyond this distance, a city says nothing about a place. */
-const MOST_KM = 250
+const MAX_KM = 250
 
 const cities = new Map<string, City>()
 
@@ -35,16 +35,14 @@ export async function loadCities(point: Point | null): Promise<void> {
   if (!point) return
   try {
     const { tiles } = await import('map:cities')
-    await Promise.all(
-      tilesAround(point, MOST_KM).map(({ name }) => tiles[name]?.().then(({ text }) => addCities(text))),
-    )
+    await Promise.all(tilesAround(point, MAX_KM).map(({ name }) => tiles[name]?.().then(({ text }) => addCities(text))))
   } catch {
     // the page can do without
   }
 }
 
 /** The nearest first. */
-export function citiesNear(point: Point, maxKm = MOST_KM): City[] {
+export function citiesNear(point: Point, maxKm = MAX_KM): City[] {
   const all = [...cities.values()].map(city => {
     const { east, north } = kmFrom(point, city)
     return { city, km: Math.hypot(east, north) }

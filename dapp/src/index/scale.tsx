@@ -1,6 +1,6 @@
-import { minOf } from '@nexus/cover/onchain/pools/shares'
-import { type Formula, payoutAt, WAD } from '@nexus/cover/terms/formula'
+import { min, WAD } from '@nexus/kit/bigint'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
 import { indexValue } from './phrases.ts'
@@ -44,7 +44,7 @@ export function Scale({ feed, formula, value, isResult = true, shareWad = WAD, i
     ...formula.knots.flatMap(({ x, below, above }) => [below, above].map(wad => `${place(Number(x))},${height(wad)}`)),
     `100,${height(last.above)}`,
   ]
-  const paid = value === null || !isResult ? null : minOf(WAD, (payoutAt(formula, value).payoutWad * shareWad) / WAD)
+  const paid = value === null || !isResult ? null : min(WAD, (payoutAt(formula, value).payoutWad * shareWad) / WAD)
   const at = value === null ? null : place(Number(value))
   return (
     <figure className="scale">

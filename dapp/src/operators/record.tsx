@@ -9,8 +9,7 @@ import * as formats from '../words/formats.ts'
 import { readOperators } from './read.ts'
 import { useOperatorWords } from './words.ts'
 import './operators.css'
-
-const DAY_SECONDS = 86_400
+import { DAY } from '@nexus/kit/time'
 
 /** The good part of the record is green, the bad part red, and the part in dispute orange. The words below say the same. */
 export function ConductBar({ conduct }: { conduct: Conduct | undefined }) {
@@ -46,7 +45,7 @@ export function RecordCard({ operator }: { operator: Address }) {
   const record = data.operators.find(({ address }) => address.toLowerCase() === operator.toLowerCase())?.record
   if (!record) return null
   const count = (value: number) => formats.number(locale, `${value}`)
-  const days = Math.floor(record.servedSeconds / DAY_SECONDS)
+  const days = Math.floor(record.servedSeconds / DAY)
   return (
     <Card title={say('record.title')}>
       <ConductBar conduct={record.conduct} />

@@ -1,4 +1,4 @@
-import type { Pack } from '@nexus/cover/marketplace/manifest'
+import type { MarketPack } from '@nexus/cover/marketplace/manifest'
 import { readReleases, withStanding } from '@nexus/cover/marketplace/registry'
 import { createUsageReader, type PackUsage } from '@nexus/cover/marketplace/usage'
 import { listHosts } from '@nexus/evidence/marketplace/source'
@@ -95,7 +95,7 @@ function Details({ pack }: { pack: UsedPack }) {
   )
 }
 
-function Content({ content }: { content: Pack }) {
+function Content({ content }: { content: MarketPack }) {
   const { say } = usePackWords()
   const lines = (texts: readonly string[]) =>
     [...new Set(texts)].map(text => (

@@ -1,4 +1,4 @@
-import { readGasFactor, scaleGas } from '@nexus/runtime/gas-schedule'
+import { readGasFactor, scaleGas } from '@nexus/runtime/gas/schedule'
 import { type Address, getAddress, type Hex, isAddress, isAddressEqual, isHash, zeroHash } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import type { Typed } from '../ui/form.tsx'

@@ -1,5 +1,5 @@
 import { decodeOrder, digestOf } from '@nexus/payments/payouts/passkeys/order'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Suite } from '../chain/open.ts'
 import type { Outcome, Sent, SentOrder } from '../wallet/sent.ts'
 import { contractOf, readAccount } from './state.ts'

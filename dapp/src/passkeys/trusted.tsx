@@ -1,3 +1,4 @@
+import { DAY } from '@nexus/kit/time'
 import { useState } from 'react'
 import { type Address, getAddress, isAddress, isAddressEqual, zeroAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -17,7 +18,6 @@ interface Props {
   changed(): void
 }
 
-const DAY = 86_400
 const MAX_PEOPLE = 7
 
 /** The people who can give the account a new passkey. */

@@ -1,6 +1,6 @@
 import type { Asset } from '@nexus/actions/asset'
 import type { Order } from '@nexus/payments/formats/orders/order'
-import { compareRate, findPeg, formatRate, MAX_PERCENT } from '@nexus/payments/policies/shillings/compare-rate'
+import { compareRate, findPeg, formatRate, MAX_PERCENT } from '@nexus/payments/policies/local-currency/compare-rate'
 import { useState } from 'react'
 import { AmountField } from '../ui/amount.tsx'
 import { Facts } from '../ui/lists.tsx'

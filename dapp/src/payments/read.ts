@@ -1,4 +1,4 @@
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Suite } from '../chain/open.ts'
 import { contractOf, type FiatOrder, ordersIn, stateOf } from '../receipt/orders.ts'
 import { type Group, groupOf, groups, MAX_SHOWN } from './groups.ts'

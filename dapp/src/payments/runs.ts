@@ -11,7 +11,7 @@ import { type RunDraft, toDraftOrder } from '@nexus/payments/payouts/runs/lines'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { readRuns } from '../chain/runs.ts'
-import type { FiatOrder, Step } from '../receipt/orders.ts'
+import type { FiatOrder, OrderEvent } from '../receipt/orders.ts'
 import { type Group, groupOf, MAX_SHOWN } from './groups.ts'
 
 export { readRuns }
@@ -64,7 +64,7 @@ export async function groupLines(suite: Suite, now: number) {
         if (group.count++ >= MAX_SHOWN) continue
         const { orderId, order } = toDraftOrder(draft, line)
         const { transactionHash: tx, blockNumber } = stepOf(line.number)?.at ?? taken ?? opened
-        const steps: Step[] = [{ kind: 'opened', tx: opened.transactionHash, blockNumber: opened.blockNumber }]
+        const steps: OrderEvent[] = [{ kind: 'opened', tx: opened.transactionHash, blockNumber: opened.blockNumber }]
         if (state !== 'open') steps.push({ kind: state, tx, blockNumber })
         group.shown.push({ orderId, order, steps, code: receiptCodeOf(opened.blockNumber, orderId, line.number) })
       }

@@ -1,4 +1,4 @@
-import { paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
+import { paidAssetsOf, payoutAt } from '@nexus/kit/formula'
 import type { NamedStep } from '@nexus/payout/reconstruct/named-step'
 import { combineVerdicts, stepVerdict } from '@nexus/payout/reconstruct/verdict'
 import type { ReactNode } from 'react'

@@ -1,5 +1,5 @@
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useRead } from '../ui/read.ts'

@@ -14,13 +14,13 @@ import { useWords } from '../words/words.tsx'
 
 const Signers = lazy(async () => ({ default: (await import('../control/signers.tsx')).Signers }))
 
-export type Reading = Pick<StatedReading, 'aepId' | 'anchor' | 'formula' | 'signed' | 'operators'> & {
+export type PayoutMeasurement = Pick<StatedReading, 'aepId' | 'anchor' | 'formula' | 'signed' | 'operators'> & {
   feed: FeedSpec
   shareWad?: bigint
 }
 
 /** A reading that a payout rests on. @param eyebrow says which part of a basket it decides */
-export function Measurement({ reading, eyebrow }: { reading: Reading; eyebrow?: string | null }) {
+export function Measurement({ reading, eyebrow }: { reading: PayoutMeasurement; eyebrow?: string | null }) {
   const words = useWords()
   const { say, locale } = words
   const { aepId, feed, formula, anchor, signed, operators, shareWad } = reading

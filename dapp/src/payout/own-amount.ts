@@ -1,5 +1,6 @@
 import { coverPoolsOf, poolHoldings } from '@nexus/cover/onchain/pools/read'
-import { readEvents } from '@nexus/runtime/events'
+import { sumAssets } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, isAddressEqual } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import type { CoverPayout } from './transaction.ts'
@@ -10,15 +11,13 @@ export interface OwnAmount {
   assets: bigint
 }
 
-const total = (amounts: readonly { assets: bigint }[]) => amounts.reduce((sum, { assets }) => sum + assets, 0n)
-
 /** It never multiplies a balance by the rate: a cover that changed hands leaves its earlier payouts behind. Null: it gave her nothing. */
 export async function readOwnAmount(
   suite: Suite,
   { coverId, collected }: CoverPayout,
   account: Address,
 ): Promise<OwnAmount | null> {
-  const sent = total(collected.filter(payment => isAddressEqual(payment.account, account)))
+  const sent = sumAssets(collected.filter(payment => isAddressEqual(payment.account, account)))
   if (sent > 0n) return { kind: 'sent', assets: sent }
   const [holding] = await poolHoldings(suite, account, [coverId])
   if (holding?.collectableAssets) return { kind: 'ready', assets: holding.collectableAssets }
@@ -30,5 +29,5 @@ export async function readOwnAmount(
     fromBlock: suite.chain.firstBlock,
     strict: true,
   })
-  return events.length > 0 ? { kind: 'received', assets: total(events.map(({ args }) => args)) } : null
+  return events.length > 0 ? { kind: 'received', assets: sumAssets(events.map(({ args }) => args)) } : null
 }

@@ -1,4 +1,4 @@
-import { fetchPack, type Pack } from '@nexus/evidence/aep/open-pack'
+import { type FetchedPack, fetchPack } from '@nexus/evidence/aep/open-pack'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Readings } from '../index/readings.tsx'
@@ -25,7 +25,7 @@ export function PackCheck({ aepId }: { aepId: Hex }) {
   )
 }
 
-export function PackView({ pack: { url, inputs, claims } }: { pack: Pack }) {
+export function PackView({ pack: { url, inputs, claims } }: { pack: FetchedPack }) {
   const { say } = useCheckWords()
   return (
     <>

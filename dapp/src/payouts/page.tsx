@@ -1,5 +1,4 @@
 import type { Asset } from '@nexus/actions/asset'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { payoutOrders } from '@nexus/lib/directory/types'
 import { useSuite } from '../chain/suite.tsx'
 import { Listing, SearchField } from '../lists/listing.tsx'
@@ -14,6 +13,7 @@ import { Table } from '../ui/table.tsx'
 import * as formats from '../words/formats.ts'
 import { sumByPeriod } from './periods.ts'
 import './payouts.css'
+import { max } from '@nexus/kit/bigint'
 
 /** All payouts of pools, for auditors. The trends are of all that the search finds, and not only of the rows shown. */
 export function PayoutsPage() {
@@ -76,7 +76,7 @@ function Trend({ asset, payouts }: { asset: Asset; payouts: readonly { at: numbe
   const { say, locale } = usePoolsWords()
   const { unit, periods } = sumByPeriod(payouts)
   const money = (assets: bigint) => formats.about(locale, assets, asset)
-  const largest = (all: readonly { assets: bigint }[]) => all.reduce((max, { assets }) => maxOf(max, assets), 0n)
+  const largest = (all: readonly { assets: bigint }[]) => all.reduce((top, { assets }) => max(top, assets), 0n)
   const dates = new Intl.DateTimeFormat(locale, {
     year: 'numeric',
     month: unit === 'month' ? 'short' : undefined,

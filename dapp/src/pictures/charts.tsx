@@ -1,9 +1,10 @@
-import type { Formula } from '@nexus/cover/terms/formula'
-import type { Pack } from '@nexus/evidence/aep/open-pack'
+import type { FetchedPack } from '@nexus/evidence/aep/open-pack'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import type { Window } from '@nexus/kit/observation'
+import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { indexValue } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
@@ -16,11 +17,9 @@ import { Key } from './key.tsx'
 import { loadMethodByName } from './method.ts'
 import { type Seasons, seasonsOf } from './seasons.ts'
 
-const DAY = 86_400
-
 interface ChartsProps {
   aepId: Hex
-  pack: Pack
+  pack: FetchedPack
   feed: FeedSpec
   season: Window
   formula: Formula | null

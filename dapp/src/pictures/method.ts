@@ -1,5 +1,5 @@
 import type { ModelDocument } from '@nexus/evidence/aep/documents'
-import type { Pack } from '@nexus/evidence/aep/open-pack'
+import type { FetchedPack } from '@nexus/evidence/aep/open-pack'
 import { parsePack } from '@nexus/evidence/aep/parse-pack'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { ModelModule, ParserModule } from '@nexus/kit/observation'
@@ -10,7 +10,7 @@ const modules = import.meta.glob('../../../oracles/{models,sources}/**/{index,pa
  * Loads the code with the file names in a pack, and parses its data. A picture proves nothing, so it needs no equal code hash.
  * @returns null if the pages have no such files
  */
-export async function loadMethodByName(pack: Pack, feed: FeedSpec) {
+export async function loadMethodByName(pack: FetchedPack, feed: FeedSpec) {
   const named = pack.read<ModelDocument>('model.json')
   const [loadParser, loadModel] = [named.source, named.model].map(({ entry }) => modules[`../../../oracles/${entry}`])
   if (!loadParser || !loadModel) return null

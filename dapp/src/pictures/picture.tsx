@@ -1,5 +1,5 @@
-import type { Formula } from '@nexus/cover/terms/formula'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import type { Window } from '@nexus/kit/observation'
 import { lazy, Suspense } from 'react'
 import type { Hex } from 'viem'

@@ -1,8 +1,8 @@
-import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import type { Dataset, ModelModule, Window } from '@nexus/kit/observation'
+import { DAY } from '@nexus/kit/time'
 
-const DAY = 86_400
 const MAX_YEARS = 30
 /** Totals of several days can begin before a season. */
 const MARGIN_SECONDS = 45 * DAY

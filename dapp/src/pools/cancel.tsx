@@ -1,7 +1,8 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf, type PoolHolding, refundOf } from '@nexus/cover/onchain/pools/read'
+import { sumAssets } from '@nexus/kit/bigint'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { Action } from '../wallet/action.tsx'
 import { Impossible } from '../wallet/sending.tsx'
@@ -43,7 +44,7 @@ export function Cancel({ cover, holding: { units }, account, changed }: CancelPr
       changed={changed}
       result={logs => {
         const from = [coverPoolsOf(manifest).address]
-        const refund = sumOf(transfersIn(logs, { token: pool.asset.address, from, to: [account] }))
+        const refund = sumAssets(transfersIn(logs, { token: pool.asset.address, from, to: [account] }))
         return money.say('cancel.done', { refund: amount(refund) })
       }}
     />

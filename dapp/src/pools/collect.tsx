@@ -1,7 +1,8 @@
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { coverPoolsOf, type PoolHolding, premiumSharesId } from '@nexus/cover/onchain/pools/read'
+import { sumAssets } from '@nexus/kit/bigint'
 import type { Address, Hex } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { sentBefore } from '../wallet/sent.ts'
@@ -48,7 +49,7 @@ export function Collect({ pool, coverId, account, holdings, changed }: CollectPr
         changed={changed}
         result={logs => {
           const from = [coverPoolsOf(suite.manifest).address]
-          const arrived = sumOf(transfersIn(logs, { token: asset.address, from, to: [account] }))
+          const arrived = sumAssets(transfersIn(logs, { token: asset.address, from, to: [account] }))
           return say('pool.collected', { amount: amount(arrived) })
         }}
       />

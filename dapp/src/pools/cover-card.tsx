@@ -1,4 +1,4 @@
-import { premiumOf, subsidyOf, WAD } from '@nexus/cover/onchain/pools/shares'
+import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import type { OfferSummary } from '@nexus/lib/directory/types'
 import { indexName, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
@@ -11,6 +11,7 @@ import { Seller } from './seller.tsx'
 import { coverTitle } from './titles.ts'
 import { usePoolsWords } from './words.ts'
 import './pools.css'
+import { WAD } from '@nexus/kit/bigint'
 
 /** @param isChecked whether the checks of a sale have passed. Lists do not run them, so they never say "On sale". */
 export function CoverBadge({

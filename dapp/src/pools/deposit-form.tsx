@@ -1,8 +1,9 @@
 import type { Asset } from '@nexus/actions/asset'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
+import { sumAssets } from '@nexus/kit/bigint'
 import { useState } from 'react'
 import type { Address } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { transfersIn } from '../chain/moved.ts'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Choices } from '../ui/form.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
@@ -44,7 +45,7 @@ export function DepositForm({ name, asset, pool, layer: first, hasLayers, plan, 
       }}
       changed={changed}
       result={logs =>
-        say('pool.given', { amount: amount(sumOf(transfersIn(logs, { token: asset.address, to: [pool] }))) })
+        say('pool.given', { amount: amount(sumAssets(transfersIn(logs, { token: asset.address, to: [pool] }))) })
       }
     >
       {hasLayers && (

@@ -1,8 +1,8 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
-import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { PartView } from '../cover/part.tsx'
 import { Card } from '../ui/layout.tsx'
 import '../pictures/pictures.css'
+import { WAD } from '@nexus/kit/bigint'
 
 type Measured = Pick<CoverDescription, 'windowStartsAt' | 'windowEndsAt' | 'formula' | 'reading'>
 

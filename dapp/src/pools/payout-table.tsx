@@ -1,7 +1,7 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
-import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { type PayoutStep, payoutSteps } from '@nexus/cover/terms/payout-steps'
+import { min, WAD } from '@nexus/kit/bigint'
 import { isCumulative } from '@nexus/runtime/pools/windows'
 import { indexName, indexValue } from '../index/phrases.ts'
 import { askSheetWords } from '../index/sheet-words.ts'
@@ -48,7 +48,7 @@ function PayoutTable({ offer, part }: { offer: OfferDescription; part: PartDescr
     if (to === null) return say('pays.or-more', { value: value(from) })
     return from === to ? value(from) : say('pays.range', { from: value(from), to: value(to) })
   }
-  const shareOf = ({ payoutWad }: PayoutStep) => minOf((payoutWad * part.limit) / (offer.basket?.limit ?? 1n), WAD)
+  const shareOf = ({ payoutWad }: PayoutStep) => min((payoutWad * part.limit) / (offer.basket?.limit ?? 1n), WAD)
   function bar(step: PayoutStep) {
     const label = formats.percent(locale, shareOf(step))
     return (

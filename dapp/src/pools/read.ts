@@ -1,7 +1,7 @@
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { unlessUnreadable } from '@nexus/evidence/onchain/feed'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { feedOf } from '../cover/read.ts'

@@ -1,9 +1,9 @@
-import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import type { Tone } from '../ui/badge.tsx'
 import { Table } from '../ui/table.tsx'
 import { roundPercent } from './percent.ts'
 import { usePoolsWords } from './words.ts'
 import './pools.css'
+import { max, min } from '@nexus/kit/bigint'
 
 interface YearBarsProps {
   label: string
@@ -23,11 +23,11 @@ export function YearBars({ label, years, tone }: YearBarsProps) {
   const { say, locale } = usePoolsWords()
   const first = years[0]?.year ?? 0
   const last = years.at(-1)?.year ?? 0
-  const max = years.reduce((top, { wad }) => maxOf(top, wad), 0n)
-  const min = years.reduce((bottom, { wad }) => minOf(bottom, wad), 0n)
+  const high = years.reduce((top, { wad }) => max(top, wad), 0n)
+  const low = years.reduce((bottom, { wad }) => min(bottom, wad), 0n)
   const step = PLOT.width / (last - first + 1)
-  const y = (wad: bigint) => PLOT.top + PLOT.height * (max === min ? 1 : Number(max - wad) / Number(max - min))
-  const ends = [...new Set([max, min])]
+  const y = (wad: bigint) => PLOT.top + PLOT.height * (high === low ? 1 : Number(high - wad) / Number(high - low))
+  const ends = [...new Set([high, low])]
   const ticks = ends.every(wad => Math.abs(y(wad) - y(0n)) > MIN_LABEL_GAP) ? [...ends, 0n] : ends
   return (
     <figure className="year-bars">

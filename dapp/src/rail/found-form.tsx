@@ -1,5 +1,6 @@
 /** The decision of the NVM that founds a rail. Somebody without a seat can prepare it, and send a seat its link. */
 import { feeSchema, MAX_PERIOD_DAYS } from '@nexus/governance/rail/rail-file'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { useState } from 'react'
 import { Markdown } from '../actions/markdown.tsx'
 import type { Suite } from '../chain/open.ts'
@@ -21,8 +22,6 @@ import { useMemberWords } from './members/words.ts'
 import { useMemberList } from './propose/member-forms.tsx'
 import { useProposeWords } from './propose/words.ts'
 
-const HOUR = 3_600
-const DAY = 86_400
 const MAX_NAME_BYTES = 31
 
 /** The smallest document of ERC-4824, for a rail without a web site. */

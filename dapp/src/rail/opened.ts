@@ -1,5 +1,5 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { getAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { askSubgraph } from '../chain/subgraph.ts'

@@ -1,5 +1,5 @@
 /** The figures of the first page. It names its two events here, because the whole ABIs would make that page heavier. */
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 

@@ -7,7 +7,7 @@ import { findLine, lineCodeOf } from '@nexus/payments/payouts/line-receipt'
 import { checkLine, findLinePayout } from '@nexus/payout/reconstruct/line'
 import type { Suite } from '../chain/open.ts'
 import { readRuns } from '../chain/runs.ts'
-import type { FoundPayment, Step } from './orders.ts'
+import type { FoundPayment, OrderEvent } from './orders.ts'
 
 export async function openLine(suite: Suite, code: string) {
   const wanted = readReceiptCode(code)
@@ -17,7 +17,7 @@ export async function openLine(suite: Suite, code: string) {
   return one ? { view, one } : null
 }
 
-const toStep = (kind: Step['kind'], { transactionHash, blockNumber }: EventPlace): Step => ({
+const toStep = (kind: OrderEvent['kind'], { transactionHash, blockNumber }: EventPlace): OrderEvent => ({
   kind,
   tx: transactionHash,
   blockNumber,

@@ -14,7 +14,7 @@ const kinds = {
 } as const
 
 /** One step in the life of an order. `silent`: the provider did not answer in time, and lost its bond. */
-export interface Step {
+export interface OrderEvent {
   kind: (typeof kinds)[keyof typeof kinds]
   tx: Hex
   blockNumber: bigint
@@ -26,7 +26,7 @@ export interface FiatOrder {
   code: string
   order: Order
   /** Oldest first; the first is `opened`. */
-  steps: readonly Step[]
+  steps: readonly OrderEvent[]
 }
 
 export interface FoundPayment extends FiatOrder {
@@ -59,7 +59,7 @@ interface Event {
 
 /** The orders that these events open, with what became of them, oldest first. */
 export function ordersIn(events: readonly Event[]): FiatOrder[] {
-  const orders = new Map<Hex, FiatOrder & { steps: Step[] }>()
+  const orders = new Map<Hex, FiatOrder & { steps: OrderEvent[] }>()
   const inOrder = [...events].sort((a, b) => Number(a.blockNumber - b.blockNumber) || a.logIndex - b.logIndex)
   for (const { eventName, args, blockNumber, transactionHash: tx } of inOrder) {
     if (!isStep(eventName) || !('orderId' in args)) continue

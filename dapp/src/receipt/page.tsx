@@ -9,7 +9,7 @@ import { Card, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useRead } from '../ui/read.ts'
-import { type Step, Steps } from '../ui/steps.tsx'
+import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
 import { EnterCode } from './enter-code.tsx'
@@ -85,7 +85,7 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
     )
   }
   const timeline = steps.map(
-    ({ kind, at }): Step => ({
+    ({ kind, at }): ProgressStep => ({
       title: say(`receipt.step.${kind}`),
       time: formats.moment(locale, at),
       state: kind === 'returned' || kind === 'silent' ? 'failed' : 'done',

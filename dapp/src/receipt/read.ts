@@ -3,16 +3,16 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals } from '@nexus/payments/formats/currency'
 import { currencyCode } from '@nexus/payments/formats/orders/order'
 import { type ReceiptCode, readReceiptCode, receiptCodeOf } from '@nexus/payments/formats/orders/receipt-code'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import {
   contractOf,
   type FiatOrder,
   type FoundPayment,
+  type OrderEvent,
   type OrderState,
   ordersIn,
-  type Step,
   stateOf,
 } from './orders.ts'
 
@@ -22,7 +22,7 @@ export interface Receipt extends FoundPayment {
   isLate: boolean
   asset: Asset
   /** With the time at which each happened, in unix seconds. */
-  steps: readonly (Step & { at: number })[]
+  steps: readonly (OrderEvent & { at: number })[]
   /** The programme, as far as `nexus.json` knows it. */
   from: string | null
   provider: string

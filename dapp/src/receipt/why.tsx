@@ -2,7 +2,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
-import type { Reading } from '../payout/measurement.tsx'
+import type { PayoutMeasurement } from '../payout/measurement.tsx'
 import { readPayoutTransaction } from '../payout/transaction.ts'
 import { useMeasured } from '../statement/measured.ts'
 import { Card } from '../ui/layout.tsx'
@@ -47,7 +47,7 @@ function Measured({ reason: { tx, policyId } }: { reason: Reason }) {
   )
 }
 
-function OneReading({ reading: { aepId, feed, anchor, formula, shareWad } }: { reading: Reading }) {
+function OneReading({ reading: { aepId, feed, anchor, formula, shareWad } }: { reading: PayoutMeasurement }) {
   const words = useReceiptWords()
   const value = useMeasured(aepId, feed, anchor.value)
   return (

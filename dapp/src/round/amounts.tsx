@@ -1,4 +1,4 @@
-import { MOST_GIFT } from '@nexus/funding/chain/gift'
+import { MAX_GIFT } from '@nexus/funding/chain/gift'
 import { useState } from 'react'
 import { AmountField } from '../ui/amount.tsx'
 import * as formats from '../words/formats.ts'
@@ -36,7 +36,7 @@ export function Amounts({ basket, projectId, title }: { basket: Basket; projectI
         label={say('give.amount', { project: title })}
         placeholder={say('give.other')}
         asset={asset}
-        most={MOST_GIFT}
+        most={MAX_GIFT}
         value={pressed ? '' : value}
         changed={text => choose(text, true)}
       />

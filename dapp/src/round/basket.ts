@@ -1,5 +1,5 @@
 /** The gifts that a donor has chosen. They last as long as the tab, so that she can read about a project before she gives. */
-import { MOST_GIFT } from '@nexus/funding/chain/gift'
+import { MAX_GIFT } from '@nexus/funding/chain/gift'
 import { useMemo, useState } from 'react'
 import { assetsIn } from '../ui/amount.tsx'
 import { useDeferred } from '../ui/use-deferred.ts'
@@ -43,7 +43,7 @@ export function useBasket({ description, round, asset: own, tokens, isEarly }: R
   const gifts: ReadonlyMap<number, bigint> = useMemo(() => {
     const entries = (isOpen ? round.projects : []).flatMap(({ projectId, status }) => {
       const assets = assetsIn(typed[projectId] ?? '', asset)
-      return assets !== null && assets <= MOST_GIFT && status === 'accepted' ? [[projectId, assets] as const] : []
+      return assets !== null && assets <= MAX_GIFT && status === 'accepted' ? [[projectId, assets] as const] : []
     })
     return new Map(entries)
   }, [typed, round, asset, isOpen])

@@ -1,11 +1,12 @@
 import { giveToProjects } from '@nexus/funding/actions/gifts'
 import { unitsOf } from '@nexus/funding/chain/ledger'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
+import { sumAssets } from '@nexus/kit/bigint'
 import { X } from 'lucide'
 import { useState } from 'react'
 import type { Address } from 'viem'
 import { usePlanner } from '../actions/calls.ts'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { transfersIn } from '../chain/moved.ts'
 import { Dock } from '../ui/dock.tsx'
 import { Figure } from '../ui/figure.tsx'
 import { Select } from '../ui/form.tsx'
@@ -114,7 +115,7 @@ export function Give({ state, basket, names, isOpen, changed }: GiveProps) {
         changed={changed}
         done={finish}
         result={logs => {
-          const arrived = sumOf(transfersIn(logs, { token: basket.asset.address, to: [address] }))
+          const arrived = sumAssets(transfersIn(logs, { token: basket.asset.address, to: [address] }))
           return say('give.done', { amount: amount(arrived), until })
         }}
       />

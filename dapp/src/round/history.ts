@@ -6,7 +6,7 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import type { Applicant } from '@nexus/funding/chain/applicants'
 import { readProjectHistory } from '@nexus/funding/chain/history'
 import { dataText } from '@nexus/kit/published-text'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Suite } from '../chain/open.ts'
 import type { RoundView } from './read-page.ts'
 

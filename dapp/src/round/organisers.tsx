@@ -11,7 +11,7 @@ import { Run } from './run.tsx'
 import { useRoundWords } from './words.ts'
 
 /** Anybody can add to the pool, so the list names only those who added most. */
-const MOST_FUNDERS = 3
+const MAX_FUNDERS = 3
 
 /** Who pays, who accepts and who confirms. The rules and the organisers' own steps are folded away below. */
 export function Organisers({ view, changed }: { view: RoundView; changed(): void }) {
@@ -21,7 +21,7 @@ export function Organisers({ view, changed }: { view: RoundView; changed(): void
   return (
     <Card className="organisers" title={say('who.title')} side={<Share />}>
       <ul>
-        {funders.slice(0, MOST_FUNDERS).map(funder => (
+        {funders.slice(0, MAX_FUNDERS).map(funder => (
           <li key={funder}>
             <Who address={funder} detail={say('who.funder')} />
           </li>

@@ -1,8 +1,7 @@
 import { areTimesInOrder } from '@nexus/funding/actions/powers'
+import { DAY } from '@nexus/kit/time'
 import { Field, type Typed } from '../ui/form.tsx'
 import { useRoundWords } from './words.ts'
-
-const DAY = 86_400
 
 /** The name, the dates and the cap of a new round. */
 export function RoundFields() {

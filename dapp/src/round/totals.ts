@@ -1,6 +1,6 @@
 /** What all rounds have raised, for the first page. It takes two requests, and none of the rounds' large ABIs. */
 import { giftOfWord } from '@nexus/funding/chain/gift'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, parseAbi } from 'viem'
 import type { Suite } from '../chain/open.ts'
 

@@ -1,5 +1,5 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
-import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { WAD } from '@nexus/kit/bigint'
 import { priceInAmount } from '@nexus/payments/policies/premiums/price'
 import { shopQuote } from '@nexus/payments/policies/premiums/shop-api'
 import { useState } from 'react'

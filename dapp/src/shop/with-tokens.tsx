@@ -1,9 +1,10 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { premiumOf, subsidyOf, WAD } from '@nexus/cover/onchain/pools/shares'
+import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
+import { sumAssets, WAD } from '@nexus/kit/bigint'
 import { useState } from 'react'
 import { type Address, type Hex, isAddressEqual, type Log, parseEventLogs } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { ArbiterShortage } from '../pools/arbiter-shortage.tsx'
 import { BeyondBonds } from '../pools/beyond-bonds.tsx'
@@ -110,7 +111,7 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
         }
         changed={changed}
         result={logs => {
-          const paid = sumOf(transfersIn(logs, { token: asset.address, to: [address] }))
+          const paid = sumAssets(transfersIn(logs, { token: asset.address, to: [address] }))
           return money.say('buy.done', { price: amount(paid) })
         }}
         without={

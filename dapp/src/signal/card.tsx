@@ -1,7 +1,6 @@
 /** A cover's signals against its triggers, and its payout. Triggers and payout come from the chain; only the lines are unsigned. */
 import type { CoverDescription, CoverReading } from '@nexus/cover/onchain/pools/describe-cover'
 import type { Measured } from '@nexus/cover/terms/charts'
-import { WAD } from '@nexus/cover/terms/formula'
 import { DAY } from '@nexus/kit/time'
 import type { ReactNode } from 'react'
 import { useSuite } from '../chain/suite.tsx'
@@ -17,6 +16,7 @@ import { type FoundPart, readPart } from './read.ts'
 import { useSignalWords } from './words.ts'
 import '../pictures/pictures.css'
 import './signal.css'
+import { WAD } from '@nexus/kit/bigint'
 
 /** An observatory reports at least once a day. */
 const STALE_SECONDS = 2 * DAY

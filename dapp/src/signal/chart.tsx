@@ -1,6 +1,5 @@
-import { minOf } from '@nexus/cover/onchain/pools/shares'
 import type { Measured } from '@nexus/cover/terms/charts'
-import { WAD } from '@nexus/cover/terms/formula'
+import { min, WAD } from '@nexus/kit/bigint'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { DAY } from '@nexus/kit/time'
 import { useState } from 'react'
@@ -43,7 +42,7 @@ export function SignalChart({ part, line, shareWad }: { part: FoundPart; line: M
     ...knots
       .filter((_, n) => knots.length <= MAX_LEVELS || n === 0 || n === knots.length - 1)
       .map((knot): Level => {
-        const share = formats.percent(locale, minOf(WAD, (knot[side ?? 'at'] * shareWad) / WAD))
+        const share = formats.percent(locale, min(WAD, (knot[side ?? 'at'] * shareWad) / WAD))
         return { value: unscaled(knot.x), text: `${text(unscaled(knot.x))}: ${share}`, kind: 'limit' }
       }),
     ...conditions.map(

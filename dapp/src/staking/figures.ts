@@ -1,6 +1,6 @@
 /** For the first page, so it has its own few lines of ABI. Both releases of the bonds have them. */
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { parseAbi } from 'viem'
 import type { Suite } from '../chain/open.ts'
 

@@ -1,6 +1,6 @@
 /** Whether the committee in force can sign. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { readClosedVersions } from '@nexus/staking/committee/committees'
 import { listNotices, readBondLedger, sinceDeployment } from '@nexus/staking/operator-bonds/ledger'
 import { closeCommittee } from '@nexus/staking/operator-bonds/slashing-actions'

@@ -1,7 +1,7 @@
-import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { indexWords, methodWords, withPeril } from '@nexus/cover/sheet/feed-words'
 import { readWorking } from '@nexus/cover/sheet/pack-working'
 import { describeWorking } from '@nexus/cover/sheet/statement'
+import { WAD } from '@nexus/kit/bigint'
 import { useSuite } from '../chain/suite.tsx'
 import { indexName, indexValue } from '../index/phrases.ts'
 import type { CoverPayout } from '../payout/transaction.ts'

@@ -2,6 +2,7 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { ONLY_PHONES } from '@nexus/cover/onchain/pools/phone-members'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
+import { sum } from '@nexus/kit/bigint'
 import type { OfferSummary } from '@nexus/lib/directory/types'
 import { Suspense, useState } from 'react'
 import { type Hex, parseEventLogs } from 'viem'
@@ -36,8 +37,6 @@ import { savedBudgets } from './saved.ts'
 import { useStudioWords } from './words.ts'
 
 const EXAMPLE = 'name,account,sum insured\nAchieng,0x90F7…b906,200\nOtieno,0x15d3…6A65,350'
-
-const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
 
 export function ChooseCover() {
   const words = useStudioWords()
@@ -228,7 +227,7 @@ function Purchase({ offer, order, changed }: { offer: OfferDescription; order: O
   const [isListed, setListed] = useState(false)
   const { coverId, pool, subsidy } = offer
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
-  const premium = total(order.sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
+  const premium = sum(order.sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
   const beyondBonds = isPlan(offer) && pool.maxBondPercent === null
   return (
     <Sending
@@ -247,11 +246,11 @@ function Purchase({ offer, order, changed }: { offer: OfferDescription; order: O
       <Stats
         items={[
           { label: say('members.count'), value: order.count.toLocaleString(locale) },
-          { label: say('price.sum'), value: amount(total(order.sums)) },
+          { label: say('price.sum'), value: amount(sum(order.sums)) },
           { label: say('poster.pay'), value: amount(premium - subsidyOf(premium, subsidy?.bps ?? 0)), tone: 'accent' },
         ]}
       />
-      {total(order.sums) > offer.capacityAssets && (
+      {sum(order.sums) > offer.capacityAssets && (
         <p role="note" key={`${offer.capacityAssets}`}>
           {say('members.too-much', { amount: amount(offer.capacityAssets) })}
         </p>

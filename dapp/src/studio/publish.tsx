@@ -11,7 +11,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { Copy } from '../ui/copy.tsx'
 import { Card, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
-import { type Step, Steps } from '../ui/steps.tsx'
+import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import { Who } from '../ui/who.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { asDecoded } from '../wallet/worded-call.ts'
@@ -90,7 +90,7 @@ function Checks(checked: CheckedPool) {
   const { rehearsals, sharedSeasons, measurements, findings, documents } = checked
   const placeOf = (offer: number) => (hasPlaces(checked) ? documents[offer]?.place.name : undefined)
   const { say, locale } = useStudioWords()
-  const rehearsed = (feed: FeedRehearsal, offer: number): Step => {
+  const rehearsed = (feed: FeedRehearsal, offer: number): ProgressStep => {
     const part =
       documents.flatMap(({ parts }) => parts).length > 1 ? documents[offer]?.parts[feed.part]?.name : undefined
     const time = placeOf(offer) ?? part
@@ -100,14 +100,14 @@ function Checks(checked: CheckedPool) {
     const detail = say('check.agree', { value: formats.number(locale, feed.value), period })
     return { title: say('check.rehearsed'), time, detail, state: 'done' }
   }
-  const measured = ({ verdict, objections }: Measurement, offer: number): Step => ({
+  const measured = ({ verdict, objections }: Measurement, offer: number): ProgressStep => ({
     title: say(`check.measured.${verdict}`),
     time: documents.length > 1 ? (placeOf(offer) ?? documents[offer]?.name) : undefined,
     detail: verdict !== 'yes' && <Notes notes={objections.map(({ reason, remedy }) => `${reason}. ${remedy}`)} />,
     state: ({ yes: 'done', unknown: 'upcoming', no: 'failed' } as const)[verdict],
   })
   /** Of many places, those that passed are only counted. */
-  function fold(steps: Step[]): Step[] {
+  function fold(steps: ProgressStep[]): ProgressStep[] {
     const passed = steps.filter(({ state }) => state === 'done')
     if (!hasPlaces(checked) || !passed[0]) return steps
     const time = say('studio.of', { part: passed.length, all: steps.length })

@@ -17,12 +17,12 @@ interface BarProps {
   mark?: { value: number; label: string }
 }
 
-const sum = (segments: readonly Segment[]) => segments.reduce((total, { value }) => total + value, 0)
+const sumSegments = (segments: readonly Segment[]) => segments.reduce((total, { value }) => total + value, 0)
 
 /** Progress, shares or a tally. It is SVG because the content policy forbids inline styles in offline copies. */
-export function Bar({ label, segments, max = sum(segments), mark }: BarProps) {
+export function Bar({ label, segments, max = sumSegments(segments), mark }: BarProps) {
   const percent = (value: number) => `${max > 0 ? Math.min(Math.max(value / max, 0), 1) * 100 : 0}%`
-  const placed = segments.map((segment, index) => ({ ...segment, index, start: sum(segments.slice(0, index)) }))
+  const placed = segments.map((segment, index) => ({ ...segment, index, start: sumSegments(segments.slice(0, index)) }))
   const labelled = placed.filter(segment => segment.label)
   return (
     <div className="bar">

@@ -2,7 +2,7 @@ import { X } from 'lucide'
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { createPortal } from 'react-dom'
 import { Icon } from './icon.tsx'
-import { type Step, Steps } from './steps.tsx'
+import { type ProgressStep, Steps } from './steps.tsx'
 import './review.css'
 
 interface ReviewProps {
@@ -11,7 +11,7 @@ interface ReviewProps {
   verb: string
   /** Stands first, and is read out. */
   warning?: string | null | undefined
-  steps: readonly Step[]
+  steps: readonly ProgressStep[]
   /** Takes the button's place once it was pressed. */
   status?: ReactNode
   /** What the wallet must show. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-export interface Step {
+export interface ProgressStep {
   title: ReactNode
   time?: string | undefined
   detail?: ReactNode
@@ -9,7 +9,7 @@ export interface Step {
 
 interface StepsProps {
   /** Falsy steps are left out. */
-  steps: readonly (Step | false | null | undefined)[]
+  steps: readonly (ProgressStep | false | null | undefined)[]
   /** One below the other, for a history with details. */
   isVertical?: boolean
 }

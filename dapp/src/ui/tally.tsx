@@ -3,7 +3,7 @@ import { Bar } from './bar.tsx'
 import './parts.css'
 
 /** With more voters than this, single marks are too narrow to count. */
-const MOST_MARKS = 15
+const MAX_MARKS = 15
 
 interface TallyProps {
   /** The votes of each choice, in the order in which they are drawn. */
@@ -16,7 +16,7 @@ interface TallyProps {
 
 /** Votes at a glance: one mark for each seat, or one bar for a crowd. */
 export function Tally({ votes, voters, caption }: TallyProps) {
-  const hasMarks = voters <= MOST_MARKS && votes.every(({ count }) => Number.isInteger(count) && count <= voters)
+  const hasMarks = voters <= MAX_MARKS && votes.every(({ count }) => Number.isInteger(count) && count <= voters)
   const tones = hasMarks ? votes.flatMap(({ count, tone }) => Array<Tone>(count).fill(tone)) : []
   return (
     <div className="vote-tally">

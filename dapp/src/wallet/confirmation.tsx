@@ -2,7 +2,7 @@
 import type { Message } from '@nexus/actions/message'
 import type { Address } from 'viem'
 import { Said } from '../actions/said.tsx'
-import { type Step, Steps } from '../ui/steps.tsx'
+import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { Facts, FullAccount } from './facts.tsx'
 import type { CallSummary, Summary } from './summary.ts'
@@ -10,7 +10,7 @@ import { useReviewWords } from './words.ts'
 
 const STEPS = ['review', 'wallet', 'done'] as const
 
-export function useSteps(current: (typeof STEPS)[number], { isPasskey = false, isSignature = false }): Step[] {
+export function useSteps(current: (typeof STEPS)[number], { isPasskey = false, isSignature = false }): ProgressStep[] {
   const { say } = useReviewWords()
   const texts = {
     review: { title: say('review.step'), time: current === 'review' ? say('review.step-text') : undefined },

@@ -7,7 +7,8 @@ import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
 import { assetOfPool, capitalIdsOf, coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { readSubsidy } from '@nexus/cover/onchain/pools/subsidy'
-import { MULTICALL3 } from '@nexus/runtime/chain-profiles'
+import { sum } from '@nexus/kit/bigint'
+import { MULTICALL3 } from '@nexus/runtime/chain/profiles'
 import {
   type Address,
   decodeFunctionData,
@@ -32,7 +33,6 @@ const TOKEN_SELECTORS = ['approve', 'transfer'].map(name => toFunctionSelector(`
 const RESIDENT_SELECTORS = ['useLetter(uint32,bytes)', 'vote(address,uint32[])'].map(toFunctionSelector)
 
 const toId = (id: bigint) => toHex(id, { size: 32 })
-const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
 const readUnit = (suite: Suite, id: bigint) => assetOfPool(suite, poolIdOf(toId(id)))
 /** Shares of the premium are minted too. */
 const isCapital = (id: bigint) => Object.values(capitalIdsOf(poolIdOf(toId(id)))).includes(toId(id))
@@ -138,13 +138,13 @@ async function describePurchase(
     coverAt(suite, toId(id)),
     readSubsidy(suite, toId(id)),
   ])
-  const premium = total(sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
+  const premium = sum(sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
   const price = premium - subsidyOf(premium, subsidy?.bps ?? 0)
   return {
     action: 'buy',
     facts: [
       { label: 'price', assets: `${price}`, unit },
-      { label: 'sum', assets: `${total(sums)}`, unit },
+      { label: 'sum', assets: `${sum(sums)}`, unit },
       holderFact(holders),
     ],
   }
@@ -186,7 +186,7 @@ export async function describeEvents(suite: Suite, logs: readonly Log[]): Promis
   const events = parseEventLogs({ abi: coverPoolsAbi, logs: logs.filter(({ address }) => isPools(suite, address)) })
   const bought = events.flatMap(event => (event.eventName === 'CoverBought' ? event.args : []))
   if (bought[0]) {
-    const assets = `${total(bought.map(({ coverAssets }) => coverAssets))}`
+    const assets = `${sum(bought.map(({ coverAssets }) => coverAssets))}`
     const unit = await readUnit(suite, bought[0].coverId)
     return [holderFact(bought.map(({ holder }) => holder)), { label: 'sum', assets, unit }]
   }

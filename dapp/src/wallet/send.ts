@@ -1,6 +1,6 @@
 import type { Message } from '@nexus/actions/message'
 import { isFalseAnswer } from '@nexus/chain/token'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import type { Abi, Address, EIP1193Provider, Hex, TransactionReceipt } from 'viem'
 import { encodeFunctionData, numberToHex } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -55,7 +55,7 @@ export async function switchTo({ config, manifest }: Suite, { provider, isSafeAp
 
 const pause = () => new Promise(resolve => setTimeout(resolve, 2_000))
 /** A block and more: half a minute. */
-const MOST_TRIES = 15
+const MAX_TRIES = 15
 
 export interface Call {
   address: Address
@@ -98,7 +98,7 @@ export async function findRefusal(suite: Suite, account: Address, call: Call, af
     try {
       return await tryCall(suite, account, call.address, dataOf(call), after)
     } catch (error) {
-      if (tries === MOST_TRIES) throw error
+      if (tries === MAX_TRIES) throw error
       await pause()
     }
   }

@@ -1,5 +1,4 @@
-const HOUR = 3_600
-const DAY = 86_400
+import { DAY, HOUR } from '@nexus/kit/time'
 
 /** For a rule, which must not be rounded: '1 day', '36 hours'. */
 export function exactDuration(locale: string, seconds: number): string {

@@ -1,5 +1,6 @@
 import type { Unit } from '@nexus/actions/asset'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { DAY, HOUR } from '@nexus/kit/time'
 
 /** Exact: the digits are formatted as text, never as a float. */
 export const number = (locale: string, decimal: string): string =>
@@ -55,8 +56,6 @@ export const moment = (locale: string, seconds: number): string => {
 }
 
 const MINUTE = 60
-const HOUR = 3_600
-const DAY = 86_400
 
 /** '72 hours' */
 export const hours = (locale: string, count: number): string =>

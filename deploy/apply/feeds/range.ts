@@ -14,7 +14,8 @@ import {
   stepOf,
 } from '@nexus/evidence/scope/feeds/range'
 import { type Cadence, listPeriods, type RepeatRequest, toRepeatSettings } from '@nexus/evidence/scope/repeats'
-import { decimalsText, larger, scaleDecimal, smaller } from '@nexus/kit/decimal'
+import { max, min } from '@nexus/kit/bigint'
+import { decimalsText, scaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset } from '@nexus/kit/observation'
@@ -56,24 +57,24 @@ function listSizes({ period, aggregate }: Entry, { observations }: Dataset, firs
 export function findRangeProblem(entry: Entry, dataset: Dataset, firstDay = A_MONDAY): RangeProblem | undefined {
   const sizes = listSizes(entry, dataset, firstDay).filter(size => size > 0n)
   if (sizes.length === 0) return undefined
-  const [min, max] = [sizes.reduce(smaller), sizes.reduce(larger)]
+  const [minSize, maxSize] = [sizes.reduce(min), sizes.reduce(max)]
   const { decimals = DEFAULT_DECIMALS } = entry
   const [isStated, step, largest] = [entry.decimals !== undefined, stepOf(decimals), largestOf(decimals)]
-  const advice = adviseScale(min, max, entry.settings?.['factor'] !== undefined)
+  const advice = adviseScale(minSize, maxSize, entry.settings?.['factor'] !== undefined)
   const holds = `${decimalsText(decimals)} hold at most ${sizeText(largest - (largest % stepOf(0)))}`
-  if (max * QUIET_ROOM > largest)
+  if (maxSize * QUIET_ROOM > largest)
     return {
-      text: `its history reaches a size of ${sizeText(max)}, and ${holds}${max > largest ? '' : ', which leaves little room to grow'}. What fits is ${advice}`,
-      isFatal: max * (isStated ? 1n : MIN_ROOM) > largest,
+      text: `its history reaches a size of ${sizeText(maxSize)}, and ${holds}${maxSize > largest ? '' : ', which leaves little room to grow'}. What fits is ${advice}`,
+      isFatal: maxSize * (isStated ? 1n : MIN_ROOM) > largest,
     }
-  if (isStated ? 2n * min >= step : min >= AMPLE_ROOM * step) return undefined
+  if (isStated ? 2n * minSize >= step : minSize >= AMPLE_ROOM * step) return undefined
   const roundingError = (size: bigint) => sizeOf(((2n * size + step) / (2n * step)) * step - size)
   const lost = sizes.find(size => roundingError(size) * AMPLE_ROOM > size)
-  const effect = 2n * min < step ? 'round to 0' : 'carry with fewer than four digits'
+  const effect = 2n * minSize < step ? 'round to 0' : 'carry with fewer than four digits'
   const consent = isStated ? '' : `. To accept the rounding, write "decimals": ${decimals}`
   const fits = advice === `"decimals": ${decimals}` ? '' : `. What fits is ${advice}`
   return {
-    text: `its history has a size of ${sizeText(min)}, which ${decimalsText(decimals)} ${effect}${fits}${consent}`,
+    text: `its history has a size of ${sizeText(minSize)}, which ${decimalsText(decimals)} ${effect}${fits}${consent}`,
     isFatal: !isStated && lost !== undefined,
   }
 }

@@ -5,7 +5,7 @@ import { httpAccessSchema } from '@nexus/evidence/packs/sources-config'
 import { DEFAULT_DECIMALS, MAX_DECIMALS } from '@nexus/evidence/scope/feeds/range'
 import { toleranceSchema } from '@nexus/evidence/scope/feeds/tolerance'
 import { periodSchema, repeatRequestSchema, valueSecuredSchema } from '@nexus/evidence/scope/repeats'
-import { address } from '@nexus/runtime/config'
+import { address } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 const MAX_FEEDS = 100

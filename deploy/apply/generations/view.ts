@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { generationFolder, generationOf } from '@nexus/chain/generations'
 import { findOpening } from '@nexus/cover/onchain/pools/read'
-import type { Network } from '../../network/network.ts'
+import type { DeployedNetwork } from '../../network/network.ts'
 import type { Given } from '../deployment.ts'
 import { names } from '../folder.ts'
 import type { NetworkFile } from '../schema.ts'
@@ -21,8 +21,8 @@ export function placeVault(vault: Vault, generation: number): Vault {
 /** @param all each generation, oldest first @param hasCommittee its keys were made then, and must not be made again */
 export async function viewGeneration(
   given: Given,
-  own: Network,
-  all: readonly Network[],
+  own: DeployedNetwork,
+  all: readonly DeployedNetwork[],
   hasCommittee: boolean,
 ): Promise<Given> {
   const { fileName } = given
@@ -34,7 +34,11 @@ export async function viewGeneration(
 }
 
 /** The newest generation that has a pool sells it. One that none has goes to the newest, whose step refuses it. */
-async function withOwnOffers(file: NetworkFile, own: Network, all: readonly Network[]): Promise<NetworkFile> {
+async function withOwnOffers(
+  file: NetworkFile,
+  own: DeployedNetwork,
+  all: readonly DeployedNetwork[],
+): Promise<NetworkFile> {
   const { payments } = file
   if (!payments?.premiums) return file
   const { premiums } = payments

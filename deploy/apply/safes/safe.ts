@@ -5,9 +5,9 @@ import { addressOfSafe, createSafe, type SafeOptions, SENTINEL } from '@nexus/go
 import { safeContracts } from '@nexus/governance/establish'
 import { safeAbi } from '@nexus/governance/safe'
 import { readOwners } from '@nexus/payout/control/admin-keys'
-import { ensureDeployed, ensureSingletonFactory, placed, safeArtifact, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, placed, safeArtifact, type Wiring } from '@nexus/runtime/chain/create2'
 import { type Address, encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
-import type { Network } from '../../network/network.ts'
+import type { DeployedNetwork } from '../../network/network.ts'
 
 export interface Owners {
   owners: readonly Address[]
@@ -52,7 +52,7 @@ export async function deploySafe(wiring: Wiring, name: string, first: Owners): P
 }
 
 /** Undefined for a key, and for any other contract. */
-export async function readSafe(client: Network['client'], address: Address): Promise<Safe | undefined> {
+export async function readSafe(client: DeployedNetwork['client'], address: Address): Promise<Safe | undefined> {
   const found = await readOwners(client, address)
   if (typeof found === 'string') return undefined
   const nonce = await client.readContract({ address, abi: safeAbi, functionName: 'nonce' })

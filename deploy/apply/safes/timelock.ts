@@ -20,7 +20,7 @@ import {
   placed,
   SINGLETON_FACTORY,
   type Wiring,
-} from '@nexus/runtime/create2'
+} from '@nexus/runtime/chain/create2'
 import {
   type Address,
   encodeFunctionData,
@@ -36,7 +36,7 @@ import {
   zeroHash,
 } from 'viem'
 import { ADMIN } from '../../network/hand-over.ts'
-import type { Network } from '../../network/network.ts'
+import type { DeployedNetwork } from '../../network/network.ts'
 
 const rolesAbi = parseAbi(['function grantRole(bytes32, address)', 'function renounceRole(bytes32, address)'])
 /** The constructor grants five roles, and sets the delay. */
@@ -60,7 +60,7 @@ export const estimateTimelockGas = (): bigint => 240n * BigInt(size(readArtifact
  * Finds the first timelock that the Safe has never used. Only the Safe can act in it until it opts in. So anybody may deploy it, and
  * nobody can start the delay before the Safe is watching.
  */
-export async function findUnusedTimelock(network: Network, safe: Address) {
+export async function findUnusedTimelock(network: DeployedNetwork, safe: Address) {
   // Proposers can cancel, which is why the Safe is one. Anybody executes.
   const args = [RECOVERY_SECONDS, [safe], [zeroAddress], safe]
   const artifact = readArtifact()
@@ -72,7 +72,7 @@ export async function findUnusedTimelock(network: Network, safe: Address) {
   }
 }
 
-export async function ensureTimelock(network: Network, wiring: Wiring, safe: Address): Promise<void> {
+export async function ensureTimelock(network: DeployedNetwork, wiring: Wiring, safe: Address): Promise<void> {
   const { data, exists } = await findUnusedTimelock(network, safe)
   if (exists) return
   await ensureSingletonFactory(wiring)
@@ -80,7 +80,7 @@ export async function ensureTimelock(network: Network, wiring: Wiring, safe: Add
 }
 
 /** In one transaction, the Safe admits the AccessManager, stops being the timelock's admin, and enables it. */
-export function createOptInCalls({ manifest }: Network, safe: Address, timelock: Address): Call[] {
+export function createOptInCalls({ manifest }: DeployedNetwork, safe: Address, timelock: Address): Call[] {
   const setRole = (functionName: 'grantRole' | 'renounceRole', role: Hex, account: Address) => ({
     to: timelock,
     value: 0n,
@@ -103,7 +103,7 @@ export const createOptOutCalls = (safe: Address, timelocks: readonly SafeModule[
 
 /** An admin can open a timelock to others, or close it to its own successors. These calls undo that. */
 export async function createAccessRepairs(
-  { client, manifest }: Network,
+  { client, manifest }: DeployedNetwork,
   name: string,
   timelock: Address,
 ): Promise<PlannedCall[]> {
@@ -133,7 +133,11 @@ export async function createAccessRepairs(
 }
 
 /** Describes the Safe's guards, and its modules other than this timelock. */
-export async function describeExtensions(network: Network, safe: Address, timelock?: Address): Promise<string[]> {
+export async function describeExtensions(
+  network: DeployedNetwork,
+  safe: Address,
+  timelock?: Address,
+): Promise<string[]> {
   const texts = (await listModules(network, safe))
     .filter(({ address }) => address !== timelock)
     .map(({ address }) => `the module ${address}, which can act without its owners`)

@@ -2,7 +2,7 @@
 
 import { mkdir, rm } from 'node:fs/promises'
 import { type Contact, type ContactNames, readContacts } from '@nexus/governance/watch/contacts'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { getAddress } from 'viem'
 import { listGaps, type Officials, readOfficials } from '../../doctor/contacts.ts'
 import { planIgnoring } from '../../engine/files.ts'

@@ -1,6 +1,6 @@
 import { hasSystem } from '@nexus/chain/systems'
 import { DAY, durationText } from '@nexus/kit/time'
-import { isDevelopmentChain } from '@nexus/runtime/chain'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
 import { listFixed } from '../deployment.ts'
 import { names } from '../folder.ts'
 import type { NetworkFile } from '../schema.ts'

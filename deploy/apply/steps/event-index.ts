@@ -1,11 +1,11 @@
 /** A network without operators has no relayer that publishes an event index, so its site gets one from apply. */
 import { mkdirSync } from 'node:fs'
 import { tryAgainError } from '@nexus/kit/errors'
+import { readFinalized } from '@nexus/runtime/chain/finalized'
 import { EVENT_INDEX_PATH, parseEventIndex } from '@nexus/runtime/event-index/format'
 import { openOwnScan } from '@nexus/runtime/event-index/own-scan'
 import { scopeOf } from '@nexus/runtime/event-index/scope'
-import { readFinalized } from '@nexus/runtime/finalized'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { names } from '../folder.ts'
 import type { Admin, Step } from '../step.ts'
 import type { World } from '../world.ts'

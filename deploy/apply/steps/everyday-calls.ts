@@ -2,7 +2,7 @@
 import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
 import { classNames } from '@nexus/governance/class-table'
 import { governanceOf } from '@nexus/governance/contracts'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { createClassCall, describeClasses, isOwnContract, resolveEverydayCalls } from '../../network/everyday-calls.ts'
 import { badNetwork } from '../network-file.ts'

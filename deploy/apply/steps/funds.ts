@@ -1,6 +1,6 @@
 import { amountText, readBalance } from '@nexus/actions/asset'
 import { transferCall } from '@nexus/chain/token'
-import { addressIn } from '@nexus/runtime/keystore'
+import { addressIn } from '@nexus/runtime/keys/keystore'
 import { type Hex, parseEther } from 'viem'
 import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'

@@ -12,9 +12,9 @@ import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
 import { batchOf } from '@nexus/governance/safe'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
-import { readConfig } from '@nexus/runtime/config'
-import { mined } from '@nexus/runtime/create2'
-import { readEvents } from '@nexus/runtime/events'
+import { mined } from '@nexus/runtime/chain/create2'
+import { readEvents } from '@nexus/runtime/events/read'
+import { readConfig } from '@nexus/runtime/service/config'
 import {
   encodeRecord,
   type Journal,

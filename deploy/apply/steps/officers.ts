@@ -1,7 +1,7 @@
 /** Who can sign for the two officers, and what becomes of their buyers' money if one falls silent. */
 
 import { findTimelock } from '@nexus/governance/officers/recovery'
-import { isDevelopmentChain } from '@nexus/runtime/chain'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
 import { type Address, getAddress } from 'viem'
 import { describeOfficerConflict, describeOfficerRemedy } from '../../network/officer-safe.ts'
 import { badNetwork } from '../network-file.ts'

@@ -2,7 +2,7 @@
 import { globSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { isInside } from '@nexus/runtime/backup/named-files'
-import { listenSchema, NODE_FILE } from '@nexus/runtime/config'
+import { listenSchema, NODE_FILE } from '@nexus/runtime/service/config'
 import { names, toJson } from '../folder.ts'
 import { describeWholeNode } from '../generations/node.ts'
 import { badNetwork } from '../network-file.ts'

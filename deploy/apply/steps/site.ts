@@ -2,7 +2,7 @@ import { generationFolder, listGenerations, withEarlier } from '@nexus/chain/gen
 import { type Manifest, manifestSchema } from '@nexus/chain/manifest'
 import { hasSystem } from '@nexus/chain/systems'
 import { memberPath } from '@nexus/payments/payouts/list-store/protocol'
-import { isDevelopmentChain } from '@nexus/runtime/chain'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
 import { CARDS_FILE } from '@nexus/runtime/network/card'
 import { version } from '@nexus/runtime/version'
 import { getAddress } from 'viem'

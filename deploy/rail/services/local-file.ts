@@ -2,7 +2,7 @@
 import { outputSchema } from '@nexus/edge-bridge/outputs/config'
 import { warningSchema } from '@nexus/edge-bridge/warnings/config'
 import { alertsSchema } from '@nexus/runtime/alerts/config'
-import { listenSchema } from '@nexus/runtime/config'
+import { listenSchema } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 const { url, people, ask, smsGateway, sender, area, sirens, keys, agents } = warningSchema.shape

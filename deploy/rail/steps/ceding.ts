@@ -5,15 +5,21 @@ import { requireSinglePlace } from '@nexus/cover/backtest/run'
 import type { Study } from '@nexus/cover/backtest/study'
 import { describeOffer, describeOffers, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'
-import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
 import { indexKey } from '@nexus/cover/resilience/curve'
-import { type Book, chooseLayer, findWorstYears, type Layer, maxGross } from '@nexus/cover/resilience/layer'
+import {
+  chooseLayer,
+  type DepositorExposure,
+  findWorstYears,
+  type Layer,
+  maxGross,
+} from '@nexus/cover/resilience/layer'
 import { readBoughtLayers } from '@nexus/cover/resilience/layer-offers'
 import { isLongTable } from '@nexus/cover/sheet/long-table'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { type Ceding, LAYER_LIMITS } from '@nexus/governance/rail/file/ceding'
 import { findMotion, isUnderWay, motionKey } from '@nexus/governance/rail/file/proposals'
 import type { RailView } from '@nexus/governance/rail/read'
+import { max, min } from '@nexus/kit/bigint'
 import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { wait, warning } from '../../engine/items.ts'
@@ -162,10 +168,10 @@ async function readBook(
   rail: RailView,
   own: OfferDescription,
   covers: readonly OfferDescription[],
-): Promise<Book> {
+): Promise<DepositorExposure> {
   const { pool } = own
   const held = await readDeposits(world.network, pool.poolId, rail.treasury)
-  const comingAssets = pool.state === 'funding' ? maxOf(0n, planned.capitalAssets - held.juniorAssets) : 0n
+  const comingAssets = pool.state === 'funding' ? max(0n, planned.capitalAssets - held.juniorAssets) : 0n
   return {
     stake: {
       juniorAssets: pool.juniorAssets + comingAssets,
@@ -212,29 +218,33 @@ async function listDoubts(
   return doubts
 }
 
-const warnOfNoLayer = ({ world, pool, ceding }: Treaty, book: Book) =>
+const warnOfNoLayer = ({ world, pool, ceding }: Treaty, book: DepositorExposure) =>
   warning(
     `${ceding.to} offers no layer for ${pool.name} ${pool.year} yet. Without one, the rail can lose ${amountText(maxGross(book), world.asset)}: ask it to open or renew one`,
   )
 
-const describeNoExcess = ({ world, pool, ceding }: Treaty, book: Book) =>
+const describeNoExcess = ({ world, pool, ceding }: Treaty, book: DepositorExposure) =>
   fact(
     `${pool.name} ${pool.year}: the rail's capital can lose ${amountText(maxGross(book), world.asset)} at most, so nothing above ${ceding.above} is ceded`,
   )
 
-function describeLayer(treaty: Treaty, book: Book, layer: BoughtLayer): string {
+function describeLayer(treaty: Treaty, book: DepositorExposure, layer: BoughtLayer): string {
   const { offer, sumInsuredAssets, premiumAssets } = layer
   const { asset } = treaty.world
   const pays = triggerOf(offer.formula, treaty.pool.study?.design.index.unit ?? null)
   return `${amountText(sumInsuredAssets, asset)} of the layer ${offer.coverId} (${pays}) for ${amountText(premiumAssets, asset)}; ${describePast(treaty, book, layer)}. ${LAYER_LIMITS}`
 }
 
-function describePast({ world, indexes, retentionAssets }: Treaty, book: Book, layer: BoughtLayer | null): string {
+function describePast(
+  { world, indexes, retentionAssets }: Treaty,
+  book: DepositorExposure,
+  layer: BoughtLayer | null,
+): string {
   const worst = findWorstYears(book, layer, indexes)
   if (!worst) return 'no past year has a result'
   const { gross, net } = worst
   const amount = (assets: bigint) => amountText(assets, world.asset)
   const text = `the worst of ${indexes.size} past years, ${gross.year}, would cost the rail ${amount(gross.grossAssets)} gross`
-  if (!layer) return `${text}, and ${amount(minOf(gross.grossAssets, retentionAssets))} net if a layer fits exactly`
+  if (!layer) return `${text}, and ${amount(min(gross.grossAssets, retentionAssets))} net if a layer fits exactly`
   return `${text} and ${amount(gross.netAssets)} net${net === gross ? '' : `, and ${net.year} ${amount(net.netAssets)} net`}`
 }

@@ -2,7 +2,7 @@
 
 import { amountText } from '@nexus/actions/asset'
 import { listGenerations } from '@nexus/chain/generations'
-import type { Network } from '@nexus/governance/contracts'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
 import { readLoggedProposals } from '@nexus/governance/rail/activity'
 import { type Debtor, findDebtors, planListedFetching } from '@nexus/governance/rail/owed'
 import { type Clerk, type RailChange, type RailStep, send } from '../step.ts'
@@ -24,7 +24,7 @@ export const planCollecting: RailStep = async ({ network: newest, rail }) => {
 }
 
 /** A keeper may collect a part in the same moment. Then the rest is planned again. */
-async function collect(network: Network, debtor: Debtor, clerk: Clerk): Promise<void> {
+async function collect(network: GovernedNetwork, debtor: Debtor, clerk: Clerk): Promise<void> {
   const due = await planListedFetching(network, debtor)
   if (!due) return
   try {

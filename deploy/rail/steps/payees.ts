@@ -14,13 +14,13 @@ import {
   PAYEES,
   payeesHashIn,
 } from '@nexus/governance/rail/file/proposals'
+import { sum } from '@nexus/kit/bigint'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { wait, warning } from '../../engine/items.ts'
 import { yearOf } from '../days.ts'
 import type { Motion } from '../motion.ts'
 import { copyName, isSameList, type PayeeList, readCopies, readPayeeTable, shareBudget, writeCopy } from '../payees.ts'
 import type { RailPool } from '../pools.ts'
-import { sum } from '../state.ts'
 import { type Clerk, type RailItem, refusalText, send } from '../step.ts'
 import type { RailWorld } from '../world.ts'
 

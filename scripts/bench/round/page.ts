@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import type { Browser } from 'playwright-core'
 import { EVENT_INDEX_PATH } from '../../../services/runtime/src/event-index/format.ts'
 import { launchChromium } from '../../../test/dapp/support/chromium.ts'

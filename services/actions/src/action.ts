@@ -1,12 +1,12 @@
 /** An action that a person takes, declared once. Its command, its form and its confirmation come from the declaration. */
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex, TypedDataDefinition } from 'viem'
 import { type Payment, paymentOf } from './approval.ts'
 import { type ActionFields, type ActionInput, type FieldTexts, parseFields } from './fields.ts'
 import { amountValue, type Message, messageText, refusal } from './message.ts'
 import { say } from './messages.ts'
 import type { PlannedCall } from './planned-call.ts'
-import { reading } from './reading.ts'
+import { withChainErrors } from './reading.ts'
 
 export interface ActionCall extends PlannedCall {
   /** What the confirmation says of it. */
@@ -63,7 +63,8 @@ export const planDeclared = <Fields extends ActionFields, Plan extends ActionPla
   context: ActionContext,
   action: DeclaredAction<Fields, Plan>,
   texts: FieldTexts,
-): Promise<Plan> => reading(async () => action.plan(context, await parseFields(context.chain, action.fields, texts)))
+): Promise<Plan> =>
+  withChainErrors(async () => action.plan(context, await parseFields(context.chain, action.fields, texts)))
 
 /** A call with its sentence. */
 export const actionCall = (sentence: Message, call: Omit<ActionCall, 'sentence' | 'label'>): ActionCall => ({

@@ -2,7 +2,7 @@ import { approveCall, nextApproval, tokenAbi } from '@nexus/chain/token'
 import { type Address, erc20Abi } from 'viem'
 import { type Asset, amountText } from './asset.ts'
 import type { PlannedCall } from './planned-call.ts'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 /** Money that an account pays into a pool. */
 export interface Payment {
@@ -19,7 +19,7 @@ export async function paymentOf(
   { asset, spender, assets }: Payment,
 ): Promise<{ balance: bigint; approval: PlannedCall | null }> {
   const token = { address: asset.address, abi: erc20Abi } as const
-  const [balance, allowance] = await reading(() =>
+  const [balance, allowance] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...token, functionName: 'balanceOf', args: [payer] }),
       client.readContract({ ...token, functionName: 'allowance', args: [payer, spender] }),
@@ -47,7 +47,7 @@ export async function approvalSteps(
   isRefused: (call: PlannedCall) => Promise<boolean>,
 ): Promise<PlannedCall[]> {
   const [spender, assets] = call.args as [Address, bigint] // as `approve` has them
-  const allowed = await reading(() =>
+  const allowed = await withChainErrors(() =>
     client.readContract({ address: call.address, abi: tokenAbi, functionName: 'allowance', args: [owner, spender] }),
   )
   if (assets > 0n && allowed >= assets) return []

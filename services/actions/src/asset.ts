@@ -1,7 +1,7 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, erc20Abi, getAddress, isAddress, isAddressEqual } from 'viem'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 export interface Asset {
   address: Address
@@ -18,7 +18,7 @@ export async function assetAt(
   address: Address,
 ): Promise<Asset> {
   const token = { address, abi: erc20Abi } as const
-  const [symbol, decimals] = await reading(() =>
+  const [symbol, decimals] = await withChainErrors(() =>
     Promise.all([
       listedSymbol(manifest, address) ?? client.readContract({ ...token, functionName: 'symbol' }),
       client.readContract({ ...token, functionName: 'decimals' }),
@@ -58,7 +58,9 @@ export async function findAsset(network: Readable, symbolOrAddress: string): Pro
 }
 
 export const readBalance = ({ client }: Pick<Readable, 'client'>, token: Address, account: Address): Promise<bigint> =>
-  reading(() => client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] }))
+  withChainErrors(() =>
+    client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] }),
+  )
 
 export const amountText = (assets: bigint, { symbol, decimals }: Unit): string =>
   `${trimDecimal(unscaleDecimal(assets, decimals))} ${symbol}`

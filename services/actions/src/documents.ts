@@ -8,7 +8,7 @@ import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { bytesToHex, type Hex, keccak256 } from 'viem'
 import type { PlannedCall } from './planned-call.ts'
 import { readPublishedDocument } from './published-document.ts'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 /** Null on a network of an earlier release. */
 export async function findDocumentLog(network: Readable) {
@@ -16,7 +16,9 @@ export async function findDocumentLog(network: Readable) {
   const products = manifest.contracts?.['CoverProducts']
   if (products && !hasSystem(manifest, 'covers')) return { address: products, abi: coverProductsAbi } as const
   if (!manifest.contracts?.['CoverPools'] || (await readPoolsVersion(network)) === 1) return null
-  const address = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
+  const address = await withChainErrors(() =>
+    client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }),
+  )
   return { address, abi: coverProductsAbi } as const
 }
 

@@ -1,6 +1,6 @@
 /** The fields of a declared action. A command line, a form and a duty all give them as text, which is parsed here. */
 import { parseUtcSeconds } from '@nexus/kit/time'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, getAddress, type Hex, isAddress, isHash, zeroAddress } from 'viem'
 import { type Asset, parseAmount } from './asset.ts'
 import { type Message, refusal } from './message.ts'

@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 /**
  * Whether one of our contracts has a function that earlier releases lack. It reads the code, because some endpoints report their own
@@ -14,7 +14,7 @@ export async function hasFunction(
   address: Address,
   signature: string,
 ): Promise<boolean> {
-  const code = await reading(() => client.getCode({ address }))
+  const code = await withChainErrors(() => client.getCode({ address }))
   if (!code) throw inputError('no-contract', `there is no contract at ${address}: check the manifest`, { address })
   const PUSH4 = '63'
   return code.includes(PUSH4 + toFunctionSelector(signature).slice(2))

@@ -1,9 +1,9 @@
 /** Sends many calls in one transaction through Multicall3. Only for calls that anyone may make: their sender is that contract. */
-import { MULTICALL3 } from '@nexus/runtime/chain-profiles'
+import { MULTICALL3 } from '@nexus/runtime/chain/profiles'
 import { type Abi, encodeFunctionData, parseAbi } from 'viem'
 import { isOtherContract } from './other-contract.ts'
 import type { PlannedCall } from './planned-call.ts'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 const abi = parseAbi([
   'function aggregate((address target, bytes callData)[] calls) payable returns (uint256, bytes[])',
@@ -11,7 +11,7 @@ const abi = parseAbi([
 
 /** @throws NexusError if the endpoint fails, which says nothing about the chain */
 export async function hasMulticall3({ client }: Pick<Readable, 'client'>): Promise<boolean> {
-  const code = await reading(() => client.getCode({ address: MULTICALL3 }))
+  const code = await withChainErrors(() => client.getCode({ address: MULTICALL3 }))
   return code !== undefined && code !== '0x'
 }
 
@@ -26,7 +26,7 @@ export const aggregateCalls = (calls: readonly Omit<PlannedCall, 'label'>[]): Om
 /** Whether calls succeed in one transaction. Each can succeed alone and still use up the gas of the next. A failed request throws. */
 export function canAggregate({ client }: Pick<Readable, 'client'>, calls: readonly PlannedCall[]): Promise<boolean> {
   const asView: Abi = [{ ...abi[0], stateMutability: 'view' }]
-  return reading(() =>
+  return withChainErrors(() =>
     client.readContract({ ...aggregateCalls(calls), abi: asView }).then(
       () => true,
       error => {

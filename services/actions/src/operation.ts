@@ -18,7 +18,7 @@ import { resumeTransactions } from '@nexus/runtime/transactions/send'
 import { type Address, keccak256, stringToBytes } from 'viem'
 import { isApproval } from './approval.ts'
 import type { PlannedCall } from './planned-call.ts'
-import { reading } from './reading.ts'
+import { withChainErrors } from './reading.ts'
 import { type Sender, type SendingContext, sendDeps } from './send-calls.ts'
 
 export interface StoredPlan {
@@ -177,7 +177,7 @@ const withShortAbi = (call: PlannedCall): PlannedCall => ({
 async function wasReset({ network: { client } }: Sender, { entries }: Journal): Promise<boolean> {
   const anchor = entries.at(-1)?.anchor
   if (!anchor || !DEVELOPMENT_CHAINS.includes(client.chain.id)) return false
-  const block = await reading(() =>
+  const block = await withChainErrors(() =>
     client.getBlock({ blockNumber: BigInt(anchor.number) }).catch((error: Error) => {
       if (error.name !== 'BlockNotFoundError') throw error
     }),

@@ -1,4 +1,4 @@
-import { causeOf, revertDataOf, wordsOf } from '@nexus/runtime/failures'
+import { causeOf, revertDataOf, wordsOf } from '@nexus/runtime/rpc/failures'
 
 /** Whether a read failed because a stranger's contract lacks the function, or gave nonsense. Otherwise the endpoint has failed. */
 export const isOtherContract = (error: unknown): boolean =>

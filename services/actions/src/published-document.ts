@@ -1,7 +1,7 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, hexToBytes } from 'viem'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 /** The bytes with this hash; null if nobody has published them, or not by `toBlock`. */
 export async function readPublishedDocument(
@@ -10,7 +10,7 @@ export async function readPublishedDocument(
   documentHash: Hex,
   range: { toBlock?: bigint } = {},
 ): Promise<Uint8Array | null> {
-  const [published] = await reading(() =>
+  const [published] = await withChainErrors(() =>
     readEvents(client, {
       address: products,
       abi: coverProductsAbi,

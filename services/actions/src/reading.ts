@@ -1,6 +1,6 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { explainFailure } from '@nexus/runtime/failures'
+import { explainFailure } from '@nexus/runtime/rpc/failures'
 import { BaseError, ContractFunctionRevertedError, type PublicClient } from 'viem'
 
 /** A chain with the suite on it, as far as it is read. Nothing here needs Node: the web pages read the same way. */
@@ -24,7 +24,7 @@ export const revertArgumentText = (errorName: string, value: string): string =>
  * @throws NexusError `would-revert` (exit 2, or 75 where waiting helps), `no-contract` and `no-ether` (exit 2), `chain-refused` and
  * `chain-unavailable` (exit 75)
  */
-export async function reading<T>(read: () => Promise<T>): Promise<T> {
+export async function withChainErrors<T>(read: () => Promise<T>): Promise<T> {
   try {
     return await read()
   } catch (cause) {

@@ -1,12 +1,12 @@
 /** Contracts keep the hash of a reason. Its text is a public document under that hash. */
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, hexToString, keccak256, stringToBytes, zeroHash } from 'viem'
 import { type ActionCall, actionCall } from './action.ts'
 import { findDocumentLog, planDocument } from './documents.ts'
 import type { Message } from './message.ts'
 import { say } from './messages.ts'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 /** Endpoints limit the topics of one request. */
 const HASHES_PER_REQUEST = 100
@@ -30,7 +30,7 @@ export async function readReasons(network: Readable, hashes: readonly Hex[]): Pr
   const log = wanted.length > 0 && (await findDocumentLog(network))
   const texts = new Map<Hex, string>()
   for (let from = 0; log && from < wanted.length; from += HASHES_PER_REQUEST) {
-    const events = await reading(() =>
+    const events = await withChainErrors(() =>
       readEvents(network.client, {
         address: log.address,
         abi: coverProductsAbi,

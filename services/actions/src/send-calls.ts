@@ -2,10 +2,10 @@
 
 import { isFalseAnswer, isTokenWrite } from '@nexus/chain/token'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
-import { currencyName, formatNative } from '@nexus/runtime/chain-profiles'
-import { systemClock } from '@nexus/runtime/clock'
-import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
-import { MIN_MARGIN_GAS, withGasMargin } from '@nexus/runtime/gas-margin'
+import { currencyName, formatNative } from '@nexus/runtime/chain/profiles'
+import { MIN_MARGIN_GAS, withGasMargin } from '@nexus/runtime/gas/margin'
+import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { followEntry, MAX_LAG_MS } from '@nexus/runtime/transactions/follow'
 import type { Journal, JournalEntry } from '@nexus/runtime/transactions/journal'
 import { sendTransaction } from '@nexus/runtime/transactions/send'
@@ -28,7 +28,7 @@ import {
 import { estimateGas } from 'viem/actions'
 import { approvalSteps, isApproval } from './approval.ts'
 import type { PlannedCall } from './planned-call.ts'
-import { type Readable, reading } from './reading.ts'
+import { type Readable, withChainErrors } from './reading.ts'
 
 /** What an operation adds to the sending of its calls. */
 export interface SendingContext {
@@ -175,7 +175,7 @@ async function simulateStep(sender: Sender, call: PlannedCall, blockNumber?: big
   if (isTokenWrite(encodeFunctionData(call)))
     return simulateTokenWrite(sender, call, blockNumber).catch(error => addRevertSentence(sender, error))
   const abi = withErrors(call, sender.abi)
-  const { result } = await reading(() =>
+  const { result } = await withChainErrors(() =>
     network.client.simulateContract({ address, functionName, args, abi, account, blockNumber }).catch(async error => {
       // Some nodes report a revert with a code that viem does not recognise.
       const data = revertDataOf(error)
@@ -187,7 +187,7 @@ async function simulateStep(sender: Sender, call: PlannedCall, blockNumber?: big
 
 function askToken(sender: Sender, call: PlannedCall, blockNumber?: bigint): Promise<Hex | undefined> {
   const request = { ...toRequest(call), account: sender.account.address, blockNumber }
-  return reading(() =>
+  return withChainErrors(() =>
     sender.network.client.call(request).then(
       ({ data }) => data,
       error => rethrowRevert(sender, call, error),
@@ -205,7 +205,7 @@ async function simulateTokenWrite(sender: Sender, call: PlannedCall, blockNumber
   }
   if (answer !== undefined) return true
   // An address without code returns nothing too.
-  if (await reading(() => sender.network.client.getCode({ address }))) return undefined
+  if (await withChainErrors(() => sender.network.client.getCode({ address }))) return undefined
   throw inputError('no-contract', `there is no token at ${address}: check the address and --rpc`, { address })
 }
 
@@ -243,7 +243,7 @@ async function sendStep(
   role?: JournalEntry['role'],
 ): Promise<SentCall> {
   const { label } = call
-  const receipt = await reading(async () => {
+  const receipt = await withChainErrors(async () => {
     const gas = await estimateAfter(sender, call, previous)
     return sendTransaction(sendDeps(sender), label, { ...toRequest(call), gas }, role).catch(error =>
       rethrowRevert(sender, call, error),
@@ -276,7 +276,7 @@ async function estimateAfter(sender: Sender, call: PlannedCall, previous?: SentC
   const estimate = async (blockNumber?: bigint) => {
     await simulateStep(sender, call, blockNumber)
     const request = { ...toRequest(call), account: sender.account.address, blockNumber, prepare: false }
-    return reading(() => estimateGas(wallet, request).catch(error => rethrowRevert(sender, call, error)))
+    return withChainErrors(() => estimateGas(wallet, request).catch(error => rethrowRevert(sender, call, error)))
   }
   try {
     return await estimate()
@@ -347,7 +347,7 @@ async function explainRevert(sender: Sender, call: PlannedCall, hash: Hash, gasU
 async function explainNoEther({ network, account }: Sender, label: string, error: unknown): Promise<never> {
   if (!(error instanceof NexusError) || error.code !== 'no-ether') throw error
   const { address } = account
-  const balance = await reading(() => network.client.getBalance({ address }))
+  const balance = await withChainErrors(() => network.client.getBalance({ address }))
   const { id } = network.client.chain
   const message = `${address} has ${formatNative(balance, id)}, not enough to pay the gas of "${label}": send it some ${currencyName(id)} and try again`
   throw inputError('no-ether', message, { account: address, balanceWei: balance }, error)

@@ -1,5 +1,5 @@
 import { NexusError } from '@nexus/kit/errors'
-import { reading } from './reading.ts'
+import { withChainErrors } from './reading.ts'
 
 export interface Refusal {
   /** Name of the contract's error; null if it gave none. */
@@ -10,7 +10,7 @@ export interface Refusal {
 /** The answer of a contract, or the error that it answers with: for questions where both tell something. */
 export async function unlessRefused<T>(read: () => Promise<T>): Promise<{ value: T } | Refusal> {
   try {
-    return { value: await reading(read) }
+    return { value: await withChainErrors(read) }
   } catch (error) {
     if (!(error instanceof NexusError) || error.code !== 'would-revert') throw error
     const { reason, args } = error.details as { reason: string | null; args: string[] }

@@ -16,7 +16,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 })
 
 if (env['https_proxy'] || env['HTTPS_PROXY']) {
-  const problem = (await import('@nexus/runtime/proxy')).applyProxy(env)
+  const problem = (await import('@nexus/runtime/http/proxy')).applyProxy(env)
   if (problem !== null) process.stderr.write(`HTTPS_PROXY is not used: ${problem}\n`)
 }
 

@@ -1,4 +1,4 @@
-import '@nexus/runtime/no-maglev'
+import '@nexus/runtime/process/no-maglev'
 import { ExitCode, inputError } from '@nexus/kit/errors'
 import { version } from '@nexus/runtime/version'
 import { Command, CommanderError } from 'commander'

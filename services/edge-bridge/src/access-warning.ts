@@ -1,4 +1,4 @@
-import { listenHost } from '@nexus/runtime/listen-address'
+import { listenHost } from '@nexus/runtime/http/listen-address'
 import { requiresLogins } from './access.ts'
 import type { BridgeConfig } from './config.ts'
 

@@ -1,6 +1,6 @@
 import { type Head, MAX_AHEAD_SECONDS, START, verifyBatch } from '@nexus/evidence/stations/signed/batch'
 import type { Hex } from '@nexus/kit/canonical'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import type { OwnClock } from './own-clock.ts'
 import { parseBatch } from './receive.ts'
 import type { Spool } from './spool.ts'

@@ -5,17 +5,17 @@ import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { type Clock, systemClock } from '@nexus/runtime/clock'
-import { requireRoom, watchDisk } from '@nexus/runtime/disk'
-import { startService } from '@nexus/runtime/frame'
-import { createGroupCommit } from '@nexus/runtime/group-commit'
-import { createLog, type Log } from '@nexus/runtime/log'
-import { type LoopOptions, startLoop } from '@nexus/runtime/loop'
-import { createMetrics } from '@nexus/runtime/metrics'
-import { requirePrivate } from '@nexus/runtime/private-file'
-import { createServer } from '@nexus/runtime/server'
-import { openStore } from '@nexus/runtime/sqlite'
-import { httpTransport } from '@nexus/runtime/transport'
+import { createGroupCommit } from '@nexus/runtime/database/group-commit'
+import { openStore } from '@nexus/runtime/database/sqlite'
+import { requireRoom, watchDisk } from '@nexus/runtime/files/disk'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
+import { createServer } from '@nexus/runtime/http/server'
+import { httpTransport } from '@nexus/runtime/http/transport'
+import { type Clock, systemClock } from '@nexus/runtime/service/clock'
+import { startService } from '@nexus/runtime/service/frame'
+import { createLog, type Log } from '@nexus/runtime/service/log'
+import { type LoopOptions, startLoop } from '@nexus/runtime/service/loop'
+import { createMetrics } from '@nexus/runtime/service/metrics'
 import { createAccess } from './access.ts'
 import { findAccessWarning } from './access-warning.ts'
 import { createWatch } from './alerts/watch.ts'
@@ -273,7 +273,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       })
     }
     if (deps.isPractice) {
-      const { addAgendaRoute } = await import('@nexus/runtime/agenda')
+      const { addAgendaRoute } = await import('@nexus/runtime/service/agenda')
       addAgendaRoute(server, async () => (await warnings?.readAgenda()) ?? { pending: [], deadlines: [] })
     }
     const url = await serve(server, config.listen)

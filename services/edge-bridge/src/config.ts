@@ -10,7 +10,7 @@ import {
   resolveTls,
   tlsSchema,
   url,
-} from '@nexus/runtime/config'
+} from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { accessSchema } from './access.ts'
 import { folderSchema } from './files/config.ts'

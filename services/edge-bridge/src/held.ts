@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const heldMigration =
   'CREATE TABLE held (id INTEGER PRIMARY KEY, name TEXT NOT NULL, payload BLOB NOT NULL) STRICT'

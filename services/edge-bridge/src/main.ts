@@ -1,4 +1,4 @@
-import { runUntilStopped } from '@nexus/runtime/lifecycle'
+import { runUntilStopped } from '@nexus/runtime/service/lifecycle'
 import { type BridgeDeps, type RunningBridge, startBridge } from './bridge.ts'
 import { readBridgeConfig } from './config.ts'
 

@@ -4,7 +4,7 @@ import { METRICS, type Metric, type Reading } from '@nexus/evidence/stations/sig
 import { type Range, rangeOf, rateOf, stateOf } from '@nexus/evidence/stations/units'
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
 import { z } from 'zod'
 import type { Spool } from './spool.ts'
 

@@ -1,8 +1,8 @@
 import { type FileRules, tlsFiles } from '@nexus/runtime/backup/named-files'
 import { requireRestored } from '@nexus/runtime/backup/restored'
-import type { Clock } from '@nexus/runtime/clock'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
+import type { Clock } from '@nexus/runtime/service/clock'
 
 const files: FileRules = {
   ...tlsFiles,

@@ -1,6 +1,6 @@
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Lifecycle } from '@nexus/runtime/lifecycle'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Clock } from '@nexus/runtime/service/clock'
+import type { Lifecycle } from '@nexus/runtime/service/lifecycle'
 
 /** The times of readings are wrong by as much. */
 export const MAX_DRIFT_SECONDS = 60

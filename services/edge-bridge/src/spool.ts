@@ -1,7 +1,7 @@
 import { type Batch, type Head, MAX_READINGS, START } from '@nexus/evidence/stations/signed/batch'
 import { decodeBody, encodeBody, METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 /** Acknowledged readings are kept for this long, so that a device that repeats one is not counted twice. */
 const KEPT_SECONDS = 30 * 86_400

@@ -4,7 +4,7 @@ import { decodeBody, MAX_DECIMALS, type Reading } from '@nexus/evidence/stations
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { recordDropped } from './clock/dropped.ts'
 import type { Spool } from './spool.ts'
 

@@ -2,7 +2,7 @@ import { possibleRain } from '@nexus/evidence/stations/possible'
 import { asCounted, type Metric } from '@nexus/evidence/stations/signed/reading'
 import type { Hex } from '@nexus/kit/canonical'
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { applyScale, decimalsOf, type IsTotal } from './amounts.ts'
 import { type Amendments, endOfDay } from './counters/amendments.ts'
 import {

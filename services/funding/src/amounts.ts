@@ -1,5 +1,5 @@
 import { decimalsText, scaleDecimal } from '@nexus/kit/decimal'
-import { MOST_AMOUNT } from './round.ts'
+import { MAX_AMOUNT } from './round.ts'
 import { type Span, spanOf, textOf, wholeOf } from './span.ts'
 import { tidyName, usualWidth } from './spellings.ts'
 
@@ -22,7 +22,7 @@ export const BASE_UNITS: AmountForm = { decimals: null, decimalMark: null }
 /** Makes an error that says where. */
 export type Refuse = (code: string, what: string) => Error
 
-const MAX_DIGITS = MOST_AMOUNT.toString().length
+const MAX_DIGITS = MAX_AMOUNT.toString().length
 const SIGN = String.raw`[A-Z]{0,3}\p{Sc}|[A-Z]{3,5}`
 const MONEY = new RegExp(String.raw`^(${SIGN})? ?(\d[\d., '’]*?|[.,]\d+) ?(${SIGN})?$`, 'u')
 const NEGATIVE = /^[\p{Sc} ]*[-−(][\p{Sc} ]*[.,]?\d/u
@@ -118,7 +118,7 @@ export function amountReader({ decimals, decimalMark, isRoundedDown }: AmountFor
       throw refuse('too-many-decimals', `${column} ${quoted} has more than ${decimalsText(decimals ?? 0)}`)
     const digits = whole.replace(/\D/g, '') || '0'
     const amount = scaleDecimal(kept === '' ? digits : `${digits}.${kept}`, decimals ?? 0)
-    if (amount > MOST_AMOUNT) throw tooLarge(column, `${amount}`.length, refuse)
+    if (amount > MAX_AMOUNT) throw tooLarge(column, `${amount}`.length, refuse)
     return amount
   }
 
@@ -128,7 +128,7 @@ export function amountReader({ decimals, decimalMark, isRoundedDown }: AmountFor
     const whole = digits > MAX_DIGITS ? null : wholeOf(span)
     if (whole === null) return readText(column, usualWidth(tidyName(textOf(span))), refuse)
     const amount = decimals === null ? whole : whole * unit
-    if (amount > MOST_AMOUNT) throw tooLarge(column, `${amount}`.length, refuse)
+    if (amount > MAX_AMOUNT) throw tooLarge(column, `${amount}`.length, refuse)
     return amount
   }
 

@@ -6,8 +6,8 @@ import { percent, stepsOf } from './bars.ts'
 import { byMatch, type Matching, type ProjectMatch } from './match.ts'
 import { capOf, largest } from './share.ts'
 
-const MOST_BARS = 40
-const MOST_ROWS = 500
+const MAX_BARS = 40
+const MAX_ROWS = 500
 const SIZE = { width: 960, row: 34, top: 34, left: 220, right: 120 }
 
 const MORE_STYLE = `
@@ -42,18 +42,18 @@ export function matchPage(
 </header>
 <main>
 <figure>
-<div class="plot" tabindex="0" role="group" aria-label="Plot">${chart(sorted.slice(0, MOST_BARS), budget, cap, money)}</div>
-<figcaption>Upper bars: matched${includesContributions ? ', contributions included' : ''}. Lower bars: contributed. One scale${decimals === 0 ? ', base units' : ''}.${cap === null ? '' : ' Dashed: the cap.'}${sorted.length > MOST_BARS ? ` The ${MOST_BARS} with the largest match.` : ''}</figcaption>
+<div class="plot" tabindex="0" role="group" aria-label="Plot">${chart(sorted.slice(0, MAX_BARS), budget, cap, money)}</div>
+<figcaption>Upper bars: matched${includesContributions ? ', contributions included' : ''}. Lower bars: contributed. One scale${decimals === 0 ? ', base units' : ''}.${cap === null ? '' : ' Dashed: the cap.'}${sorted.length > MAX_BARS ? ` The ${MAX_BARS} with the largest match.` : ''}</figcaption>
 </figure>
 <section><h2>Projects</h2>
 <table><thead><tr><th scope="col">project</th><th scope="col">contributed</th><th scope="col">Σ√c</th><th scope="col">matched</th><th scope="col">of the budget</th></tr></thead>
 <tbody>${sorted
-      .slice(0, MOST_ROWS)
+      .slice(0, MAX_ROWS)
       .map(
         ({ project, contributed, sqrtSum, matched: own }) =>
           html`<tr><td>${project}</td><td class="number">${money(contributed)}</td><td class="number">${`${sqrtSum}`}</td><td class="number">${money(own)}</td><td class="number">${percent(own, budget)}</td></tr>`,
       )}</tbody></table>
-${sorted.length > MOST_ROWS ? html`<p>and ${sorted.length - MOST_ROWS} more</p>` : nothing}</section>
+${sorted.length > MAX_ROWS ? html`<p>and ${sorted.length - MAX_ROWS} more</p>` : nothing}</section>
 </main>`,
   )
 }

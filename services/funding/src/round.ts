@@ -24,7 +24,7 @@ export interface Round {
 }
 
 /** So many bits has a token's largest amount; no tally can exceed it either. */
-export const MOST_AMOUNT = 2n ** 256n - 1n
+export const MAX_AMOUNT = 2n ** 256n - 1n
 
 /** `contributed` and `sqrtSum` of gifts that are already summed by contributor. */
 export function tallyOf(project: string, gifts: Iterable<bigint>): Tally {

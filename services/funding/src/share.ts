@@ -1,4 +1,5 @@
-export const WAD = 10n ** 18n
+import { min, WAD } from '@nexus/kit/bigint'
+
 export const BPS = 10_000n
 
 /** One project's claim: `base` in any case and, on top, its part of what is left by `weight`; `ceiling` in all, at most. */
@@ -27,7 +28,7 @@ export const byAlpha: RateOf = (rest, weight) => ({ top: (rest * WAD) / weight, 
 /** The same, but no claim is scaled up. */
 export const byAlphaUpToOne: RateOf = (rest, weight) => {
   const { top } = byAlpha(rest, weight)
-  return { top: top < WAD ? top : WAD, bottom: WAD }
+  return { top: min(top, WAD), bottom: WAD }
 }
 
 /** 0 of none. */

@@ -6,7 +6,7 @@ import { type Span, spanOf, textOf } from './span.ts'
 import { commonSpelling, spellingTable, tidyName } from './spellings.ts'
 
 /** Longer names are attacks on the memory, or on the reader. */
-const MOST_NAME_BYTES = 256
+const MAX_NAME_BYTES = 256
 const HASH_SIGN = 0x23
 /** So many amounts that may be read in two ways wait for one that shows which. */
 const MAX_UNCLEAR = 100_000
@@ -83,8 +83,8 @@ function checkName(column: string, name: Span, refuse: Refuse): void {
   if (isBlank(name)) throw refuse('empty-name', `${column} is empty: fill it in, or remove the row if it is a total`)
   if (name.bytes[name.from] === HASH_SIGN && isSpreadsheetError(textOf(name)))
     throw refuse('empty-name', `${column} is the spreadsheet error "${excerpt(textOf(name))}": mend the formula`)
-  if (name.to - name.from > MOST_NAME_BYTES)
-    throw refuse('name-too-long', `${column} has more than ${MOST_NAME_BYTES} bytes`)
+  if (name.to - name.from > MAX_NAME_BYTES)
+    throw refuse('name-too-long', `${column} has more than ${MAX_NAME_BYTES} bytes`)
 }
 
 /** Whether nothing is seen of a text. */

@@ -1,10 +1,10 @@
 /** What pages and commands say of a brake that is on. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { type Brake, brakeAbi, findBrakeContract } from '@nexus/cover/onchain/brake'
 import { textIn } from '@nexus/kit/published-text'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, hexToString, isAddressEqual, parseAbi } from 'viem'
 
 export interface BrakeReason {
@@ -31,7 +31,7 @@ const inBlock = ({ blockNumber }: Place) => ({ fromBlock: blockNumber, toBlock: 
 
 /** The reason of the latest pause, extension or end. */
 export const readBrakeReason = (network: Readable, brake: Brake): Promise<BrakeReason> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const { client, manifest } = network
     const wanted = { address: brake.contract, abi: brakeAbi, fromBlock: BigInt(manifest.deployedAtBlock) }
     const last = (await readEvents(client, { ...wanted, strict: true } as const)).at(-1)

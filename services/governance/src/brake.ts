@@ -10,7 +10,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, type Hex, parseAbi, toHex } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
 import { type Call, classNames, classTableCalls, listedClass } from './class-table.ts'
-import type { Network } from './contracts.ts'
+import type { GovernedNetwork } from './contracts.ts'
 import { rationaleHashOf } from './decision.ts'
 import { readEmergencies } from './emergencies.ts'
 import { type Role, roles } from './powers/roles.ts'
@@ -30,7 +30,7 @@ export const MAX_PAUSE_SECONDS = 72 * 3_600
 const documentAbi = parseAbi(['function publishDocument(bytes document)'])
 
 /** The contract of a brake, and its `pausedUntil`. Null if the network has no such contract, or one of an earlier release. */
-export async function findBrake(network: Network, scope: BrakeScope) {
+export async function findBrake(network: GovernedNetwork, scope: BrakeScope) {
   const address = await findBrakeContract(network, scope)
   const pausedUntil = address && (await readPausedUntil(network, address))
   return address && pausedUntil !== null ? { address, pausedUntil } : null
@@ -46,7 +46,7 @@ const functionsOf = (scope: BrakeScope) =>
   )
 
 /** Whether each function of a brake has its role, and after the hand-over its class. */
-export async function isBrakeEnabled({ client, manifest }: Network, scope: BrakeScope, address: Address) {
+export async function isBrakeEnabled({ client, manifest }: GovernedNetwork, scope: BrakeScope, address: Address) {
   const manager = { address: manifest.accessManager, abi: accessManagerAbi } as const
   const table = manifest.governance && ({ address: manifest.governance.actionClasses, abi: actionClassesAbi } as const)
   const checks = functionsOf(scope).map(async ({ role, signature, selector }) => {
@@ -62,7 +62,7 @@ export async function isBrakeEnabled({ client, manifest }: Network, scope: Brake
  * The calls of a decision, or of the admin before the hand-over.
  * @throws NexusError `no-cover-pools`, `no-brake`, `sales-ended`, `bad-duration`, `not-paused`
  */
-export async function planBrake(network: Network, scope: BrakeScope, action: BrakeAction, reason: string) {
+export async function planBrake(network: GovernedNetwork, scope: BrakeScope, action: BrakeAction, reason: string) {
   const brake = await findBrake(network, scope)
   if (!brake && leavesOut(network.manifest, 'covers')) throw missingSystem('covers')
   if (!brake)
@@ -91,7 +91,7 @@ export async function planBrake(network: Network, scope: BrakeScope, action: Bra
 
 /** The NVM extends a pause only if the call names the decision that began it. */
 export async function findPauseCause(
-  network: Network,
+  network: GovernedNetwork,
   brake: { address: Address; pausedUntil: number },
   reason: string,
 ) {
@@ -103,7 +103,7 @@ export async function findPauseCause(
   throw inputError('not-paused', 'the seats can extend only a pause that they began: begin one with --pause')
 }
 
-function enablingCalls({ manifest }: Network, scope: BrakeScope, address: Address): Call[] {
+function enablingCalls({ manifest }: GovernedNetwork, scope: BrakeScope, address: Address): Call[] {
   const { accessManager, governance } = manifest
   const assignments = functionsOf(scope).map(({ role, selector }) => {
     const args = [address, [selector], role] as const
@@ -115,7 +115,11 @@ function enablingCalls({ manifest }: Network, scope: BrakeScope, address: Addres
 }
 
 /** The admin has no decision that could hold a reason, so its one transaction publishes the reason first. */
-export async function toAdminCall(network: Network, calls: readonly Call[], reason: string): Promise<PlannedCall> {
+export async function toAdminCall(
+  network: GovernedNetwork,
+  calls: readonly Call[],
+  reason: string,
+): Promise<PlannedCall> {
   const { accessManager } = network.manifest
   const execute = (to: Address, data: Hex) =>
     to === accessManager

@@ -2,7 +2,7 @@ import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
 import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
-import { placed, safeArtifact } from '@nexus/runtime/create2'
+import { placed, safeArtifact } from '@nexus/runtime/chain/create2'
 import SafeImport, { buildSignatureBytes, EthSafeSignature } from '@safe-global/protocol-kit'
 import {
   type Address,
@@ -19,7 +19,7 @@ import {
 } from 'viem'
 import { z } from 'zod'
 import { type Call, type ClassName, classNames } from './class-table.ts'
-import { governanceOf, type Network } from './contracts.ts'
+import { type GovernedNetwork, governanceOf } from './contracts.ts'
 import { safeAbi } from './safe.ts'
 import type { TypedData } from './signing/signature.ts'
 
@@ -159,7 +159,7 @@ async function isSigned(hash: Hex, { owner, signature, isContract }: OwnerSignat
 }
 
 /** The Safe through its authors' own kit, which knows nothing of the NVM. */
-async function kitOn({ manifest }: Network, rpcUrl: string): Promise<Kit> {
+async function kitOn({ manifest }: GovernedNetwork, rpcUrl: string): Promise<Kit> {
   const { safe, multiSend } = governanceOf(manifest)
   const canonical = (name: string) => placed(safeArtifact(name)).address
   const contracts = {
@@ -181,7 +181,11 @@ async function kitOn({ manifest }: Network, rpcUrl: string): Promise<Kit> {
 }
 
 /** The Safe's next transaction with these calls, unsigned. */
-export async function prepareBreakGlass(network: Network, rpcUrl: string, calls: readonly Call[]): Promise<BreakGlass> {
+export async function prepareBreakGlass(
+  network: GovernedNetwork,
+  rpcUrl: string,
+  calls: readonly Call[],
+): Promise<BreakGlass> {
   const kit = await kitOn(network, rpcUrl)
   const made = await kit.createTransaction({
     transactions: calls.map(({ to, value, data }) => ({ to, value: `${value}`, data })),
@@ -219,7 +223,10 @@ export interface BreakGlassStanding {
 }
 
 /** Where it stands on chain. */
-export async function standingOf({ client, manifest }: Network, transaction: BreakGlass): Promise<BreakGlassStanding> {
+export async function standingOf(
+  { client, manifest }: GovernedNetwork,
+  transaction: BreakGlass,
+): Promise<BreakGlassStanding> {
   const { safe, actionClasses, nvmGuard } = governanceOf(manifest)
   const { to, value, data, operation, nonce, signatures } = transaction
   const table = { address: actionClasses, abi: actionClassesAbi } as const

@@ -1,6 +1,6 @@
 /** Adds words and warnings to the calls of a decision. */
 import { type Address, isAddress, zeroAddress } from 'viem'
-import type { Network } from './contracts.ts'
+import type { GovernedNetwork } from './contracts.ts'
 import type { DecodedCall } from './decode.ts'
 import { addNipWords } from './nips/words.ts'
 import { addRailWords } from './rail/consent.ts'
@@ -8,7 +8,7 @@ import { explainCalls } from './sentences/explain.ts'
 
 /** @param pastBlock for a decision that is over: the block in which it was opened */
 export async function addCallWords(
-  network: Network,
+  network: GovernedNetwork,
   calls: readonly DecodedCall[],
   pastBlock?: bigint,
 ): Promise<DecodedCall[]> {
@@ -24,7 +24,7 @@ export async function addCallWords(
 const argumentOf = ({ args }: DecodedCall, name: string) => args.find(one => one.name === name)?.value
 
 /** The call's target or token, if it has no code. A call to such an account succeeds, and does nothing. */
-async function findEmptyAccount({ client }: Network, call: DecodedCall): Promise<Address | undefined> {
+async function findEmptyAccount({ client }: GovernedNetwork, call: DecodedCall): Promise<Address | undefined> {
   const isUnknown = call.contract === null && call.data !== '0x'
   const named = isUnknown ? call.to : (argumentOf(call, 'asset') ?? argumentOf(call, 'token'))
   if (typeof named !== 'string' || !isAddress(named) || named === zeroAddress) return undefined

@@ -38,7 +38,7 @@ const named = z.strictObject({
   value: decimal.optional(),
 })
 /** As in ActionClasses. */
-export const MOST_CALLS = 64
+export const MAX_CALLS = 64
 
 /**
  * Calls as people write them: `{to, value?, data}`, `{to, function, args?, value?}` by a signature, or
@@ -48,10 +48,10 @@ export const MOST_CALLS = 64
 export function parseCalls(json: unknown, contracts: readonly Named[]): Call[] {
   if (!Array.isArray(json) || json.length === 0)
     throw inputError('bad-calls', 'calls: must be a list with at least one call', { at: '' })
-  if (json.length > MOST_CALLS)
+  if (json.length > MAX_CALLS)
     throw inputError(
       'bad-calls',
-      `calls: the list has ${json.length} calls, but at most ${MOST_CALLS} are possible. Split it into several lists`,
+      `calls: the list has ${json.length} calls, but at most ${MAX_CALLS} are possible. Split it into several lists`,
       {
         at: '',
       },

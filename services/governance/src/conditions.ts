@@ -5,7 +5,7 @@ import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { type Address, encodeFunctionData, getAddress, zeroAddress } from 'viem'
 import type { Call } from './class-table.ts'
 import { type Condition, conditionText } from './condition-text.ts'
-import { contractsOf, governanceOf, type Named, type Network } from './contracts.ts'
+import { contractsOf, type GovernedNetwork, governanceOf, type Named } from './contracts.ts'
 import type { Established } from './establish.ts'
 import type { Watched } from './powers/handover.ts'
 import { safeAbi } from './safe.ts'
@@ -132,7 +132,7 @@ export interface ConditionView extends Condition {
  * @param also what else has a name
  */
 export async function readConditions(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   also: readonly Named[] = [],
 ): Promise<ConditionView[]> {
   const constitution = { address: governanceOf(manifest).constitution, abi: constitutionAbi } as const

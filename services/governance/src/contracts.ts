@@ -9,7 +9,7 @@ import { type Abi, type Address, getAddress, type PublicClient } from 'viem'
 import { multiSendAbi, safeAbi } from './safe-abi.ts'
 
 /** A chain, and what is where on it. */
-export interface Network {
+export interface GovernedNetwork {
   client: Pick<PublicClient, 'readContract' | 'getContractEvents' | 'getBlock' | 'getBlockNumber' | 'getCode'> &
     // Without these, descriptions warn that nothing was simulated, and balances leave out the chain's own currency.
     Partial<Pick<PublicClient, 'simulateBlocks' | 'getBalance'>>

@@ -5,11 +5,11 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { addCallWords } from './call-words.ts'
 import { type Call, type ClassName, classByTable, classNames } from './class-table.ts'
-import { contractsOf, governanceOf, type Network } from './contracts.ts'
+import { contractsOf, type GovernedNetwork, governanceOf } from './contracts.ts'
 import { type ChoiceName, choiceNames, type Proposal, type StateName, stateNames } from './decision.ts'
 import { asNvmReads, type DecodedCall, decodeCalls } from './decode.ts'
 import {
@@ -23,7 +23,7 @@ import {
   voteDeadlineOf,
 } from './nvm/constraints.ts'
 import { addReadings, signaturesInUri } from './outside-calls/reading.ts'
-import { MOST_SEATS } from './seats.ts'
+import { MAX_SEATS } from './seats.ts'
 
 export { type EmergencyView, readEmergencies } from './emergencies.ts'
 
@@ -69,11 +69,14 @@ export interface DecisionView extends Constraints {
   remains: string
 }
 
-const moduleOf = ({ manifest }: Network) =>
+const moduleOf = ({ manifest }: GovernedNetwork) =>
   ({ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi }) as const
 
 /** Reads logs from the first block in which there can be any to the last one. */
-async function eventsOf<L>({ client, manifest }: Network, read: (fromBlock: bigint, toBlock: bigint) => Promise<L[]>) {
+async function eventsOf<L>(
+  { client, manifest }: GovernedNetwork,
+  read: (fromBlock: bigint, toBlock: bigint) => Promise<L[]>,
+) {
   return read(BigInt(manifest.deployedAtBlock), await client.getBlockNumber())
 }
 
@@ -86,7 +89,7 @@ export interface Opened {
 }
 
 /** Decisions as they were opened, oldest first. @param id only this one */
-export async function readOpened(network: Network, id?: Hex): Promise<Opened[]> {
+export async function readOpened(network: GovernedNetwork, id?: Hex): Promise<Opened[]> {
   const args = id ? { id } : {}
   const logs = await eventsOf(network, (fromBlock, toBlock) =>
     readEvents(network.client, {
@@ -105,21 +108,21 @@ export async function readOpened(network: Network, id?: Hex): Promise<Opened[]> 
 }
 
 /** The class that a decision of these calls would have, before it is opened. */
-export async function classOf({ client, manifest }: Network, calls: readonly Call[]): Promise<ClassName> {
+export async function classOf({ client, manifest }: GovernedNetwork, calls: readonly Call[]): Promise<ClassName> {
   const table = { address: governanceOf(manifest).actionClasses, abi: actionClassesAbi } as const
   return classNames[await client.readContract({ ...table, functionName: 'classOf', args: [calls] })] ?? 'constitutional'
 }
 
 /** The same before there is a chain, or where the powers are not handed over: as the table is going to be written. */
-export const classNeeded = (network: Network, calls: readonly Call[]): Promise<ClassName> =>
+export const classNeeded = (network: GovernedNetwork, calls: readonly Call[]): Promise<ClassName> =>
   network.manifest.governance
     ? classOf(network, calls)
     : Promise.resolve(classByTable(calls, contractsOf(network.manifest)))
 
-export const ruleOf = (network: Network, name: ClassName): Promise<Rule> =>
+export const ruleOf = (network: GovernedNetwork, name: ClassName): Promise<Rule> =>
   network.client.readContract({ ...moduleOf(network), functionName: 'ruleOf', args: [classNames.indexOf(name)] })
 
-export const citedStates = async ({ client, manifest }: Network, aepIds: readonly Hex[]) =>
+export const citedStates = async ({ client, manifest }: GovernedNetwork, aepIds: readonly Hex[]) =>
   Promise.all(
     aepIds.map(async aepId => {
       const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
@@ -142,7 +145,7 @@ export const tallyOf = (
 })
 
 /** How often a seat has withdrawn its ballots of a decision. */
-export async function readWithdrawals(network: Network, id: Hex, seatId: number): Promise<number> {
+export async function readWithdrawals(network: GovernedNetwork, id: Hex, seatId: number): Promise<number> {
   const logs = await eventsOf(network, (fromBlock, toBlock) =>
     readEvents(network.client, {
       ...{ ...moduleOf(network), eventName: 'BallotsWithdrawn', args: { id, seatId } },
@@ -161,7 +164,7 @@ interface Cast {
 }
 
 /** Ballots in the order they were cast. @param id only of this decision */
-async function readBallots(network: Network, id?: Hex): Promise<Cast[]> {
+async function readBallots(network: GovernedNetwork, id?: Hex): Promise<Cast[]> {
   const args = id ? { id } : {}
   const logs = await eventsOf(network, (fromBlock, toBlock) =>
     readEvents(network.client, {
@@ -172,7 +175,7 @@ async function readBallots(network: Network, id?: Hex): Promise<Cast[]> {
 }
 
 /** @throws NexusError `no-such-decision` */
-export async function readDecision(network: Network, id: Hex): Promise<DecisionView> {
+export async function readDecision(network: GovernedNetwork, id: Hex): Promise<DecisionView> {
   const [opened] = await readOpened(network, id)
   if (!opened)
     throw inputError('no-such-decision', `there is no decision ${id} on this chain: \`nexus nvm show\` lists them`, {
@@ -182,7 +185,7 @@ export async function readDecision(network: Network, id: Hex): Promise<DecisionV
 }
 
 /** Every decision, oldest first. @param aepId only those that cite this pack */
-export async function readDecisions(network: Network, aepId?: Hex): Promise<DecisionView[]> {
+export async function readDecisions(network: GovernedNetwork, aepId?: Hex): Promise<DecisionView[]> {
   const views: DecisionView[] = []
   for (const { read } of await listDecisions(network, aepId)) views.push(await read())
   return views
@@ -190,7 +193,7 @@ export async function readDecisions(network: Network, aepId?: Hex): Promise<Deci
 
 /** Like `readDecisions`, for a caller that reads each decision alone. */
 export async function listDecisions(
-  network: Network,
+  network: GovernedNetwork,
   aepId?: Hex,
 ): Promise<{ id: Hex; read(): Promise<DecisionView> }[]> {
   const opened = await readOpened(network)
@@ -199,7 +202,7 @@ export async function listDecisions(
   return wanted.map(one => ({ id: one.id, read: () => viewOf(network, one, ballots.get(one.id) ?? []) }))
 }
 
-export async function viewOf(network: Network, opened: Opened, cast: readonly Cast[]): Promise<DecisionView> {
+export async function viewOf(network: GovernedNetwork, opened: Opened, cast: readonly Cast[]): Promise<DecisionView> {
   const { id, contextHash, proposal } = opened
   const decision = await network.client.readContract({
     ...{ ...moduleOf(network), functionName: 'decisionOf', args: [id] },
@@ -240,7 +243,7 @@ export async function viewOf(network: Network, opened: Opened, cast: readonly Ca
 }
 
 /** False for a ruling: the module writes 255 vetoes, more than there are seats. */
-export const canBeVetoed = ({ vetoes }: Rule): boolean => vetoes <= MOST_SEATS
+export const canBeVetoed = ({ vetoes }: Rule): boolean => vetoes <= MAX_SEATS
 
 type Standing = Pick<DecisionView, 'state' | 'rule' | 'tally' | 'readyAt' | 'expiresAt'> & Constraints
 
@@ -282,11 +285,13 @@ export interface AnnouncementView {
 }
 
 /** The transactions that owners have announced to make past the NVM. */
-export const readAnnouncements = async (network: Network): Promise<AnnouncementView[]> =>
+export const readAnnouncements = async (network: GovernedNetwork): Promise<AnnouncementView[]> =>
   Promise.all((await listAnnouncements(network)).map(({ read }) => read()))
 
 /** Like `readAnnouncements`, for a caller that reads each announcement alone. */
-export async function listAnnouncements(network: Network): Promise<{ id: Hex; read(): Promise<AnnouncementView> }[]> {
+export async function listAnnouncements(
+  network: GovernedNetwork,
+): Promise<{ id: Hex; read(): Promise<AnnouncementView> }[]> {
   const { client, manifest } = network
   const guard = { address: governanceOf(manifest).nvmGuard, abi: nexusGuardAbi } as const
   const read = <E extends 'Announced' | 'AnnouncementUsed'>(eventName: E) =>

@@ -17,7 +17,7 @@ import { toFunctionSignature } from 'viem/utils'
 import { type FunctionCalled, functionCalled, plainText } from './call-data.ts'
 import { type Call, type KindName, kindNames } from './class-table.ts'
 import { type Condition, conditionText } from './condition-text.ts'
-import { contractsOf, governanceOf, type Named, type Network, type RailAddresses } from './contracts.ts'
+import { contractsOf, type GovernedNetwork, governanceOf, type Named, type RailAddresses } from './contracts.ts'
 import { multiSendAbi } from './safe-abi.ts'
 
 export interface DecodedArgument {
@@ -62,12 +62,12 @@ const timelockAbi = parseAbi([
   'function updateDelay(uint256 newDelay)',
 ])
 /** As in ActionClasses. */
-const MOST_DEPTH = 4
+const MAX_DEPTH = 4
 
 /** How calls to a target are read. A rail's governor carries a call of the rail's own, by `relay`. */
 type ReadAs = KindName | 'governor'
 
-export interface Reading {
+export interface DecodeContext {
   contracts: readonly Named[]
   kindOf: (target: Address) => Promise<ReadAs>
   /** An account's bond for complaints, where the chain has a contract for them. */
@@ -75,7 +75,7 @@ export interface Reading {
 }
 
 /** As the NVM reads calls: what is shown as carried is what the class was derived from, and nothing else. */
-export function asNvmReads({ client, manifest }: Network): Reading {
+export function asNvmReads({ client, manifest }: GovernedNetwork): DecodeContext {
   const known = new Map<Address, Promise<KindName>>()
   const { actionClasses: address } = governanceOf(manifest)
   const kindOf = (target: Address) => {
@@ -95,7 +95,7 @@ export function asNvmReads({ client, manifest }: Network): Reading {
 }
 
 /** As a rail reads calls, without asking a chain: by what its contracts and the manifest's are. */
-export function asRailReads(manifest: Manifest, rail?: RailAddresses): Reading {
+export function asRailReads(manifest: Manifest, rail?: RailAddresses): DecodeContext {
   const kinds = new Map<Address | undefined, ReadAs>([
     [manifest.governance?.multiSend, 'multiSend'],
     [manifest.accessManager, 'accessManager'],
@@ -105,12 +105,12 @@ export function asRailReads(manifest: Manifest, rail?: RailAddresses): Reading {
   return { contracts: contractsOf(manifest, rail), kindOf: async target => kinds.get(target) ?? 'plain' }
 }
 
-export function decodeCalls({ contracts, ...reading }: Reading, calls: readonly Call[]): Promise<DecodedCall[]> {
+export function decodeCalls({ contracts, ...reading }: DecodeContext, calls: readonly Call[]): Promise<DecodedCall[]> {
   const names = new Map(contracts.map(named => [named.address, named]))
   return Promise.all(calls.map(call => decodeCall({ names, ...reading }, call, 0)))
 }
 
-interface ByAddress extends Omit<Reading, 'contracts'> {
+interface ByAddress extends Omit<DecodeContext, 'contracts'> {
   names: ReadonlyMap<Address, Named>
 }
 
@@ -120,7 +120,7 @@ async function decodeCall(reading: ByAddress, { to: target, value, data }: Call,
   const kind = await reading.kindOf(to)
   const abi = named?.abi ?? (kind === 'timelock' ? timelockAbi : kind === 'multiSend' ? multiSendAbi : [])
   const found = functionCalled(abi, data)
-  const inner = found && depth < MOST_DEPTH ? carriedBy(kind, to, found) : []
+  const inner = found && depth < MAX_DEPTH ? carriedBy(kind, to, found) : []
   const warning = found && (await warningOf(reading, found))
   return {
     to,

@@ -1,11 +1,11 @@
 /** Finds the transaction that has queued or executed something. A keeper is often faster than a person. */
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
-import { governanceOf, type Network } from './contracts.ts'
+import { type GovernedNetwork, governanceOf } from './contracts.ts'
 
-export async function findExecution({ client, manifest }: Network, id: Hex): Promise<Hex | undefined> {
+export async function findExecution({ client, manifest }: GovernedNetwork, id: Hex): Promise<Hex | undefined> {
   const [event] = await readEvents(client, {
     address: governanceOf(manifest).nvm,
     abi: nexusValidationModuleAbi,
@@ -19,7 +19,7 @@ export async function findExecution({ client, manifest }: Network, id: Hex): Pro
 }
 
 export async function findRailStep(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   governor: Address,
   proposalId: bigint,
   step: 'queue' | 'execute',

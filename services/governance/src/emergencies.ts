@@ -1,9 +1,9 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, ContractFunctionExecutionError, type Hex, HttpRequestError, parseAbi } from 'viem'
-import { contractsOf, governanceOf, type Network } from './contracts.ts'
+import { contractsOf, type GovernedNetwork, governanceOf } from './contracts.ts'
 import { lostSeatsOf } from './lost-seats.ts'
-import { MOST_SEATS } from './seats.ts'
+import { MAX_SEATS } from './seats.ts'
 
 export interface RestingSeat {
   seatId: number
@@ -27,7 +27,7 @@ export interface EmergencyView {
 const pauseAbi = parseAbi(['function pausedUntil() view returns (uint40)'])
 
 /** null of a target that does not say: one odd target must not hide the others. */
-const pausedUntilOf = ({ client }: Network, target: Address): Promise<number | null> =>
+const pausedUntilOf = ({ client }: GovernedNetwork, target: Address): Promise<number | null> =>
   client.readContract({ address: target, abi: pauseAbi, functionName: 'pausedUntil' }).catch(error => {
     if (error instanceof ContractFunctionExecutionError && !error.walk(one => one instanceof HttpRequestError))
       return null
@@ -35,7 +35,7 @@ const pausedUntilOf = ({ client }: Network, target: Address): Promise<number | n
   })
 
 /** Every emergency there was, and what is left of it. */
-export async function readEmergencies(network: Network): Promise<EmergencyView[]> {
+export async function readEmergencies(network: GovernedNetwork): Promise<EmergencyView[]> {
   const { client, manifest } = network
   const logs = await readEvents(client, {
     ...{ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi, eventName: 'EmergencyPaused' },
@@ -60,15 +60,15 @@ export async function readEmergencies(network: Network): Promise<EmergencyView[]
 }
 
 /** The seats that rest after a pause of the target. Empty if the module is older than that rule. */
-export async function readRestingSeats(network: Network, target: Address): Promise<RestingSeat[]> {
+export async function readRestingSeats(network: GovernedNetwork, target: Address): Promise<RestingSeat[]> {
   if ((await lostSeatsOf(network)) === null) return []
   return restingFor(network, target, Number((await network.client.getBlock()).timestamp))
 }
 
-async function restingFor({ client, manifest }: Network, target: Address, now: number) {
+async function restingFor({ client, manifest }: GovernedNetwork, target: Address, now: number) {
   const module = { address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi } as const
   const rests = await Promise.all(
-    Array.from({ length: MOST_SEATS }, async (_, seatId) => ({
+    Array.from({ length: MAX_SEATS }, async (_, seatId) => ({
       seatId,
       until: await client.readContract({ ...module, functionName: 'restOf', args: [target, seatId] }),
     })),

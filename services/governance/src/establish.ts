@@ -7,7 +7,7 @@ import {
   ownArtifact,
   safeArtifact,
   type Wiring,
-} from '@nexus/runtime/create2'
+} from '@nexus/runtime/chain/create2'
 import { type Address, concat, encodeFunctionData, getAddress, type Hex, type LocalAccount, parseAbi, size } from 'viem'
 import { type Call, targetCall } from './class-table.ts'
 import { createSafe, modulesOf } from './create-safe.ts'

@@ -1,5 +1,5 @@
 import { NexusError } from '@nexus/kit/errors'
-import { causeOf, explainFailure } from '@nexus/runtime/failures'
+import { causeOf, explainFailure } from '@nexus/runtime/rpc/failures'
 import { BaseError, ContractFunctionExecutionError } from 'viem'
 
 const FAILED = ['chain-unavailable', 'chain-refused', 'logs-refused']

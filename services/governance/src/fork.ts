@@ -2,7 +2,7 @@ import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { simulateV1 } from '@nexus/runtime/localchain/simulate'
 import { createClient, custom } from 'viem'
 import { simulateBlocks } from 'viem/actions'
-import type { Network } from './contracts.ts'
+import type { GovernedNetwork } from './contracts.ts'
 import type { Request } from './rail/simulate.ts'
 import type { Caller } from './try-calls.ts'
 
@@ -13,7 +13,7 @@ export type OpenFork = (source: {
   blockNumber: number
 }) => Promise<{ request: Request; close(): Promise<void> }>
 
-export type SimulationNetwork = Network & {
+export type SimulationNetwork = GovernedNetwork & {
   client: Caller & { transport: Readonly<Record<string, unknown>> }
 }
 
@@ -43,7 +43,7 @@ export async function withFork<T>(
 }
 
 /** The same network, with `eth_simulateV1` answered by a fork of it. The endpoint then need not have that method. */
-export function simulatingOn(request: Request, { client, manifest }: Network): Network {
+export function simulatingOn(request: Request, { client, manifest }: GovernedNetwork): GovernedNetwork {
   const transport = custom({ request: ({ params }) => simulateV1(request, params) }, { retryCount: 0 })
   const fork = createClient({ transport })
   return { manifest, client: { ...client, simulateBlocks: parameters => simulateBlocks(fork, parameters) } }

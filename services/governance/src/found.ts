@@ -7,9 +7,9 @@ import {
   SINGLETON_FACTORY,
   safeArtifact,
   type Wiring,
-} from '@nexus/runtime/create2'
-import { GAS_CAP } from '@nexus/runtime/gas-margin'
-import { createGasScale } from '@nexus/runtime/gas-schedule'
+} from '@nexus/runtime/chain/create2'
+import { GAS_CAP } from '@nexus/runtime/gas/margin'
+import { createGasScale } from '@nexus/runtime/gas/schedule'
 import { type Address, encodeFunctionData, type LocalAccount } from 'viem'
 import type { SendAsAdmin } from './call.ts'
 import { type Call, targetCall } from './class-table.ts'

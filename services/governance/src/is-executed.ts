@@ -1,5 +1,5 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { governanceOf } from './contracts.ts'
 import { stateNames } from './decision.ts'

@@ -1,12 +1,12 @@
 /** Who lost a bond, or a part of one, from the events of all contracts that hold bonds. */
 
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { grievanceAssets } from './grievance/accounts.ts'
 import { grievanceContracts } from './grievance/contracts.ts'
@@ -25,7 +25,7 @@ export interface LostBond {
 /** Oldest first. It leaves out the deposits of complainants and appellants. */
 export async function listLostBonds(network: ChainReader): Promise<LostBond[]> {
   const readers = [ofOperators, ofDisputers, ofComplaints, ofProviders, ofRuns]
-  const lost = await reading(() => Promise.all(readers.map(read => read(network))))
+  const lost = await withChainErrors(() => Promise.all(readers.map(read => read(network))))
   return lost.flat().sort((a, b) => Number(a.blockNumber - b.blockNumber))
 }
 

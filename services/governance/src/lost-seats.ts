@@ -1,10 +1,10 @@
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, type Hex, zeroAddress } from 'viem'
-import { governanceOf, type Network } from './contracts.ts'
+import { type GovernedNetwork, governanceOf } from './contracts.ts'
 import { readSeats, type SeatView } from './seats.ts'
 
 /** How many other seats replace the holder of a lost one. */
@@ -21,7 +21,7 @@ export interface Successor {
 }
 
 /** The contract in which lost holders are replaced, or null if the module is older than that. */
-export async function lostSeatsOf({ client, manifest }: Network): Promise<Address | null> {
+export async function lostSeatsOf({ client, manifest }: GovernedNetwork): Promise<Address | null> {
   const module = { address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi } as const
   return client.readContract({ ...module, functionName: 'lostSeats' }).catch(error => {
     if (revertDataOf(error) === '0x') return null
@@ -34,7 +34,11 @@ export async function lostSeatsOf({ client, manifest }: Network): Promise<Addres
  * @param instead what to do if it has not
  * @throws NexusError `older-nvm`
  */
-export async function requireLostSeats(network: Network, instead: string, details: object = {}): Promise<Address> {
+export async function requireLostSeats(
+  network: GovernedNetwork,
+  instead: string,
+  details: object = {},
+): Promise<Address> {
   const address = await lostSeatsOf(network)
   if (address) return address
   throw inputError('older-nvm', `the NVM on this chain is an older version that cannot do this: ${instead}`, {
@@ -44,7 +48,11 @@ export async function requireLostSeats(network: Network, instead: string, detail
 }
 
 /** The account that can stop a replacement in the place of the holder, or null. */
-export async function standInOf({ client }: Network, lostSeats: Address, seatId: number): Promise<Address | null> {
+export async function standInOf(
+  { client }: GovernedNetwork,
+  lostSeats: Address,
+  seatId: number,
+): Promise<Address | null> {
   const standIn = await client.readContract({
     ...{ address: lostSeats, abi: lostSeatsAbi, functionName: 'standInOf', args: [seatId] },
   } as const)
@@ -56,7 +64,7 @@ export interface SeatWithStandIn extends SeatView {
 }
 
 /** Reads the seats that are held, each with its stand-in. */
-export async function readSeatsWithStandIns(network: Network): Promise<SeatWithStandIn[]> {
+export async function readSeatsWithStandIns(network: GovernedNetwork): Promise<SeatWithStandIn[]> {
   const [seats, lostSeats] = await Promise.all([readSeats(network), lostSeatsOf(network)])
   return Promise.all(
     seats.map(async seat => ({ ...seat, standIn: lostSeats && (await standInOf(network, lostSeats, seat.seatId)) })),
@@ -76,7 +84,7 @@ export interface ReplacementView {
 }
 
 /** The replacement that is underway, or null. */
-export async function readReplacement(network: Network): Promise<ReplacementView | null> {
+export async function readReplacement(network: GovernedNetwork): Promise<ReplacementView | null> {
   const { client, manifest } = network
   const address = await lostSeatsOf(network)
   if (!address) return null

@@ -1,6 +1,6 @@
 import { assetAt, type Unit } from '@nexus/actions/asset'
 import { NexusError } from '@nexus/kit/errors'
-import { nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
+import { nativeCurrencyOf } from '@nexus/runtime/chain/profiles'
 import { type Address, isAddressEqual, parseAbi } from 'viem'
 import { functionCalled } from './call-data.ts'
 import type { DecodedCall } from './decode.ts'

@@ -3,7 +3,7 @@
 import { amountText, type Unit } from '@nexus/actions/asset'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, isAddress, maxUint64 } from 'viem'
-import { contractsOf, type Network } from './contracts.ts'
+import { contractsOf, type GovernedNetwork } from './contracts.ts'
 import type { DecodedCall } from './decode.ts'
 import { readUnit } from './money.ts'
 import { roleName } from './powers/roles.ts'
@@ -20,7 +20,7 @@ export const MAX_SECONDS = 253_402_300_799n
 type Fields = Readonly<Record<string, unknown>>
 
 interface Context {
-  network: Network
+  network: GovernedNetwork
   names: ReadonlyMap<string, string>
   call: DecodedCall
   /** Null if the call names no token. */
@@ -28,7 +28,7 @@ interface Context {
 }
 
 /** The same calls, for `callLines`. Each value that has words is replaced by them. */
-export function nameArguments(network: Network, calls: readonly DecodedCall[]): Promise<DecodedCall[]> {
+export function nameArguments(network: GovernedNetwork, calls: readonly DecodedCall[]): Promise<DecodedCall[]> {
   const names = new Map(contractsOf(network.manifest).map(({ address, name }) => [address.toLowerCase(), name]))
   async function nameCall(call: DecodedCall): Promise<DecodedCall> {
     const unit = isOfToken(call) ? await readUnit(network, call.to) : null

@@ -1,6 +1,6 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import type { Address, Hex } from 'viem'
-import type { Network } from './contracts.ts'
+import type { GovernedNetwork } from './contracts.ts'
 import { holdersOf } from './powers/powers.ts'
 import { roleName } from './powers/roles.ts'
 
@@ -11,7 +11,7 @@ export interface RequiredRole {
 
 /** Reads the role that the AccessManager requires for a function of a contract, and the accounts that hold it. */
 export async function getRequiredRole(
-  { client, manifest }: Network & { client: Parameters<typeof holdersOf>[0] },
+  { client, manifest }: GovernedNetwork & { client: Parameters<typeof holdersOf>[0] },
   target: Address,
   selector: Hex,
 ): Promise<RequiredRole> {

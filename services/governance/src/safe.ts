@@ -1,4 +1,4 @@
-import { mined, placed, safeArtifact, type Wiring } from '@nexus/runtime/create2'
+import { mined, placed, safeArtifact, type Wiring } from '@nexus/runtime/chain/create2'
 import {
   type Address,
   concat,

@@ -1,10 +1,10 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, type Hex, isAddressEqual, size, slice } from 'viem'
-import { governanceOf, type Network } from './contracts.ts'
+import { type GovernedNetwork, governanceOf } from './contracts.ts'
 import { keyAlgorithm } from './public-key.ts'
 
-export const MOST_SEATS = 7
+export const MAX_SEATS = 7
 
 export interface SeatView {
   seatId: number
@@ -22,7 +22,7 @@ export interface SeatView {
   lapsed: boolean
 }
 
-export async function readSeat({ client, manifest }: Network, seatId: number): Promise<SeatView | null> {
+export async function readSeat({ client, manifest }: GovernedNetwork, seatId: number): Promise<SeatView | null> {
   const module = { address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi } as const
   const seat = await client.readContract({ ...module, functionName: 'seatOf', args: [seatId] })
   if (seat.epoch === 0) return null
@@ -40,15 +40,19 @@ export async function readSeat({ client, manifest }: Network, seatId: number): P
 }
 
 /** @throws NexusError `vacant-seat` */
-export async function requireSeat(network: Network, seatId: number): Promise<SeatView> {
-  const isValid = Number.isInteger(seatId) && seatId >= 0 && seatId < MOST_SEATS
+export async function requireSeat(network: GovernedNetwork, seatId: number): Promise<SeatView> {
+  const isValid = Number.isInteger(seatId) && seatId >= 0 && seatId < MAX_SEATS
   const seat = isValid ? await readSeat(network, seatId) : null
   if (seat) return seat
   throw inputError('vacant-seat', `seat ${seatId} is vacant: choose a seat that is held`, { seatId })
 }
 
 /** Finds a seat by its number or, without one, by its owner. @throws NexusError `vacant-seat`, `no-seat` */
-export async function findSeat(network: Network, seatId: number | undefined, owner: Address): Promise<SeatView> {
+export async function findSeat(
+  network: GovernedNetwork,
+  seatId: number | undefined,
+  owner: Address,
+): Promise<SeatView> {
   if (seatId !== undefined) return requireSeat(network, seatId)
   const seat = (await readSeats(network)).find(one => isAddressEqual(one.owner, owner))
   if (seat) return seat
@@ -57,7 +61,7 @@ export async function findSeat(network: Network, seatId: number | undefined, own
   })
 }
 
-async function holderKey(client: Network['client'], address: Address): Promise<SeatView['key']> {
+async function holderKey(client: GovernedNetwork['client'], address: Address): Promise<SeatView['key']> {
   const code = await client.getCode({ address })
   return { kind: code && code !== '0x' ? 'contract' : 'account', address }
 }
@@ -70,12 +74,12 @@ const verifierKey = (verifier: Address, key: Hex): SeatView['key'] => ({
 })
 
 /** Held seats only. */
-export async function readSeats(network: Network): Promise<SeatView[]> {
-  const seats = await Promise.all(Array.from({ length: MOST_SEATS }, (_, seatId) => readSeat(network, seatId)))
+export async function readSeats(network: GovernedNetwork): Promise<SeatView[]> {
+  const seats = await Promise.all(Array.from({ length: MAX_SEATS }, (_, seatId) => readSeat(network, seatId)))
   return seats.filter(seat => seat !== null)
 }
 
-export const seatsMatchOwners = ({ client, manifest }: Network): Promise<boolean> =>
+export const seatsMatchOwners = ({ client, manifest }: GovernedNetwork): Promise<boolean> =>
   client.readContract({
     ...{ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi, functionName: 'seatsMatchOwners' },
   } as const)

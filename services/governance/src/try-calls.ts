@@ -1,5 +1,5 @@
 import type { Manifest } from '@nexus/chain/manifest'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, type Hex, isAddressEqual, type PublicClient } from 'viem'
 import type { Call } from './call.ts'
 import { type RailAddresses, railsOf } from './contracts.ts'

@@ -32,7 +32,3 @@ export function unscaleDecimal(units: bigint, decimals: number): string {
   const split = digits.length - decimals
   return decimals === 0 ? sign + digits : `${sign}${digits.slice(0, split)}.${digits.slice(split)}`
 }
-
-/** `Math.max` and `Math.min` take no bigints. */
-export const larger = (a: bigint, b: bigint): bigint => (a > b ? a : b)
-export const smaller = (a: bigint, b: bigint): bigint => (a < b ? a : b)

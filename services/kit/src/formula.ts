@@ -1,12 +1,11 @@
 import { keccak256 } from 'ox/Hash'
 import { concat, fromNumber } from 'ox/Hex'
 import type { Hex } from 'viem'
+import { WAD } from './bigint.ts'
 import { inputError } from './errors.ts'
 
-/** One in fixed point. */
-export const WAD = 10n ** 18n
-export const MOST_KNOTS = 16
-export const MOST_DECIMALS = 9
+export const MAX_KNOTS = 16
+export const MAX_DECIMALS = 9
 export const FORMULA_VERSION = 1
 
 const INT64_MIN = -(2n ** 63n)
@@ -38,7 +37,7 @@ export interface EncodedFormula {
 }
 
 /** Where an index value lies; `knots` are the positions, from 0, of the knots that decided (twice the same when one did). */
-export interface Reading {
+export interface FormulaPosition {
   segment: 'below-first' | 'at' | 'between' | 'above-last'
   knots: [number, number]
   payoutWad: bigint
@@ -51,10 +50,10 @@ export const isInt64 = (x: bigint): boolean => x >= INT64_MIN && x <= INT64_MAX
  * @param maxKnots higher only for a table that no contract has to hold
  * @throws NexusError `bad-formula` naming the knot.
  */
-export function formula(rounding: Rounding, xDecimals: number, knots: readonly Knot[], maxKnots = MOST_KNOTS): Formula {
+export function formula(rounding: Rounding, xDecimals: number, knots: readonly Knot[], maxKnots = MAX_KNOTS): Formula {
   const refuse = (message: string, details: Record<string, unknown>) => inputError('bad-formula', message, details)
-  if (!Number.isInteger(xDecimals) || xDecimals < 0 || xDecimals > MOST_DECIMALS)
-    throw refuse(`xDecimals is 0 to ${MOST_DECIMALS}`, { xDecimals })
+  if (!Number.isInteger(xDecimals) || xDecimals < 0 || xDecimals > MAX_DECIMALS)
+    throw refuse(`xDecimals is 0 to ${MAX_DECIMALS}`, { xDecimals })
   const [first, ...rest] = knots
   if (first === undefined || knots.length > maxKnots)
     throw refuse(`a formula has 1 to ${maxKnots} knots`, { knots: knots.length })
@@ -116,7 +115,7 @@ const divide = (numerator: bigint, denominator: bigint, rounding: Rounding): big
   (rounding === 'up' ? numerator + denominator - 1n : numerator) / denominator
 
 /** The part of the cover that is paid at the index value `x`, and which knots say so. `x` must fit 64 bits. */
-export function payoutAt({ knots, rounding }: Formula, x: bigint): Reading {
+export function payoutAt({ knots, rounding }: Formula, x: bigint): FormulaPosition {
   const right = knots.findIndex(knot => knot.x >= x)
   const last = knots.length - 1
   const [first] = knots

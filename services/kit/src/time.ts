@@ -1,7 +1,10 @@
 import { inputError } from './errors.ts'
 
+/** One hour in seconds. */
+export const HOUR = 3_600
+export const HOUR_MS = HOUR * 1_000
 /** One day in seconds. */
-export const DAY = 86_400
+export const DAY = 24 * HOUR
 export const DAY_MS = DAY * 1_000
 
 const UTC = /^(\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d:\d\d)(?:\.0+)?(?:Z|\+00:00))?$/

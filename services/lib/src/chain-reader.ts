@@ -2,9 +2,9 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { offerIndexed } from '@nexus/payout/reconstruct/indexed'
 import type { ChainReader } from '@nexus/payout/reconstruct/reader'
-import { isChainOf } from '@nexus/runtime/chain-identity'
-import type { ReaderTransport } from '@nexus/runtime/event-reader'
-import { explainFailure } from '@nexus/runtime/failures'
+import { isChainOf } from '@nexus/runtime/chain/identity'
+import type { ReaderTransport } from '@nexus/runtime/events/reader'
+import { explainFailure } from '@nexus/runtime/rpc/failures'
 import { type Client, createClient } from 'viem'
 import {
   getBlock,

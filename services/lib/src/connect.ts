@@ -1,8 +1,8 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
-import { isChainOf } from '@nexus/runtime/chain-identity'
-import { nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
+import { isChainOf } from '@nexus/runtime/chain/identity'
+import { nativeCurrencyOf } from '@nexus/runtime/chain/profiles'
 import { type Chain, type Client, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'
 import { eventTransport } from './event-transport.ts'
 import { findOwnManifest } from './generation.ts'
@@ -29,8 +29,8 @@ export interface Network {
 export async function connect(client: Client, manifest: Manifest, subject: object = {}): Promise<Network> {
   requireClientAndManifest(client, manifest)
   const own = createChainClient(client, manifest.chainId, eventTransport(client, manifest))
-  requireChain(client.chain?.id ?? (await reading(() => own.getChainId())), manifest)
-  await requireSameChain(client, manifest, () => reading(() => isChainOf(own, manifest)))
+  requireChain(client.chain?.id ?? (await withChainErrors(() => own.getChainId())), manifest)
+  await requireSameChain(client, manifest, () => withChainErrors(() => isChainOf(own, manifest)))
   return { manifest: await findOwnManifest({ client: own, manifest }, subject), client: own }
 }
 

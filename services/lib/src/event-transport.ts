@@ -1,10 +1,10 @@
 /** Puts the event reader below a user's client. Its code loads only once the endpoint has refused a request for events. */
 import type { Manifest } from '@nexus/chain/manifest'
-import { askForLogs } from '@nexus/runtime/ask-for-logs'
-import type { ReadCached } from '@nexus/runtime/event-cache'
 import type { Hints } from '@nexus/runtime/event-index/hints'
-import type { EventFilter } from '@nexus/runtime/late-events'
-import type { LogRange } from '@nexus/runtime/logs'
+import { askForLogs } from '@nexus/runtime/events/ask-for-logs'
+import type { ReadCached } from '@nexus/runtime/events/cache'
+import type { EventFilter } from '@nexus/runtime/events/late-events'
+import type { LogRange } from '@nexus/runtime/events/logs'
 import { type Client, type EIP1193RequestFn, type Transport, zeroAddress } from 'viem'
 import { transportFrom } from './transport.ts'
 

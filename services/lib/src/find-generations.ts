@@ -1,12 +1,12 @@
 /** Which generations of a network know a pool, cover, payout, pack, payment, round or facility. */
 
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { addressAt, placed } from '@nexus/chain/contracts'
 import { generationOf, listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { findOpening, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { type ReceiptCode, readReceiptCode, receiptCodeOf } from '@nexus/payments/formats/orders/receipt-code'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import {
   type Address,
   type Hash,
@@ -18,7 +18,7 @@ import {
   TransactionReceiptNotFoundError,
 } from 'viem'
 
-export interface Network {
+export interface GenerationsReader {
   client: Pick<
     PublicClient,
     'getBlock' | 'getBlockNumber' | 'getContractEvents' | 'getTransaction' | 'getTransactionReceipt' | 'readContract'
@@ -34,8 +34,8 @@ const abi = parseAbi([
 ])
 
 /** @returns their manifests, oldest first. None for any other text */
-export const findGenerations = ({ client, manifest }: Network, name: string): Promise<Manifest[]> =>
-  reading(async () => {
+export const findGenerations = ({ client, manifest }: GenerationsReader, name: string): Promise<Manifest[]> =>
+  withChainErrors(async () => {
     const all = listGenerations(manifest)
     const known = await Promise.all(all.map(one => knows({ client, manifest: one }, name)))
     if (known.includes(true) || !isHash(name)) return all.filter((_, n) => known[n])
@@ -46,7 +46,10 @@ export const findGenerations = ({ client, manifest }: Network, name: string): Pr
   })
 
 /** The newest generation with the first of these names that not all know. Other values than text name nothing. */
-export async function findNamedGeneration(network: Network, names: readonly unknown[]): Promise<Manifest | undefined> {
+export async function findNamedGeneration(
+  network: GenerationsReader,
+  names: readonly unknown[],
+): Promise<Manifest | undefined> {
   if (!network.manifest.earlier) return undefined
   const texts = names.filter(name => typeof name === 'string')
   const found = await Promise.all(texts.map(name => findGenerations(network, name)))
@@ -54,7 +57,10 @@ export async function findNamedGeneration(network: Network, names: readonly unkn
 }
 
 /** The events of a transaction. For a payout that the endpoint no longer finds by its hash, its published proof names the block. */
-export async function findLogs({ client, manifest }: Network, hash: Hash): Promise<{ address: Address }[] | undefined> {
+export async function findLogs(
+  { client, manifest }: GenerationsReader,
+  hash: Hash,
+): Promise<{ address: Address }[] | undefined> {
   const receipt = await client.getTransactionReceipt({ hash }).catch(error => {
     if (!(error instanceof TransactionReceiptNotFoundError)) throw error
   })
@@ -70,7 +76,7 @@ export async function findLogs({ client, manifest }: Network, hash: Hash): Promi
   return (await findInBlocks(chain, payoutTx, openEvidence(manifest.publicStores ?? []).proofs(payoutTx)))?.logs
 }
 
-async function knows(network: Network, name: string): Promise<boolean> {
+async function knows(network: GenerationsReader, name: string): Promise<boolean> {
   if (isHash(name)) return knowsId(network, name)
   if (isAddress(name, { strict: false })) return isNamed(network.manifest, name) || hasOpened(network, name)
   const code = readReceiptCode(name)
@@ -84,7 +90,7 @@ const isNamed = (manifest: Manifest, address: Address): boolean =>
     ...placed.map(([, at]) => addressAt(manifest, at)),
   ].some(one => one && isAddressEqual(one, address))
 
-async function knowsId(network: Network, id: Hash): Promise<boolean> {
+async function knowsId(network: GenerationsReader, id: Hash): Promise<boolean> {
   const { client, manifest } = network
   const ask = (address: Address | undefined, functionName: 'stateOf' | 'progressOf') =>
     address && client.readContract({ address, abi, functionName, args: [id] })
@@ -97,7 +103,7 @@ async function knowsId(network: Network, id: Hash): Promise<boolean> {
   return answers.some(Boolean)
 }
 
-async function hasOpened({ client, manifest }: Network, account: Address): Promise<boolean> {
+async function hasOpened({ client, manifest }: GenerationsReader, account: Address): Promise<boolean> {
   const { funding, contracts } = manifest
   if (
     funding &&
@@ -116,7 +122,10 @@ async function hasOpened({ client, manifest }: Network, account: Address): Promi
   return opened.length > 0
 }
 
-async function knowsReceipt({ client, manifest }: Network, { code, blockNumber, line }: ReceiptCode): Promise<boolean> {
+async function knowsReceipt(
+  { client, manifest }: GenerationsReader,
+  { code, blockNumber, line }: ReceiptCode,
+): Promise<boolean> {
   const address = line === undefined ? manifest.fiatOrders : manifest.payoutRuns
   if (!address || blockNumber < manifest.deployedAtBlock || blockNumber > (await client.getBlock()).number) return false
   const range = { address, fromBlock: blockNumber, toBlock: blockNumber }

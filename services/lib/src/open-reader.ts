@@ -1,10 +1,10 @@
 /** The part of event-transport.ts that loads only when it is needed. */
 import type { Manifest } from '@nexus/chain/manifest'
-import { systemClock } from '@nexus/runtime/clock'
-import type { EventSource, ReadCached } from '@nexus/runtime/event-cache'
 import type { Hints } from '@nexus/runtime/event-index/hints'
-import { createEventReader } from '@nexus/runtime/event-reader'
-import { PATIENT, paced } from '@nexus/runtime/rate-limit'
+import type { EventSource, ReadCached } from '@nexus/runtime/events/cache'
+import { createEventReader } from '@nexus/runtime/events/reader'
+import { PATIENT, paced } from '@nexus/runtime/rpc/rate-limit'
+import { systemClock } from '@nexus/runtime/service/clock'
 
 /** An endpoint may give the events of its last blocks late, so they are never kept. */
 const LATE_BLOCKS = 64n

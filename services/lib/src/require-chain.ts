@@ -1,7 +1,7 @@
 /** Apart from `connect`, so that a page can check a payout without loading all of viem's actions. */
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
-import { confirmChain, isChainConfirmed } from '@nexus/runtime/chain-identity'
+import { confirmChain, isChainConfirmed } from '@nexus/runtime/chain/identity'
 import type { Client } from 'viem'
 
 /** @throws NexusError `wrong-chain` */

@@ -1,10 +1,10 @@
 import type { ActionSigner } from '@nexus/actions/action'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
 import { signMessage, signTypedData } from 'viem/actions'
 
 /** Signs with the account's own key, or asks the client's wallet. */
 export const createSigner = ({ network: { client }, account }: Sender): ActionSigner => ({
-  signMessage: ({ message }) => reading(() => signMessage(client, { account, message })),
-  signTypedData: typedData => reading(() => signTypedData(client, { ...typedData, account })),
+  signMessage: ({ message }) => withChainErrors(() => signMessage(client, { account, message })),
+  signTypedData: typedData => withChainErrors(() => signTypedData(client, { ...typedData, account })),
 })

@@ -4,8 +4,8 @@
  */
 export { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 export { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-export { requirePrivate } from '@nexus/runtime/private-file'
-export { jsonOf } from '@nexus/runtime/transport'
+export { requirePrivate } from '@nexus/runtime/files/private-file'
+export { jsonOf } from '@nexus/runtime/http/transport'
 export { type Ask, type Counterpart, fileIdOf, IN_WITHHELD_FILE, unclear } from './formats/counterpart.ts'
 export { currencyDecimals } from './formats/currency.ts'
 export { inTurns } from './formats/name-check.ts'

@@ -1,4 +1,4 @@
-import { decodeFormula } from '@nexus/cover/terms/formula'
+import { decodeFormula } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import type { PayoutFormulaHarness } from '../../../types/ethers-contracts/index.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { encodeFormula, formula, formulaId, type Knot, paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { mostPayoutWad } from '@nexus/cover/terms/most'
+import { encodeFormula, formula, formulaId, type Knot, paidAssetsOf, payoutAt } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import type { PayoutFormulaHarness } from '../../../types/ethers-contracts/index.ts'
 import { ethers, header, ONE, word } from './world.ts'

@@ -18,7 +18,7 @@ import {
   ZeroAddress,
 } from './world.ts'
 
-const MOST_COVER = 2n ** 96n - 1n
+const MAX_COVER = 2n ** 96n - 1n
 
 describe('Terms store', () => {
   let w: World
@@ -121,8 +121,8 @@ describe('Terms store', () => {
         [{ version: 2 }, 'Terms_WrongVersion', [2]],
         [{ feedId: hash('a feed nobody published') }, 'Terms_UnknownFeed', [hash('a feed nobody published')]],
         [{ asset: ZeroAddress }, 'Terms_NoAsset', []],
-        [{ coverAssets: 0n }, 'Terms_CoverOutOfRange', [0, MOST_COVER]],
-        [{ coverAssets: MOST_COVER + 1n }, 'Terms_CoverOutOfRange', [MOST_COVER + 1n, MOST_COVER]],
+        [{ coverAssets: 0n }, 'Terms_CoverOutOfRange', [0, MAX_COVER]],
+        [{ coverAssets: MAX_COVER + 1n }, 'Terms_CoverOutOfRange', [MAX_COVER + 1n, MAX_COVER]],
         [{ from: w.to }, 'Terms_EmptyWindow', [w.to, w.to]],
         [{ from: w.to + 1 }, 'Terms_EmptyWindow', [w.to + 1, w.to]],
         [{ minEql: 0 }, 'Terms_EqlOutOfRange', [0]],
@@ -156,7 +156,7 @@ describe('Terms store', () => {
     })
 
     it('takes the least deadline and the largest cover', async () => {
-      await w.store.publishTerms({ ...w.terms, reportingDeadline: w.to + 180 * DAY, coverAssets: MOST_COVER })
+      await w.store.publishTerms({ ...w.terms, reportingDeadline: w.to + 180 * DAY, coverAssets: MAX_COVER })
     })
 
     it('does not know terms that nobody published', async () => {

@@ -1,6 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
-import { replayAnchors } from '@nexus/runtime/anchor-replay'
+import { replayAnchors } from '@nexus/runtime/evidence-registry/anchor-replay'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
 import { randomOf } from '../cover/random.ts'

@@ -1,5 +1,5 @@
 import { addressOf } from '@nexus/payments/payouts/passkeys/order'
-import { placed, safeArtifact } from '@nexus/runtime/create2'
+import { placed, safeArtifact } from '@nexus/runtime/chain/create2'
 import type { HardhatEthersSigner } from '@nomicfoundation/hardhat-ethers/types'
 import { expect } from 'chai'
 import { Contract, dataSlice, type InterfaceAbi, TypedDataEncoder, ZeroAddress, ZeroHash } from 'ethers'

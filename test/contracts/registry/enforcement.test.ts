@@ -29,7 +29,7 @@ import {
   ZeroHash,
 } from './world.ts'
 
-const MOST_ENFORCED = 16
+const MAX_ENFORCED = 16
 const CODE = release().contentHash
 const bytes = (text: string) => ethers.hexlify(ethers.toUtf8Bytes(text))
 
@@ -221,16 +221,16 @@ describe('A feed of a model', () => {
   it('does not lengthen a suspension: the first sixteen are capped with it, any other by anyone', async () => {
     const w = await networkHelpers.loadFixture(certified)
     const feeds: string[] = []
-    for (let n = 0; n < MOST_ENFORCED + 2; n++) {
+    for (let n = 0; n < MAX_ENFORCED + 2; n++) {
       const { specification, feedId } = await publishFeed(w, { params: { n: `${n}` } })
       await w.components.connect(w.stranger).linkFeed(specification)
       feeds.push(feedId)
     }
-    expect(await w.components.feedsOf(w.componentId)).to.deep.equal(feeds.slice(0, MOST_ENFORCED))
+    expect(await w.components.feedsOf(w.componentId)).to.deep.equal(feeds.slice(0, MAX_ENFORCED))
     const receipt = await (await w.components.connect(w.guardian).suspendUrgently(w.componentId, REASON)).wait()
     expect(receipt?.gasUsed).to.be.at.most(600_000n)
     for (const [n, feedId] of feeds.entries()) {
-      const before = n < MOST_ENFORCED ? 1n : 3n
+      const before = n < MAX_ENFORCED ? 1n : 3n
       expect(await w.evidence.registry.capOf(feedId), `feed ${n}`).to.equal(before)
       await w.components.connect(w.stranger).enforce(feedId)
       expect(await w.evidence.registry.capOf(feedId)).to.equal(1n)

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { WITHIN_MS } from '../../support/process.ts'
 import { onStall } from '../../support/progress/watch.ts'

@@ -1,8 +1,8 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Answer } from '@nexus/practice/sandbox/faulty-endpoint'
-import type { ReadCached } from '@nexus/runtime/event-cache'
-import type { RpcEvent } from '@nexus/runtime/late-events'
-import { askForLogs } from '@nexus/runtime/logs'
+import type { ReadCached } from '@nexus/runtime/events/cache'
+import type { RpcEvent } from '@nexus/runtime/events/late-events'
+import { askForLogs } from '@nexus/runtime/events/logs'
 import { toHex } from 'viem'
 import { extendIndex } from '../../../services/runtime/src/event-index/build.ts'
 

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { serveWebApplication, type WebConfig } from '@nexus/practice/local/web-application'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import type { Browser, Page } from 'playwright-core'
 import { type GovernedOptions, startGovernedNetwork } from '../../support/governed-network.ts'

@@ -1,7 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Account } from '@nexus/practice/local/accounts'
 import { serveWebApplication } from '@nexus/practice/local/web-application'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
 import { barriers, isTooWide } from './barriers.ts'

@@ -10,7 +10,7 @@ import {
 import { receiptCodeOf } from '@nexus/payments/formats/orders/receipt-code'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { localRpc } from '@nexus/practice/local/rpc'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import type { BrowserContext } from 'playwright-core'
 import { type Abi, erc20Abi, type Hex, keccak256, parseEther, stringToHex, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'

@@ -18,7 +18,7 @@ import type { Outcome } from '@nexus/practice/local/outcome'
 import { siteNames } from '@nexus/practice/local/site-names'
 import { buildWebApplication, serveWebApplication } from '@nexus/practice/local/web-application'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import { readSourceState } from '../../../scripts/file-state.ts'
 
 export interface RecordedRun {

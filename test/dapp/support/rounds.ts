@@ -6,7 +6,7 @@ import { easAbi } from '@nexus/chain/eas'
 import { residentSchemaId } from '@nexus/funding/chain/eas'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { localRpc } from '@nexus/practice/local/rpc'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import {
   encodeAbiParameters,

@@ -1,4 +1,4 @@
-import { withGasMargin } from '@nexus/runtime/gas-margin'
+import { withGasMargin } from '@nexus/runtime/gas/margin'
 import type { BrowserContext } from 'playwright-core'
 import { createWalletClient, type Hex, http, keccak256, numberToHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'

@@ -9,7 +9,7 @@ import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
 import { unpackHeader } from '@nexus/kit/report'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
-import { oneAtATime } from '@nexus/runtime/one-at-a-time'
+import { oneAtATime } from '@nexus/runtime/service/one-at-a-time'
 import {
   type Abi,
   decodeEventLog,

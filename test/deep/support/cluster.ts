@@ -6,7 +6,7 @@ import { request } from 'node:https'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as pause } from 'node:timers/promises'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { eventually } from '../../support/process.ts'
 import { type Daemon, findEngine, runEngine, startDaemon } from './engines.ts'
 

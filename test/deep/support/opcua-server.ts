@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { findEngine } from './engines.ts'
 
 export const NAMESPACE = 'urn:test:plant'

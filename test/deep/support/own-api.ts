@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { until, WITHIN_MS } from '../../support/process.ts'
 
 /** As `eventually`, for a question that runs a command, and so is asked only once a second. */

@@ -2,7 +2,7 @@
  * A clock on which a minute takes twelve seconds. The first six pass at their real speed, because a node's services then work together.
  * With `--import` and `SHORT_MINUTES_FROM`, a whole minute in unix milliseconds, it is the clock of a process.
  */
-import { systemClock } from '../../../services/runtime/src/clock.ts'
+import { systemClock } from '../../../services/runtime/src/service/clock.ts'
 
 const [MINUTE_MS, SHORT_MS, KEPT_MS] = [60_000, 12_000, 6_000]
 

@@ -1,8 +1,8 @@
 /** A chain in this process. Every transaction is signed with a key, so no account can act for another. */
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { DAY } from '@nexus/kit/time'
-import { revertDataOf } from '@nexus/runtime/failures'
 import { openSimulated } from '@nexus/runtime/localchain/simulated'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import {
   type Abi,
   type AbiStateMutability,

@@ -27,7 +27,7 @@ import { listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { readSeats } from '@nexus/governance/seats'
 import { DAY } from '@nexus/kit/time'
-import { openKey } from '@nexus/runtime/keystore'
+import { openKey } from '@nexus/runtime/keys/keystore'
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import { expect } from 'chai'
 import {

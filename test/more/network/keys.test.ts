@@ -18,7 +18,7 @@ import { safeAbi } from '@nexus/governance/safe'
 import { DAY } from '@nexus/kit/time'
 import { checkSignature } from '@nexus/payments/store/onchain/signature'
 import { describeAdminKeys } from '@nexus/payout/control/admin-keys'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import {
   type Address,

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { mailServer } from '../../support/mail-server.ts'
 import type { Use } from './use.ts'
@@ -15,7 +15,7 @@ export const gateway: Use = {
     'pino',
     'prom-client',
     'services/cli/src/main.js',
-    'services/runtime/src/exit-with-parent.js',
+    'services/runtime/src/process/exit-with-parent.js',
   ],
   async run({ defer, edit, nexus, start, until }) {
     const [page, http, mqtt, modbus, smtp] = await freePorts(5)

@@ -145,7 +145,7 @@ export const withProviders: readonly Use[] = [
   },
   {
     title: 'imports phone numbers from a workbook into PostgreSQL',
-    loads: ['fflate', 'libphonenumber-js', 'pg', 'services/runtime/src/postgres-worker.js'],
+    loads: ['fflate', 'libphonenumber-js', 'pg', 'services/runtime/src/database/postgres-worker.js'],
     async run({ defer, nexus, read, write }) {
       const database = await startPostgres()
       defer(database.stop)

@@ -1,6 +1,6 @@
 /** The engine's world, with a river and a siren. */
 import { openRelayModule } from '@nexus/practice/sandbox/station/relay-module'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import type { Address, Hex } from 'viem'
 import { openWorld } from '../engine/world.ts'
 import { openRiver } from './river.ts'

@@ -1,7 +1,7 @@
 /** How people type commands, and learn what waits for them. A person's name is the folder of her keystore. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { encryptKey } from '@nexus/runtime/keystore'
+import { encryptKey } from '@nexus/runtime/keys/keystore'
 import { expect } from 'chai'
 import { type Address, createWalletClient, custom, type Hex, keccak256, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'

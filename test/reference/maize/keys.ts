@@ -1,7 +1,7 @@
 /** One key of docs/reference/powers.md is lost, or in hostile hands. Everybody else must end with what the checker says. */
 
 import { rmSync } from 'node:fs'
-import { unlockKeystore } from '@nexus/runtime/keystore'
+import { unlockKeystore } from '@nexus/runtime/keys/keystore'
 import { expect } from 'chai'
 import { erc20Abi, parseAbi, parseEther } from 'viem'
 import { allowAlarms, hearAlarm } from '../engine/alarms.ts'

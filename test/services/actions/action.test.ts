@@ -2,7 +2,7 @@ import { actionCall, defineAction, planApprovalOf, planDeclared } from '@nexus/a
 import { addressField, amountField, type FieldTexts, optionalField, reasonField } from '@nexus/actions/fields'
 import { amountValue, defineMessages } from '@nexus/actions/message'
 import { planReason } from '@nexus/actions/reasons'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { expect } from 'chai'
 import { parseAbi, zeroAddress } from 'viem'
 

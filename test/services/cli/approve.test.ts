@@ -1,6 +1,6 @@
 import { type Deps, type PlannedCall, send, simulate } from '@nexus/cli/shared/write'
 import type { NexusError } from '@nexus/kit/errors'
-import { commandEndpoint } from '@nexus/runtime/command-endpoint'
+import { commandEndpoint } from '@nexus/runtime/rpc/command-endpoint'
 import { expect } from 'chai'
 import { type Abi, createPublicClient, defineChain, encodeFunctionData, erc20Abi, type Hex } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'

@@ -7,8 +7,8 @@ import { commands } from '@nexus/cli/commands'
 import { easArtifact } from '@nexus/deploy/eas'
 import { governanceOf } from '@nexus/governance/contracts'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { ownArtifact } from '@nexus/runtime/create2'
-import type { Finding } from '@nexus/runtime/finding'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
+import type { Finding } from '@nexus/runtime/doctor/finding'
 import { expect } from 'chai'
 import {
   type Abi,

@@ -1,7 +1,7 @@
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { feedIdOf } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
-import type { Reading } from '@nexus/practice/local/scenario'
+import type { ScenarioFeed } from '@nexus/practice/local/scenario'
 import { type Suite, suite as suiteOf } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256 } from 'viem'
@@ -27,7 +27,7 @@ describe('fees for the operators of a feed, by command', () => {
     w = await startRecords()
     suite = suiteOf(w.rpc, w.manifest)
     await suite.announceCommittee(operators.map(({ address }) => keccak256(address)))
-    await suite.publishFeed({ feed } as Reading)
+    await suite.publishFeed({ feed } as ScenarioFeed)
     await w.rpc.send(sponsor, { ...token(), functionName: 'mint', args: [sponsor.address, 1_000_000_000n] })
   })
   after(() => w?.stop())

@@ -32,10 +32,10 @@ import { handOver } from '@nexus/practice/local/governance/hand-over'
 import { writeKeystore } from '@nexus/practice/local/keys'
 import { runLayout } from '@nexus/practice/local/layout'
 import { type NvmCall, type Seats, seats } from '@nexus/practice/local/nvm'
-import type { Reading } from '@nexus/practice/local/scenario'
+import type { ScenarioFeed } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
-import { parseConfig } from '@nexus/runtime/config'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
+import { parseConfig } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import {
   type Abi,
@@ -442,7 +442,7 @@ describe('rulings and hearings on evidence (long)', () => {
 
     it('shows its finding on its page, from where a seat proposes to overrule it (deep)', async function () {
       const aepId = hash('seen in a browser')
-      await suite(w.rpc, w.manifest).publishFeed({ feed: buildInput().feed } as Reading) // only the feed is read
+      await suite(w.rpc, w.manifest).publishFeed({ feed: buildInput().feed } as ScenarioFeed) // only the feed is read
       await anchorReport(w, { ...report, aepRoot: aepId, sequence: 4 }, { signing: 5 })
       await w.act(household, 'dispute', 'hear', aepId)
       await findFalse(aepId, 'It <b>rained</b>.')

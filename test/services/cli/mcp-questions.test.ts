@@ -18,7 +18,7 @@ import { peoplePaid } from '../../../services/cli/src/mcp/tools/people.ts'
 import { offerAnswer } from '../../../services/cli/src/mcp/tools/pool-cover.ts'
 import { markAll } from '../../../services/cli/src/mcp/wording.ts'
 import { runAt, withLastChain } from '../../../services/cli/src/shared/last-run.ts'
-import { type Network, openNetwork } from '../../../services/cli/src/shared/network.ts'
+import { type CommandNetwork, openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder } from '../../releases/run-folder.ts'
 import { type Assistant, openAssistant } from '../../support/assistant.ts'
@@ -100,7 +100,7 @@ describe('questions to nexus mcp (long)', () => {
   const done = Promise.withResolvers<void>()
   let folder: string
   let chain: Promise<void>
-  let network: Network
+  let network: CommandNetwork
   let assistant: Assistant
   let outcome: Json
   let tokyo: { policyId: Hex; aepId: Hex }
@@ -135,7 +135,7 @@ describe('questions to nexus mcp (long)', () => {
       readContract: (call: Json) => client.readContract({ ...call, blockNumber }),
       getContractEvents: (filter: Json) => client.getContractEvents({ ...filter, toBlock: blockNumber }),
     }
-    return answer({ skip: 0 }, { onChain: use => use({ ...network, client: earlier } as Network) } as World)
+    return answer({ skip: 0 }, { onChain: use => use({ ...network, client: earlier } as CommandNetwork) } as World)
   }
 
   it('Which is the Tokyo cover?', async () => {
@@ -160,7 +160,7 @@ describe('questions to nexus mcp (long)', () => {
           ? Promise.reject(new Error('down'))
           : network.client.readContract(call),
     }
-    const world = { onChain: use => use({ ...network, client } as Network) } as World
+    const world = { onChain: use => use({ ...network, client } as CommandNetwork) } as World
     const { covers }: Json = await listCovers.answer({ skip: 0 }, world)
     const all = (await ask('list_covers')).covers
     const problem = 'it cannot be read now: try again, or ask for it alone'

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { firstDatabase } from '@nexus/evidence/relayer/operator/first-database'
 import { beginRecovery } from '@nexus/evidence/relayer/recovery'
 import { migrations } from '@nexus/evidence/relayer/state'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 

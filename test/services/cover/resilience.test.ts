@@ -1,6 +1,6 @@
 import { expect } from 'chai'
 import { parsePays } from '../../../services/cover/src/backtest/pays.ts'
-import { type Book, chooseLayer, findWorstYears } from '../../../services/cover/src/resilience/layer.ts'
+import { chooseLayer, type DepositorExposure, findWorstYears } from '../../../services/cover/src/resilience/layer.ts'
 import { dividendOf, listSavings, type SoldOffer } from '../../../services/cover/src/resilience/savings.ts'
 import { moveTrigger } from '../../../services/cover/src/resilience/trigger.ts'
 import { readWritten } from '../../../services/cover/src/sheet/fit-history.ts'
@@ -11,7 +11,7 @@ const band = (from: number, to: number) => parsePays(`${from} m: 0 %, ${to} m: 1
 describe('a reinsurance layer', () => {
   const stake = { juniorAssets: 400_000n, ownJuniorAssets: 300_000n, seniorAssets: 0n, ownSeniorAssets: 0n }
   // Three quarters of 320,000: the rail loses 2,400 for each centimetre above 4 m.
-  const book: Book = { stake, covers: [{ formula: band(4, 5), sumInsuredAssets: 320_000n }] }
+  const book: DepositorExposure = { stake, covers: [{ formula: band(4, 5), sumInsuredAssets: 320_000n }] }
   const offer = (from: number, to: number, premiumPpm = 50_000, capacityAssets = 1_000_000n) => ({
     formula: band(from, to),
     premiumPpm,

@@ -9,7 +9,7 @@ import {
 } from '@nexus/deploy/network/attestations'
 import { FACTORY_CODE } from '@nexus/deploy/network/rehearse'
 import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
-import { ensureDeployed, ownArtifact, SINGLETON_FACTORY } from '@nexus/runtime/create2'
+import { ensureDeployed, ownArtifact, SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
 import { openSimulated, type SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
 import { Interface, type InterfaceAbi, id } from 'ethers'

@@ -1,5 +1,5 @@
 import { constructorArguments } from '@nexus/deploy/network/creation'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import type { SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
 import { AbiCoder } from 'ethers'

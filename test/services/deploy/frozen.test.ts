@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { contracts, isFrozen } from '@nexus/chain/contracts'
 import { compiledAs, standardInput } from '@nexus/deploy/network/sources'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
 
 /** SHA-256 of the files in services/chain. They never change. */

@@ -1,6 +1,6 @@
 import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
 import { readManifest } from '@nexus/chain/manifest'
-import { ensureDeployed, ensureSingletonFactory, mined, ownArtifact, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, mined, ownArtifact, type Wiring } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
 import { type Address, encodeFunctionData, erc20Abi, getAddress, slice } from 'viem'
 import { findOldSingleton } from '../../../services/governance/src/take-over/migration.ts'

@@ -5,7 +5,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { readNetworkFile } from '@nexus/deploy/apply/network-file'
 import { findBridgeAccess, findBridgeAccount } from '@nexus/deploy/apply/own-bridge'
 import { withOwnIds } from '@nexus/deploy/rail/input'
-import { draftNotes, writeNotes } from '@nexus/runtime/own-names'
+import { draftNotes, writeNotes } from '@nexus/runtime/files/own-names'
 import { expect } from 'chai'
 
 const account = (n: number) => `0x${`${n}`.repeat(40)}` as const

@@ -7,7 +7,7 @@ import { listModules, readOwnerChange, readSafeOwners, toModuleCall } from '@nex
 import { encodeExecution, safeAbi } from '@nexus/governance/safe'
 import { approvalOf } from '@nexus/governance/safe-abi'
 import { DAY } from '@nexus/kit/time'
-import { ensureDeployed, ensureSingletonFactory, mined, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, mined, type Wiring } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
 import {
   type Address,

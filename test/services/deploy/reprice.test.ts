@@ -1,5 +1,5 @@
-import { SINGLETON_FACTORY } from '@nexus/runtime/create2'
-import { readGasSchedule } from '@nexus/runtime/gas-schedule'
+import { SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
+import { readGasSchedule } from '@nexus/runtime/gas/schedule'
 import { expect } from 'chai'
 import { toHex } from 'viem'
 import { rehearse, reprice } from '../../../deploy/network/rehearse.ts'

@@ -16,8 +16,8 @@ import {
   SINGLETON_FACTORY,
   safeArtifact,
   type Wiring,
-} from '@nexus/runtime/create2'
-import { revertDataOf } from '@nexus/runtime/failures'
+} from '@nexus/runtime/chain/create2'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { expect } from 'chai'
 import {
   type Abi,

@@ -5,8 +5,8 @@ import { schema } from '@nexus/edge-bridge/schema'
 import { openSpool } from '@nexus/edge-bridge/spool'
 import { openTail } from '@nexus/edge-bridge/tail'
 import { openTotals } from '@nexus/edge-bridge/totals'
-import { systemClock } from '@nexus/runtime/clock'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { expect } from 'chai'
 
 const START = Date.parse('2026-12-15T10:00:00Z') / 1_000

@@ -8,8 +8,8 @@ import { instrumentTable, instrumentText } from '@nexus/evidence/stations/instru
 import { columnsOf, readingsIn, tipsIn } from '@nexus/evidence/stations/instrument-readings'
 import type { Batch } from '@nexus/evidence/stations/signed/batch'
 import { tableText } from '@nexus/kit/tables/table-text'
-import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
-import { silentLog } from '@nexus/runtime/log'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { eventually, getJson } from '../../support/process.ts'
 

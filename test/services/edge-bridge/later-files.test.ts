@@ -6,8 +6,8 @@ import { importFolder } from '@nexus/edge-bridge/files/import'
 import { proposeMapping } from '@nexus/edge-bridge/files/mapping'
 import { schema } from '@nexus/edge-bridge/schema'
 import { fallsMigration, openTotals } from '@nexus/edge-bridge/totals'
-import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import {
   amountAt,

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { type RunningBridge, startBridge } from '@nexus/edge-bridge/bridge'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 
 /** OGC 15-078r6, tables 2 to 17: what each entity must have, and which relations lead from it. */

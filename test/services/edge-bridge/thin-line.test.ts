@@ -6,8 +6,8 @@ import { signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledge
 import { type Batch, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { tryAgainError } from '@nexus/kit/errors'
-import { silentLog } from '@nexus/runtime/log'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { rainAt } from './gauges.ts'
 

@@ -1,6 +1,6 @@
 import { schema } from '@nexus/edge-bridge/schema'
 import { openTotals } from '@nexus/edge-bridge/totals'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 describe('The total of a rain gauge', () => {

@@ -10,9 +10,9 @@ import { countersOf, openTotals } from '@nexus/edge-bridge/totals'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
-import { silentLog } from '@nexus/runtime/log'
-import { openStore } from '@nexus/runtime/sqlite'
-import type { Transport } from '@nexus/runtime/transport'
+import { openStore } from '@nexus/runtime/database/sqlite'
+import type { Transport } from '@nexus/runtime/http/transport'
+import { silentLog } from '@nexus/runtime/service/log'
 
 /** One machine of a simulated network: a gateway, or its receiver. Its database can be lost and restored. */
 export interface World {

@@ -1,5 +1,5 @@
 import { testStablecoinAbi as abi } from '@nexus/chain/abi/TestStablecoin'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { openSimulated } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
 import { createWalletClient, custom, encodeAbiParameters, publicActions, toFunctionSelector, toHex } from 'viem'

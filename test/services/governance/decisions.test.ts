@@ -5,7 +5,7 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Call, ClassName } from '@nexus/governance/class-table'
-import type { Network } from '@nexus/governance/contracts'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
 import {
   ballotTypedData,
   type ChoiceName,
@@ -33,7 +33,7 @@ const at = <T>(list: readonly T[], n: number): T => {
 
 describe('reading decisions', () => {
   let world: GovernanceWorld
-  let network: Network
+  let network: GovernedNetwork
   let pause: Call
   let pausePolicies: Call
   before(async () => {

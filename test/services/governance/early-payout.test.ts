@@ -1,7 +1,7 @@
 import { messageText } from '@nexus/actions/message'
 import { findSeatDuties } from '@nexus/governance/disputes/duties/seat'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
 import { readEarlyPayoutAt } from '../../../services/governance/src/disputes/covers.ts'

@@ -4,7 +4,7 @@ import { openNetwork } from '@nexus/cli/shared/network'
 import type { Call } from '@nexus/governance/call'
 import { encodeCalls } from '@nexus/governance/calls-file'
 import { addConditions } from '@nexus/governance/conditions'
-import { contractsOf, type Network } from '@nexus/governance/contracts'
+import { contractsOf, type GovernedNetwork } from '@nexus/governance/contracts'
 import { effectLines } from '@nexus/governance/effects/text'
 import { readDraft } from '@nexus/governance/nvm/effects'
 import { GRANT } from '@nexus/governance/powers/signatures'
@@ -19,7 +19,7 @@ const call = (contract: string, name: string, ...args: unknown[]) => ({ contract
 
 describe('the effects of a decision (long)', () => {
   let world: GovernanceWorld
-  let network: Network
+  let network: GovernedNetwork
   let asset: Address
 
   async function effectsOf(calls: readonly sdk.CallInput[], on = network) {

@@ -10,7 +10,7 @@ import { type Established, establishNvm, type FirstSeat } from '@nexus/governanc
 import { roles } from '@nexus/governance/powers/roles'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { localRpc } from '@nexus/practice/local/rpc'
-import type { Wiring } from '@nexus/runtime/create2'
+import type { Wiring } from '@nexus/runtime/chain/create2'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import type { Abi, Hex, PublicClient } from 'viem'
 import { mnemonicToAccount, privateKeyToAccount } from 'viem/accounts'

@@ -8,7 +8,7 @@ import {
   proposalIdOf,
 } from '@nexus/governance/rail/proposal'
 import { waitsFor } from '@nexus/governance/rail/read'
-import { type Step, touchedBy } from '@nexus/governance/rail/trace'
+import { type TraceInstruction, touchedBy } from '@nexus/governance/rail/trace'
 import { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import { AbiCoder, keccak256 } from 'ethers'
@@ -27,7 +27,11 @@ const codeOf = (run: () => unknown) => {
 describe('a rail, off chain', () => {
   describe('the trace of a transaction', () => {
     /** From the bottom of the stack to its top; call: gas last but … as the EVM takes them from the top. */
-    const step = (op: string, depth: number, ...stack: number[]): Step => ({ op, depth, stack: stack.map(word) })
+    const step = (op: string, depth: number, ...stack: number[]): TraceInstruction => ({
+      op,
+      depth,
+      stack: stack.map(word),
+    })
 
     it('gives a slot to whom it belongs, through calls and borrowed code', () => {
       const { slots } = touchedBy(

@@ -2,7 +2,7 @@
 import { abis } from '@nexus/chain/abis'
 import { placed } from '@nexus/chain/contracts'
 import type { Manifest } from '@nexus/chain/manifest'
-import type { Network } from '@nexus/governance/contracts'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
 import {
   type Abi,
   type AbiParameter,
@@ -102,4 +102,4 @@ async function readContract({ abi, functionName, args }: { abi: Abi; functionNam
   return outputs.length === 1 ? values[0] : values
 }
 
-export const network = { manifest, client: { ...client, readContract } } as unknown as Network // each answer has the types of its ABI
+export const network = { manifest, client: { ...client, readContract } } as unknown as GovernedNetwork // each answer has the types of its ABI

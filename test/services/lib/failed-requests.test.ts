@@ -1,6 +1,6 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
-import { type Network, railsOf } from '@nexus/governance/contracts'
+import { type GovernedNetwork, railsOf } from '@nexus/governance/contracts'
 import { asRailReads, decodeCalls } from '@nexus/governance/decode'
 import { effectsInArguments, warningLines } from '@nexus/governance/effects/read'
 import { explainCalls } from '@nexus/governance/sentences/explain'
@@ -25,7 +25,7 @@ const answer = (message: string) => new RpcRequestError({ ...request, error: { c
 const refusalOfView = (message: string) =>
   new ContractFunctionExecutionError(answer(message), { abi: [], functionName: 'matchedOf' })
 
-const failing = (method: keyof Network['client'], error: Error): Network => ({
+const failing = (method: keyof GovernedNetwork['client'], error: Error): GovernedNetwork => ({
   manifest,
   client: { ...network.client, [method]: () => Promise.reject(error) },
 })
@@ -34,7 +34,7 @@ const decode = (to: Hex, data: Hex) => decodeCalls(asRailReads(manifest, rail), 
 describe('a failed request while calls are explained', () => {
   const item: AbiFunction = getAbiItem({ abi: quadraticRoundAbi, name: 'forfeit' })
   const forfeit = encodeFunctionData({ abi: [item], args: item.inputs.map(sampleOf) })
-  const explain = async (chain: Network) => explainCalls(chain, await decode(round, forfeit), { rail })
+  const explain = async (chain: GovernedNetwork) => explainCalls(chain, await decode(round, forfeit), { rail })
 
   it('throws, and does not pass for a call that has no explanation', async () => {
     expect(warningLines(await explain(network))).to.deep.equal([])
@@ -59,7 +59,7 @@ describe('a failed request while calls are explained', () => {
       'invalid jump destination',
       'execution aborted (timeout = 5s)',
     ]) {
-      const readContract: Network['client']['readContract'] = call =>
+      const readContract: GovernedNetwork['client']['readContract'] = call =>
         call.functionName === 'matchedOf' ? Promise.reject(refusalOfView(words)) : network.client.readContract(call)
       const calls = await explain({ manifest, client: { ...network.client, readContract } })
       expect(warningLines(calls).join(), words).to.include('cannot explain call 1')

@@ -23,7 +23,7 @@ import { readProposalPage } from '../../../dapp/src/decision/proposal-read.ts'
 import { readDecisionPage } from '../../../dapp/src/decision/read.ts'
 import type { Tool, World } from '../../../services/cli/src/mcp/tool.ts'
 import { listProposals, showProposal } from '../../../services/cli/src/mcp/tools/proposals.ts'
-import { type Network, openNetwork } from '../../../services/cli/src/shared/network.ts'
+import { type CommandNetwork, openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { nexus } from '../../support/nexus.ts'
 import { firstNotices } from '../../support/watcher.ts'
 import { DAY, type GovernanceWorld, HOUR, holders, startGovernance } from '../governance/fixture.ts'
@@ -65,7 +65,7 @@ describe('the governance actions of the SDK', () => {
   const ask = (args: object) =>
     showProposal.answer({ ...args }, { onChain: async use => use(await network()) } as World)
   const askWith = (client: object, { answer }: Tool, args: object) =>
-    answer({ ...args }, { onChain: use => use({ client, manifest } as Network) } as World)
+    answer({ ...args }, { onChain: use => use({ client, manifest } as CommandNetwork) } as World)
   /** A client whose endpoint refuses some requests. */
   const failingClient = (fails: (request: { method: string }) => boolean) =>
     createPublicClient({

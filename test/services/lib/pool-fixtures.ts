@@ -1,6 +1,7 @@
+import { DAY } from '@nexus/kit/time'
 import { NexusError } from '@nexus/lib/actions'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { seconds, USD } from '@nexus/practice/local/scenario'
 import { createClient, erc20Abi, type Hex, http, keccak256, parseAbi, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { anchorReport } from '../cli/anchor-report.ts'

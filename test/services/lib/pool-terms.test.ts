@@ -7,6 +7,7 @@ import { readOpening } from '@nexus/cover/onchain/pools/read'
 import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
 import { renderCurve } from '@nexus/cover/terms/offer-document'
 import { readTerms } from '@nexus/cover/terms/written'
+import { DAY } from '@nexus/kit/time'
 import {
   acceptPool,
   buyCover,
@@ -28,7 +29,7 @@ import {
   withdrawSubsidy,
 } from '@nexus/lib/actions'
 import { accounts } from '@nexus/practice/local/accounts'
-import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { readDueFees } from '@nexus/staking/fees/payments'
 import { expect } from 'chai'

@@ -3,6 +3,7 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { writeManifest } from '@nexus/chain/manifest'
 import { findPacksOrStep } from '@nexus/cover/onchain/pools/packs'
 import { createList } from '@nexus/cover/terms/distribution/list'
+import { DAY } from '@nexus/kit/time'
 import {
   buyCover,
   cancelCover,
@@ -24,7 +25,7 @@ import {
 } from '@nexus/lib/actions'
 import { anchorReading, deployNexus, mintTokens } from '@nexus/lib/testing'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import { createClient, erc20Abi, type Hex, http, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'

@@ -1,12 +1,12 @@
 import { createRequire } from 'node:module'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { Manifest } from '@nexus/chain/manifest'
 import { checkPayout, isNexusError, isRevert, sendPrepared } from '@nexus/lib/actions'
 import { connect } from '@nexus/lib/connect'
 import { accounts } from '@nexus/practice/local/accounts'
-import { readEvents } from '@nexus/runtime/events'
-import { freePorts } from '@nexus/runtime/ports'
+import { readEvents } from '@nexus/runtime/events/read'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { BaseError, type Client, erc20Abi, type Hex } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
@@ -165,7 +165,7 @@ describe("the SDK with a client from the user's own copy of viem", () => {
     })
     const { client } = await connect(wallet, manifest)
     const query = { address: world.asset, abi: erc20Abi, eventName: 'Transfer', fromBlock: 0n } as const
-    const found = await reading(() => readEvents(client, { ...query, args: { to: sponsor.address } }))
+    const found = await withChainErrors(() => readEvents(client, { ...query, args: { to: sponsor.address } }))
     expect(found.map(({ args }) => args.value)).to.deep.equal([100n, 100n, 100n, 100n, 100n])
   })
 })

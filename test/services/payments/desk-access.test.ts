@@ -3,7 +3,7 @@ import { inviteFirstAdministrator, inviteFromTerminal } from '@nexus/payments/de
 import { hasLogins, type Role } from '@nexus/payments/store/approvers'
 import { openLedger } from '@nexus/payments/store/ledger'
 import { shareLedger } from '@nexus/payments/store/shared-ledger'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { openDesk, PASSWORD, type TestBrowser, type TestDesk } from './desk-world.ts'
 import { programme } from './programme-world.ts'

@@ -1,5 +1,5 @@
 import { countStates, importOf, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { openDesk, PASSWORD, type TestBrowser, type TestDesk } from './desk-world.ts'
 

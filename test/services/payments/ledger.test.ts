@@ -8,7 +8,7 @@ import { heardOf } from '@nexus/payments/store/heard'
 import { attempt, migrations, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import { importPeople } from '@nexus/payments/transfers/import'
 import { approve, send } from '@nexus/payments/transfers/send'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { applyResults } from '../../../services/payments/src/transfers/replies/results.ts'
 

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { openLedger } from '@nexus/payments/store/ledger'
-import { openPostgres } from '@nexus/runtime/postgres'
-import type { Store } from '@nexus/runtime/sqlite'
+import { openPostgres } from '@nexus/runtime/database/postgres'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { startPostgres, type TestDatabase } from '../../support/postgres.ts'
 
 /** Runs a suite in SQLite, and again in PostgreSQL with a key and a journal. */

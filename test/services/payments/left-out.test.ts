@@ -15,7 +15,7 @@ import { orderFileText } from '../../../services/payments/src/payouts/order-file
 import { erasePayouts } from '../../../services/payments/src/payouts/record.ts'
 import { approvePayouts } from '../../../services/payments/src/payouts/sign.ts'
 import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
-import { recordLimits, toLimits } from '../../../services/payments/src/policies/shillings/minimum.ts'
+import { recordLimits, toLimits } from '../../../services/payments/src/policies/local-currency/minimum.ts'
 import { eachOrder, listPending } from '../../../services/payments/src/store/batches.ts'
 import { hear } from '../../../services/payments/src/store/heard.ts'
 import { paymentsOf } from '../../../services/payments/src/store/ledger.ts'

@@ -8,7 +8,7 @@ import { markApproved } from '@nexus/payments/transfers/approval'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
 import { importList, type ListRequest } from '@nexus/payments/transfers/import-list'
 import { readPayees } from '@nexus/payments/transfers/read-payees'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { zipOf } from '../../oracles/support/zip.ts'
 

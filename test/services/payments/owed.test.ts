@@ -13,7 +13,7 @@ import { importList, type ListRequest } from '@nexus/payments/transfers/import-l
 import { eraseBefore } from '@nexus/payments/transfers/records'
 import { type ReplyChoice, readReply } from '@nexus/payments/transfers/replies/replies'
 import { send } from '@nexus/payments/transfers/send'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { exclude } from '../../../services/payments/src/people/register/exclusions.ts'
 import { tallyImport } from '../../../services/payments/src/transfers/tally.ts'

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
-import { httpTransport } from '@nexus/runtime/transport'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { expect } from 'chai'
 import { readTemplate } from '../../../services/payments/src/formats/template.ts'
 import { openLedger, paymentsOf } from '../../../services/payments/src/store/ledger.ts'

@@ -7,7 +7,7 @@ import { markApproved } from '@nexus/payments/transfers/approval'
 import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import { importPeople } from '@nexus/payments/transfers/import'
 import { type PawaPayOptions, servePawaPay } from '@nexus/practice/sandbox/pawapay'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const MINUTE = 60_000
 

@@ -1,10 +1,10 @@
 import { mintTokens } from '@nexus/lib/testing'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { erc20Abi, type Hex } from 'viem'
 import { writeContract } from 'viem/actions'
-import { type PayDeps, payOrders, type Step } from '../../../services/payments/src/bridge/legacy/pay.ts'
 import { guardBook } from '../../../services/payments/src/bridge/payees/bridge.ts'
+import { type OrderCallName, type PayDeps, payOrders } from '../../../services/payments/src/bridge/single-orders/pay.ts'
 import { recipientIdOf } from '../../../services/payments/src/formats/orders/order.ts'
 import { bookVault } from '../../../services/payments/src/people/vault/book-vault.ts'
 import { openBook } from '../../../services/payments/src/people/vault/set-up-book.ts'
@@ -61,7 +61,7 @@ export async function openPayees(w: Chain, dollars: number, terms = w.terms) {
       const row = store.get<{ paymentId: string }>('SELECT paymentId FROM payout_orders WHERE orderId = ?', orderId)
       if (row && !orderOf(store, orderId)) addOrder(store, { orderId, order, since, ...row })
     }
-    const calls: [Step, OpenedOrder][] = []
+    const calls: [OrderCallName, OpenedOrder][] = []
     await guard.beginPass()
     await payOrders({
       ...guard,

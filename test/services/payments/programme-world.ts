@@ -5,7 +5,7 @@ import { approve } from '@nexus/payments/transfers/approval'
 import { importPeople } from '@nexus/payments/transfers/import'
 import { adoptRules } from '@nexus/payments/transfers/rules/adopt'
 import { send } from '@nexus/payments/transfers/send'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const noon = (day: string): string => `${day}T12:00:00.000Z`
 

@@ -6,7 +6,7 @@ import { importPeople } from '@nexus/payments/transfers/import'
 import { eraseBefore } from '@nexus/payments/transfers/records'
 import { takeDecisions } from '@nexus/payments/transfers/replies/decisions'
 import { approve, send } from '@nexus/payments/transfers/send'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 describe('the records of a ledger of payments', () => {

@@ -1,7 +1,7 @@
 import { importFees } from '@nexus/payments/store/fees'
 import { openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import { type ReplyRequest, readReply } from '@nexus/payments/transfers/replies/replies'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { namesRepeatedPayment } from '../../../services/payments/src/transfers/replies/paid-twice.ts'
 import { iban, payByBank } from './iso20022/bank-world.ts'

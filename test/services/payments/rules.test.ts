@@ -13,7 +13,7 @@ import {
 } from '@nexus/payments/transfers/approval'
 import { currentRules, rulesHistory } from '@nexus/payments/transfers/rules/adopt'
 import { approve, send } from '@nexus/payments/transfers/send'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { MONTHLY_LIMIT, noon, programme } from './programme-world.ts'
 

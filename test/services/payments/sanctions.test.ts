@@ -12,7 +12,7 @@ import { decideHit, hitsWarning, listHits } from '@nexus/payments/transfers/scre
 import { screenBeforeSend, screenImport } from '@nexus/payments/transfers/screening/screen-import'
 import { decidePayee, screenPayees } from '@nexus/payments/transfers/screening/screen-payees'
 import { approve, send } from '@nexus/payments/transfers/send'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { createScreen } from '../../../services/payments/src/bridge/screen.ts'
 import { watchman } from '../../../services/payments/src/people/sanctions/watchman.ts'

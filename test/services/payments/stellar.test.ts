@@ -9,7 +9,7 @@ import { openLink, readConnection } from '@nexus/payments/transfers/connections/
 import { importPeople } from '@nexus/payments/transfers/import'
 import { approve, send } from '@nexus/payments/transfers/send'
 import { serveStellarPlatform } from '@nexus/practice/sandbox/stellar-platform'
-import { httpTransport } from '@nexus/runtime/transport'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { expect } from 'chai'
 import { stellarPlatform, stellarSchema } from '../../../services/payments/providers/stellar/counterpart.ts'
 import { applyResults } from '../../../services/payments/src/transfers/replies/results.ts'

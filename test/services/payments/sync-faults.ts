@@ -4,7 +4,7 @@ import { openLedger } from '@nexus/payments/store/ledger'
 import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import { syncPayments } from '@nexus/payments/transfers/sync'
 import type { PawaPayRoute } from '@nexus/practice/sandbox/pawapay'
-import { httpTransport, type Outgoing } from '@nexus/runtime/transport'
+import { httpTransport, type Outgoing } from '@nexus/runtime/http/transport'
 import { seededRandom } from '../../support/power-cut/random.ts'
 
 export const ledgerIn = (folder: string) =>

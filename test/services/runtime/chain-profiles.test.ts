@@ -1,4 +1,4 @@
-import { chainProfile, chainProfiles, formatNative, GAS_PRICE_ORACLE } from '@nexus/runtime/chain-profiles'
+import { chainProfile, chainProfiles, formatNative, GAS_PRICE_ORACLE } from '@nexus/runtime/chain/profiles'
 import { expect } from 'chai'
 import type { Chain } from 'viem'
 

@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { connectChain, headOf, readChain, requireChainId } from '@nexus/runtime/chain'
-import { chainSchema } from '@nexus/runtime/config'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { connectChain, headOf, readChain, requireChainId } from '@nexus/runtime/chain/chain'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
+import { chainSchema } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import { erc20Abi } from 'viem'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { addressIn, openKey } from '@nexus/runtime/keystore'
+import { addressIn, openKey } from '@nexus/runtime/keys/keystore'
 import { expect } from 'chai'
 import { computeAddress, SigningKey, Transaction, verifyMessage, verifyTypedData } from 'ethers'
 

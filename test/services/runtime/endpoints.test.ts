@@ -4,12 +4,12 @@ import {
   type FaultyEndpoint,
   startFaultyEndpoint,
 } from '@nexus/practice/sandbox/faulty-endpoint'
-import { connectChain, headOf, readChain, requireChainId } from '@nexus/runtime/chain'
-import { systemClock } from '@nexus/runtime/clock'
-import { chainSchema } from '@nexus/runtime/config'
-import { createEndpoints } from '@nexus/runtime/endpoints'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { LogProgress } from '@nexus/runtime/logs'
+import { connectChain, headOf, readChain, requireChainId } from '@nexus/runtime/chain/chain'
+import type { LogProgress } from '@nexus/runtime/events/logs'
+import { createEndpoints } from '@nexus/runtime/rpc/endpoints'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { chainSchema } from '@nexus/runtime/service/config'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { createPublicClient, erc20Abi, type PublicClient } from 'viem'
 import { WITHIN_MS } from '../../support/process.ts'

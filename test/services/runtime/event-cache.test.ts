@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import { createEndpoints } from '@nexus/runtime/endpoints'
-import { type EventClient, readEvents } from '@nexus/runtime/events'
-import { explainFailure } from '@nexus/runtime/failures'
+import { type EventClient, readEvents } from '@nexus/runtime/events/read'
+import { createEndpoints } from '@nexus/runtime/rpc/endpoints'
+import { explainFailure } from '@nexus/runtime/rpc/failures'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { type Address, createPublicClient, erc20Abi, http } from 'viem'
-import { openEventTable } from '../../../services/runtime/src/event-table.ts'
+import { openEventTable } from '../../../services/runtime/src/events/table.ts'
 import { eventFiles } from './event-files.ts'
 import { account, type ModelChain, modelChain } from './support/model-chain.ts'
 
@@ -377,7 +377,7 @@ describe('events', () => {
     db.close()
     // More than SQLite's page cache holds, so that the file has changed before the kill.
     const script = `
-      import { openEventTable } from '${import.meta.resolve('../../../services/runtime/src/event-table.ts')}'
+      import { openEventTable } from '${import.meta.resolve('../../../services/runtime/src/events/table.ts')}'
       const event = { address: '${POOL}', topics: [], blockNumber: '600', data: '0'.repeat(10_000) }
       const events = [...Array(1_000).fill(event), { ...event, toJSON: () => process.kill(process.pid, 'SIGKILL') }]
       const entry = await openEventTable(process.argv[1], console.error)(process.argv[2])

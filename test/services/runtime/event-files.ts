@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { temporaryName } from '@nexus/kit/durable'
-import type { EventStore } from '@nexus/runtime/event-cache'
+import type { EventStore } from '@nexus/runtime/events/cache'
 
 /** Keeps each entry of the event cache in a file, as a browser keeps them in its storage. */
 export function eventFiles(folder: string): EventStore {

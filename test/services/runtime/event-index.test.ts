@@ -5,11 +5,11 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import { systemClock } from '@nexus/runtime/clock'
-import { createCompletion } from '@nexus/runtime/late-events'
-import { silentLog } from '@nexus/runtime/log'
-import { newPace } from '@nexus/runtime/logs'
-import { createWatchdog } from '@nexus/runtime/watchdog'
+import { createCompletion } from '@nexus/runtime/events/late-events'
+import { newPace } from '@nexus/runtime/events/logs'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { silentLog } from '@nexus/runtime/service/log'
+import { createWatchdog } from '@nexus/runtime/service/watchdog'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { createPublicClient, custom, RpcRequestError } from 'viem'
@@ -24,16 +24,16 @@ import {
 import { createHints } from '../../../services/runtime/src/event-index/hints.ts'
 import { openOwnScan } from '../../../services/runtime/src/event-index/own-scan.ts'
 import { openScanFile } from '../../../services/runtime/src/event-index/scan-file.ts'
-import { eventsInMemory } from '../../../services/runtime/src/event-memory.ts'
+import { eventsInMemory } from '../../../services/runtime/src/events/memory.ts'
 import {
   createEventReader,
   type EventReaderOptions,
   indexUseOf,
   withEventReader,
   withFullScan,
-} from '../../../services/runtime/src/event-reader.ts'
-import { createScanner } from '../../../services/runtime/src/event-source.ts'
-import { openEventTable } from '../../../services/runtime/src/event-table.ts'
+} from '../../../services/runtime/src/events/reader.ts'
+import { createScanner } from '../../../services/runtime/src/events/source.ts'
+import { openEventTable } from '../../../services/runtime/src/events/table.ts'
 import {
   addressOf,
   EAS,

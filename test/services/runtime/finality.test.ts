@@ -1,8 +1,8 @@
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
-import { connectChain } from '@nexus/runtime/chain'
-import { chainSchema } from '@nexus/runtime/config'
-import { permanentBlock, permanentState } from '@nexus/runtime/finality'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
+import { connectChain } from '@nexus/runtime/chain/chain'
+import { permanentBlock, permanentState } from '@nexus/runtime/chain/finality'
+import { chainSchema } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import { numberToHex } from 'viem'
 

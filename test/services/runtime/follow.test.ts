@@ -1,8 +1,8 @@
 import { tryAgainError } from '@nexus/kit/errors'
-import { listAlarms } from '@nexus/runtime/alarms'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { createFollower, follow, followMigration } from '@nexus/runtime/follow'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { listAlarms } from '@nexus/runtime/alarms/alarms'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
+import { createFollower, follow, followMigration } from '@nexus/runtime/events/follow'
 import { expect } from 'chai'
 import fc from 'fast-check'
 

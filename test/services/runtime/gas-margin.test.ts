@@ -1,5 +1,5 @@
 import { localRpc } from '@nexus/practice/local/rpc'
-import { withGasMargin } from '@nexus/runtime/gas-margin'
+import { withGasMargin } from '@nexus/runtime/gas/margin'
 import { expect } from 'chai'
 import { createWalletClient, type Hex, http } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'

@@ -1,5 +1,5 @@
-import { withGasMargin } from '@nexus/runtime/gas-margin'
-import { createGasScale, PRAGUE, readGasFactor, readGasSchedule } from '@nexus/runtime/gas-schedule'
+import { withGasMargin } from '@nexus/runtime/gas/margin'
+import { createGasScale, PRAGUE, readGasFactor, readGasSchedule } from '@nexus/runtime/gas/schedule'
 import type { SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
 import { concat, createPublicClient, createWalletClient, custom, toHex } from 'viem'

@@ -1,5 +1,5 @@
-import { createGroupCommit } from '@nexus/runtime/group-commit'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { createGroupCommit } from '@nexus/runtime/database/group-commit'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 describe('Work that shares a transaction', () => {

@@ -1,7 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import type { Hex } from '@nexus/kit/canonical'
-import { describeRevert } from '@nexus/runtime/signing'
+import { describeRevert } from '@nexus/runtime/sender/signing'
 import { expect } from 'chai'
 import { Interface } from 'ethers'
 

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { localReceiptSigner } from '@nexus/evidence/aep/receipt'
-import { encryptKey, readPqSeed, unlockKeystore } from '@nexus/runtime/keystore'
+import { encryptKey, readPqSeed, unlockKeystore } from '@nexus/runtime/keys/keystore'
 import { expect } from 'chai'
 import { encryptKeystoreJson, Wallet } from 'ethers'
 

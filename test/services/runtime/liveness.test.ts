@@ -2,14 +2,14 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { systemClock } from '@nexus/runtime/clock'
-import { silentLog } from '@nexus/runtime/log'
-import { startLoop } from '@nexus/runtime/loop'
-import { createMetrics } from '@nexus/runtime/metrics'
+import { freePorts } from '@nexus/runtime/http/ports'
+import { createServer, listen } from '@nexus/runtime/http/server'
 import { keepService, PINGS_PER_LIMIT } from '@nexus/runtime/node/service'
-import { freePorts } from '@nexus/runtime/ports'
-import { createServer, listen } from '@nexus/runtime/server'
-import { createWatchdog, MAX_IDLE_MINUTES, watchdog } from '@nexus/runtime/watchdog'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { silentLog } from '@nexus/runtime/service/log'
+import { startLoop } from '@nexus/runtime/service/loop'
+import { createMetrics } from '@nexus/runtime/service/metrics'
+import { createWatchdog, MAX_IDLE_MINUTES, watchdog } from '@nexus/runtime/service/watchdog'
 import { expect } from 'chai'
 import { mergeAlarms } from '../../../services/runtime/src/node/merge-alarms.ts'
 import { eventually } from '../../support/process.ts'
@@ -153,7 +153,7 @@ describe('a service of a node, which is pinged (long)', () => {
   })
 
   const hungLoop = `
-    const { watchdog } = await import('${import.meta.resolve('@nexus/runtime/watchdog')}')
+    const { watchdog } = await import('${import.meta.resolve('@nexus/runtime/service/watchdog')}')
     watchdog.watch('send', () => new Promise(() => {}))
     for (let minute = 0; minute < ${MAX_IDLE_MINUTES}; minute++) watchdog.tick()`
   for (const [fault, code] of [

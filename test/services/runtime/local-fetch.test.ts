@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { wordsOf } from '@nexus/runtime/failures'
-import { localFetch } from '@nexus/runtime/local-fetch'
+import { localFetch } from '@nexus/runtime/http/local-fetch'
+import { wordsOf } from '@nexus/runtime/rpc/failures'
 import { expect } from 'chai'
 import { http } from 'viem'
 

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { lockFolder } from '@nexus/runtime/lock'
+import { lockFolder } from '@nexus/runtime/files/lock'
 import { expect } from 'chai'
 import { eventually } from '../../support/process.ts'
 
@@ -12,8 +12,13 @@ const CONTAINED = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child
 const canContain = spawnSync('unshare', [...CONTAINED, 'true']).status === 0
 
 const locks = [
-  { name: "a relayer's database", module: '@nexus/runtime/sqlite', take: 'openStore(at, [])', code: 'store-in-use' },
-  { name: 'a folder', module: '@nexus/runtime/lock', take: 'lockFolder(at)', code: 'run-in-progress' },
+  {
+    name: "a relayer's database",
+    module: '@nexus/runtime/database/sqlite',
+    take: 'openStore(at, [])',
+    code: 'store-in-use',
+  },
+  { name: 'a folder', module: '@nexus/runtime/files/lock', take: 'lockFolder(at)', code: 'run-in-progress' },
 ]
 
 describe('a lock', () => {

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process'
-import { toPlainLine } from '@nexus/runtime/log'
+import { toPlainLine } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 
 describe("a service's log", () => {
   it('is JSON when it goes to a pipe', () => {
-    const program = `(await import('@nexus/runtime/log')).createLog('keeper').info({ count: 2 }, 'paid')`
+    const program = `(await import('@nexus/runtime/service/log')).createLog('keeper').info({ count: 2 }, 'paid')`
     const { stderr } = spawnSync(process.execPath, ['--no-warnings', '--input-type=module', '-e', program])
     expect(JSON.parse(`${stderr}`)).to.include({ level: 'info', service: 'keeper', count: 2, msg: 'paid' })
   })

@@ -1,5 +1,5 @@
 import { startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import { createEndpoints } from '@nexus/runtime/endpoints'
+import { createEndpoints } from '@nexus/runtime/rpc/endpoints'
 import { expect } from 'chai'
 import { toHex } from 'viem'
 

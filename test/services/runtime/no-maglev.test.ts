@@ -7,7 +7,7 @@ describe('programs that calculate', () => {
     const compilersOf = (code: string) =>
       execFileSync(process.execPath, ['--trace-opt', '--input-type=module', '--eval', code], { encoding: 'utf8' })
     expect(compilersOf(hot)).to.match(/maglev/i)
-    const module = JSON.stringify(import.meta.resolve('@nexus/runtime/no-maglev'))
+    const module = JSON.stringify(import.meta.resolve('@nexus/runtime/process/no-maglev'))
     expect(compilersOf(`await import(${module}); ${hot}`))
       .to.match(/turbofan/i)
       .and.not.match(/maglev/i)

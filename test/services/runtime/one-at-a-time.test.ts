@@ -1,4 +1,4 @@
-import { oneAtATime } from '@nexus/runtime/one-at-a-time'
+import { oneAtATime } from '@nexus/runtime/service/one-at-a-time'
 import { expect } from 'chai'
 
 describe('work that must not overlap', () => {

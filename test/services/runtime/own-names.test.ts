@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { NexusError } from '@nexus/kit/errors'
 import { looksLikeId } from '@nexus/kit/looks-like-id'
-import { draftNotes, type Made, type NameKind, resolveName, writeNotes } from '@nexus/runtime/own-names'
+import { draftNotes, type Made, type NameKind, resolveName, writeNotes } from '@nexus/runtime/files/own-names'
 import { expect } from 'chai'
 
 const manifest = { chainId: 1, genesis: '0x01', registry: '0xaa' } as const

@@ -1,8 +1,8 @@
 /** Each fault is served over HTTP, with the status, code and words that its source gives. Time is simulated. */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { createEndpoints } from '@nexus/runtime/endpoints'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
+import { createEndpoints } from '@nexus/runtime/rpc/endpoints'
 import { expect } from 'chai'
 import { createPublicClient, encodeEventTopics, type Hex, http, parseAbi, toHex } from 'viem'
 import { addressOf, type Filter, REGISTRY, sparseChain, word } from './support/sparse-chain.ts'

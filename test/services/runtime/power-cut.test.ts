@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { createDisks, type Disk, whyNoPowerCuts } from '../../support/power-cut/disk.ts'
 import { seededRandom } from '../../support/power-cut/random.ts'
@@ -89,7 +89,7 @@ describe('A power cut', () => {
       const { output, isKilled } = run(
         `${helpers}
          import { DatabaseSync } from 'node:sqlite'
-         import { openStore } from '@nexus/runtime/sqlite'
+         import { openStore } from '@nexus/runtime/database/sqlite'
          ${open}
          for (let n = 1; n <= 20; n++) { insert(n); fs.writeSync(1, n + ' ') }`,
         1 + Math.floor(random() * 60),

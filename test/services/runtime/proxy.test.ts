@@ -15,7 +15,7 @@ describe('HTTPS_PROXY', () => {
     await once(proxy.listen(0, '127.0.0.1'), 'listening')
     const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`
     const script = `
-      import { applyProxy } from '${import.meta.resolve('@nexus/runtime/proxy')}'
+      import { applyProxy } from '${import.meta.resolve('@nexus/runtime/http/proxy')}'
       applyProxy(process.env)
       for (const host of ['${address}', 'rpc.invalid']) await fetch('https://' + host).catch(() => {})`
     try {

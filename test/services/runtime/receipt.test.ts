@@ -1,4 +1,4 @@
-import { awaitReceipt } from '@nexus/runtime/receipt'
+import { awaitReceipt } from '@nexus/runtime/transactions/receipt'
 import { expect } from 'chai'
 import { createPublicClient, custom } from 'viem'
 

@@ -1,5 +1,5 @@
-import { explainFailure, isOverQuota, isRefusal, isTooFast, revertDataOf } from '@nexus/runtime/failures'
-import { finalRefusal, isTooCheap, mayPass } from '@nexus/runtime/refusals'
+import { explainFailure, isOverQuota, isRefusal, isTooFast, revertDataOf } from '@nexus/runtime/rpc/failures'
+import { finalRefusal, isTooCheap, mayPass } from '@nexus/runtime/sender/refusals'
 import { expect } from 'chai'
 import { createPublicClient, custom, RpcRequestError, zeroHash } from 'viem'
 import { classifyDelivery } from '../../../services/runtime/src/transactions/broadcast.ts'

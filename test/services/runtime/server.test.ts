@@ -1,8 +1,8 @@
 import { connect } from 'node:net'
 import { pipeline } from 'node:stream/promises'
-import { silentLog } from '@nexus/runtime/log'
-import { createMetrics } from '@nexus/runtime/metrics'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer, listen } from '@nexus/runtime/http/server'
+import { silentLog } from '@nexus/runtime/service/log'
+import { createMetrics } from '@nexus/runtime/service/metrics'
 import { expect } from 'chai'
 
 describe('a server that is sent more than it takes', () => {

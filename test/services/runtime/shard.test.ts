@@ -1,7 +1,7 @@
-import { silentLog } from '@nexus/runtime/log'
-import { createMetrics } from '@nexus/runtime/metrics'
-import { replicaSchema, withReplica } from '@nexus/runtime/replica'
-import { createShards, orderOf } from '@nexus/runtime/shard'
+import { silentLog } from '@nexus/runtime/service/log'
+import { createMetrics } from '@nexus/runtime/service/metrics'
+import { replicaSchema, withReplica } from '@nexus/runtime/service/replica'
+import { createShards, orderOf } from '@nexus/runtime/service/shard'
 import { expect } from 'chai'
 import { manualClock } from './support.ts'
 

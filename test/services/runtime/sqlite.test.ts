@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, statSync, truncateSync, w
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { NexusError } from '@nexus/kit/errors'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 describe('a database that cannot be used', () => {

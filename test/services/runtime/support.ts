@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
-import { type Chain, connectChain } from '@nexus/runtime/chain'
-import type { Clock } from '@nexus/runtime/clock'
-import { chainSchema } from '@nexus/runtime/config'
+import { type Chain, connectChain } from '@nexus/runtime/chain/chain'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { chainSchema } from '@nexus/runtime/service/config'
 import { createHardhatRuntimeEnvironment } from 'hardhat/hre'
 import { custom, type Hex } from 'viem'
 

@@ -1,7 +1,7 @@
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import type { Conservation } from '@nexus/practice/local/outcome'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 
 /** Where every unit that came into a pool is: counted from its events and read from its state, which must agree. */
 export async function readConservation({ client }: LocalRpc, pool: `0x${string}`): Promise<Conservation> {

@@ -1,9 +1,10 @@
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import type { DeploymentParameters } from '@nexus/deploy/deploy'
+import { DAY } from '@nexus/kit/time'
 import { deployLocal } from '@nexus/practice/local/deployment'
 import type { RunLayout } from '@nexus/practice/local/layout'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
-import { DAY, seconds } from '@nexus/practice/local/scenario'
+import { seconds } from '@nexus/practice/local/scenario'
 import { localSeasons, releasedLocalModule } from './modules.ts'
 
 export { CHALLENGE_SECONDS } from '@nexus/practice/local/deployment'

@@ -17,7 +17,7 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Random } from '@nexus/runtime/clock'
+import type { Random } from '@nexus/runtime/service/clock'
 
 /** A folder that loses what was not synced, as after a power cut. */
 export interface Disk {

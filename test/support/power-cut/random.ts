@@ -1,4 +1,4 @@
-import type { Random } from '@nexus/runtime/clock'
+import type { Random } from '@nexus/runtime/service/clock'
 
 /** The same numbers in every run. */
 export const seededRandom =

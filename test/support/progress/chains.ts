@@ -1,5 +1,5 @@
 /** Finds new transactions on the chains that keep no journal. */
-import { localFetch } from '@nexus/runtime/local-fetch'
+import { localFetch } from '@nexus/runtime/http/local-fetch'
 
 /** A miner that makes more blocks than this between two looks has only its newest ones read. */
 const MAX_BLOCKS = 200

@@ -1,6 +1,6 @@
 /** The rules of complaints, which tests compare with their contracts. */
 
-import { type Court, MOST_DEALT } from '@nexus/governance/grievance/draw'
+import { type Court, MAX_DEALT } from '@nexus/governance/grievance/draw'
 import { packRuling, unpackRuling } from '@nexus/governance/grievance/ruling'
 import { type Settlement, settlementData } from '@nexus/governance/grievance/settlement'
 import {
@@ -48,7 +48,7 @@ export function drawPanel(
 ): Address[] | null {
   const cards = [...list]
   const panel: Address[] = []
-  for (let j = 0; j < Math.min(cards.length, MOST_DEALT) && panel.length < size; j++) {
+  for (let j = 0; j < Math.min(cards.length, MAX_DEALT) && panel.length < size; j++) {
     const random = hexToBigInt(keccak256(concat([seed, numberToHex(j, { size: 32 })])))
     const place = j + Number(random % BigInt(cards.length - j))
     const [here, there] = [cards[j], cards[place]]

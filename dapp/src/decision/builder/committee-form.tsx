@@ -23,8 +23,7 @@ import * as formats from '../../words/formats.ts'
 import { DecisionForm } from './decision-form.tsx'
 import { dayStart } from './fields.ts'
 import '../../staking/staking.css'
-
-const DAY = 86_400
+import { DAY } from '@nexus/kit/time'
 
 async function readChoices(suite: Suite) {
   const cards = await fetchCards()

@@ -6,6 +6,7 @@ import { findings } from '@nexus/governance/disputes/ruling-calls'
 import { listWaitingFindings } from '@nexus/governance/grievance/hearing'
 import { caseSteps, type DecisionAction } from '@nexus/governance/nvm/actions'
 import { listComponents } from '@nexus/governance/registry/component'
+import { HOUR } from '@nexus/kit/time'
 import type { ReactNode } from 'react'
 import type { Hex } from 'viem'
 import { useSay } from '../../actions/say.ts'
@@ -21,8 +22,6 @@ import * as formats from '../../words/formats.ts'
 import { componentName, evidenceName } from '../subjects.tsx'
 import { DecisionForm } from './decision-form.tsx'
 import { chosenOf, dayStart } from './fields.ts'
-
-const HOUR = 3_600
 
 /** A choice of one ID by its name, or what to show while there is none. */
 function idChoice(label: string, entries: [Hex, string][] | undefined, pending: ReactNode, none: string) {

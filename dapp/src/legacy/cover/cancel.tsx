@@ -1,7 +1,8 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { cancelCall } from '@nexus/cover/legacy/cover/calls'
+import { sumAssets } from '@nexus/kit/bigint'
 import { type Address, isAddressEqual } from 'viem'
-import { sumOf, transfersIn } from '../../chain/moved.ts'
+import { transfersIn } from '../../chain/moved.ts'
 import { useSuite } from '../../chain/suite.tsx'
 import { Action } from '../../wallet/action.tsx'
 import { sentenceOf } from '../../wallet/messages.ts'
@@ -33,7 +34,7 @@ export function Cancel({ cover, changed }: { cover: Cover; changed: () => void }
       plan={plan}
       changed={changed}
       result={logs => {
-        const refund = sumOf(transfersIn(logs, { token: assetAddress }))
+        const refund = sumAssets(transfersIn(logs, { token: assetAddress }))
         return say('cancel.done', { refund: formats.amount(locale, refund, asset) })
       }}
     />

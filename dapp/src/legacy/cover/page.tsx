@@ -1,5 +1,6 @@
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
 import { nextOf } from '../../cover/next.ts'
@@ -18,8 +19,6 @@ import { type Cover, readCover } from './read.ts'
 const PoolCoverPage = lazy(() =>
   import('../../pools/cover-page.tsx').then(({ PoolCoverPage }) => ({ default: PoolCoverPage })),
 )
-
-const DAY_SECONDS = 86_400
 
 export function CoverPage({ id }: { id: string }) {
   const suite = useSuite()
@@ -79,7 +78,7 @@ function CoverView({ cover, changed }: { cover: Cover; changed: () => void }) {
       {next && (
         <p className="notice tone-accent">
           {say(`next.${next.kind}`, { day: next.at === null ? '' : formats.day(locale, next.at) })}{' '}
-          {next.kind === 'ends' && say('cover.days-left', { days: Math.ceil((next.at - now) / DAY_SECONDS) })}
+          {next.kind === 'ends' && say('cover.days-left', { days: Math.ceil((next.at - now) / DAY) })}
         </p>
       )}
       {parts.map(part => (

@@ -1,9 +1,10 @@
 import { amountValue } from '@nexus/actions/message'
 import { leaveCalls, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
 import { type Holding, holdingsOf, type PoolView, readyAssets } from '@nexus/cover/legacy/pool/read'
+import { sumAssets } from '@nexus/kit/bigint'
 import { useState } from 'react'
 import type { Address } from 'viem'
-import { sumOf, transfersIn } from '../../chain/moved.ts'
+import { transfersIn } from '../../chain/moved.ts'
 import { useSuite } from '../../chain/suite.tsx'
 import { AmountField, assetsIn } from '../../ui/amount.tsx'
 import { useLive } from '../../ui/live.tsx'
@@ -36,7 +37,7 @@ function Holdings({ pool, changed, account }: MineProps & { account: Address }) 
     changed()
   }
   const arrived = (logs: Parameters<typeof transfersIn>[0]) =>
-    amount(sumOf(transfersIn(logs, { token: pool.asset.address, from: [pool.address], to: [account] })))
+    amount(sumAssets(transfersIn(logs, { token: pool.asset.address, from: [pool.address], to: [account] })))
   const ready = data.reduce((sum, holding) => sum + readyAssets(holding), 0n)
   const leaving = data.flatMap(holding => holding.leaving)
   const collecting = `collect.${pool.address}`

@@ -1,10 +1,11 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { sumAssets } from '@nexus/kit/bigint'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { useState } from 'react'
 import type { Log } from 'viem'
-import { sumOf, transfersIn } from '../../chain/moved.ts'
+import { transfersIn } from '../../chain/moved.ts'
 import { useSuite } from '../../chain/suite.tsx'
 import { AddressField, addressIn } from '../../ui/address.tsx'
 import { AmountField, assetsIn } from '../../ui/amount.tsx'
@@ -22,7 +23,7 @@ function usePaidIn({ asset }: PoolDescription) {
   const to = [coverPoolsOf(useSuite().manifest).address]
   return (logs: readonly Log[]) =>
     say('capital.done', {
-      amount: formats.amount(locale, sumOf(transfersIn(logs, { token: asset.address, to })), asset),
+      amount: formats.amount(locale, sumAssets(transfersIn(logs, { token: asset.address, to })), asset),
     })
 }
 

@@ -11,7 +11,7 @@ import { Card, Page, Split } from '../../ui/layout.tsx'
 import { Facts } from '../../ui/lists.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { Stats } from '../../ui/stats.tsx'
-import { type Step, Steps } from '../../ui/steps.tsx'
+import { type ProgressStep, Steps } from '../../ui/steps.tsx'
 import * as formats from '../../words/formats.ts'
 import { coverUrl, isPlan } from '../offers.ts'
 import { PastCheck } from '../past-check.tsx'
@@ -37,7 +37,7 @@ export function SeasonPage({ poolId }: { poolId: Hex }) {
   const total = (part: (cover: CoverDescription) => bigint) => covers.reduce((sum, cover) => sum + part(cover), 0n)
   const hasResult = covers.some(({ payoutAssets }) => payoutAssets !== null)
   const exposed = `${say('season.exposure')}: ${amount(total(exposure))}`
-  const period = (title: string, from: number, to: number): Step => ({
+  const period = (title: string, from: number, to: number): ProgressStep => ({
     title,
     time:
       from > 0 && from < to

@@ -1,7 +1,7 @@
 import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import type { Suite } from '../../chain/open.ts'
 import { cachedFeeds, keepingTerms } from '../../pools/read.ts'

@@ -17,7 +17,7 @@ import { isAgentsPool } from '@nexus/governance/agents/stake'
 import { type Address, isAddressEqual } from 'viem'
 import { combineText, sellerText } from '../pool/terms-text.ts'
 import { partLimitText, priceText, unlistedAssetText, windowText } from '../pool/text.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 
 export interface Question {
@@ -28,7 +28,7 @@ export interface Question {
 }
 
 export async function questionAbout(
-  network: Network,
+  network: CommandNetwork,
   { agent, buy }: Mandate,
   { cover, holder, coverAssets }: Purchase,
 ): Promise<Question> {
@@ -55,7 +55,7 @@ export async function questionAbout(
 
 /** The facts about an entry of `buy`, before the owner signs it. */
 export const entryRows = async (
-  network: Network,
+  network: CommandNetwork,
   agent: Address,
   offer: OfferDescription,
   holder: Address,
@@ -65,7 +65,12 @@ export const entryRows = async (
   ['seller', sellerText(offer.pool)],
 ]
 
-async function gainRows(network: Network, agent: Address, { pool }: OfferDescription, holder: Address): Promise<Row[]> {
+async function gainRows(
+  network: CommandNetwork,
+  agent: Address,
+  { pool }: OfferDescription,
+  holder: Address,
+): Promise<Row[]> {
   const warnings: Row[] = []
   if (await isAgentsPool(network, pool, agent))
     warnings.push(['WARNING', "this is the agent's own pool: it manages it, or earns from your premium"])

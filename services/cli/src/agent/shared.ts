@@ -20,7 +20,7 @@ import { type Address, type Hex, isAddressEqual, parseAbi } from 'viem'
 import type { PrivateKeyAccount } from 'viem/accounts'
 import { offerLine, unlistedAssetText } from '../pool/text.ts'
 import { readJson } from '../shared/files.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import type { Deps, PlannedCall } from '../shared/write.ts'
 
 /** As OpenZeppelin's tokens refuse. */
@@ -61,10 +61,10 @@ export async function ownerCall(
   return { label, address: manager, abi: managerAbi, functionName: 'redeemDelegations', args }
 }
 
-export const purchasesOf = (network: Network, mandate: SignedMandate) =>
+export const purchasesOf = (network: CommandNetwork, mandate: SignedMandate) =>
   purchasesWith(network, purseIn(mandate), mandate.agent.account)
 
-export const answersOf = (network: Network, mandate: SignedMandate) =>
+export const answersOf = (network: CommandNetwork, mandate: SignedMandate) =>
   answersWith(network, purseIn(mandate), mandate.signed.owner)
 
 export interface Insured {
@@ -74,7 +74,7 @@ export interface Insured {
   words: string
 }
 
-export async function insuredBy(network: Network, cover: Hex): Promise<Insured> {
+export async function insuredBy(network: CommandNetwork, cover: Hex): Promise<Insured> {
   const offer = await describeOffer(network, parseCoverId(cover))
   const { pool } = offer
   return {
@@ -88,7 +88,7 @@ export const totalOf = ({ total }: Mandate, asset: Asset): bigint =>
   total === undefined ? 0n : parseAmount(total, asset)
 
 /** The token of a mandate. One that buys nothing has any. @throws NexusError `several-assets` */
-export async function assetIn(network: Network, covers: readonly { asset: Asset }[]): Promise<Asset> {
+export async function assetIn(network: CommandNetwork, covers: readonly { asset: Asset }[]): Promise<Asset> {
   const [first, ...others] = covers.map(({ asset }) => asset)
   const [any] = Object.values(network.manifest.assets)
   if (!first && any) return assetAt(network, any)

@@ -5,12 +5,12 @@ import { verificationError } from '@nexus/kit/errors'
 import { agentName, refusedDrafts } from '@nexus/payments/store/agent-drafts'
 import { hasLedger } from '@nexus/payments/store/ledger'
 import { folderOf, type LedgerOptions, withLedgerOf } from '../pay/shared.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { episodesOf } from './shared.ts'
 
 /** The reasons to stop an agent, from the chain, its log and the ledger of payments. */
 export async function suspicionsOf(
-  network: Network,
+  network: CommandNetwork,
   file: string,
   mandate: SignedMandate,
   ledger: LedgerOptions,

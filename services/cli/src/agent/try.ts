@@ -9,7 +9,7 @@ import { type Copy, tryMandate } from '@nexus/practice/agents/trial'
 import { openFork } from '@nexus/runtime/localchain/fork'
 import { readJson } from '../shared/files.ts'
 import { type LookOptions, look } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { assetIn, insuredBy, totalOf } from './shared.ts'
 
@@ -73,7 +73,7 @@ const server = {
   args: ['--disable-warning=ExperimentalWarning', fileURLToPath(import.meta.resolve('../main.ts'))],
 }
 
-async function onCopy<T>({ client, manifest }: Network, use: (copy: Copy) => Promise<T>) {
+async function onCopy<T>({ client, manifest }: CommandNetwork, use: (copy: Copy) => Promise<T>) {
   const blockNumber = Number(await client.getBlockNumber())
   const fork = await openFork({ url: `${client.transport.url}`, chainId: manifest.chainId, blockNumber })
   try {

@@ -15,11 +15,11 @@ import type { Finding } from '@nexus/runtime/alerts/journal'
 import { smsChannel } from '@nexus/runtime/alerts/sms-channel'
 import { lookUntilStopped } from '@nexus/runtime/alerts/telling'
 import { heartbeatHoursSchema, openWatcher, type ReadItem } from '@nexus/runtime/alerts/watcher'
-import { readConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { readGateway, smsTransport } from '@nexus/runtime/notify/sms'
+import { readConfig, resolveFrom, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import type { LedgerOptions } from '../pay/shared.ts'
-import { type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
+import { type CommandNetwork, type NetworkOptions, openNetwork, withChainErrors } from '../shared/network.ts'
 import { namesKey, type SignerOptions, signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { send } from '../shared/write.ts'
@@ -74,7 +74,7 @@ export async function watch(file: string, options: WatchOptions): Promise<void> 
   )
   if (!options.once) return lookUntilStopped('agent-watch', config.lookSeconds, watching)
   try {
-    await reading(() => watching.look())
+    await withChainErrors(() => watching.look())
   } finally {
     watching.close()
   }
@@ -83,7 +83,7 @@ export async function watch(file: string, options: WatchOptions): Promise<void> 
 const coded = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url')
 
 async function findingsOf(
-  network: Network,
+  network: CommandNetwork,
   file: string,
   config: Config,
   options: WatchOptions,
@@ -130,7 +130,12 @@ function linkOf({ page }: Config, mandate: SignedMandate, asked: AgentLink['aske
 }
 
 /** The agent writes the log, so no text of it is passed on. @throws NexusError `not-in-mandate` */
-async function messageOf(network: Network, config: Config, mandate: SignedMandate, draft: Kept): Promise<string> {
+async function messageOf(
+  network: CommandNetwork,
+  config: Config,
+  mandate: SignedMandate,
+  draft: Kept,
+): Promise<string> {
   const { cover, holder, coverAssets, calls, prepared, import: number } = draft.episode
   if (cover && holder && coverAssets) {
     const wanted = { draft: draft.hash, cover, holder: parseAddress(holder), coverAssets: BigInt(coverAssets) }
@@ -150,7 +155,7 @@ async function messageOf(network: Network, config: Config, mandate: SignedMandat
 }
 
 /** By the right that the owner signed for this: the key only pays for gas. */
-async function stop(network: Network, mandate: SignedMandate, options: SignerOptions): Promise<true> {
+async function stop(network: CommandNetwork, mandate: SignedMandate, options: SignerOptions): Promise<true> {
   const { signed } = mandate
   const args = redeemArgs(endRight(mandateId(mandate, signed)), signed.end, [forgetEarlier])
   const call = { label: 'stop the agent', address: manager, abi: managerAbi, functionName: 'redeemDelegations', args }

@@ -10,7 +10,7 @@ import { takeSnapshot } from '@nexus/lib/duties/snapshot/snapshot'
 import { detailLines, titleOf } from '@nexus/lib/duties/text'
 import { wallets } from '@nexus/practice/world/wallets'
 import { type Address, getAddress, isAddressEqual } from 'viem'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 
 export type OwnedDuty = Duty & { account: Address; who: string }
 
@@ -18,7 +18,7 @@ export const nameAccount = (account: Address): string =>
   wallets.find(({ address }) => isAddressEqual(address, account))?.name ?? account
 
 /** Reads those of the world's wallets, the seats, the officers and `others`. @throws NexusError `read-failed` */
-export async function readDuties(network: Network, others: readonly Address[]): Promise<OwnedDuty[]> {
+export async function readDuties(network: CommandNetwork, others: readonly Address[]): Promise<OwnedDuty[]> {
   const snapshot = await takeSnapshot(network)
   const { governance, officers } = network.manifest
   const accounts = [

@@ -1,7 +1,7 @@
 import { countBlocksForDraws } from '@nexus/governance/grievance/blocks-for-draws'
 import { readSeats } from '@nexus/governance/seats'
 import { chainClock } from '@nexus/runtime/localchain/clock'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 
 const endedTermsWarning = (seatIds: readonly number[]): string =>
   [
@@ -10,9 +10,10 @@ const endedTermsWarning = (seatIds: readonly number[]): string =>
   ].join('\n')
 
 /** @param network undefined before anything is deployed */
-export function openClock(client: Network['client'], network: Network | undefined) {
+export function openClock(client: CommandNetwork['client'], network: CommandNetwork | undefined) {
   // methods of a local chain, which viem has no types for
-  const request = (method: string, ...params: unknown[]) => reading(() => client.request({ method, params } as never))
+  const request = (method: string, ...params: unknown[]) =>
+    withChainErrors(() => client.request({ method, params } as never))
   const clock = chainClock(request)
   const mine = () => request('evm_mine')
   return {
@@ -20,10 +21,10 @@ export function openClock(client: Network['client'], network: Network | undefine
     mine,
     /** @returns the time that it has reached */
     async jumpTo(wanted: number): Promise<number> {
-      const seats = network?.manifest.governance ? await reading(() => readSeats(network)) : []
+      const seats = network?.manifest.governance ? await withChainErrors(() => readSeats(network)) : []
       const blocks = !network
         ? 0n
-        : await reading(() => countBlocksForDraws(network, wanted, line => process.stderr.write(`${line}\n`)))
+        : await withChainErrors(() => countBlocksForDraws(network, wanted, line => process.stderr.write(`${line}\n`)))
       for (let mined = 0n; mined < blocks; mined++) await mine()
       // each of those blocks took a second
       const reached = blocks > 0n ? Math.max(wanted, (await clock.nowSeconds()) + 1) : wanted

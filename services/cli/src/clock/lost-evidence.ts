@@ -5,7 +5,7 @@ import { printable } from '@nexus/kit/printable'
 import { unpackHeader } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { followHistory } from '@nexus/practice/world/time/history'
-import { type Network, openChain } from '../shared/network.ts'
+import { type CommandNetwork, openChain } from '../shared/network.ts'
 import { terminalQuestions } from '../shared/questions.ts'
 import { nameCover } from './news.ts'
 import type { ClockOptions } from './options.ts'
@@ -16,7 +16,7 @@ interface Jump {
 }
 
 /** @returns the sold covers that lack evidence whose deadline the jump passes, the most urgent first */
-async function listEndangered(network: Network, { now, wanted }: Jump, options: ClockOptions) {
+async function listEndangered(network: CommandNetwork, { now, wanted }: Jump, options: ClockOptions) {
   const history = followHistory(network, await openChain(options))
   await history.follow()
   const endOf = new Map(history.find('AepAnchored').map(({ args }) => [args.aepId, unpackHeader(args.header).to]))
@@ -37,7 +37,7 @@ async function listEndangered(network: Network, { now, wanted }: Jump, options: 
   return found.sort((a, b) => a.deadline - b.deadline)
 }
 
-async function findDanger(network: Network, jump: Jump, options: ClockOptions): Promise<string | undefined> {
+async function findDanger(network: CommandNetwork, jump: Jump, options: ClockOptions): Promise<string | undefined> {
   try {
     const [first, ...others] = await listEndangered(network, jump, options)
     if (!first) return undefined
@@ -51,7 +51,7 @@ async function findDanger(network: Network, jump: Jump, options: ClockOptions): 
 }
 
 /** Warns of a jump that loses a payout. On a terminal, it asks first. @throws NexusError `not-confirmed` */
-export async function confirmJump(network: Network, jump: Jump, options: ClockOptions): Promise<void> {
+export async function confirmJump(network: CommandNetwork, jump: Jump, options: ClockOptions): Promise<void> {
   const danger = await findDanger(network, jump, options)
   if (!danger) return
   const command = `nexus clock ${formatUtcSeconds(jump.wanted)} --wait`

@@ -4,16 +4,16 @@ import { amountText, assetAt } from '@nexus/actions/asset'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { findLevelSide } from '@nexus/cover/sheet/feed-words'
-import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { offerName } from '@nexus/cover/wording/offer-name'
 import { readFeed } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import { unpackHeader } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { History, WorldEvent } from '@nexus/practice/world/time/history'
 import type { Hex } from 'viem'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { valueText } from '../shared/value-text.ts'
 import { nameAccount } from './duties.ts'
 
@@ -35,7 +35,7 @@ export const nameCover = ({ untrustedDocument: document, offer, pool }: OfferDes
   document ? offerName(document) : `Offer ${offer} of pool ${short(pool.poolId)}`
 
 /** @param site the address of the web app, if the node serves it */
-export function createNews(network: Network, { offers, find }: History, site?: string) {
+export function createNews(network: CommandNetwork, { offers, find }: History, site?: string) {
   /** By part of a cover. A plan has a reading every day, which is news only if it pays something else. */
   const lastPayouts = new Map<object, bigint>()
 

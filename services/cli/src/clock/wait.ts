@@ -6,9 +6,9 @@ import { describeDuty } from '@nexus/lib/duties/describe'
 import { followHistory } from '@nexus/practice/world/time/history'
 import { passTime } from '@nexus/practice/world/time/pass-time'
 import { createWaiter } from '@nexus/practice/world/time/services'
-import { isDevelopmentChain } from '@nexus/runtime/chain'
-import { systemClock } from '@nexus/runtime/clock'
-import { type Network, openChain, reading } from '../shared/network.ts'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { type CommandNetwork, openChain, withChainErrors } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { formatDuties, readDuties } from './duties.ts'
 import { openClock } from './jump.ts'
@@ -20,7 +20,7 @@ const TIMEOUT_SECONDS = 120
 
 const warn = (text: string) => void process.stderr.write(`warning: ${text.split('\n').map(printable).join('\n')}\n`)
 
-export async function waitUntil(network: Network, until: number, options: ClockOptions): Promise<void> {
+export async function waitUntil(network: CommandNetwork, until: number, options: ClockOptions): Promise<void> {
   const { client, manifest } = network
   if (!isDevelopmentChain(manifest.chainId))
     throw inputError('usage', `chain ${manifest.chainId} is not a local chain, so its time cannot be moved`)
@@ -53,7 +53,7 @@ export async function waitUntil(network: Network, until: number, options: ClockO
     const found = await history.follow()
     for (const event of found)
       for (const text of await tell(event)) {
-        const { timestamp } = await reading(() => client.getBlock({ blockNumber: event.blockNumber }))
+        const { timestamp } = await withChainErrors(() => client.getBlock({ blockNumber: event.blockNumber }))
         report(Number(timestamp), text)
       }
     return found.length > 0

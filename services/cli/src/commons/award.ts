@@ -4,7 +4,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { group } from '../shared/define.ts'
 import { type Input, optional, required } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import { assetOptions, decisionOptions, fundCall, recipientOptions } from './fields.ts'
@@ -30,7 +30,11 @@ interface AwardKind {
   rows?: readonly Row[]
 }
 
-async function planAward(network: Network, input: Input<typeof awardOptions>, kind: AwardKind): Promise<NamedPlan> {
+async function planAward(
+  network: CommandNetwork,
+  input: Input<typeof awardOptions>,
+  kind: AwardKind,
+): Promise<NamedPlan> {
   const { to, part = 0 } = input
   const { title, args = [], effects = {}, rows = [] } = kind
   const decision = await decisionOf(input)

@@ -5,7 +5,7 @@ import type { Command } from 'commander'
 import { build, group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
 import { toNamedCalls } from '../shared/named-calls.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { transaction } from '../shared/transaction.ts'
 import { award } from './award.ts'
 import { AMOUNT, assetOptions, decisionOptions, fundCall } from './fields.ts'
@@ -32,7 +32,7 @@ const fund = transaction({
     const { source } = input.source ?? parseSource('gift')
     const asset = await assetOf(network, input)
     const assets = parseAmount(input.amount, asset)
-    const { call, kept, ...share } = await reading(() => planDeposit(network, asset, assets, source, origin))
+    const { call, kept, ...share } = await withChainErrors(() => planDeposit(network, asset, assets, source, origin))
     return {
       title: 'Pay into the commons',
       calls: [
@@ -82,7 +82,9 @@ const fetchShare = transaction({
     const { source } = input.source
     const asset = await assetOf(network, input)
     const context = { chain: network, account: account.address }
-    const { calls, beneficiary } = await reading(() => fetchIncome.plan(context, { asset: asset.address, source }))
+    const { calls, beneficiary } = await withChainErrors(() =>
+      fetchIncome.plan(context, { asset: asset.address, source }),
+    )
     return {
       title: 'Pay the beneficiary of a source',
       calls: toNamedCalls('CommonsFund', calls),

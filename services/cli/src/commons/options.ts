@@ -4,7 +4,7 @@ import { type SettingName, type Source, settings, sources } from '@nexus/governa
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddress, keccak256, pad, stringToBytes } from 'viem'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { type ReasonOptions, reasonHashOf } from '../shared/reason.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -14,7 +14,7 @@ export interface AssetOptions {
 }
 
 /** By symbol or address; the suite's only one where nothing is said. @throws NexusError `which-asset`, `no-such-asset` */
-export async function assetOf(network: Network, { asset }: AssetOptions): Promise<Asset> {
+export async function assetOf(network: CommandNetwork, { asset }: AssetOptions): Promise<Asset> {
   const known = Object.entries(network.manifest.assets)
   const [only] = known
   if (asset === undefined) {

@@ -10,7 +10,7 @@ import {
 import type { AwardView } from '@nexus/governance/commons/fund'
 import { required } from '../shared/fields.ts'
 import { type NamedPlan, toNamedCalls } from '../shared/named-calls.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress, parseAepId } from '../shared/suite.ts'
@@ -41,7 +41,7 @@ const contextOf = ({ network, account }: Deps) => ({ chain: network, account: ac
 /** Shows a call about one award, with its recipient and what is paid of it. */
 async function showOnAward(plan: () => Promise<AwardPlan>, step: AwardStep): Promise<NamedPlan> {
   const { effects = {}, rows = [] } = step
-  const { calls, award, token: asset } = await reading(plan)
+  const { calls, award, token: asset } = await withChainErrors(plan)
   const { awardId } = award
   const amount = (value: string) => amountText(BigInt(value), asset)
   return {

@@ -3,7 +3,7 @@ import { type AwardView, findAward, viewCommons } from '@nexus/governance/common
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { optional } from '../shared/fields.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { query } from '../shared/query.ts'
 import { parseHash } from '../shared/release.ts'
 import { awardText, commonsText } from './text.ts'
@@ -23,7 +23,7 @@ interface Shown {
   text: string
 }
 
-async function showFund(network: Network): Promise<Shown> {
+async function showFund(network: CommandNetwork): Promise<Shown> {
   const view = await viewCommons(network)
   const assets = await Promise.all(view.assets.map(({ asset }) => readAssetOrUnits(network, asset)))
   return {
@@ -32,7 +32,7 @@ async function showFund(network: Network): Promise<Shown> {
   }
 }
 
-async function showAward(network: Network, awardId: Hex): Promise<Shown> {
+async function showAward(network: CommandNetwork, awardId: Hex): Promise<Shown> {
   const award = await findAward(network, awardId)
   const history = award.history.map(one => ({ ...one, at: formatUtcSeconds(one.at) }))
   return {

@@ -3,7 +3,7 @@ import { openCheckpoint } from '@nexus/cover/backtest/node/checkpoint'
 import { withCheckpoint } from '@nexus/cover/backtest/node/resume'
 import type { OnPlace, Study } from '@nexus/cover/backtest/study'
 import { printable } from '@nexus/kit/printable'
-import { limitHeapGrowth } from '@nexus/runtime/heap-growth'
+import { limitHeapGrowth } from '@nexus/runtime/process/heap-growth'
 
 /** A log gets a line for every so many places. */
 const LOG_STEP = 100

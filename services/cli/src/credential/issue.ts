@@ -21,7 +21,7 @@ import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, type Input, optional, required, requiredList, withDefault } from '../shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
-import { type Network, openNetwork, reading } from '../shared/network.ts'
+import { type CommandNetwork, openNetwork, withChainErrors } from '../shared/network.ts'
 import { emit, listed, type Row } from '../shared/output.ts'
 import { reasonHashOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
@@ -68,18 +68,20 @@ async function issueCredentials(options: Input<typeof args> & Input<typeof field
   const network = await openNetwork(options)
   const { chainId } = network.manifest
   const given = new Map(accounts.map(text => [parseHolder(text, chainId), text.startsWith('did:') ? text : null]))
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   if (expiresAt <= timestamp)
     throw inputError('bad-time', `--until is in the past: it is ${formatUtcSeconds(Number(timestamp))} on this chain`)
-  const minLevel = await reading(() => readMinLevel(network, field))
+  const minLevel = await withChainErrors(() => readMinLevel(network, field))
   const level = options.level ?? minLevel
   const named = [...given.keys()]
   const replaced = options.replace
-    ? (await reading(() => listCredentials(network, { holder: named, field }))).filter(({ state }) => state === 'valid')
+    ? (await withChainErrors(() => listCredentials(network, { holder: named, field }))).filter(
+        ({ state }) => state === 'valid',
+      )
     : []
   const { missing: holders, kept } = options.replace
     ? { missing: named, kept: [] }
-    : await reading(() => findMissingCredentials(network, named, field, level))
+    : await withChainErrors(() => findMissingCredentials(network, named, field, level))
   const levelOf = (account: Address) =>
     options.level ?? replaced.find(({ holder }) => holder === account)?.level ?? level
   for (const one of kept)
@@ -168,8 +170,8 @@ function parseSite(text: string): string {
 }
 
 /** @throws NexusError `not-issuer` if the account is no issuer and cannot appoint itself */
-async function needsAppointment(network: Network, account: Address, field: string): Promise<boolean> {
-  const { status, issuers } = await reading(() => readIssuerStatus(network, account, fieldId(field)))
+async function needsAppointment(network: CommandNetwork, account: Address, field: string): Promise<boolean> {
+  const { status, issuers } = await withChainErrors(() => readIssuerStatus(network, account, fieldId(field)))
   if (status !== 'none') return status === 'can-appoint'
   const ways = [
     ...(issuers.length > 0 ? [`sign as ${issuers.join(' or ')}`] : []),

@@ -3,14 +3,14 @@ import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { required } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { reasonHashOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
 import type { Deps } from '../shared/write.ts'
 import { senderSettings, sendOptions } from './options.ts'
 import { readChecked, refuseCredential } from './verify.ts'
 
-async function findNumber(network: Network, text: string): Promise<string> {
+async function findNumber(network: CommandNetwork, text: string): Promise<string> {
   if (/^\d+$/.test(text)) return text
   const checked = await readChecked(network, text)
   if (checked.id === null) throw refuseCredential(checked)
@@ -27,13 +27,13 @@ export const revoke = action({
     const reasonHash = await reasonHashOf(input)
     async function plan(deps: Deps): Promise<NamedPlan> {
       const number = await findNumber(deps.network, input.id)
-      const credential = await reading(() => findValidCredential(deps.network, number))
+      const credential = await withChainErrors(() => findValidCredential(deps.network, number))
       const { id, holder, issuer, field, level } = credential
       const sender = input.asCalls ? null : deps.account.address
       const isRemoved =
         sender === issuer &&
         sender !== holder &&
-        (await reading(() => readIssuerStatus(deps.network, issuer, field))).status === 'can-appoint'
+        (await withChainErrors(() => readIssuerStatus(deps.network, issuer, field))).status === 'can-appoint'
       // A removed issuer that has the role COMPETENCE revokes by that.
       const name = revokeFunction(credential, isRemoved ? null : sender)
       return {

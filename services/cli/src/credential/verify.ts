@@ -7,7 +7,7 @@ import {
 } from '@nexus/governance/identity/verify'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -15,9 +15,9 @@ import { credentialArgument, readCredential } from './files.ts'
 
 type Checked = Credential & CredentialCheck
 
-export async function readChecked(network: Network, source: string): Promise<Checked> {
+export async function readChecked(network: CommandNetwork, source: string): Promise<Checked> {
   const credential = await readCredential(source)
-  return { ...credential, ...(await reading(() => checkCredential(network, credential))) }
+  return { ...credential, ...(await withChainErrors(() => checkCredential(network, credential))) }
 }
 
 const claimRows = ({ claims, hash }: Credential): Row[] => [

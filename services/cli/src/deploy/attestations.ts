@@ -3,9 +3,9 @@ import { writeManifest } from '@nexus/chain/manifest'
 import { chooseAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
 import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
 import { requireFunding } from '@nexus/funding/chain/network'
-import { ensureSingletonFactory } from '@nexus/runtime/create2'
+import { ensureSingletonFactory } from '@nexus/runtime/chain/create2'
 import type { PublicClient } from 'viem'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transact, type WriteOptions } from '../shared/transact.ts'
@@ -25,7 +25,7 @@ async function planAttestations({ network, account, sending }: Deps, options: At
   const client = network.client as PublicClient
   const funding = requireFunding(manifest)
   const earlier = funding.attestations
-  const isEas = earlier && (await reading(() => readAttestationService(client, earlier))).kind === 'eas'
+  const isEas = earlier && (await withChainErrors(() => readAttestationService(client, earlier))).kind === 'eas'
   const kept = isEas ? earlier : undefined
   const plan = await chooseAttestations(client, options.address === undefined ? kept : parseAddress(options.address))
   const { address } = plan

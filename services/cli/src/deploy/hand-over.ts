@@ -6,7 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { findingsText } from '../shared/findings.ts'
-import { openNetwork, reading } from '../shared/network.ts'
+import { openNetwork, withChainErrors } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { confirmAndExecute, type WriteOptions } from '../shared/transact.ts'
@@ -27,7 +27,8 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
   const account = await signerOf(options)
   const { safe: existing } = seats
   if (options.unsigned && !existing) throw inputError('usage', '--unsigned needs "safe" in the file of the seats')
-  const founding = existing && (await reading(() => connectOwners(network, account, existing, options.unsigned)))
+  const founding =
+    existing && (await withChainErrors(() => connectOwners(network, account, existing, options.unsigned)))
   const planned = await planHandOver(network, account, seats, founding)
   const count = seats.seats.length === 7 ? 'seven' : 'six'
   const { bond, holders, safe, issuers, arbiters, left, missing, disputes, notes } = planned

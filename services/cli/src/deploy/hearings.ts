@@ -6,9 +6,9 @@ import { governanceOf } from '@nexus/governance/contracts'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { hearingsOf } from '@nexus/governance/grievance/hearing'
 import { inputError } from '@nexus/kit/errors'
-import { ensureDeployed, ownArtifact, placed } from '@nexus/runtime/create2'
+import { ensureDeployed, ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import type { PublicClient } from 'viem'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { transact, type WriteOptions } from '../shared/transact.ts'
 import type { Deps, Plan } from '../shared/write.ts'
@@ -24,12 +24,12 @@ export const deployHearings = (file: string, options: WriteOptions & { manifest:
 async function planHearings({ network, account, sending }: Deps, file: string, manifestFile: string): Promise<Plan> {
   const { manifest } = network
   const client = network.client as PublicClient
-  if (await reading(() => hearingsOf(network)))
+  if (await withChainErrors(() => hearingsOf(network)))
     throw inputError('has-hearings', 'this network has hearings already: there is nothing to choose')
   const artifact = ownArtifact('EvidenceHearings')
   const args = [manifest.accessManager, grievanceAt(manifest).rail]
   const { address } = placed(artifact, args)
-  const calls = await reading(() => hearingsCalls(client, manifest, address))
+  const calls = await withChainErrors(() => hearingsCalls(client, manifest, address))
   return {
     calls: [],
     effects: { address, file },

@@ -9,17 +9,17 @@ import { names } from '@nexus/deploy/apply/folder'
 import { parseNetworkFile } from '@nexus/deploy/apply/network-file'
 import { createJsonSchema, runners } from '@nexus/deploy/apply/schema'
 import { inputError } from '@nexus/kit/errors'
-import { isDevelopmentChain } from '@nexus/runtime/chain'
-import { ignoreInGit } from '@nexus/runtime/gitignore'
-import { addressIn } from '@nexus/runtime/keystore'
-import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
+import { ignoreInGit } from '@nexus/runtime/files/gitignore'
+import { addressIn } from '@nexus/runtime/keys/keystore'
+import { splitRpcUrls } from '@nexus/runtime/rpc/urls'
 import { getAddress } from 'viem'
 import { nodePortField } from '../node/join.ts'
 import { parsePublicUrl } from '../operator/publish-options.ts'
 import { action } from '../shared/define.ts'
 import { flag, type Input, jsonOption, oneOf, optional, repeated, withDefault } from '../shared/fields.ts'
 import { requireAbsent, writeJson } from '../shared/files.ts'
-import { openChain, reading, requireRpc } from '../shared/network.ts'
+import { openChain, requireRpc, withChainErrors } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { draftPracticeFields, draftPracticeRules } from '../shared/practice.ts'
@@ -79,7 +79,7 @@ export const init = action({
     const isReal = !isDevelopmentChain(client.chain.id)
     const { owners, officers, ...answers } = await ask(input, isReal)
     const sources = { ...(await readSources(input)), ...readReceivers(input) }
-    const seats = await reading(() => draftSeats(client, parseAddresses(input.seats ?? ''), input.nvmSafe))
+    const seats = await withChainErrors(() => draftSeats(client, parseAddresses(input.seats ?? ''), input.nvmSafe))
     const beside = (name: string) => path.join(path.dirname(file), name)
     // The network file belongs in version control, and the keys and contacts beside it do not.
     ignoreInGit(path.dirname(file), ['admin/', `${names.node}/`, 'contacts.*', 'backup.key'])
@@ -92,7 +92,7 @@ export const init = action({
         : undefined
     const admin = safes?.admin.address ?? own
     const draft = trimDraft({
-      ...(await reading(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))),
+      ...(await withChainErrors(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))),
       signer: safes && { keystoreFile: 'admin/keystore.json', passphraseFile: 'admin/passphrase' },
       safes,
       ...seats,

@@ -4,7 +4,7 @@ import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { currentCommittees } from '@nexus/staking/committee/committees'
-import { openNetwork, reading } from '../shared/network.ts'
+import { openNetwork, withChainErrors } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { signerOf } from '../shared/signer.ts'
@@ -40,7 +40,7 @@ export async function joinChain(options: JoinOptions, isFeeChosen: boolean): Pro
       ].join('\n'),
     )
   const announced = await announce(options, committee)
-  const seats = seatsOf(rules, (await reading(() => assetOf(options))).symbol)
+  const seats = seatsOf(rules, (await withChainErrors(() => assetOf(options))).symbol)
   const handed = seats && (await handOverSeats(seats, options))
   emit(options.json === true, { ...placed, announced, handOver: handed?.document ?? null }, () =>
     [
@@ -60,7 +60,7 @@ const assetOf = async (options: JoinOptions) => {
 /** In force, or announced. */
 async function hasCommittee(options: JoinOptions): Promise<boolean> {
   const network = await openNetwork(options)
-  return (await reading(() => currentCommittees(network))).length > 0
+  return (await withChainErrors(() => currentCommittees(network))).length > 0
 }
 
 /** @returns whether it had to be done */
@@ -71,7 +71,7 @@ async function announce(options: JoinOptions, committee: NonNullable<ChainRules[
   const { operators, pqKeyHashes, quorum } = committee
   const from = options.activeFrom
     ? parseUtcSeconds(options.activeFrom)
-    : Number((await reading(() => client.getBlock())).timestamp)
+    : Number((await withChainErrors(() => client.getBlock())).timestamp)
   const call: PlannedCall = {
     label: 'announce the operators',
     address: manifest.operatorBonds ?? '0x',

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { createAccountFiles } from '@nexus/runtime/new-account'
+import { createAccountFiles } from '@nexus/runtime/keys/new-account'
 import type { Signer } from '@nexus/runtime/signer/schema'
 import { emit } from '../shared/output.ts'
 import { writeSecrets } from '../shared/secrets.ts'

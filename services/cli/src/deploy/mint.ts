@@ -4,7 +4,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { testToken } from '@nexus/deploy/network/test-token'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import type { Plan } from '../shared/write.ts'
 
@@ -19,7 +19,7 @@ export function requireTestToken({ assets }: Manifest): Address {
 }
 
 /** Gives accounts the test token, for their bonds, premiums and donations. */
-export async function planMint(network: Network, accounts: readonly Address[], amount: string): Promise<Plan> {
+export async function planMint(network: CommandNetwork, accounts: readonly Address[], amount: string): Promise<Plan> {
   const token = await assetAt(network, requireTestToken(network.manifest))
   const assets = parseAmount(amount, token)
   return {

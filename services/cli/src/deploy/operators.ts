@@ -3,7 +3,7 @@ import { publicStoresOf, readRegistrations } from '@nexus/evidence/relayer/opera
 import { leastQuorum } from '@nexus/kit/report'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { lastRun } from '../shared/last-run.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { listed } from '../shared/output.ts'
 import { type TransactOptions, transact } from '../shared/transact.ts'
 import { addPublicStores } from './stores.ts'
@@ -21,7 +21,9 @@ export async function announceOperators(
     options,
     async ({ network }) => {
       const from =
-        activeFrom === undefined ? await reading(() => getEarliestCommitteeStart(network)) : parseUtcSeconds(activeFrom)
+        activeFrom === undefined
+          ? await withChainErrors(() => getEarliestCommitteeStart(network))
+          : parseUtcSeconds(activeFrom)
       const members = [operators, registrations.map(one => one.pqPublicKeyHash), quorum]
       return {
         title: 'announce the operators who check and sign evidence',

@@ -6,9 +6,9 @@ import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifes
 import { planAddedPools } from '@nexus/governance/add-pools'
 import { governanceOf } from '@nexus/governance/contracts'
 import { inputError } from '@nexus/kit/errors'
-import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runtime/chain/create2'
 import type { PublicClient } from 'viem'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transact, type WriteOptions } from '../shared/transact.ts'
 import type { Deps, Plan } from '../shared/write.ts'
@@ -32,7 +32,7 @@ async function planPools({ network, account, sending }: Deps, files: Files, mani
   if (new Set([file, newManifest, manifestFile].map(one => path.resolve(one))).size < 3)
     throw inputError('usage', `name two new files: ${manifestFile} is still needed for the earlier pools`)
   const client = network.client as PublicClient
-  const { contracts, calls, manifest } = await reading(() => planAddedPools(client, network.manifest))
+  const { contracts, calls, manifest } = await withChainErrors(() => planAddedPools(client, network.manifest))
   const isWritten = hasManifest(newManifest, manifest)
   return {
     calls: [],

@@ -10,17 +10,17 @@ import { safeBatch } from '@nexus/governance/safe-batch'
 import { planSafeStep, requireSafe } from '@nexus/governance/signing/safe-step'
 import { readOldSingleton } from '@nexus/governance/take-over/check'
 import { inputError } from '@nexus/kit/errors'
-import { mined } from '@nexus/runtime/create2'
+import { mined } from '@nexus/runtime/chain/create2'
 import type { Address, LocalAccount } from 'viem'
 import { requireAbsent, writeJson } from '../shared/files.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 
 /** Ends a run that has done its part. The message says who is next. */
 export class AwaitsOthers extends Error {}
 
 /** @param batchFile where to write the Safe's next transaction, in place of approving it */
 export async function connectOwners(
-  network: Network,
+  network: CommandNetwork,
   account: LocalAccount,
   address: Address,
   batchFile?: string,

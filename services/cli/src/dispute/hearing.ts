@@ -22,7 +22,7 @@ import { approval, hex32, keep, newSalt, requireNew } from '../grievance/options
 import { flag, optional, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { namesKey } from '../shared/signer.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -39,7 +39,7 @@ const hear = transaction({
   sender: 'anyone',
   async plan(input, { network }): Promise<NamedPlan | Plan> {
     const { aepId } = input
-    const quote = await reading(() => quoteHearing(network, aepId))
+    const quote = await withChainErrors(() => quoteHearing(network, aepId))
     const { feeAssets, bondAssets, asset, spender, call, possibleUntil, findingEffect, dispute } = quote
     const fee = amountText(feeAssets, asset)
     const plan: NamedPlan = {
@@ -147,7 +147,7 @@ const reveal = transaction({
       requireArbiterStep(hearing, arbiter, 'reveal')
       const ballot = { caseId, instance: HEARING_INSTANCE, arbiter, ruling, reasonsHash, salt }
       const commitment = commitmentOf(courtOf(network), ballot)
-      await reading(() => requireOwnVote(network, hearing, { arbiter, commitment, file }))
+      await withChainErrors(() => requireOwnVote(network, hearing, { arbiter, commitment, file }))
       return planAction(deps, input, revealVote, { aepId, vote, reasons, salt })
     })
     return { ...plan, rows: [...plan.rows, ['vote', vote]] }
@@ -167,18 +167,18 @@ const recuse = transaction({
 
 export const hearingSteps = { hear, advance, commit, reveal, recuse }
 
-const courtOf = ({ manifest }: Network) => ({ chainId: manifest.chainId, panels: grievanceAt(manifest).panels })
+const courtOf = ({ manifest }: CommandNetwork) => ({ chainId: manifest.chainId, panels: grievanceAt(manifest).panels })
 
-const readNextStep = async (network: Network, aepId: Hex) => (await viewHearing(network, aepId))?.next ?? ''
+const readNextStep = async (network: CommandNetwork, aepId: Hex) => (await viewHearing(network, aepId))?.next ?? ''
 
 /** Plans calls about a hearing that exists. @throws NexusError `no-hearing` */
 async function planHearingStep(
-  network: Network,
+  network: CommandNetwork,
   aepId: Hex,
   title: string,
   plan: (hearing: HearingView) => Promise<Pick<NamedPlan, 'calls'>>,
 ): Promise<NamedPlan> {
-  const { hearing } = await reading(() => requireHearing(network, aepId))
+  const { hearing } = await withChainErrors(() => requireHearing(network, aepId))
   return {
     title,
     calls: (await plan(hearing)).calls,

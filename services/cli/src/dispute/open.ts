@@ -2,7 +2,7 @@ import { amountText } from '@nexus/actions/asset'
 import { prepareCommitteeHold } from '@nexus/governance/disputes/committee-holds'
 import { prepareDispute, prepareHold } from '@nexus/governance/disputes/open'
 import type { Hex } from 'viem'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withSubject } from './subject.ts'
@@ -41,7 +41,7 @@ export async function planHold(deps: Deps, aepId: Hex, reasonHash: Hex): Promise
 
 /** @throws NexusError `no-such-evidence`, `earlier-registry` */
 export async function planCommitteeHold({ network }: Deps, aepId: Hex, reasonHash: Hex): Promise<Plan> {
-  const { call, configVersion } = await reading(() => prepareCommitteeHold(network, aepId, reasonHash))
+  const { call, configVersion } = await withChainErrors(() => prepareCommitteeHold(network, aepId, reasonHash))
   const text = rows(`Hold all open packs of committee ${configVersion}`, [
     ['effect', 'none becomes final for 14 days, unless the seats lift the hold; you can do this once'],
     ['risk', 'your operator’s bond, if the seats find that the hold had no grounds'],

@@ -4,7 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { flag } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { type ReasonOptions, reasonHashOf, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import type { Plan } from '../shared/write.ts'
 
@@ -15,7 +15,7 @@ export const publicReasonOptions = {
 
 /** Plans a step with the hash of its reason, and publishes the text after it if asked. @throws NexusError `no-reason`, `usage` */
 export async function planWithReason(
-  network: Network,
+  network: CommandNetwork,
   options: ReasonOptions & { publishReason?: true; asCalls?: true },
   planStep: (reasonHash: Hex) => Promise<Plan | NamedPlan>,
 ): Promise<Plan | NamedPlan> {

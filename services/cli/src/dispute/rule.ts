@@ -6,7 +6,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 import { slashingRows } from './slashing-text.ts'
 import { withSubject } from './subject.ts'
@@ -26,7 +26,7 @@ const headings = {
 
 /** @throws NexusError `usage`, `not-disputed`, `for-a-panel`, `no-finding` */
 export async function planRuling(
-  network: Network,
+  network: CommandNetwork,
   aepId: Hex,
   reasonHash: Hex,
   ruling: { void?: true; uphold?: true; fault?: true; dismissHold?: Address | undefined; overrule?: true; all?: true },
@@ -49,7 +49,7 @@ export async function planRuling(
   if (!isFault && isVoid === (ruling.uphold === true))
     throw inputError('usage', 'say how the dispute is decided: give either --void or --uphold')
   const finding = toFinding({ isVoid, isFault })
-  const { calls, dispute } = await reading(() => prepareFinding(network, { aepId, finding, reasonHash }))
+  const { calls, dispute } = await withChainErrors(() => prepareFinding(network, { aepId, finding, reasonHash }))
   const [title, name] = headings[finding]
   const lines: Row[] = dispute ? disputeRows(await withSubject(network, dispute)) : [['pack', aepId]]
   if (isFault) lines.push(FAULT, ...(await readSlashingRows(network, aepId)))
@@ -57,18 +57,18 @@ export async function planRuling(
 }
 
 /** An unknown pack has no forecast. The contract refuses it, unless `--later` asks for the calls all the same. */
-async function readSlashingRows(network: Network, aepId: Hex): Promise<Row[]> {
+async function readSlashingRows(network: CommandNetwork, aepId: Hex): Promise<Row[]> {
   try {
-    return slashingRows(await reading(() => readDisputeReport(network, aepId)))
+    return slashingRows(await withChainErrors(() => readDisputeReport(network, aepId)))
   } catch (error) {
     if (error instanceof NexusError && error.code === 'no-such-evidence') return []
     throw error
   }
 }
 
-async function planOverruling(network: Network, overruling: Overruling): Promise<NamedPlan> {
+async function planOverruling(network: CommandNetwork, overruling: Overruling): Promise<NamedPlan> {
   const { aepId, isAll, reasonHash } = overruling
-  const { call, finding } = await reading(() => prepareOverruling(network, overruling))
+  const { call, finding } = await withChainErrors(() => prepareOverruling(network, overruling))
   const { configVersion, executableAt } = finding
   return {
     title: isAll ? `Overrule all waiting findings against committee ${configVersion}` : 'Overrule a panel’s finding',
@@ -83,11 +83,11 @@ async function planOverruling(network: Network, overruling: Overruling): Promise
 }
 
 async function planDismissal(
-  network: Network,
+  network: CommandNetwork,
   aepId: Hex,
   { operator, isFault, reasonHash }: { operator: Address; isFault: boolean; reasonHash: Hex },
 ): Promise<NamedPlan> {
-  const { configVersion } = await reading(() => readSigningCommittee(network, aepId))
+  const { configVersion } = await withChainErrors(() => readSigningCommittee(network, aepId))
   return {
     title: `Lift a hold on committee ${configVersion}`,
     calls: [prepareHoldDismissal(network, { configVersion, operator, isFault }, reasonHash)],

@@ -4,18 +4,18 @@ import type { DisputeView } from '@nexus/governance/disputes/view'
 import { NexusError } from '@nexus/kit/errors'
 import { formatLines } from '@nexus/kit/tables/list'
 import type { VerdictDescription } from '@nexus/payments/bridge/runs/describe-verdict'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 import { withMeasured } from '../shared/value-text.ts'
 
 export type Subject = DisputeView & { measured?: string; verdict?: VerdictDescription }
 
 /** A dispute must not fail for want of either. */
-export async function withSubject(network: Network, dispute: DisputeView): Promise<Subject> {
+export async function withSubject(network: CommandNetwork, dispute: DisputeView): Promise<Subject> {
   const found: Subject = await withMeasured(network, dispute)
   if (found.measured !== undefined || !network.manifest.payoutRuns) return found
   const { describeVerdict } = await import('@nexus/payments/bridge/runs/describe-verdict')
-  const verdict = await reading(() => describeVerdict(network, dispute)).catch(error => {
+  const verdict = await withChainErrors(() => describeVerdict(network, dispute)).catch(error => {
     if (!(error instanceof NexusError)) throw error
     process.stderr.write(`warning: if this pack is a verdict, its run cannot be shown: ${error.message}\n`)
   })

@@ -26,7 +26,13 @@ import { type Address, isAddress } from 'viem'
 import { action, build, group } from '../shared/define.ts'
 import { asPayee, flag, type Input, optional, required } from '../shared/fields.ts'
 import { parseJson, readBytes, requireAbsent, sizeOf } from '../shared/files.ts'
-import { manifestOf, type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
+import {
+  type CommandNetwork,
+  manifestOf,
+  type NetworkOptions,
+  openNetwork,
+  withChainErrors,
+} from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
 import { ignoreColumnOption, settleWarnings } from '../shared/people-list.ts'
@@ -104,8 +110,8 @@ const create = action({
 })
 
 /** Where the distribution will be; refused where claims would be over before anybody could claim. */
-async function locate(network: Network, terms: DistributionTerms): Promise<DistributionAt> {
-  const { timestamp } = await reading(() => network.client.getBlock())
+async function locate(network: CommandNetwork, terms: DistributionTerms): Promise<DistributionAt> {
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   if (terms.claimsEndAt <= timestamp)
     throw inputError('ended', `--claims-end ${formatUtcSeconds(terms.claimsEndAt)} is in the past: give a later time`, {
       claimsEnd: formatUtcSeconds(terms.claimsEndAt),

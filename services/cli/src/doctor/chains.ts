@@ -1,6 +1,6 @@
 import { type ChainRules, readRules } from '@nexus/deploy/network/rules'
 import { NexusError } from '@nexus/kit/errors'
-import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
+import { bad, type Finding, good, unknown } from '@nexus/runtime/doctor/finding'
 import { ruleTexts } from '../deploy/rule-texts.ts'
 import { openNetwork } from '../shared/network.ts'
 

@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { decodeText } from '@nexus/kit/tables/text'
-import { type Finding, good, unknown, warning } from '@nexus/runtime/finding'
+import { type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
 
 const CHECK = 'designs'
 const MAX_DESIGN_BYTES = 16 * 1024 * 1024

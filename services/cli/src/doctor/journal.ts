@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import type { Finding } from '@nexus/runtime/finding'
-import { nexusHome } from '@nexus/runtime/home'
+import type { Finding } from '@nexus/runtime/doctor/finding'
+import { nexusHome } from '@nexus/runtime/files/home'
 
 /** Checks the named ledger, or the user's own if there is one. */
 export async function examineJournal(named: string | undefined): Promise<Finding[]> {

@@ -3,22 +3,22 @@ import { checkContacts, findNodeContacts } from '@nexus/deploy/doctor/contacts'
 import { examineNetwork, notChecked } from '@nexus/deploy/doctor/examine'
 import { checkReaders } from '@nexus/deploy/doctor/readers'
 import { readContacts } from '@nexus/governance/watch/contacts'
-import type { Finding } from '@nexus/runtime/finding'
+import type { Finding } from '@nexus/runtime/doctor/finding'
 import { trustOf } from '../shared/event-indexes.ts'
-import { type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
+import { type CommandNetwork, type NetworkOptions, openNetwork, withChainErrors } from '../shared/network.ts'
 
 type Options = NetworkOptions & { contacts?: string }
 
-async function examineContacts(network: Network, { contacts: file, manifest }: Options): Promise<Finding[]> {
+async function examineContacts(network: CommandNetwork, { contacts: file, manifest }: Options): Promise<Finding[]> {
   const contacts = file ? readContacts(file) : manifest && findNodeContacts(path.dirname(manifest))
   if (!contacts) return []
-  return [await reading(() => checkContacts(network, contacts)).catch(error => notChecked('contacts', error))]
+  return [await withChainErrors(() => checkContacts(network, contacts)).catch(error => notChecked('contacts', error))]
 }
 
-const examineReaders = (network: Network): Promise<Finding[]> =>
-  reading(() => checkReaders(network)).catch(error => [notChecked('readers', error)])
+const examineReaders = (network: CommandNetwork): Promise<Finding[]> =>
+  withChainErrors(() => checkReaders(network)).catch(error => [notChecked('readers', error)])
 
-function listTrusted({ client }: Network): Finding[] {
+function listTrusted({ client }: CommandNetwork): Finding[] {
   const { trustedIndexes } = trustOf(client)
   if (!trustedIndexes) return []
   const found = `these findings trust the event indexes of ${trustedIndexes.join(', ')} to leave nothing out`

@@ -6,7 +6,7 @@ import { findSectorPack } from '@nexus/cover/playbooks/sectors'
 import { parseRailFile, withOwnIds } from '@nexus/deploy/rail/input'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
-import { type Finding, warning } from '@nexus/runtime/finding'
+import { type Finding, warning } from '@nexus/runtime/doctor/finding'
 import { zeroAddress } from 'viem'
 
 /** Names what the covers and plans of a rail's file risk. It needs no chain. @throws NexusError if the file is wrong */

@@ -11,12 +11,12 @@ import type { Address } from 'viem'
 import { build } from '../shared/define.ts'
 import { trustOf } from '../shared/event-indexes.ts'
 import { optional } from '../shared/fields.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { query } from '../shared/query.ts'
 import { namesKey, type SignerOptions, signerOf, signerOptions } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 
-async function findAccount(network: Network, input: SignerOptions & { account?: string }): Promise<Address> {
+async function findAccount(network: CommandNetwork, input: SignerOptions & { account?: string }): Promise<Address> {
   const { account } = input
   if (account === undefined) {
     if (namesKey(input)) return (await signerOf(input)).address

@@ -3,10 +3,10 @@ import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { locateNetworkGateway, planDelivery } from '@nexus/cover/onchain/gateway'
 import { inputError } from '@nexus/kit/errors'
 import { parseRecipient } from '@nexus/lib/account'
-import { ensureSingletonFactory, isDeployed, mined, SINGLETON_FACTORY } from '@nexus/runtime/create2'
+import { ensureSingletonFactory, isDeployed, mined, SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
 import { isHash } from 'viem'
 import { optional, required } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { transaction } from '../shared/transaction.ts'
 
 export const gateway = transaction({
@@ -16,7 +16,7 @@ export const gateway = transaction({
   needsKey: true,
   async plan(_, { network, account, sending }) {
     const { address, data } = locateNetworkGateway(network.manifest)
-    const exists = await reading(() => isDeployed(network, address))
+    const exists = await withChainErrors(() => isDeployed(network, address))
     return {
       calls: [],
       text: exists ? `The evidence gateway is at ${address} already` : `Deploy the evidence gateway at ${address}`,

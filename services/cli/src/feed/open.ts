@@ -8,7 +8,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
 import { type Deployment, deployContract, tryDeployment } from '../shared/deploy.ts'
 import { flag, type Input, optional, required, withDefault } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Deps, Plan } from '../shared/write.ts'
@@ -73,7 +73,7 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
     abi: feedAggregatorAbi,
     args: [network.manifest.registry, specification, maxAgeSeconds, minEql, provisional, name],
   }
-  await reading(() => tryDeployment(network, account.address, deployment))
+  await withChainErrors(() => tryDeployment(network, account.address, deployment))
   const doubts: Row[] =
     minEql > (reached ?? 2)
       ? [

@@ -4,7 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { optional, required, withDefault } from '../shared/fields.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -29,7 +29,7 @@ function parseRounds(text: string): number {
 
 /** The document has at most `maxRounds` of the `earlierCount` rounds before the latest. */
 async function readFeedDocument(
-  network: Network,
+  network: CommandNetwork,
   address: Address,
   maxRounds: number,
   manifestFile: string | undefined,

@@ -6,7 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type FeedSpec, feedIdOf, feedSpecBytes } from '@nexus/kit/feed'
 import { type Hex, isHash, toHex } from 'viem'
 import { readJson } from '../shared/files.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 
 export interface Feed extends PublishedFeed {
   /** The unit of the index, such as `mm`; null if unknown. */
@@ -17,7 +17,7 @@ export const readFeedFile = async (file: string): Promise<FeedSpec> =>
   parseFeed(await readJson(file), feed => completeFeed(loadCatalogue(), feed), file)
 
 /** @param named a file with a feed specification, or the ID of a feed that is published on the chain */
-export async function feedNamed(network: Network, named: string): Promise<Feed> {
+export async function feedNamed(network: CommandNetwork, named: string): Promise<Feed> {
   if (!isHash(named)) {
     const spec = await readFeedFile(named)
     return withUnit({ feedId: feedIdOf(spec), specification: toHex(feedSpecBytes(spec)), spec })
@@ -32,7 +32,7 @@ export async function feedNamed(network: Network, named: string): Promise<Feed> 
 }
 
 /** As the terms store published it; null if nobody did. */
-export async function publishedFeed(network: Network, feedId: Hex): Promise<Feed | null> {
+export async function publishedFeed(network: CommandNetwork, feedId: Hex): Promise<Feed | null> {
   const found = await readPublished(network, feedId)
   return found && withUnit(found)
 }

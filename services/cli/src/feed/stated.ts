@@ -4,10 +4,10 @@ import path from 'node:path'
 import { generationOf } from '@nexus/chain/generations'
 import { type FeedStatement, listStatedFeeds, type StatedFeed } from '@nexus/evidence/scope/feeds/stated'
 import { feedIdOf } from '@nexus/kit/feed'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 
 /** The owner has the network's lock beside the manifest. */
-async function readOwnFeeds({ manifest }: Network, manifestFile: string | undefined): Promise<FeedStatement[]> {
+async function readOwnFeeds({ manifest }: CommandNetwork, manifestFile: string | undefined): Promise<FeedStatement[]> {
   const root = manifestFile && path.dirname(manifestFile)
   if (!root || !existsSync(path.join(root, 'network.lock.json'))) return []
   const { openFolder } = await import('@nexus/deploy/apply/folder')
@@ -21,5 +21,7 @@ async function readOwnFeeds({ manifest }: Network, manifestFile: string | undefi
   }))
 }
 
-export const readStatedFeeds = async (network: Network, manifestFile: string | undefined): Promise<StatedFeed[]> =>
-  listStatedFeeds(network, await readOwnFeeds(network, manifestFile))
+export const readStatedFeeds = async (
+  network: CommandNetwork,
+  manifestFile: string | undefined,
+): Promise<StatedFeed[]> => listStatedFeeds(network, await readOwnFeeds(network, manifestFile))

@@ -20,11 +20,11 @@ import { paysInRuns } from '@nexus/payments/store/onchain/deposits'
 import { readPayees } from '@nexus/payments/transfers/read-payees'
 import { writeProblems } from '../pay/import.ts'
 import { columnsLine, listChoices } from '../pay/list-options.ts'
-import { count, folderOf, lines, MAX_BYTES, nameOf, now, people, reading, writePrivate } from '../pay/shared.ts'
+import { count, folderOf, lines, MAX_BYTES, nameOf, now, people, withFileErrors, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { keepHeapLean } from '../shared/lean-heap.ts'
-import { type Network, openNetwork } from '../shared/network.ts'
+import { type CommandNetwork, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { APPROVE_NEXT, needsLedger } from './death.ts'
@@ -47,7 +47,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   keepHeapLean(bytes)
   const { folder, keyFile } = vaultFiles(options)
   const readFile = options.accounts ? readPayees : readContacts // only accounts have weights
-  const { read, columns, sheet, warnings, keepColumns, problemRows } = reading(file, () =>
+  const { read, columns, sheet, warnings, keepColumns, problemRows } = withFileErrors(file, () =>
     readFile(folder, bytes, readTemplate(template), {
       ...listChoices(options),
       sharesPhones: !options.dryRun || existsSync(keyFile), // `enrol` then holds them
@@ -126,7 +126,7 @@ const ACCOUNTS_AT_ONCE = 500
 const HEADER = [FIAT_COLUMNS[0], 'weight', ...FIAT_COLUMNS.slice(1)]
 
 async function groupTable(
-  network: Network,
+  network: CommandNetwork,
   vault: IndexedVault,
   pair: Officers,
   all: readonly Person[],
@@ -135,7 +135,7 @@ async function groupTable(
   return csvLines([HEADER, [account, `${weight}`, recipientId, pair.initiator, pair.approver]])
 }
 
-async function* accountLines(network: Network, vault: IndexedVault, pair: Officers, all: readonly Person[]) {
+async function* accountLines(network: CommandNetwork, vault: IndexedVault, pair: Officers, all: readonly Person[]) {
   yield csvLines([HEADER])
   for (let first = 0; first < all.length; first += ACCOUNTS_AT_ONCE) {
     const some = all.slice(first, first + ACCOUNTS_AT_ONCE)

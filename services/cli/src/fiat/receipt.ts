@@ -5,14 +5,14 @@ import { currencyCode, railName } from '@nexus/payments/formats/orders/order'
 import { readReceiptCode } from '@nexus/payments/formats/orders/receipt-code'
 import { findReceipt } from '@nexus/payments/payouts/receipt'
 import { readConfirmers } from '@nexus/payout/control/confirmers'
-import { withFullScan } from '@nexus/runtime/event-reader'
+import { withFullScan } from '@nexus/runtime/events/reader'
 import type { PublicClient } from 'viem'
 import { readCardsBeside } from '../shared/cards.ts'
 import { trustOf } from '../shared/event-indexes.ts'
 import { lastStores, runAt } from '../shared/last-run.ts'
 import { findStatement, statementJson, statementText } from '../shared/line-statement.ts'
 import { type LookOptions, look } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 
 const MEANINGS = {
@@ -30,7 +30,7 @@ const CONFIRMERS = {
 } as const
 
 /** A practice run that has ended serves nothing, so its stores are its folders. */
-const listStores = async ({ listSource, manifest }: Network, { dir }: LookOptions) =>
+const listStores = async ({ listSource, manifest }: CommandNetwork, { dir }: LookOptions) =>
   listSource ? lastStores(runAt(dir)) : (manifest.publicStores ?? [])
 
 /** Shows the payment of a receipt from public records. It needs no vault, and names no person. */
@@ -45,7 +45,7 @@ export async function checkReceipt(text: string, options: LookOptions): Promise<
     const found = await findReceipt(network, wanted).catch(error => {
       if (!trustOf(network.client).trustedIndexes || error.exitCode === ExitCode.tryAgain) throw error
       // Only a scan may say that there is no such payment.
-      const client = withFullScan(network.client as PublicClient) as Network['client'] // it keeps the chain
+      const client = withFullScan(network.client as PublicClient) as CommandNetwork['client'] // it keeps the chain
       return findReceipt({ ...network, client }, wanted)
     })
     const inRun = found.inRun?.()

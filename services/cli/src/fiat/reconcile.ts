@@ -1,7 +1,7 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import type { OrderReport } from '@nexus/payments/bridge/reconcile'
 import { moneyText } from '@nexus/payments/formats/currency'
-import { httpTransport, jsonOf } from '@nexus/runtime/transport'
+import { httpTransport, jsonOf } from '@nexus/runtime/http/transport'
 import { count } from '../pay/shared.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 

@@ -1,7 +1,7 @@
 import { ExitCode } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/formats/currency'
+import { exposureText } from '@nexus/payments/policies/local-currency/exposure'
 import type { ListResult } from '@nexus/payments/policies/sell-list'
-import { exposureText } from '@nexus/payments/policies/shillings/exposure'
 import { count, lines, people } from '../pay/shared.ts'
 import { emit } from '../shared/output.ts'
 

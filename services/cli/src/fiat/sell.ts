@@ -13,11 +13,11 @@ import { suggestIdHeader } from '@nexus/payments/policies/premiums/members'
 import type { ListedSale } from '@nexus/payments/policies/premiums/routes'
 import { reasonTexts } from '@nexus/payments/policies/reasons'
 import { readSaleList, type SaleRows, sellList, sumRows, toSoldRow } from '@nexus/payments/policies/sell-list'
-import { remedyOf } from '@nexus/runtime/alarms'
-import { requirePrivate } from '@nexus/runtime/private-file'
-import { httpTransport } from '@nexus/runtime/transport'
+import { remedyOf } from '@nexus/runtime/alarms/alarms'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { columnsLine, listChoices } from '../pay/list-options.ts'
-import { lines, MAX_BYTES, nameOf, reading, writePrivate } from '../pay/shared.ts'
+import { lines, MAX_BYTES, nameOf, withFileErrors, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
@@ -65,7 +65,7 @@ async function readBuyers(options: SellOptions, seller: { country: string; curre
   if (list === undefined || (id ?? name ?? phone ?? network ?? language ?? place) !== undefined)
     throw inputError('usage', 'give either --list with a spreadsheet, or --id, --phone and --amount, or --policy')
   const bytes = await readBytes(list, MAX_BYTES)
-  const read = reading(list, () => readSaleList(vaultFiles({}).folder, bytes, seller, listChoices(options)))
+  const read = withFileErrors(list, () => readSaleList(vaultFiles({}).folder, bytes, seller, listChoices(options)))
   read.warnings.forEach(printWarning)
   const idHeader = read.hasNoIds && listChoices(options).columns?.person !== '' && suggestIdHeader(read.header.names)
   if (idHeader) {

@@ -1,5 +1,5 @@
 import type { AmountForm, DecimalMark } from '@nexus/funding/amounts'
-import { MOST_AMOUNT } from '@nexus/funding/round'
+import { MAX_AMOUNT } from '@nexus/funding/round'
 import { BPS } from '@nexus/funding/share'
 import type { MatchSettings, Variant } from '@nexus/funding/variant'
 import { variantFor } from '@nexus/funding/variants'
@@ -83,7 +83,7 @@ export function moneyFlag(flag: string, text: string, decimals: number | null): 
   if (decimals === null) return amountFlag(flag, text)
   const match = /^\d{1,78}(?:\.(\d+))?$/.exec(text)
   const amount = match && (match[1]?.length ?? 0) <= decimals ? scaleDecimal(text, decimals) : null
-  if (amount === null || amount > MOST_AMOUNT)
+  if (amount === null || amount > MAX_AMOUNT)
     throw inputError(
       'bad-amount',
       `invalid ${flag} "${text.slice(0, 80)}": expected an amount such as 1250 or 1250.5, with at most ${decimalsText(decimals)}`,
@@ -94,7 +94,7 @@ export function moneyFlag(flag: string, text: string, decimals: number | null): 
 /** A whole number of base units that a token can have. */
 export function amountFlag(flag: string, text: string): bigint {
   const amount = /^\d{1,78}$/.test(text) ? BigInt(text) : null
-  if (amount === null || amount > MOST_AMOUNT)
+  if (amount === null || amount > MAX_AMOUNT)
     throw inputError(
       'bad-amount',
       `invalid ${flag} "${text.slice(0, 80)}": expected a whole number of base units below 2^256; for amounts such as 12.50, add --decimals 2`,

@@ -8,7 +8,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { printable } from '@nexus/kit/printable'
 import type { Row } from '../shared/output.ts'
 
-const MOST_ROWS = 40
+const MAX_ROWS = 40
 const BAR = 32
 const NAME = 44
 
@@ -41,7 +41,7 @@ export function matchText(
 ): string {
   const money = (amount: bigint) => unscaleDecimal(amount, decimals)
   const cap = capOf(budget, capBps)
-  const shown = [...projects].sort(byMatch).slice(0, MOST_ROWS)
+  const shown = [...projects].sort(byMatch).slice(0, MAX_ROWS)
   const longest = largest(shown.flatMap(({ contributed, matched: own }) => [contributed, own]))
   const capped = cap === null ? 0 : projects.filter(project => project.matched === cap && cap > 0n).length
   return [
@@ -74,7 +74,7 @@ export function matchText(
 export function lineBars(results: readonly MatchLeaf[], asset: Asset): Row[] {
   const longest = largest(results.map(one => one.matched))
   const sorted = [...results].sort((a, b) => (a.matched < b.matched ? 1 : a.matched > b.matched ? -1 : 0))
-  const shown = sorted.slice(0, MOST_ROWS)
+  const shown = sorted.slice(0, MAX_ROWS)
   return shown.map(
     ({ project, matched }): Row => [
       `project ${project}`,

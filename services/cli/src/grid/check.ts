@@ -6,7 +6,7 @@ import { parsePlace } from '@nexus/cover/grid/areas'
 import type { Choices, NamedSource } from '@nexus/evidence/packs/named-sources'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { DAY_MS } from '@nexus/kit/time'
-import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
+import { bad, type Finding, good, unknown } from '@nexus/runtime/doctor/finding'
 import { type DownloadOptions, downloadCells } from './download.ts'
 
 /** In degrees. Covers name cells of this size. */

@@ -13,7 +13,7 @@ import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { type Hex, isHash, pad } from 'viem'
 import { flag, required } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -131,7 +131,7 @@ const setBond = transaction({
   args: { amount: required('amount', AMOUNT) },
   sender: 'role',
   async plan({ amount }, { network }) {
-    const { bondAssets: before, asset } = await reading(() => arbiterBond(network))
+    const { bondAssets: before, asset } = await withChainErrors(() => arbiterBond(network))
     const token = await assetAt(network, asset)
     const bondAssets = parseAmount(amount, token)
     return {

@@ -7,7 +7,7 @@ import { describeBond } from '@nexus/governance/grievance/bonds'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { asPayee, optional, required } from '../shared/fields.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -44,9 +44,9 @@ const show = query({
   },
 })
 
-async function readBond(network: Network, respondent: Address) {
+async function readBond(network: CommandNetwork, respondent: Address) {
   const [{ bondAssets }, ledger] = await Promise.all([
-    reading(() => viewBond(network, respondent)),
+    withChainErrors(() => viewBond(network, respondent)),
     readGrievanceToken(network),
   ])
   return { bondAssets, ...ledger }

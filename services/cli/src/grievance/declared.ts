@@ -6,12 +6,12 @@ import type { CaseContext } from '@nexus/governance/grievance/actions/call'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { zeroAddress } from 'viem'
 import type { NamedCall } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { namesKey, noKeyError, type SignerOptions } from '../shared/signer.ts'
 import type { ConsentOptions, Deps } from '../shared/write.ts'
 import { planOnCase } from './options.ts'
 
-function toNamedCall({ manifest }: Network, call: ActionCall): NamedCall {
+function toNamedCall({ manifest }: CommandNetwork, call: ActionCall): NamedCall {
   const { rail, panels, orders, register, respondents, ledger } = grievanceAt(manifest)
   const names = new Map<string | undefined, NamedCall['contract']>([
     [rail, 'GrievanceRail'],
@@ -40,7 +40,7 @@ export async function planAction<Fields extends ActionFields, Plan extends Actio
   const hasKey = namesKey(options)
   const account = hasKey ? deps.account.address : zeroAddress
   const context: CaseContext = { chain: network, account, ignoresBalance: options.dryRun }
-  const plan = await reading(() => action.plan(context, input)).catch(error => {
+  const plan = await withChainErrors(() => action.plan(context, input)).catch(error => {
     throw !hasKey && error.code === 'would-revert' ? noKeyError() : error
   })
   return { ...plan, calls: plan.calls.map(call => toNamedCall(network, call)) }

@@ -9,7 +9,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { hearingRows } from '../dispute/words.ts'
 import { optional } from '../shared/fields.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -62,7 +62,7 @@ export const list = query({
     ].join('\n'),
 })
 
-async function read(network: Network, account: Address | undefined) {
+async function read(network: CommandNetwork, account: Address | undefined) {
   const found = await casesOf(network, account)
   const [{ asset }, payments, hearings, cases] = await Promise.all([
     grievanceAssets(network),

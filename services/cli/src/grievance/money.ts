@@ -8,7 +8,7 @@ import { type Payments, paymentsTo, unpaidText } from '@nexus/governance/grievan
 import { NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { required } from '../shared/fields.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { planAction } from './declared.ts'
@@ -18,9 +18,9 @@ const unpaidNotes = ({ unpaid }: Payments, token: Asset): string[] =>
   unpaid.map(one => `Case ${one.caseId}: ${unpaidText(one, token)}`)
 
 /** The action's refusal names one case. The command lists them all. */
-async function addUnpaid(network: Network, owner: Address, error: unknown): Promise<never> {
+async function addUnpaid(network: CommandNetwork, owner: Address, error: unknown): Promise<never> {
   if (!(error instanceof Refusal) || error.code === 'would-revert') throw error
-  const payments = await reading(() => paymentsTo(network, owner))
+  const payments = await withChainErrors(() => paymentsTo(network, owner))
   const notes = unpaidNotes(payments, await assetAt(network, payments.asset))
   throw new NexusError(error.exitCode, error.code, `nothing can be paid out now. ${notes.join(' ')}`, {
     details: error.details,

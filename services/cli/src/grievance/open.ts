@@ -10,7 +10,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Hex, toHex, zeroHash } from 'viem'
 import { optional, optionalList, orName, required, withDefault } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress, parsePolicyId } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -61,7 +61,8 @@ export const open = transaction({
     const { network } = deps
     const { claimFile, saltFile = `${claimFile}.salt`, for: complainant = deps.account.address } = input
     const { subjectKind, subjectId, policyId } = input.about ?? parseSubject('none')
-    const respondent = input.respondent ?? (policyId !== null && (await reading(() => sellerOf(network, policyId))))
+    const respondent =
+      input.respondent ?? (policyId !== null && (await withChainErrors(() => sellerOf(network, policyId))))
     if (!respondent)
       throw inputError(
         'no-respondent',

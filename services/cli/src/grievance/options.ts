@@ -9,7 +9,7 @@ import { type Address, bytesToHex, type Hex } from 'viem'
 import { z } from 'zod'
 import { required } from '../shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { transaction } from '../shared/transaction.ts'
 
 export const CASE = 'Number of the case'
@@ -51,12 +51,12 @@ export const approval = (asset: Address, spender: Address, assets: bigint): Name
 
 /** Plans calls about one case, and shows its parties and its state. */
 export async function planOnCase(
-  network: Network,
+  network: CommandNetwork,
   caseId: bigint,
   title: string,
   ...calls: NamedCall[]
 ): Promise<NamedPlan> {
-  const view = await reading(() => caseStanding(network, caseId))
+  const view = await withChainErrors(() => caseStanding(network, caseId))
   const until = view.deadline === 0 ? null : formatUtcSeconds(view.deadline)
   // the commits of a hearing end earlier
   const ends = view.state === 'hearing' ? ', with reveals until' : ' until'
@@ -88,7 +88,7 @@ export const caseStep = (step: {
   })
 
 /** Where a case stands once something was done about it. */
-export async function afterwards(network: Network, caseId: bigint): Promise<string> {
+export async function afterwards(network: CommandNetwork, caseId: bigint): Promise<string> {
   const { text } = await nextStep(network, await caseStanding(network, caseId))
   return `Case ${caseId}: ${text}`
 }

@@ -14,7 +14,7 @@ import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, type Input, optional, required, withDefault } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
-import { openNetwork, reading } from '../shared/network.ts'
+import { openNetwork, withChainErrors } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { signerOf, signerOptions } from '../shared/signer.ts'
@@ -104,7 +104,7 @@ const settle = transaction({
   async plan(input, deps) {
     const [{ caseId, file }, { network }] = [input, deps]
     const { assets, apology, textHash, expiresAt, signatures } = await readSettlement(file, caseId)
-    const standing = await reading(() => caseStanding(network, caseId))
+    const standing = await withChainErrors(() => caseStanding(network, caseId))
     const { complainant, respondent } = standing
     const [byComplainant, byRespondent] = [signatures[complainant], signatures[respondent]]
     if (!byComplainant || !byRespondent)

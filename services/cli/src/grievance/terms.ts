@@ -5,7 +5,7 @@ import { arbiterBond } from '@nexus/governance/grievance/case'
 import { type DeskTerms, deskTerms, termUnits } from '@nexus/governance/grievance/terms'
 import { inputError } from '@nexus/kit/errors'
 import { optional, requiredList } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -76,7 +76,7 @@ const set = transaction({
   sender: 'role',
   async plan(input, { network }) {
     const [{ version, terms }, { token }] = await Promise.all([
-      reading(() => deskTerms(network)),
+      withChainErrors(() => deskTerms(network)),
       readGrievanceToken(network),
     ])
     const changes = parseChanges(input.set, token)

@@ -11,16 +11,16 @@ import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { fetchFile } from '@nexus/payout/reconstruct/store'
-import { chainProfile } from '@nexus/runtime/chain-profiles'
-import { type FinalBlock, isFinalAtOnce, readFinalized } from '@nexus/runtime/finalized'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { type FinalBlock, isFinalAtOnce, readFinalized } from '@nexus/runtime/chain/finalized'
+import { chainProfile } from '@nexus/runtime/chain/profiles'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { z } from 'zod'
 import { readBytes, sizeOf } from '../shared/files.ts'
-import { type NetworkOptions, openChain, reading } from '../shared/network.ts'
+import { type NetworkOptions, openChain, withChainErrors } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 
 /** A package may be large. */
-const MOST_PACKAGE_BYTES = 1 << 30
+const MAX_PACKAGE_BYTES = 1 << 30
 
 interface AddOptions extends NetworkOptions {
   key: string
@@ -56,10 +56,10 @@ async function newestBlock(options: AddOptions): Promise<LogEntry[]> {
   const entryOf = ({ number, hash }: FinalBlock): LogEntry[] => [
     { kind: 'block', chainId, number: Number(number), hash },
   ]
-  const latest = await reading(() => client.getBlock({ blockTag: 'latest' }))
+  const latest = await withChainErrors(() => client.getBlock({ blockTag: 'latest' }))
   if (options.finalityDepth !== undefined && !chainProfile(chainId)) {
     const number = Number(latest.number) + 1 - Math.max(1, options.finalityDepth)
-    return entryOf(await reading(() => client.getBlock({ blockNumber: BigInt(Math.max(0, number)) })))
+    return entryOf(await withChainErrors(() => client.getBlock({ blockNumber: BigInt(Math.max(0, number)) })))
   }
   const answer = await readFinalized(client, latest.number)
   if ('block' in answer) return entryOf(answer.block)
@@ -97,7 +97,7 @@ async function lastEpisode(file: string): Promise<LogEntry[]> {
 }
 
 const release = async (file: string): Promise<LogEntry[]> => [
-  { kind: 'release', sha256: sha256Hex(await readBytes(file, MOST_PACKAGE_BYTES)) },
+  { kind: 'release', sha256: sha256Hex(await readBytes(file, MAX_PACKAGE_BYTES)) },
 ]
 
 /** Of a log in a folder, or on a web server. */

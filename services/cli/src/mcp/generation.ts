@@ -3,7 +3,7 @@ import { generationOf, listGenerations } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
 import { findNamedGeneration } from '@nexus/lib/find-generations'
 import { z } from 'zod'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import type { Tool, World } from './tool.ts'
 
 /** For tools whose items have no ID that tells their generation. */
@@ -13,7 +13,7 @@ export const generationInput = z
   .optional()
   .describe('Only after an upgrade: which contracts to read. Default: the newest')
 
-async function choose(network: Network, args: Record<string, unknown>): Promise<Network> {
+async function choose(network: CommandNetwork, args: Record<string, unknown>): Promise<CommandNetwork> {
   const { manifest: newest } = network
   const { generation } = args
   if (typeof generation !== 'number')

@@ -3,13 +3,13 @@ import type { Directory } from '@nexus/lib/directory/types'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import type { z } from 'zod'
 import type { LedgerOptions } from '../pay/shared.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import type { SignerOptions } from '../shared/signer.ts'
 import type { Unmarked } from './own-words.ts'
 
 /** The sources that tools read. Each part is opened when a tool first needs it. */
 export interface World {
-  onChain<T>(use: (network: Network) => Promise<T>): Promise<T>
+  onChain<T>(use: (network: CommandNetwork) => Promise<T>): Promise<T>
   /** It stays open, so each later list reads only what has changed. */
   directory(): Promise<Directory>
   packs(): Promise<PackSource>

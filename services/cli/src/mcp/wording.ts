@@ -21,7 +21,7 @@ import { RULES } from '@nexus/evidence/stations/rules'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { MISSING_ASSESSMENT } from '@nexus/governance/assessment'
 import { listTexts, replaceTexts } from '@nexus/governance/call-texts'
-import type { Network } from '@nexus/governance/contracts'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
 import type { CallEffects } from '@nexus/governance/effects/effect'
 import * as effects from '@nexus/governance/effects/text'
@@ -116,7 +116,7 @@ const withSymbol = (asset: assets.Asset, isListed: boolean): OwnAsset => ({
 export const ownAsset = (manifest: Manifest, asset: assets.Asset): OwnAsset =>
   withSymbol(asset, assets.isListedAsset(manifest, asset.address))
 /** It also reads an address that is no token. */
-export async function readOwnAsset(network: Network, address: Address): Promise<OwnAsset> {
+export async function readOwnAsset(network: GovernedNetwork, address: Address): Promise<OwnAsset> {
   const { symbol, decimals } = await readUnit(network, address)
   return { address, symbol: vouch(symbol), decimals }
 }
@@ -218,7 +218,7 @@ export function markMessage(manifest: Manifest, named: Message): Own | OthersWor
 }
 
 /** The proposer wrote the texts in the calls. A line has `<text 1>` for the first that `listTexts` gives. */
-export async function changeLines(network: Network, calls: readonly DecodedCall[]): Promise<Own[]> {
+export async function changeLines(network: GovernedNetwork, calls: readonly DecodedCall[]): Promise<Own[]> {
   const texts = listTexts(calls)
   const withoutTexts = replaceTexts(calls, text => `<text ${texts.indexOf(text) + 1}>`)
   return callLines(await nameArguments(network, withoutTexts.map(withoutComponentName))).map(vouch)

@@ -6,7 +6,7 @@ import { getDirectory } from '@nexus/lib/actions/get-directory'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { lastStores, runAt, withLastChain } from '../shared/last-run.ts'
 import type { LookOptions } from '../shared/look.ts'
-import { type Network, openNetwork, reading } from '../shared/network.ts'
+import { type CommandNetwork, openNetwork, withChainErrors } from '../shared/network.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import type { SignerOptions } from '../shared/signer.ts'
 import { storedLists } from '../shared/stored-lists.ts'
@@ -30,7 +30,7 @@ export function openWorld(options: WorldOptions): World & { close(): void } {
   const addresses = { ...(dir ? { manifest: kept.manifest } : {}), ...(manifest ? { manifest } : {}) }
 
   const lastChain = () =>
-    new Promise<Network>((resolve, reject) => {
+    new Promise<CommandNetwork>((resolve, reject) => {
       withLastChain(async url => {
         resolve(await openNetwork({ ...addresses, rpc: url }))
         await closed.promise
@@ -45,7 +45,7 @@ export function openWorld(options: WorldOptions): World & { close(): void } {
   const listSource = storedLists(stores)
   const packs = once(async () => firstOf((await stores()).map(packSource)))
   return {
-    onChain: use => asVerdict(async () => reading(async () => use({ ...(await network()), listSource }))),
+    onChain: use => asVerdict(async () => withChainErrors(async () => use({ ...(await network()), listSource }))),
     directory: once(async () => {
       const { client, manifest } = await network()
       return getDirectory(client, { manifest, subgraph: options.subgraph })

@@ -17,7 +17,7 @@ import { build, group } from '../shared/define.ts'
 import { optional, required, requiredList } from '../shared/fields.ts'
 import { readBytes, readDocument } from '../shared/files.ts'
 import type { NamedCall } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { type ReasonOptions, reasonHashOf, reasonOptions } from '../shared/reason.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -36,11 +36,11 @@ async function planReason({ network, account }: Deps, componentId: Hex, { reason
   if (reason !== undefined && reasonFile !== undefined)
     throw inputError('usage', 'give --reason or --reason-file, not both')
   const text = reasonFile === undefined ? reason : await readDocument(reasonFile)
-  return text === undefined ? [] : reading(() => planComment(network, account, componentId, text))
+  return text === undefined ? [] : withChainErrors(() => planComment(network, account, componentId, text))
 }
 
 /** The numbers are known only after sending: another proposal may come first. */
-function toSubmissionPlan(network: Network, componentIds: readonly Hex[], plan: Plan): Plan {
+function toSubmissionPlan(network: CommandNetwork, componentIds: readonly Hex[], plan: Plan): Plan {
   if (plan.calls.length === 0) return { ...plan, text: 'Submitted already: see `nexus nip list`.' }
   async function execute() {
     const own = (await listSubmissions(network)).filter(({ componentId }) => componentIds.includes(componentId))
@@ -67,7 +67,7 @@ const submit = transaction({
     const { spec: specName, specVersion: version, uri = '' } = input
     const text = await readBytes(input.file, MAX_TEXT_BYTES)
     const author = deps.account.address
-    const { componentId, specHash, calls } = await reading(() =>
+    const { componentId, specHash, calls } = await withChainErrors(() =>
       planSubmission(network, author, { specName, version, text, uri }),
     )
     return toSubmissionPlan(network, [componentId], {
@@ -91,13 +91,15 @@ const submitStandards = transaction({
   async plan(_, { network, account }) {
     const calls: PlannedCall[] = []
     const proposals: { specName: string; componentId: Hex; specHash: Hex }[] = []
-    const submitted = (await reading(() => listSubmissions(network))).filter(one => one.publisher === account.address)
+    const submitted = (await withChainErrors(() => listSubmissions(network))).filter(
+      one => one.publisher === account.address,
+    )
     for (const draft of readInstalledStandards()) {
       // The text of an earlier release has this version already.
       const earlier = submitted.find(one => one.specName === draft.specName)
       if (earlier && earlier.release.contentHash !== sha256(draft.text)) continue
-      if ((await reading(() => listRatified(network, draft.specName))).length > 0) continue
-      const { calls: own, ...planned } = await reading(() => planSubmission(network, account.address, draft))
+      if ((await withChainErrors(() => listRatified(network, draft.specName))).length > 0) continue
+      const { calls: own, ...planned } = await withChainErrors(() => planSubmission(network, account.address, draft))
       calls.push(...own)
       proposals.push({ specName: draft.specName, ...planned })
     }
@@ -121,7 +123,7 @@ const comment = transaction({
   example: '12 "The test vectors are missing"',
   args: { ...nipArgument, text: required('text', 'Your comment. It stays public permanently') },
   async plan({ nipId, text }, deps) {
-    const { componentId, specName, version } = await reading(() => findNip(deps.network, nipId))
+    const { componentId, specName, version } = await withChainErrors(() => findNip(deps.network, nipId))
     const calls = await planReason(deps, componentId, { reason: text })
     const title = calls.length > 0 ? `Comment on ${specName} ${version}` : 'This comment is published already'
     return { calls, effects: { nipId, text }, text: rows(title, [['text', text]]) }
@@ -135,7 +137,7 @@ const withdraw = transaction({
   options: publicReason,
   async plan(input, deps) {
     const { network } = deps
-    const nip = await reading(() => findNip(network, input.nipId))
+    const nip = await withChainErrors(() => findNip(network, input.nipId))
     const { nipId, componentId, specName, version, state } = nip
     const call = withdrawalCall(network, nip)
     await simulate(deps, call)
@@ -165,7 +167,9 @@ const ratify = transaction({
   sender: 'role',
   async plan(input, { network }) {
     const reasonHash = await reasonHashOf(input)
-    const { nips, expiresAt, args } = await reading(() => planRatification(network, input.ranges.flat(), reasonHash))
+    const { nips, expiresAt, args } = await withChainErrors(() =>
+      planRatification(network, input.ranges.flat(), reasonHash),
+    )
     return {
       title: 'Ratify proposals',
       calls: args.map((one): NamedCall => ({ contract: 'ComponentRegistry', function: 'certify', args: one })),

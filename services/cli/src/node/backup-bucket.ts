@@ -10,11 +10,11 @@ import { type BackupConfig, type BackupKind, backupSchema, resolveBackup } from 
 import { createBackup } from '@nexus/runtime/backup/create'
 import type { Node } from '@nexus/runtime/backup/plan'
 import { locateWork, recordBackup, scheduleBackups } from '@nexus/runtime/backup/schedule'
-import { systemClock } from '@nexus/runtime/clock'
-import { readConfig, resolveFrom } from '@nexus/runtime/config'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
-import { newFolder } from '@nexus/runtime/new-folder'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
+import { newFolder } from '@nexus/runtime/files/new-folder'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { readConfig, resolveFrom } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 const REQUEST_TIMEOUT_MS = 120_000

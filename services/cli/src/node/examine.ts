@@ -1,6 +1,6 @@
 import { checkNamedFiles } from '@nexus/runtime/doctor/files'
+import type { Finding } from '@nexus/runtime/doctor/finding'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
-import type { Finding } from '@nexus/runtime/finding'
 import type { Role } from '@nexus/runtime/node/role'
 import { emitFindings } from '../shared/findings.ts'
 

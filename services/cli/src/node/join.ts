@@ -1,12 +1,12 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { currencyName } from '@nexus/runtime/chain-profiles'
+import { currencyName } from '@nexus/runtime/chain/profiles'
 import { DEFAULT_NODE_PORT } from '@nexus/runtime/node/config'
-import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
+import { splitRpcUrls } from '@nexus/runtime/rpc/urls'
 import { parsePublicUrl, parsePublishing, publishOptions } from '../operator/publish-options.ts'
 import { action } from '../shared/define.ts'
 import { jsonOption, optional, repeated, required, withDefault } from '../shared/fields.ts'
-import { openChain, reading, requireRpc } from '../shared/network.ts'
+import { openChain, requireRpc, withChainErrors } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
 import { parseServiceSigner, serviceSignerOptions } from '../shared/service-signer.ts'
@@ -60,7 +60,7 @@ export const join = action({
     const sources = await readSources(input)
     const rpcUrls = splitRpcUrls(requireRpc(input))
     const client = await openChain(input)
-    const joined = await reading(() =>
+    const joined = await withChainErrors(() =>
       joinNetwork(client, {
         siteUrl: site,
         organisation,

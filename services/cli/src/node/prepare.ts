@@ -3,8 +3,8 @@ import { chmodSync, cpSync, existsSync, globSync, readFileSync, rmSync, writeFil
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { newFolder } from '@nexus/runtime/files/new-folder'
 import { hasDevPackages, installPackages, NODES, npm, say } from '@nexus/runtime/install'
-import { newFolder } from '@nexus/runtime/new-folder'
 import { type Fetched, fetchInto } from '@nexus/runtime/on-demand'
 import { emit } from '../shared/output.ts'
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { parseEnv } from 'node:util'
 import { readLimited } from '@nexus/kit/read-file'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 
 export function findVariablesFile(node: string): string | undefined {
   const file = path.resolve(node, 'secrets.env')

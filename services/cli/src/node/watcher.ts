@@ -10,11 +10,11 @@ export const watcher: Role = {
     if (!contactsFile) return findings
     const contacts = (await import('@nexus/governance/watch/contacts')).readContacts(contactsFile)
     if (!chain || !manifestFile) return findings
-    const { openNetwork, reading } = await import('../shared/network.ts')
+    const { openNetwork, withChainErrors } = await import('../shared/network.ts')
     const { checkContacts } = await import('@nexus/deploy/doctor/contacts')
     const { notChecked } = await import('@nexus/deploy/doctor/examine')
     const check = async () =>
       checkContacts(await openNetwork({ rpc: chain.rpcUrls.join(), manifest: manifestFile }), contacts)
-    return [...findings, await reading(check).catch(error => notChecked('contacts', error))]
+    return [...findings, await withChainErrors(check).catch(error => notChecked('contacts', error))]
   },
 }

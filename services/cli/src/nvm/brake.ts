@@ -5,14 +5,14 @@ import type { Call } from '@nexus/governance/call'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { durationText } from '@nexus/kit/time'
+import { durationText, HOUR } from '@nexus/kit/time'
 import { decodeFunctionData, encodeFunctionData, slice } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { roleOptions } from '../shared/named-calls.ts'
-import { type Network, openNetwork, reading } from '../shared/network.ts'
+import { type CommandNetwork, openNetwork, withChainErrors } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { transact } from '../shared/transact.ts'
@@ -21,8 +21,6 @@ import type { Deps, Plan } from '../shared/write.ts'
 import { actAsSeat, seatOptions } from './as-seat.ts'
 import { planDecision } from './open.ts'
 import { parseSeatId, rationaleOf, rationaleOptions } from './options.ts'
-
-const HOUR = 3_600
 
 function parseHours(text: string, what: string): number {
   if (/^[1-9]\d?$/.test(text) && Number(text) <= 72) return Number(text) * HOUR
@@ -60,7 +58,7 @@ function actionText(scope: BrakeScope, chosen: BrakeAction): string {
 
 /** An account that has the role, and is not the admin, calls the brake itself. */
 async function chooseCall(deps: Deps, calls: readonly Call[], reason: string) {
-  const withReason = await reading(() => toAdminCall(deps.network, calls, reason))
+  const withReason = await withChainErrors(() => toAdminCall(deps.network, calls, reason))
   const [first] = calls
   try {
     await simulateCall(deps, withReason)
@@ -77,7 +75,7 @@ async function chooseCall(deps: Deps, calls: readonly Call[], reason: string) {
 }
 
 /** An account that can send the calls. The admin comes first, because only it can publish the reason. */
-async function findSender(network: Network, [first]: readonly Call[]) {
+async function findSender(network: CommandNetwork, [first]: readonly Call[]) {
   if (!first) throw new Error('a brake without a call')
   const selector = slice(first.data, 0, 4)
   const { role, holders } = await getRequiredRole(network, first.to, selector)
@@ -110,7 +108,8 @@ export const brake = action({
     const scope = input.facilities ? 'facilities' : 'pools'
     const chosen = chooseAction(input)
     const { text: reason } = await rationaleOf(input)
-    const readCalls = ({ network }: Pick<Deps, 'network'>) => reading(() => planBrake(network, scope, chosen, reason))
+    const readCalls = ({ network }: Pick<Deps, 'network'>) =>
+      withChainErrors(() => planBrake(network, scope, chosen, reason))
     if (seat !== undefined)
       return actAsSeat(input, seat, async (deps, keys) => {
         // The reason goes on chain, because pages show it to buyers and depositors.
@@ -133,7 +132,7 @@ export const brake = action({
     if (!input.asCalls) return transact(input, planAsAdmin, { exportable: true })
     await asVerdict(async () => {
       const network = await openNetwork(input)
-      const account = await reading(async () => findSender(network, await readCalls({ network })))
+      const account = await withChainErrors(async () => findSender(network, await readCalls({ network })))
       const { calls, text } = await planAsAdmin({ network, abi: eventsAndErrorsAbi, account })
       process.stderr.write(
         `${text}\nNothing is stopped until ${account.address} sends this: nexus deploy apply --calls FILE\n`,

@@ -17,10 +17,10 @@ import { warningLines } from '@nexus/governance/effects/read'
 import { announcementCall, breakGlassCall, requireSameSafe, signAsOwner } from '@nexus/governance/nvm/send-break-glass'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { scrubError } from '@nexus/runtime/secrets'
+import { scrubError } from '@nexus/runtime/service/secrets'
 import type { Hex } from 'viem'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
@@ -36,14 +36,19 @@ export const signedText = (file: string, { signatures, announcement }: BreakGlas
 const write = (file: string, transaction: BreakGlass) => writeJson(file, breakGlassDocument(transaction))
 
 /** Makes the file. What was signed before is not written over. */
-export async function prepare(network: Network, rpcUrl: string, calls: unknown, file: string): Promise<BreakGlass> {
+export async function prepare(
+  network: CommandNetwork,
+  rpcUrl: string,
+  calls: unknown,
+  file: string,
+): Promise<BreakGlass> {
   await requireAbsent(file)
   const parsed = readCallsFile(calls, network.manifest)
   const transaction = await prepareBreakGlass(network, rpcUrl, parsed).catch(error => {
     throw scrubError(error) // the kit reads the chain by itself, and its errors name the whole URL
   })
   // refused now, where it says what is wrong, and not after five have signed it
-  await reading(() => standingOf(network, transaction))
+  await withChainErrors(() => standingOf(network, transaction))
   await write(file, transaction)
   return transaction
 }
@@ -60,10 +65,10 @@ function announcementText({ announcement }: BreakGlassStanding): string {
 }
 
 /** Its effect, its class, and the signatures that are missing. */
-export async function describe(network: Network, transaction: BreakGlass) {
-  const standing = await reading(() => standingOf(network, transaction))
+export async function describe(network: CommandNetwork, transaction: BreakGlass) {
+  const standing = await withChainErrors(() => standingOf(network, transaction))
   const { to, value, data, nonce, signatures, announcement } = transaction
-  const calls = await reading(async () =>
+  const calls = await withChainErrors(async () =>
     addCallWords(network, await decodeCalls(asNvmReads(network), [{ to, value, data }])),
   )
   const { announcement: announced } = standing
@@ -119,7 +124,7 @@ export async function planBreak(deps: Deps, transaction: BreakGlass): Promise<Pl
 }
 
 /** Adds one owner's signature to the file. @throws NexusError `already-signed`, `not-the-seats-key` */
-export async function sign(file: string, options: HolderOptions, network: Network | null): Promise<BreakGlass> {
+export async function sign(file: string, options: HolderOptions, network: CommandNetwork | null): Promise<BreakGlass> {
   const transaction = await breakGlassIn(file)
   const added = await ownerSignature(safeTxHashOf(transaction), options, network)
   if (transaction.signatures.some(({ owner }) => owner === added.owner))
@@ -134,7 +139,7 @@ export async function sign(file: string, options: HolderOptions, network: Networ
 export async function signAnnouncement(
   file: string,
   options: HolderOptions,
-  network: Network | null,
+  network: CommandNetwork | null,
 ): Promise<BreakGlass> {
   const transaction = await breakGlassIn(file)
   const announcement = await ownerSignature(announcementDigest(transaction), options, network)
@@ -146,7 +151,11 @@ async function written(file: string, transaction: BreakGlass): Promise<BreakGlas
   return transaction
 }
 
-async function ownerSignature(digest: Hex, options: HolderOptions, network: Network | null): Promise<OwnerSignature> {
+async function ownerSignature(
+  digest: Hex,
+  options: HolderOptions,
+  network: CommandNetwork | null,
+): Promise<OwnerSignature> {
   const holder = await holderOf(options)
-  return reading(() => signAsOwner(network, holder, digest))
+  return withChainErrors(() => signAsOwner(network, holder, digest))
 }

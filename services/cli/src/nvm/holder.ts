@@ -5,10 +5,10 @@ import { requireSeat, type SeatView } from '@nexus/governance/seats'
 import { isSignedRight } from '@nexus/governance/signed-file'
 import { parseSignatures, readSafe, requireSignature, safeMessage } from '@nexus/governance/signing/signature'
 import { inputError } from '@nexus/kit/errors'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { type Address, concat, type Hex } from 'viem'
 import { optional } from '../shared/fields.ts'
-import { type Network, type NetworkOptions, openNetwork } from '../shared/network.ts'
+import { type CommandNetwork, type NetworkOptions, openNetwork } from '../shared/network.ts'
 import { namesKey, type SignerOptions, signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { requireFrom } from '../shared/unsigned.ts'
@@ -52,7 +52,11 @@ async function readSecret(file: string): Promise<string> {
 }
 
 /** Whose signature is wanted: that of the named account, or else of the seat's key. */
-export async function findSigner(network: Network, options: HolderOptions, seatId?: number): Promise<SeatHolder['by']> {
+export async function findSigner(
+  network: CommandNetwork,
+  options: HolderOptions,
+  seatId?: number,
+): Promise<SeatHolder['by']> {
   if (options.wallet) return { kind: 'contract', address: parseAddress(options.wallet) }
   if (seatId !== undefined) {
     const seat = await hinted(() => requireSeat(network, seatId))

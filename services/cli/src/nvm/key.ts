@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import path from 'node:path'
 import { newSlhDsaKey } from '@nexus/governance/slh-dsa-key'
-import { ownArtifact, placed } from '@nexus/runtime/create2'
+import { ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import { concat } from 'viem'
 import { action } from '../shared/define.ts'
 import { jsonOption, required } from '../shared/fields.ts'

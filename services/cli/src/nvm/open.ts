@@ -9,10 +9,10 @@ import type { Rationale } from '@nexus/governance/nvm/rationale'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { inputError } from '@nexus/kit/errors'
 import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
-import { draftNotes, findMadeFrom } from '@nexus/runtime/own-names'
+import { draftNotes, findMadeFrom } from '@nexus/runtime/files/own-names'
 import { flag, type Input, optional, optionalList, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readJson } from '../shared/files.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAepId } from '../shared/suite.ts'
@@ -76,10 +76,10 @@ export const open = seatTransaction({
 })
 
 /** A corrected decision does not withdraw the wrong one. The plan itself warns of one that does the same. */
-async function warnIfCorrected(network: Network, file: string): Promise<void> {
+async function warnIfCorrected(network: CommandNetwork, file: string): Promise<void> {
   const earlier = findMadeFrom(file, 'decision', network.manifest)
   if (!earlier || earlier.isUnchanged) return
-  const { id, state } = await reading(() => readDecision(network, parseHash(earlier.id, 'decision')))
+  const { id, state } = await withChainErrors(() => readDecision(network, parseHash(earlier.id, 'decision')))
   if (['open', 'passed', 'ready'].includes(state))
     process.stderr.write(
       `warning: before it was edited, ${file} opened the decision ${id}, which stays open. If that was a mistake, ask the seats to veto it.\n`,
@@ -149,7 +149,7 @@ async function readRationale(input: Options): Promise<Rationale> {
   return { rationale, assessment: { url, hash: assessmentHash(form) } }
 }
 
-async function planCalls(network: Network, input: Options, { rationale }: Rationale) {
+async function planCalls(network: CommandNetwork, input: Options, { rationale }: Rationale) {
   const { overrule: aepId, all, calls, contract, function: name } = input
   if (namesPayments(input)) {
     if ((calls ?? contract ?? name ?? aepId) === undefined) return planPayments(network, input)
@@ -161,7 +161,7 @@ async function planCalls(network: Network, input: Options, { rationale }: Ration
   }
   if ((calls ?? contract ?? name) !== undefined)
     throw inputError('usage', '--overrule makes its own call: leave out --calls, --contract and --function')
-  return reading(() => planDecisionAction(network, { kind: 'overrule', aepId, isAll: all === true }, rationale))
+  return withChainErrors(() => planDecisionAction(network, { kind: 'overrule', aepId, isAll: all === true }, rationale))
 }
 
 /** Reads the calls from a file, or one call from flags. */

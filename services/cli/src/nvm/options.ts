@@ -1,5 +1,5 @@
 import { rationaleHashOf } from '@nexus/governance/decision'
-import { MOST_SEATS } from '@nexus/governance/seats'
+import { MAX_SEATS } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { optional } from '../shared/fields.ts'
@@ -8,8 +8,8 @@ import { readText } from '../shared/files.ts'
 export const DECISION = '0x5d1f0c6be2a94c7f83a1d0e94b7c26f18e35ab90d7c4f2613be08a97d5e4c312'
 
 export function parseSeatId(text: string): number {
-  if (/^\d$/.test(text) && Number(text) < MOST_SEATS) return Number(text)
-  throw inputError('bad-seat', `invalid seat "${text}": expected 0 to ${MOST_SEATS - 1}`, { text })
+  if (/^\d$/.test(text) && Number(text) < MAX_SEATS) return Number(text)
+  throw inputError('bad-seat', `invalid seat "${text}": expected 0 to ${MAX_SEATS - 1}`, { text })
 }
 
 export function parseWhole(text: string, what: string, most = 2n ** 64n - 1n): bigint {

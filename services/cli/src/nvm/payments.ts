@@ -5,7 +5,7 @@ import { planSafePayments, readSafeTables } from '@nexus/governance/treasury/saf
 import { listTokens } from '@nexus/governance/treasury/statement'
 import { inputError } from '@nexus/kit/errors'
 import { type Input, optional } from '../shared/fields.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { readTableOptions, tableOptions } from '../shared/payees.ts'
 import { parseAddress } from '../shared/suite.ts'
 
@@ -28,7 +28,7 @@ function parsePayment(text: string, tokens: readonly Asset[]) {
   throw inputError('bad-amount', `invalid --amount "${text}": write it with its token, such as ${examples}`, { text })
 }
 
-export async function planPayments(network: Network, input: Options): Promise<Call[]> {
+export async function planPayments(network: CommandNetwork, input: Options): Promise<Call[]> {
   const { to, amount, table, repeat, again } = input
   if ((to === undefined) !== (amount === undefined) || (to !== undefined) === ((table ?? repeat) !== undefined))
     throw inputError('usage', 'give --to with --amount, or --table, or --repeat')
@@ -39,5 +39,5 @@ export async function planPayments(network: Network, input: Options): Promise<Ca
     to && amount !== undefined
       ? [{ to, ...parsePayment(amount, tokens) }]
       : await readTableOptions(input, { tokens, token, readHistory: () => readSafeTables(network) })
-  return reading(() => planSafePayments(network, payments, again))
+  return withChainErrors(() => planSafePayments(network, payments, again))
 }

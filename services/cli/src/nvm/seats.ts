@@ -9,7 +9,7 @@ import { readSeatsWithStandIns, type SeatWithStandIn } from '@nexus/governance/l
 import { endTogether, type SeatView, seatsMatchOwners } from '@nexus/governance/seats'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { keccak256, size } from 'viem'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 
@@ -39,10 +39,10 @@ const seatText = ({ seatId, owner, key, termEndsAt, epoch, lapsed, standIn }: Se
     ...(standIn ? [['stand-in', standIn] as const] : []),
   ])
 
-export async function seatsOf(network: Network) {
-  const seats = await reading(() => readSeatsWithStandIns(network))
-  const matches = await reading(() => seatsMatchOwners(network))
-  const arbiters = await reading(() => listAccredited(network))
+export async function seatsOf(network: CommandNetwork) {
+  const seats = await withChainErrors(() => readSeatsWithStandIns(network))
+  const matches = await withChainErrors(() => seatsMatchOwners(network))
+  const arbiters = await withChainErrors(() => listAccredited(network))
   const safe = network.manifest.governance?.safe
   const arbiterRows = arbiters.map((one): Row => ['', accreditedText(one, safe)])
   return {

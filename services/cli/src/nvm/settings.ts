@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { governanceOf } from '@nexus/governance/contracts'
 import { type Hints, withHints } from '../shared/hints.ts'
 import type { TransactSettings } from '../shared/transact.ts'
@@ -23,4 +23,4 @@ export const hints: Hints = {
 }
 
 /** Runs an action or a read, and names this group's flags in its errors. */
-export const hinted = <T>(work: () => Promise<T>): Promise<T> => withHints(hints, () => reading(work))
+export const hinted = <T>(work: () => Promise<T>): Promise<T> => withHints(hints, () => withChainErrors(work))

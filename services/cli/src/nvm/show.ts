@@ -16,7 +16,7 @@ import { getDecision } from '@nexus/lib/actions/get-decision'
 import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import type { Hex } from 'viem'
 import { optional, optionalList, orName } from '../shared/fields.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { withProjectNames } from '../shared/project-names.ts'
 import { query } from '../shared/query.ts'
@@ -135,11 +135,11 @@ function nextPauseText({ resting, nextAt }: EmergencyView): string {
 }
 
 /** Everything that is before the NVM, and what goes past it. @param aepId only decisions that cite it */
-export async function overviewOf(network: Network, words: Rationales, aepId?: Hex) {
+export async function overviewOf(network: CommandNetwork, words: Rationales, aepId?: Hex) {
   const { decisions, unreadable } = await getDecisions(network.client, { manifest: network.manifest, aepId })
-  const announcements = aepId ? [] : await reading(() => readAnnouncements(network))
-  const emergencies = aepId ? [] : await reading(() => readEmergencies(network))
-  const replacement = aepId ? null : await reading(() => readReplacement(network))
+  const announcements = aepId ? [] : await withChainErrors(() => readAnnouncements(network))
+  const emergencies = aepId ? [] : await withChainErrors(() => readEmergencies(network))
+  const replacement = aepId ? null : await withChainErrors(() => readReplacement(network))
   const document = {
     decisions: decisions.map(decision => decisionDocument(decision, words)),
     unreadable,

@@ -5,7 +5,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { optional, orName } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { DECISION } from './options.ts'
@@ -25,7 +25,7 @@ export const simulate = query({
 })
 
 /** @throws NexusError `refused` */
-export async function showSimulation(network: Network, decisionId: Hex | undefined, file: string | undefined) {
+export async function showSimulation(network: CommandNetwork, decisionId: Hex | undefined, file: string | undefined) {
   if ((decisionId === undefined) === (file === undefined))
     throw inputError('usage', 'nothing to simulate: give either --decision ID or --calls FILE')
   const { client, manifest } = network

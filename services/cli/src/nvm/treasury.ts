@@ -7,7 +7,7 @@ import {
 } from '@nexus/governance/treasury/statement'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { optional, optionalList } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import { writeMovements } from '../shared/payees.ts'
 import { query } from '../shared/query.ts'
@@ -35,7 +35,7 @@ export const treasury = query({
   async read({ token = [], fromBlock, csv, json }, network) {
     const more = await Promise.all(token.map(async one => (await findAsset(network, one)).address))
     const limit = csv || json ? Number.POSITIVE_INFINITY : MAX_SHOWN
-    const statement = await reading(() =>
+    const statement = await withChainErrors(() =>
       readSafeStatement(network, { tokens: listTokens(network, more), limit, fromBlock }),
     )
     if (csv) await writeMovements(csv, safeMovementsCsv(statement.movements))

@@ -6,7 +6,7 @@ import { printable } from '@nexus/kit/printable'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import { action } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
-import { type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
+import { type CommandNetwork, type NetworkOptions, openNetwork, withChainErrors } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 
 async function sendTest(settings: WatchConfig, who: string): Promise<void> {
@@ -18,8 +18,8 @@ async function sendTest(settings: WatchConfig, who: string): Promise<void> {
 }
 
 /** Opens the network again when its manifest has changed, as at the hand-over. */
-function followManifest(options: NetworkOptions): () => Promise<Network> {
-  let last: { text: string | undefined; network: Network } | undefined
+function followManifest(options: NetworkOptions): () => Promise<CommandNetwork> {
+  let last: { text: string | undefined; network: CommandNetwork } | undefined
   const readText = async () => options.manifest && readFile(options.manifest, 'utf8')
   return async () => {
     const text = await readText().catch(() => last?.text) // `openNetwork` says what is wrong with it
@@ -55,7 +55,7 @@ export const watch = action({
       return lookUntilStopped('nvm-watch', settings.lookSeconds, watching)
     }
     try {
-      await reading(() => watching.look())
+      await withChainErrors(() => watching.look())
     } finally {
       watching.close()
     }

@@ -7,7 +7,7 @@ import { fetchStatements } from '@nexus/evidence/scope/fetch-statements'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { connectChain, readChain } from '@nexus/runtime/chain'
+import { connectChain, readChain } from '@nexus/runtime/chain/chain'
 import { readSignerAddress } from '@nexus/runtime/signer/open'
 import { emit, rows } from '../shared/output.ts'
 

@@ -1,6 +1,6 @@
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { type OperatorStatus, statusOf } from '@nexus/evidence/relayer/operator/status'
-import { formatNative } from '@nexus/runtime/chain-profiles'
+import { formatNative } from '@nexus/runtime/chain/profiles'
 import { action } from '../shared/define.ts'
 import { emit, listed, type Row, rows } from '../shared/output.ts'
 import { configOptions } from './options.ts'

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { MANIFEST_FILE, openPack } from '@nexus/cover/marketplace/archive'
 import { UNPUBLISHED } from '@nexus/cover/marketplace/design'
 import { readLocalZip } from '@nexus/cover/marketplace/folder'
-import type { Pack } from '@nexus/cover/marketplace/manifest'
+import type { MarketPack } from '@nexus/cover/marketplace/manifest'
 import { checkLiveTable, reviewTexts } from '@nexus/cover/marketplace/review'
 import { EXAMPLE_HOST } from '@nexus/cover/marketplace/starter'
 import { checkDrift } from '@nexus/evidence/conformance/drift'
@@ -14,7 +14,7 @@ import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
+import { bad, type Finding, good, warning } from '@nexus/runtime/doctor/finding'
 import { readDocument } from '../shared/files.ts'
 import { askingOf } from '../source/asking.ts'
 
@@ -70,7 +70,7 @@ export async function checkMarketPack(
   }
 }
 
-const describe = ({ id, version, authorPercent, datasets, tables, templates }: Pack): Finding[] => [
+const describe = ({ id, version, authorPercent, datasets, tables, templates }: MarketPack): Finding[] => [
   good('manifest', `${id}@${version}: data only; its author gets ${authorPercent} % of each premium`),
   ...datasets.map(describeSource),
   ...tables.map(table => good('table', `${table.id}: operators must allow ${new URL(table.address).host}`)),
@@ -88,7 +88,7 @@ function describeSource(source: PackSource): Finding {
   return good('source', found)
 }
 
-async function askSources({ datasets, tables, templates }: Pack, builtIn: Catalogue, { login }: Options) {
+async function askSources({ datasets, tables, templates }: MarketPack, builtIn: Catalogue, { login }: Options) {
   if (listHosts({ datasets, tables }).includes(EXAMPLE_HOST))
     throw inputError('usage', `${EXAMPLE_HOST} is only an example: write the publisher's address into ${MANIFEST_FILE}`)
   if (login !== undefined && listHosts({ datasets: datasets.filter(({ service }) => service.login) }).length !== 1)

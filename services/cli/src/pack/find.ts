@@ -1,7 +1,7 @@
 import { amountText } from '@nexus/actions/asset'
 import { ruleText } from '@nexus/cover/design/schema'
 import type { PackDescription } from '@nexus/cover/marketplace/catalogue'
-import type { Pack } from '@nexus/cover/marketplace/manifest'
+import type { MarketPack } from '@nexus/cover/marketplace/manifest'
 import { namesVersion } from '@nexus/cover/marketplace/registry'
 import type { PackUsage } from '@nexus/cover/marketplace/usage'
 import { poolIdOf } from '@nexus/cover/onchain/pools/read'
@@ -65,7 +65,7 @@ function packText(pack: PackDescription, isDetailed: boolean): string {
 export const firstPublisherRows = (publisher: string, first = publisher): Row[] =>
   first === publisher ? [] : [['warning', `another account had this name first, and gets no share: ${first}`]]
 
-const contentRows = ({ description, authorPercent, templates, datasets, tables, rail }: Pack): Row[] => [
+const contentRows = ({ description, authorPercent, templates, datasets, tables, rail }: MarketPack): Row[] => [
   ['about', description],
   ['author', `gets ${authorPercent} % of each premium`],
   ...listed(
@@ -92,7 +92,7 @@ function usageRows({ offers, covers, totals, isComplete }: PackUsage): Row[] {
   ]
 }
 
-const detailRows = ({ licence, datasets, tables, templates, clauses, vocabulary, playbookText }: Pack): Row[] => [
+const detailRows = ({ licence, datasets, tables, templates, clauses, vocabulary, playbookText }: MarketPack): Row[] => [
   ['licence', licence],
   ...datasets.flatMap(source =>
     listed('source', [

@@ -28,10 +28,10 @@ import { openBook } from '@nexus/payments/people/vault/set-up-book'
 import { addMonths, bookNowMs, monthText, requireMonth, toDay, toMonth } from '@nexus/payments/store/calendar'
 import { hasLedger } from '@nexus/payments/store/ledger'
 import { findBook } from '@nexus/payments/store/place'
-import { limitHeapGrowth } from '@nexus/runtime/heap-growth'
+import { limitHeapGrowth } from '@nexus/runtime/process/heap-growth'
 import type { Input } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
-import { type Network, openNetwork } from '../shared/network.ts'
+import { type CommandNetwork, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import type { closeOptions } from './close-options.ts'
 import { lines, MAX_BYTES, nameOf, now, writePrivate } from './shared.ts'
@@ -65,7 +65,7 @@ export async function closeMonth(named: string | undefined, options: Options): P
   try {
     const { currency } = readTemplate(bridge.payments.template)
     const deps = { store, vault: bookVault(store, bridge.vault), currency, nowMs: bookNowMs(store) }
-    let network: Promise<Network> | undefined
+    let network: Promise<CommandNetwork> | undefined
     const sources = bridgeSources(
       bridge,
       () => (network ??= openNetwork({ rpc: bridge.chain.rpcUrls.join(','), manifest: premiums.manifest })),

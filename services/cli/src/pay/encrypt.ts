@@ -1,5 +1,5 @@
 import { encryptLedger, ledgerKeyFile, succeedLedger } from '@nexus/payments/store/ledger'
-import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
+import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
 import { type Input, optional } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { ledgerOptions } from './fields.ts'

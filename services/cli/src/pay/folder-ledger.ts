@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
 import { folderNotes } from '@nexus/payments/store/notes'
-import { isPostgresUrl } from '@nexus/runtime/postgres'
-import type { Store } from '@nexus/runtime/sqlite'
+import { isPostgresUrl } from '@nexus/runtime/database/postgres'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { folderOf, type LedgerOptions, openLedgerOf } from './shared.ts'
 
 const NOTE = '.ledger'

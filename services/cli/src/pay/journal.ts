@@ -1,6 +1,6 @@
 import { describeJournalGap, findJournal } from '@nexus/payments/store/journal/journal'
 import { describeHeld, restartJournal } from '@nexus/payments/store/journal/payments'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { emit } from '../shared/output.ts'
 import { count, type LedgerOptions, withLedgerOf } from './shared.ts'
 

@@ -22,9 +22,9 @@ import {
   nameOf,
   now,
   numberOf,
-  reading,
   type TrialOptions,
   using,
+  withFileErrors,
   withLedgerOf,
 } from './shared.ts'
 
@@ -109,7 +109,9 @@ async function adopt(file: string, options: ByOptions & TrialOptions): Promise<v
   const bytes = await readBytes(file, MAX_RULES_BYTES)
   const request = { bytes, file: path.basename(file), by: nameOf(options.by), at: now() }
   const adoptIn = (place: string | null) =>
-    using(openLedger(place), store => attempt(store, dryRun, () => reading(file, () => adoptRules(store, request))))
+    using(openLedger(place), store =>
+      attempt(store, dryRun, () => withFileErrors(file, () => adoptRules(store, request))),
+    )
   const checked = adoptIn(null) // a wrong file makes no ledger
   const folder = folderOf(options)
   const isNew = !hasLedger(folder)

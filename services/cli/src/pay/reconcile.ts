@@ -3,7 +3,7 @@ import { inputError } from '@nexus/kit/errors'
 import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
 import { sizeOf } from '../shared/files.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
-import { count, type LedgerOptions, reading, withLedgerOf } from './shared.ts'
+import { count, type LedgerOptions, withFileErrors, withLedgerOf } from './shared.ts'
 
 const MAX_PROBLEMS = 20
 
@@ -14,7 +14,7 @@ export async function reconcileFiles(files: readonly string[], options: LedgerOp
   const { reconcile } = await import('@nexus/payments/transfers/iso20022/reconcile')
   const { chunksOf } = await import('@nexus/payments/formats/iso20022/xml')
   const all = withLedgerOf(options, store =>
-    reading(files.join(', '), () => reconcile(store, files.map(chunksOf), Date.now())),
+    withFileErrors(files.join(', '), () => reconcile(store, files.map(chunksOf), Date.now())),
   )
   // Amounts become decimal text, such as "450.50".
   const documents = all.map(one =>

@@ -20,10 +20,10 @@ import {
   MAX_BYTES,
   nameOf,
   now,
-  reading,
   reasonLines,
   statesText,
   type TrialOptions,
+  withFileErrors,
   withLedgerOf,
 } from './shared.ts'
 
@@ -78,7 +78,7 @@ export async function readReplyFile(number: number, file: string, options: Reply
   const request = { number, bytes, by, at: now(), choice, day }
   const { outcome, advice } = withLedgerOf(options, store =>
     attempt(store, dryRun, () => ({
-      outcome: reading(file, () => readReply(store, request)),
+      outcome: withFileErrors(file, () => readReply(store, request)),
       advice: adviceIn(store, number),
     })),
   )

@@ -16,7 +16,7 @@ import { type Input, optional, optionalRepeated } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { emit, rows } from '../shared/output.ts'
 import { ledgerOptions } from './fields.ts'
-import { count, MAX_BYTES, now, numberOf, reading, withLedgerOf, writePrivate } from './shared.ts'
+import { count, MAX_BYTES, now, numberOf, withFileErrors, withLedgerOf, writePrivate } from './shared.ts'
 
 export const reportOptions = {
   purpose: optional('name', 'Only the imports of this purpose'),
@@ -44,7 +44,7 @@ export async function writeReport(number: string | undefined, options: Input<typ
     throw inputError('bad-option', 'give one --cooperative for each --people, in the same order')
   for (const [n, file] of people.entries()) {
     const bytes = await readBytes(file, MAX_BYTES)
-    reading(file, () => readTraits(bytes, now(), traits, cooperative[n]))
+    withFileErrors(file, () => readTraits(bytes, now(), traits, cooperative[n]))
   }
   const request = {
     traits: traits.size > 0 ? traits : undefined,

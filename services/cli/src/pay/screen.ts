@@ -9,7 +9,7 @@ import {
   screenBeforeSend,
   screenImport,
 } from '@nexus/payments/transfers/screening/screen-import'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import type { screenOptions } from './fields.ts'

@@ -14,8 +14,8 @@ import {
   unsealedName,
 } from '@nexus/payments/formats/sealed'
 import { createSecretFile } from '@nexus/payments/store/key-file'
-import { nexusHome } from '@nexus/runtime/home'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { nexusHome } from '@nexus/runtime/files/home'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import type { Input } from '../shared/fields.ts'
 import { readBytes, readDocument, requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'

@@ -7,9 +7,9 @@ import { hasLedger, ledgerKeyFile, openLedger } from '@nexus/payments/store/ledg
 import { findBook } from '@nexus/payments/store/place'
 import { shareLedger } from '@nexus/payments/store/shared-ledger'
 import { requireRestored } from '@nexus/runtime/backup/restored'
-import { terminationSignal } from '@nexus/runtime/lifecycle'
-import { listenHost, localUrl } from '@nexus/runtime/listen-address'
-import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
+import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
+import { listenHost, localUrl } from '@nexus/runtime/http/listen-address'
+import { terminationSignal } from '@nexus/runtime/service/lifecycle'
 import { addressOf } from '../shared/address.ts'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
@@ -57,9 +57,9 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const given = addressOf('--listen', options.listen)
   const [{ addDesk }, { createServer }, { createMetrics }, { createLog, errorFields }] = await Promise.all([
     import('@nexus/payments/desk/desk'),
-    import('@nexus/runtime/server'),
-    import('@nexus/runtime/metrics'),
-    import('@nexus/runtime/log'),
+    import('@nexus/runtime/http/server'),
+    import('@nexus/runtime/service/metrics'),
+    import('@nexus/runtime/service/log'),
   ])
   if (options.config !== undefined) await requireRestored(desk, options.config)
   const read = options.config === undefined ? undefined : await readDeskSettings(options.config)

@@ -8,9 +8,9 @@ import type { NameCounts } from '@nexus/payments/formats/name-check'
 import { hasLedger, openLedger, type Payment } from '@nexus/payments/store/ledger'
 import { findLinkedBook, usualVault } from '@nexus/payments/store/place'
 import type { Reason } from '@nexus/payments/transfers/replies/reasons'
-import { nexusHome } from '@nexus/runtime/home'
-import { isPostgresUrl } from '@nexus/runtime/postgres'
-import type { Store } from '@nexus/runtime/sqlite'
+import { isPostgresUrl } from '@nexus/runtime/database/postgres'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { nexusHome } from '@nexus/runtime/files/home'
 import type { Input } from '../shared/fields.ts'
 import type { ledgerOptions, trialOptions } from './fields.ts'
 
@@ -95,7 +95,7 @@ export function using<T>(store: Store, work: (store: Store) => T): T {
 }
 
 /** Refusals of a file get its name. */
-export function reading<T>(file: string, work: () => T): T {
+export function withFileErrors<T>(file: string, work: () => T): T {
   try {
     return work()
   } catch (error) {

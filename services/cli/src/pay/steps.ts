@@ -20,8 +20,8 @@ import {
   now,
   numberOf,
   openLedgerOf,
-  reading,
   type TrialOptions,
+  withFileErrors,
   withLedgerOf,
   writePrivate,
 } from './shared.ts'
@@ -104,5 +104,5 @@ export async function readResults(text: string, files: readonly string[], option
 async function isReplyTable(file: string): Promise<boolean> {
   if (!/\.(csv|xlsx)$/i.test(file)) return false
   const bytes = await readBytes(file, MAX_BYTES)
-  return !isDecisions(reading(file, () => tableText(bytes, 'windows-1252')))
+  return !isDecisions(withFileErrors(file, () => tableText(bytes, 'windows-1252')))
 }

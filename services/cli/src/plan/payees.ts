@@ -14,10 +14,10 @@ import { readProviderDeposit } from '@nexus/payments/store/onchain/contract'
 import { findEscrow } from '@nexus/payments/store/onchain/deposits'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
 import { type Link, openLink, readConnection } from '@nexus/payments/transfers/connections/connection'
-import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
+import { bad, type Finding, good, unknown } from '@nexus/runtime/doctor/finding'
 import { tokenOf } from '../fiat/shared.ts'
 import { kindsOf, writeProblems } from '../pay/import.ts'
-import { MAX_BYTES, people as peopleText, reading } from '../pay/shared.ts'
+import { MAX_BYTES, people as peopleText, withFileErrors } from '../pay/shared.ts'
 import { type Input, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emitFindings } from '../shared/findings.ts'
@@ -64,7 +64,7 @@ export async function checkPayees(file: string, options: PayeesOptions): Promise
 async function checkList(file: string, template: Template, link: Link | null): Promise<Finding[]> {
   const name = path.basename(file)
   const bytes = await readBytes(file, MAX_BYTES)
-  const { people, problems } = reading(file, () => readPeople(bytes, template))
+  const { people, problems } = withFileErrors(file, () => readPeople(bytes, template))
   const refused: Problem[] = []
   let unanswered = 0
   if (link)

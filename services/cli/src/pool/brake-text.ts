@@ -1,11 +1,11 @@
 import { type Brake, type BrakeScope, brakeText, readBrake } from '@nexus/cover/onchain/brake'
 import { type BrakeReason, readBrakeReason } from '@nexus/governance/brake-notice'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 
 /** A brake that is on, with its reason, in both forms. Null if none is. */
 export async function showBrake(
-  network: Network,
+  network: CommandNetwork,
   scope: BrakeScope,
 ): Promise<{ brake: Brake & BrakeReason; text: string } | null> {
   const brake = await readBrake(network, scope)

@@ -16,12 +16,12 @@ import { getFacility } from '@nexus/lib/actions/get-facility'
 import { prepareOpenFacility } from '@nexus/lib/actions/open-facility'
 import { prepareSetStandingOrder } from '@nexus/lib/actions/set-standing-order'
 import { connectSender } from '@nexus/lib/write'
-import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
-import { identifyNetwork, type Note, readNotes, wholeName } from '@nexus/runtime/own-names'
+import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runtime/chain/create2'
+import { identifyNetwork, type Note, readNotes, wholeName } from '@nexus/runtime/files/own-names'
 import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, isAddress } from 'viem'
 import { flag, optional, optionalList, orName, required } from '../shared/fields.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -31,7 +31,7 @@ import { withPoolHints } from './hints.ts'
 import { sending } from './plans.ts'
 
 /** Pools of earlier contracts are addresses too. */
-export const findFacility = async (network: Network, name: string): Promise<Address | null> =>
+export const findFacility = async (network: CommandNetwork, name: string): Promise<Address | null> =>
   isAddress(name) && (await isFacility(network, name)) ? name : null
 
 function parseHundredths(text: string, name: string): number {

@@ -7,12 +7,12 @@ import { offerName } from '@nexus/cover/wording/offer-name'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { getPool } from '@nexus/lib/actions/get-pool'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import type { Shown } from './show.ts'
 import { nextText, partReadingText, payoutText } from './text.ts'
 
-export async function showSeason(network: Network, poolId: string | undefined): Promise<Shown> {
+export async function showSeason(network: CommandNetwork, poolId: string | undefined): Promise<Shown> {
   if (poolId === undefined || !isPoolId(poolId))
     throw inputError('usage', '--season needs the ID of a pool: `nexus pool list` has them')
   const { offers } = await getPool(network.client, { manifest: network.manifest, poolId })

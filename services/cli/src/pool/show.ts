@@ -12,7 +12,7 @@ import { getPool } from '@nexus/lib/actions/get-pool'
 import { getPools } from '@nexus/lib/actions/get-pools'
 import type { Address, Hex } from 'viem'
 import { showEarlierPool } from '../legacy/pool/show.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { showBrake } from './brake-text.ts'
 import { findFacility } from './facility.ts'
 import { facilityLine, facilityText } from './facility-text.ts'
@@ -26,7 +26,11 @@ export interface Shown {
 }
 
 /** @param name a pool or a cover; without one, all pools or the account's covers */
-export async function show(network: Network, name: string | undefined, account: Address | undefined): Promise<Shown> {
+export async function show(
+  network: CommandNetwork,
+  name: string | undefined,
+  account: Address | undefined,
+): Promise<Shown> {
   const { client, manifest } = network
   if (name === undefined)
     return account
@@ -41,7 +45,7 @@ export async function show(network: Network, name: string | undefined, account: 
     return showEarlierPool(network, name, account)
   if (!isPoolId(name)) return withBrake(network, 'pools', await showCover(network, parseCoverId(name), account))
   const pool = await getPool(client, { manifest, poolId: name, depositor: account })
-  const endorsedBy = await reading(() => readEndorsers(network, pool.poolId))
+  const endorsedBy = await withChainErrors(() => readEndorsers(network, pool.poolId))
   const endorsements = endorsedBy.map(({ id, name }) => printable(`Rail ${id}, "${name}", endorses this pool.`))
   const document = endorsedBy.length > 0 ? { ...pool, endorsedBy } : pool
   const text = [poolText(pool, await readBrake(network, 'pools')), ...endorsements].join('\n')
@@ -49,12 +53,12 @@ export async function show(network: Network, name: string | undefined, account: 
 }
 
 /** A brake that is on comes first. */
-async function withBrake(network: Network, scope: BrakeScope, shown: Shown): Promise<Shown> {
+async function withBrake(network: CommandNetwork, scope: BrakeScope, shown: Shown): Promise<Shown> {
   const found = await showBrake(network, scope)
   return found ? { document: { ...shown.document, brake: found.brake }, text: `${found.text}\n${shown.text}` } : shown
 }
 
-export async function showCover({ client, manifest }: Network, coverId: Hex, holder?: Address): Promise<Shown> {
+export async function showCover({ client, manifest }: CommandNetwork, coverId: Hex, holder?: Address): Promise<Shown> {
   const cover = await getCover(client, { manifest, coverId, holder })
   const feeds = cover.parts.flatMap(part => [part, ...part.fallbacks]).map(({ untrusted }) => untrusted?.feed)
   const findings = await checkSigners({ client, manifest }, 'this cover', feeds)
@@ -62,7 +66,7 @@ export async function showCover({ client, manifest }: Network, coverId: Hex, hol
   return { document, text: [coverText(cover), ...findingWarnings(findings)].join('\n') }
 }
 
-async function showPools({ client, manifest }: Network): Promise<Shown> {
+async function showPools({ client, manifest }: CommandNetwork): Promise<Shown> {
   const { pools, total } = await getPools(client, { manifest })
   const { facilities } = await getFacilities(client, { manifest })
   const brake = await readBrake({ client, manifest }, 'pools')
@@ -82,7 +86,7 @@ async function showPools({ client, manifest }: Network): Promise<Shown> {
   }
 }
 
-async function showCovers({ client, manifest }: Network, holder: Address): Promise<Shown> {
+async function showCovers({ client, manifest }: CommandNetwork, holder: Address): Promise<Shown> {
   const held = await getCovers(client, { manifest, holder })
   const texts = [
     ...held.covers.map(coverText),

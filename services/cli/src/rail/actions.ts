@@ -28,7 +28,7 @@ import {
   requiredList,
 } from '../shared/fields.ts'
 import { parseJson } from '../shared/files.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { readTableOptions, tableOptions } from '../shared/payees.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -46,7 +46,7 @@ interface Spec<A extends Fields, O extends Fields> {
   example: string
   args: A
   options: O
-  toAction(input: Input<A> & Input<O>, network: Network, rail: Rail, warn: Warn): Promise<RailAction>
+  toAction(input: Input<A> & Input<O>, network: CommandNetwork, rail: Rail, warn: Warn): Promise<RailAction>
 }
 
 const common = { ...railOptions, ...draftOptions }
@@ -74,9 +74,9 @@ const proposal = <A extends Fields, O extends Fields>(spec: Spec<A, O>) =>
 const AMOUNT = 'Amount from the budget, such as "500 nxUSD"'
 
 /** Without a budget, the proposal is refused for that. */
-async function budgetAmount(network: Network, rail: Rail, text: string | undefined): Promise<bigint> {
+async function budgetAmount(network: CommandNetwork, rail: Rail, text: string | undefined): Promise<bigint> {
   if (text === undefined) return 0n
-  const budget = await reading(() => readBudget(network, rail))
+  const budget = await withChainErrors(() => readBudget(network, rail))
   return budget ? parseAmount(text, budget.asset) : 1n
 }
 
@@ -99,7 +99,7 @@ const spend = proposal({
     const { to, amount, function: signature, args, again } = input
     const isTable = (input.table ?? input.repeat) !== undefined
     if (isTable && (to ?? amount ?? signature ?? args) === undefined) {
-      const budget = await reading(() => readBudget(network, rail))
+      const budget = await withChainErrors(() => readBudget(network, rail))
       if (!budget)
         throw inputError('no-budget', `rail ${rail.id} has no budget: propose one with \`nexus rail budget\``)
       const readHistory = () => readRailTables(network, rail, budget.asset.address)
@@ -180,7 +180,7 @@ const packsOption = {
     'Sector packs such as flood or energy, which stand for their certified models; or single models, by name or ID',
   ),
 }
-const modelsOf = async (network: Network, names: readonly string[], warn: Warn): Promise<Hex[]> => [
+const modelsOf = async (network: CommandNetwork, names: readonly string[], warn: Warn): Promise<Hex[]> => [
   ...new Set((await Promise.all(names.map(name => findModels(network, name, warn)))).flat()),
 ]
 
@@ -201,7 +201,9 @@ const disable = proposal({
   args: {},
   options: packsOption,
   async toAction({ packs }, network, rail, warn) {
-    const enabled = (await reading(() => readRail(network, rail))).page.packs.map(({ componentId }) => componentId)
+    const enabled = (await withChainErrors(() => readRail(network, rail))).page.packs.map(
+      ({ componentId }) => componentId,
+    )
     const found = await Promise.all(packs.map(name => findModelsToDisable(network, name, enabled, warn)))
     const componentIds = [...new Set(found.flat())]
     if (componentIds.length > 0) return { kind: 'disable', componentIds }
@@ -218,7 +220,7 @@ const endorse = proposal({
   options: { withdraw: flag('Propose to withdraw the endorsement') },
   async toAction({ pool: poolId, withdraw }, network, rail, warn) {
     if (withdraw) return { kind: 'withdrawEndorsement', poolId }
-    const warning = await reading(() => readSignalWarning(network, rail, poolId))
+    const warning = await withChainErrors(() => readSignalWarning(network, rail, poolId))
     if (warning) warn(warning)
     return { kind: 'endorse', poolId }
   },

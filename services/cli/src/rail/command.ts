@@ -41,7 +41,7 @@ import {
   railOptions,
   readProposalReference,
 } from './options.ts'
-import { planDoneStep, planStep, planVote, type Step } from './plans.ts'
+import { type ProposalCommand, planDoneStep, planStep, planVote } from './plans.ts'
 import { join, propose } from './propose.ts'
 import { recover } from './recover.ts'
 import { simulate } from './simulate.ts'
@@ -119,7 +119,7 @@ const vote = transaction({
   },
 })
 
-const step = (name: Step, description: string) =>
+const step = (name: ProposalCommand, description: string) =>
   transaction({
     description,
     example: PROPOSAL_ID,

@@ -6,7 +6,7 @@ import { toCommandPlan } from '../shared/declared.ts'
 import { action } from '../shared/define.ts'
 import { flag } from '../shared/fields.ts'
 import { look } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { reasonHashOf, reasonTextOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
@@ -28,7 +28,7 @@ export const consent = action({
     const { out } = input
     const reasonHash = await reasonHashOf(input)
     const withdraw = input.withdraw === true
-    async function read(network: Network) {
+    async function read(network: CommandNetwork) {
       const reference = await readProposalReference(network, input.rail, input.proposal)
       return hinted(() => getRailProposal(network.client, reference))
     }

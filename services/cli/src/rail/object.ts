@@ -7,7 +7,7 @@ import { toAccount } from 'viem/accounts'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag } from '../shared/fields.ts'
-import { type Network, openNetwork } from '../shared/network.ts'
+import { type CommandNetwork, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
@@ -40,7 +40,7 @@ export const objectCommand = action({
 
 /** Sends the guardian's objection, or prints it as calls for the NVM if that is the guardian. */
 export async function object(text: string, options: WriteOptions & RailOptions & { asCalls?: true }): Promise<void> {
-  async function read(network: Network) {
+  async function read(network: CommandNetwork) {
     const reference = await readProposalReference(network, options.rail, text)
     return hinted(() => getRailProposal(network.client, reference))
   }

@@ -14,7 +14,7 @@ import { tryOpenRail } from '@nexus/governance/rail/try-open'
 import { action } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
-import { manifestOf, openNetwork, reading } from '../shared/network.ts'
+import { manifestOf, openNetwork, withChainErrors } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, listed, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
@@ -45,7 +45,7 @@ export const open = action({
     const network = rpc || opening ? await openNetwork(input) : undefined
     const call =
       network && opening
-        ? await reading(() =>
+        ? await withChainErrors(() =>
             planRailOpening(network, opening, {
               ...charterDeps(input.terms),
               findModels: name => findModels(network, name),
@@ -56,8 +56,8 @@ export const open = action({
       ? await asVerdict(() => tryOpenRail(network, call))
       : classByTable([call], contractsOf(manifest))
     const plain = await decodeCalls(asRailReads(manifest), [call])
-    const decoded = network ? await reading(() => addRailWords(network, plain)) : plain
-    const lacksBudget = network && !opening && (await reading(() => hasBudgets(network)))
+    const decoded = network ? await withChainErrors(() => addRailWords(network, plain)) : plain
+    const lacksBudget = network && !opening && (await withChainErrors(() => hasBudgets(network)))
     const calls = rawCalls([call])
     const callsJson = JSON.stringify(calls, null, 2)
     if (out) await writeFile(out, `${callsJson}\n`)

@@ -6,7 +6,7 @@ import type { GetRailProposalParameters } from '@nexus/lib/actions/get-rail-prop
 import { optional, orName, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
 import { type Hints, withHints } from '../shared/hints.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { TransactSettings } from '../shared/transact.ts'
 
 export const RAIL = 'Number of the rail, or address of its governor (default: the only rail)'
@@ -32,15 +32,15 @@ const hints: Hints = {
 }
 
 /** Runs an action or a read, and names this group's flags in its errors. */
-export const hinted = <T>(work: () => Promise<T>): Promise<T> => withHints(hints, () => reading(work))
+export const hinted = <T>(work: () => Promise<T>): Promise<T> => withHints(hints, () => withChainErrors(work))
 
 /** @throws NexusError `no-rail`: there is none, or there are several and none is named */
-export const railIn = (network: Network, text: string | undefined): Promise<Rail> =>
+export const railIn = (network: CommandNetwork, text: string | undefined): Promise<Rail> =>
   hinted(() => resolveRail(network, text))
 
 /** Parses the ID of a proposal, or reads its file, which also names the rail. @throws NexusError `bad-proposal`, `another-chain` */
 export async function readProposalReference(
-  { manifest }: Network,
+  { manifest }: CommandNetwork,
   rail: string | undefined,
   text: string,
 ): Promise<GetRailProposalParameters> {

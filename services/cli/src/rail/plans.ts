@@ -70,12 +70,12 @@ const steps = {
   execute: { title: 'Execute', prepare: prepareExecuteRailProposal },
   cancel: { title: 'Cancel', prepare: prepareCancelRailProposal },
 }
-export type Step = keyof typeof steps
+export type ProposalCommand = keyof typeof steps
 
 export async function planStep(
   { network, account }: Deps,
   reference: GetRailProposalParameters,
-  step: Step,
+  step: ProposalCommand,
 ): Promise<Plan> {
   const { title, prepare } = steps[step]
   const { calls, proposal } = await hinted(() => prepare(network.client, { ...reference, account }))
@@ -89,7 +89,7 @@ export async function planStep(
 export async function planDoneStep(
   deps: Deps,
   reference: GetRailProposalParameters,
-  step: Step,
+  step: ProposalCommand,
 ): Promise<Plan | undefined> {
   if (step === 'cancel') return undefined
   const proposal = await getRailProposal(deps.network.client, reference)

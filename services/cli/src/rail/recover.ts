@@ -8,7 +8,7 @@ import { toCommandPlan } from '../shared/declared.ts'
 import { action, group } from '../shared/define.ts'
 import { flag, required } from '../shared/fields.ts'
 import { look } from '../shared/look.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { reasonHashOf, reasonTextOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
@@ -21,13 +21,13 @@ import { rawCalls } from './text.ts'
 async function planStep(deps: Deps, reference: string | undefined, step: RecoveryStep, title: string): Promise<Plan> {
   const { network } = deps
   const rail = await railIn(network, reference)
-  const call = await reading(() => planRecovering(deps, rail, step))
+  const call = await withChainErrors(() => planRecovering(deps, rail, step))
   return {
     calls: [call],
     effects: { rail: rail.id, ...step },
     text: `${title} of rail ${rail.id}`,
     async after() {
-      const recovery = await reading(() => readRecovery(network, rail))
+      const recovery = await withChainErrors(() => readRecovery(network, rail))
       return recovery ? recoveryText(rail, recovery, nameConsenter(network.manifest)) : ''
     },
   }
@@ -59,7 +59,7 @@ const consent = action({
     if (isByAdmin(input)) return transact(input, planAsAdmin, byMember)
     const terms = { reasonHash: await reasonHashOf(input), withdraw }
     const { call, manifest } = await look(input, async network => ({
-      call: await reading(async () => planRecoveryConsent(network, await railIn(network, rail), terms)),
+      call: await withChainErrors(async () => planRecoveryConsent(network, await railIn(network, rail), terms)),
       manifest: network.manifest,
     }))
     const calls = rawCalls([encodeCall(call)])

@@ -3,16 +3,16 @@ import { existsSync } from 'node:fs'
 import { readOpenProposals } from '@nexus/governance/rail/open-proposals'
 import { parseProposal } from '@nexus/governance/rail/proposal'
 import { readJson } from '../shared/files.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 
 /** Warns if the file that `proposalId` is about to be saved in has another proposal that is still open. */
-export async function warnIfReplacing(network: Network, file: string, proposalId: bigint): Promise<void> {
+export async function warnIfReplacing(network: CommandNetwork, file: string, proposalId: bigint): Promise<void> {
   if (!existsSync(file)) return
   const earlier = await readJson(file)
     .then(parseProposal)
     .catch(() => undefined) // the file has no proposal
   if (!earlier || earlier.proposalId === proposalId) return
-  const open = await reading(() => readOpenProposals(network))
+  const open = await withChainErrors(() => readOpenProposals(network))
   if (open.some(({ created }) => created.proposalId === earlier.proposalId))
     process.stderr.write(
       `warning: ${file} has another proposal, which stays open. If that was a mistake, run \`nexus rail cancel ${earlier.proposalId}\`.\n`,

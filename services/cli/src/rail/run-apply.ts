@@ -10,13 +10,13 @@ import { readPoolFile, readPoolHistories, readPoolSources } from '../pool/pool-f
 import type { Input } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import type { lookOptions } from '../shared/look.ts'
-import { type Network, openNetwork } from '../shared/network.ts'
+import { type CommandNetwork, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { confirmAndExecute, type writeOptions } from '../shared/transact.ts'
 import { charterDeps } from './charter.ts'
 
-export const createRailDeps = (network: Network, railFile: string): RailDeps => ({
+export const createRailDeps = (network: CommandNetwork, railFile: string): RailDeps => ({
   ...charterDeps(railFile),
   network,
   readJson,
@@ -63,7 +63,7 @@ function voteLines(
 }
 
 function planText(
-  { manifest }: Network,
+  { manifest }: CommandNetwork,
   plan: RailPlan,
   done: readonly string[] = [],
   names: readonly string[] = [],

@@ -4,10 +4,10 @@ import { readRailFile } from '@nexus/governance/rail/file/proposals'
 import { checkPoolSignals } from '@nexus/governance/rail/file/signals'
 import type { Rail } from '@nexus/governance/rail/read'
 import type { Hex } from 'viem'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 
 /** Null if the pool pays only on the signals of the rail's file. */
-export async function readSignalWarning(network: Network, rail: Rail, poolId: Hex): Promise<string | null> {
+export async function readSignalWarning(network: CommandNetwork, rail: Rail, poolId: Hex): Promise<string | null> {
   const check = await checkPoolSignals(network, await readRailFile(network, rail), poolId, loadCatalogue)
   if (check.kind === 'own') return null
   if (check.kind === 'other') return otherSignalsText(poolId, check.names)

@@ -2,13 +2,13 @@ import type { Rail } from '@nexus/governance/contracts'
 import { readTermsInForce } from '@nexus/governance/rail/file/in-force'
 import { stageText } from '@nexus/governance/rail/file/pools'
 import { printable } from '@nexus/kit/printable'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 
 const section = (title: string, lines: readonly string[]) =>
   lines.length > 0 ? ['', title, ...lines.map(line => `  ${line}`)] : []
 
 /** What `nexus rail show` says of the rail's file. A rail without one has no lines. */
-export async function showTerms(network: Network, rail: Rail) {
+export async function showTerms(network: CommandNetwork, rail: Rail) {
   const { pools, unread, later, proposed } = await readTermsInForce(network, rail)
   const lines = [
     ...pools.flatMap(pool =>

@@ -7,7 +7,7 @@ import type { Command } from 'commander'
 import { bytesToHex, type Hex } from 'viem'
 import { build, group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
 import { parseHash, prepareRelease } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -126,7 +126,9 @@ const linkFeed = transaction({
   async plan({ feed, spec }, { network }) {
     if ((feed === undefined) === (spec === undefined))
       throw inputError('usage', 'no feed given: use either --feed ID or --spec FILE')
-    const specification = feed ? await reading(() => publishedFeed(network, feed)) : await readFeedSpec(`${spec}`)
+    const specification = feed
+      ? await withChainErrors(() => publishedFeed(network, feed))
+      : await readFeedSpec(`${spec}`)
     return {
       title: 'Link a feed to its model',
       calls: [registryCall('linkFeed', specification)],

@@ -1,7 +1,7 @@
 import { findComponent, viewComponent } from '@nexus/governance/registry/component'
 import { required } from '../shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
 
 export const component = required(
@@ -30,11 +30,11 @@ interface ComponentCall {
 const TAKEDOWN = ['suspendUrgently', 'openCase', 'suspend', 'confirm', 'dismiss', 'delist']
 
 /** Plans a call about one component, and shows its name and its present status. */
-export async function planOnComponent(network: Network, text: string, call: ComponentCall): Promise<NamedPlan> {
+export async function planOnComponent(network: CommandNetwork, text: string, call: ComponentCall): Promise<NamedPlan> {
   const { title, args = [], effects = {}, rows = [], also = [] } = call
   const preferCertified = TAKEDOWN.includes(call.function)
-  const found = await reading(() => findComponent(network, text, { preferCertified }))
-  const { status, mostEql, feeds } = await reading(() => viewComponent(network, found))
+  const found = await withChainErrors(() => findComponent(network, text, { preferCertified }))
+  const { status, mostEql, feeds } = await withChainErrors(() => viewComponent(network, found))
   const { componentId, kind, name, version } = found
   return {
     title,

@@ -21,7 +21,7 @@ import { action, build, group } from '../shared/define.ts'
 import { type Input, optional, optionalList, orName, required } from '../shared/fields.ts'
 import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
 import { type LookOptions, look, lookOptions } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { oscal, parquet, stix } from './exports.ts'
 import { notice, verifyNotice } from './notice.ts'
@@ -176,7 +176,7 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
   }
   const stated = parsed.data
   const { audience, period, pools, pages, lastBlock, version } = stated
-  const makeAgain = (network: Network) => {
+  const makeAgain = (network: CommandNetwork) => {
     if (network.manifest.genesis === stated.genesis)
       return makeReport(network, {
         audience,

@@ -7,12 +7,12 @@ import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { getResidentRegister } from '@nexus/lib/actions/get-resident-register'
 import { prepareLoadResidents } from '@nexus/lib/actions/load-residents'
-import { isDeployed } from '@nexus/runtime/create2'
-import { draftNotes } from '@nexus/runtime/own-names'
+import { isDeployed } from '@nexus/runtime/chain/create2'
+import { draftNotes } from '@nexus/runtime/files/own-names'
 import { type Address, zeroAddress } from 'viem'
 import { EXAMPLE_ACCOUNT } from '../round/fields.ts'
 import { asPayee, optional, required } from '../shared/fields.ts'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -59,7 +59,7 @@ export const open = transaction({
       ])
     let opened: Address | undefined
     const known = existsSync(file) && placeRegister(deps.network, effects, await readSecret(file)).address
-    if (known && (await reading(() => isDeployed(createWiring(deps), known))))
+    if (known && (await withChainErrors(() => isDeployed(createWiring(deps), known))))
       return { calls: [], effects, notes: note(known), ...done(known) }
     return {
       calls: [],

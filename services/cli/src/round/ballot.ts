@@ -1,4 +1,4 @@
-import { MOST_GIFT } from '@nexus/funding/chain/gift'
+import { MAX_GIFT } from '@nexus/funding/chain/gift'
 import type { SignedBallot } from '@nexus/funding/chain/signed-ballot'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
@@ -36,7 +36,7 @@ const schema = z.strictObject({
           .min(0)
           .max(2 ** 32 - 1),
         token: z.int().min(0).max(7),
-        assets: whole.refine(assets => assets <= MOST_GIFT, 'below 2^112'),
+        assets: whole.refine(assets => assets <= MAX_GIFT, 'below 2^112'),
       }),
     )
     .min(1)

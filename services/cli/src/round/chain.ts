@@ -11,7 +11,7 @@ import { type RoundTokens, readRoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
-import { type Network, reading } from '../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { type ReasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { Deps } from '../shared/write.ts'
@@ -19,16 +19,16 @@ import { phaseOf, type RoundView } from './text.ts'
 
 /** Runs reads of a round. Commands report an unknown round as the factory's revert, with exit status 3. */
 export const readingRound = <T>(work: () => Promise<T>): Promise<T> =>
-  reading(work).catch(error => {
+  withChainErrors(work).catch(error => {
     throw error instanceof NexusError && error.code === 'no-such-round' ? error.cause : error
   })
 
-export const tokensAt = (network: Network, text: string): Promise<RoundTokens> =>
+export const tokensAt = (network: CommandNetwork, text: string): Promise<RoundTokens> =>
   readingRound(() => readRoundTokens(network, parseAddress(text)))
 
-export async function roundAt(network: Network, text: string): Promise<RoundView> {
+export async function roundAt(network: CommandNetwork, text: string): Promise<RoundView> {
   const known = await tokensAt(network, text)
-  return { ...known, round: await reading(() => readRound(roundsOn(network), known.address)) }
+  return { ...known, round: await withChainErrors(() => readRound(roundsOn(network), known.address)) }
 }
 
 export const onRound = (address: Address, functionName: string, args: readonly unknown[] = []): NamedCall => ({
@@ -70,7 +70,7 @@ export async function withPublication(
 
 /** Plans one step of a round. It adds the round and its phase to what the user sees. */
 export async function planStep(
-  network: Network,
+  network: CommandNetwork,
   round: Address,
   describe: (view: RoundView) => NamedPlan | Promise<NamedPlan>,
 ): Promise<NamedPlan> {

@@ -1,6 +1,6 @@
 /** `nexus round give --direct`: a donation straight to the projects' accounts. */
 import { messageText } from '@nexus/actions/message'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { wasSent } from '@nexus/actions/send-calls'
 import { transferCall } from '@nexus/chain/token'
 import { giveDirectly } from '@nexus/funding/actions/direct-donation'
@@ -22,7 +22,7 @@ async function findPaid(deps: Deps, round: RoundTokens, gifts: readonly GiftWish
   const { address } = getToken(round, token)
   const sent = deps.sending?.done.filter(({ to }) => to && isAddressEqual(to, address)) ?? []
   if (sent.length === 0) return []
-  const { projects } = await reading(() => readRound(roundsOn(deps.network), round.address))
+  const { projects } = await withChainErrors(() => readRound(roundsOn(deps.network), round.address))
   const paid = gifts.flatMap(gift => {
     const project = projects[gift.projectId]
     if (!project) return []

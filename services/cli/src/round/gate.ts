@@ -1,5 +1,5 @@
 /** The command that deploys a round's gate, and the argument by which other commands name one. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { passportAttestationsAbi } from '@nexus/chain/abi/PassportAttestations'
 import { schemaRegistryAbi } from '@nexus/chain/eas'
@@ -72,7 +72,7 @@ async function planForAttester(input: Input<typeof options>, { network }: Deps):
   if (attester === undefined || threshold === undefined)
     throw inputError('usage', 'give either --attester ADDRESS with --threshold SCORE, or --passport DECODER')
   const { attestations, schema, calls, args } = await planGate(network, { ...input, attester, threshold })
-  const isContract = (await reading(() => network.client.getCode({ address: attester }))) !== undefined
+  const isContract = (await withChainErrors(() => network.client.getCode({ address: attester }))) !== undefined
   return {
     calls,
     effects: { attestations, schema, attester, threshold },

@@ -1,6 +1,6 @@
 import { amountText, parseAmount } from '@nexus/actions/asset'
 import { checkDonations } from '@nexus/funding/chain/donation'
-import { type GiftWish, MOST_GIFT } from '@nexus/funding/chain/gift'
+import { type GiftWish, MAX_GIFT } from '@nexus/funding/chain/gift'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
 import { parseProject, tokenNamed } from './chain.ts'
@@ -21,8 +21,8 @@ export function parseGift(tokens: RoundTokens, text: string, byDefault?: string)
   const symbol = /\s*([A-Za-z]\S*)$/.exec(amount)?.[1]
   const token = tokenNamed(tokens, symbol ?? byDefault)
   const assets = parseAmount(amount, getToken(tokens, token))
-  if (assets > MOST_GIFT)
-    throw inputError('bad-gift', `invalid donation "${text}": expected at most ${MOST_GIFT} base units`, { text })
+  if (assets > MAX_GIFT)
+    throw inputError('bad-gift', `invalid donation "${text}": expected at most ${MAX_GIFT} base units`, { text })
   return { projectId: parseProject(text.slice(0, at)), token, assets }
 }
 

@@ -5,10 +5,10 @@ import { indexerAbi } from '@nexus/funding/indexer/find'
 import { estimateIndexing, type Indexing, planIndexing, planIndexingOfGate } from '@nexus/funding/indexer/plan'
 import { sendIndexing } from '@nexus/funding/indexer/send'
 import { NexusError } from '@nexus/kit/errors'
-import { formatNative } from '@nexus/runtime/chain-profiles'
-import { ensureSingletonFactory } from '@nexus/runtime/create2'
+import { ensureSingletonFactory } from '@nexus/runtime/chain/create2'
+import { formatNative } from '@nexus/runtime/chain/profiles'
 import type { Hex } from 'viem'
-import { reading } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Deps } from '../shared/write.ts'
@@ -17,7 +17,7 @@ import { gateArgument } from './gate.ts'
 
 async function describeCost({ network }: Pick<Deps, 'network'>, indexing: Indexing, toBeMade = 0) {
   const cost = estimateIndexing(indexing, toBeMade)
-  const wei = cost.gas * (await reading(() => network.client.getGasPrice()))
+  const wei = cost.gas * (await withChainErrors(() => network.client.getGasPrice()))
   const fee = formatNative(wei, network.manifest.chainId)
   const lines: Row[] = [
     ['Indexer', indexing.deployment ? `${indexing.indexer}, which this deploys first` : indexing.indexer],
@@ -68,7 +68,7 @@ export const index = transaction({
   needsKey: true,
   async plan({ gate }, deps) {
     const { network } = deps
-    const indexing = await planIndexingOfGate(network, await reading(() => readGate(network, gate)))
+    const indexing = await planIndexingOfGate(network, await withChainErrors(() => readGate(network, gate)))
     const { cost, lines } = await describeCost({ network }, indexing)
     const effects = { gate, indexer: indexing.indexer, ...cost }
     if (cost.attestations === 0) return { calls: [], effects, text: 'no valid attestation is missing from the index' }

@@ -16,8 +16,8 @@ import type { Address } from 'viem'
 import { countFlag } from '../fund/options.ts'
 import { optional, required, withDefault } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import type { Network } from '../shared/network.ts'
-import { reading } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
+import { withChainErrors } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { sentText } from '../shared/transact.ts'
@@ -101,7 +101,9 @@ export const push = transaction({
     const projects = state.projects.length
     const matchedAssets = expected.matched.reduce((sum, one) => sum + one, 0n)
     const chain = roundsOn(deps.network)
-    const stillCounted = await reading(async () => findDoubtedDonors(chain, state, await readRevocations(chain, state)))
+    const stillCounted = await withChainErrors(async () =>
+      findDoubtedDonors(chain, state, await readRevocations(chain, state)),
+    )
     return {
       calls: [],
       effects: {
@@ -139,13 +141,13 @@ export const push = transaction({
 
 /** @throws NexusError `differs` */
 async function verifyMatch(
-  network: Network,
+  network: CommandNetwork,
   round: Address,
   expected: Forecast,
   stillCounted: DoubtedDonors,
 ): Promise<void> {
   const view = await roundAt(network, round)
-  const differences = await reading(() => matchDifferences(network, view.round, expected))
+  const differences = await withChainErrors(() => matchDifferences(network, view.round, expected))
   if (differences.length > 0)
     throw verificationError('differs', 'the match on chain differs from the match calculated from the donations', {
       projects: differences.map(({ projectId, computed, onChain }) => ({ projectId, computed, onChain })),
@@ -183,8 +185,7 @@ export const refundPool = transaction({
 })
 
 export const leftover = transaction({
-  description:
-    'Send what projects forfeited to the commons or the funders, as the terms say. Anyone can do this.',
+  description: 'Send what projects forfeited to the commons or the funders, as the terms say. Anyone can do this.',
   example: `${EXAMPLE_ROUND}`,
   args: { round: roundArgument },
   plan: ({ round }, deps) =>

@@ -2,10 +2,10 @@ import type { RoundTerms } from '@nexus/funding/chain/terms'
 import { resolveRoundTerms } from '@nexus/funding/chain/terms-document'
 import type { Address } from 'viem'
 import { readJson } from '../shared/files.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 
 /** @param reviewer for a file that names none. It is also the guard of a COCM round that names none @throws NexusError `bad-terms` */
-export async function readTermsFile(network: Network, file: string, reviewer?: Address): Promise<RoundTerms> {
+export async function readTermsFile(network: CommandNetwork, file: string, reviewer?: Address): Promise<RoundTerms> {
   const json = await readJson(file)
   const isObject = typeof json === 'object' && json !== null && !Array.isArray(json)
   if (!reviewer || !isObject) return resolveRoundTerms(network, file, json)

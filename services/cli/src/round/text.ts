@@ -20,7 +20,7 @@ import { listed, type Row, rows } from '../shared/output.ts'
 export type RoundView = RoundTokens & { round: RoundOnChain }
 
 const BAR = 32
-const MOST_ROWS = 40
+const MAX_ROWS = 40
 const PUSHED = 'anyone can calculate the match with `nexus round push`'
 const POSTED = 'anyone can post the result with `nexus fund post`, and apply the final one with `nexus round adopt`'
 export const LAPSED = 'no result became final in time, so every match is 0'
@@ -90,12 +90,12 @@ export function doubtedLines(view: Pick<RoundTokens, 'tokens'>, { donors, draws 
   return [
     `WARNING: revoked or struck donors still count in this match, because their donations were not refunded: ${donors.length}`,
     ...donors
-      .slice(0, MOST_ROWS)
+      .slice(0, MAX_ROWS)
       .map(
         ({ account, reason, projectIds }) =>
           `  ${account} ${reasons[reason]}, and gives to project ${projectIds.join(', ')}`,
       ),
-    ...(donors.length > MOST_ROWS ? [`  … and ${donors.length - MOST_ROWS} more; use --json to see all`] : []),
+    ...(donors.length > MAX_ROWS ? [`  … and ${donors.length - MAX_ROWS} more; use --json to see all`] : []),
     ...draws.map(
       ({ projectId, drawnAssets, withoutAssets }) =>
         `  They draw ${text(drawnAssets)} for project ${projectId}, which would get ${text(withoutAssets)} without them`,
@@ -181,7 +181,7 @@ export function roundText(
   const longest = largest(said.matched)
   const shown = [...round.projects]
     .sort((a, b) => Number((said.matched[b.projectId] ?? 0n) > (said.matched[a.projectId] ?? 0n)) * 2 - 1)
-    .slice(0, MOST_ROWS)
+    .slice(0, MAX_ROWS)
   const people = new Set(round.given.map(one => one.contributor)).size
   return [
     rows(`Round ${round.address}`, [
@@ -200,11 +200,9 @@ export function roundText(
         'donated',
         `${people === 1 ? '1 person' : `${people} people`}, ${text(round.given.reduce((sum, one) => sum + one.units, 0n))}`,
       ],
-      ...round.removed
-        .slice(0, MOST_ROWS)
-        .map((donor, n): Row => [n === 0 ? 'removed' : '', removalText(round, donor)]),
-      ...(round.removed.length > MOST_ROWS
-        ? [['', `… and ${round.removed.length - MOST_ROWS} more; use --json to see all`] as const]
+      ...round.removed.slice(0, MAX_ROWS).map((donor, n): Row => [n === 0 ? 'removed' : '', removalText(round, donor)]),
+      ...(round.removed.length > MAX_ROWS
+        ? [['', `… and ${round.removed.length - MAX_ROWS} more; use --json to see all`] as const]
         : []),
       [
         isStanding ? 'left over' : 'left over (estimate)',

@@ -3,7 +3,7 @@ import { encodeCall } from '@nexus/governance/call'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
-import { type Network, reading } from './network.ts'
+import { type CommandNetwork, withChainErrors } from './network.ts'
 import { emit } from './output.ts'
 import type { ConsentOptions, Plan } from './write.ts'
 
@@ -15,10 +15,10 @@ const UNASSIGNED_SELECTOR = '0xffffffff'
  * sender as the owner of what they pay for.
  * @throws NexusError `no-account`
  */
-export async function requireGoverningAccount(network: Network): Promise<Address> {
+export async function requireGoverningAccount(network: CommandNetwork): Promise<Address> {
   const { governance, accessManager } = network.manifest
   if (governance) return governance.safe
-  const gate = await reading(() => getRequiredRole(network, accessManager, UNASSIGNED_SELECTOR))
+  const gate = await withChainErrors(() => getRequiredRole(network, accessManager, UNASSIGNED_SELECTOR))
   const [admin, ...others] = gate?.holders ?? []
   if (admin && others.length === 0) return admin
   throw inputError(

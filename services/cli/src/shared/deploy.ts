@@ -1,9 +1,9 @@
 import { createWiring, type SendingContext, takeDone } from '@nexus/actions/send-calls'
-import { ownArtifact } from '@nexus/runtime/create2'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { sendTransaction } from '@nexus/runtime/transactions/send'
 import { type Abi, type Account, type Address, ContractFunctionRevertedError, encodeDeployData, getAddress } from 'viem'
-import type { Network } from './network.ts'
+import type { CommandNetwork } from './network.ts'
 
 /** A contract of the suite that anyone may deploy. */
 export interface Deployment {
@@ -14,7 +14,11 @@ export interface Deployment {
 }
 
 /** Has the chain build it without sending anything: the contract says what is wrong with its settings. */
-export async function tryDeployment({ client }: Network, account: Address, deployment: Deployment): Promise<void> {
+export async function tryDeployment(
+  { client }: CommandNetwork,
+  account: Address,
+  deployment: Deployment,
+): Promise<void> {
   const { abi, args, contract } = deployment
   const data = encodeDeployData({ abi, bytecode: ownArtifact(contract).bytecode, args })
   await client.call({ account, data }).catch(error => {
@@ -26,7 +30,7 @@ export async function tryDeployment({ client }: Network, account: Address, deplo
 
 /** Sends it and waits until it is mined. @returns its address, as manifests have it */
 export async function deployContract(
-  network: Network,
+  network: CommandNetwork,
   account: Account,
   deployment: Deployment,
   sending?: SendingContext,

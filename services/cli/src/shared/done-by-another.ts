@@ -1,5 +1,5 @@
 import { type Hex, isAddressEqual } from 'viem'
-import { reading } from './network.ts'
+import { withChainErrors } from './network.ts'
 import type { Deps, Plan } from './write.ts'
 
 /**
@@ -11,7 +11,7 @@ export const planIfDone = (
   find: () => Promise<Hex | undefined>,
   effects: Plan['effects'],
 ): Promise<Plan | undefined> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const hash = await find()
     if (!hash) return undefined
     const { from } = await network.client.getTransactionReceipt({ hash })

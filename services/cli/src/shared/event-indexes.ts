@@ -1,9 +1,9 @@
 /** Decides which commands use the operators' event indexes, and tells whose they have trusted. */
 import path from 'node:path'
 import { printable } from '@nexus/kit/printable'
-import type { IndexOptions } from '@nexus/runtime/command-endpoint'
-import { indexUseOf } from '@nexus/runtime/event-reader'
+import { indexUseOf } from '@nexus/runtime/events/reader'
 import { nodeFolder } from '@nexus/runtime/node/environment'
+import type { IndexOptions } from '@nexus/runtime/rpc/command-endpoint'
 import { invocation } from './define.ts'
 
 /** These commands run unattended, decide from history what is still to pay or to revoke, or vouch for a whole history in a file. */

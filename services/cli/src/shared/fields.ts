@@ -1,5 +1,5 @@
 /** Arguments and options of commands. Each field has its placeholder, its help and its parser. The type of a command's input follows from them. */
-import type { NameKind } from '@nexus/runtime/own-names'
+import type { NameKind } from '@nexus/runtime/files/own-names'
 import type { Command } from 'commander'
 
 /** Parses one word of the command line. @param name the field as users know it, such as `--amount` */

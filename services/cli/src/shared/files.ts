@@ -6,7 +6,7 @@ import { readLimited } from '@nexus/kit/read-file'
 import { decodeText } from '@nexus/kit/tables/text'
 
 /** Documents are small; a mistaken path to a raw data file must not fill the memory. */
-const MOST_BYTES = 16 * 1024 * 1024
+const MAX_BYTES = 16 * 1024 * 1024
 
 /** Reads a JSON document in any usual encoding. @throws NexusError `no-such-file`, `file-too-large`, `bad-json`. */
 export const readJson = async (file: string): Promise<unknown> => parseJson(file, await readDocument(file))
@@ -32,7 +32,7 @@ export async function readDocument(file: string): Promise<string> {
 /** As it stands: texts whose hash is given on chain are read with this. */
 export const readText = async (file: string): Promise<string> => (await readBytes(file)).toString('utf8')
 
-export async function readBytes(file: string, maxBytes = MOST_BYTES): Promise<Buffer> {
+export async function readBytes(file: string, maxBytes = MAX_BYTES): Promise<Buffer> {
   await sizeOf(file)
   return sayingProblem(file, async () => readLimited(file, maxBytes))
 }

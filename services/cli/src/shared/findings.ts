@@ -1,6 +1,6 @@
 import { ExitCode } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import type { Finding } from '@nexus/runtime/finding'
+import type { Finding } from '@nexus/runtime/doctor/finding'
 import { emit } from './output.ts'
 
 const marks = { good: '✓', warning: '!', bad: '✗', unknown: '?' } as const

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { generationFolder, generationOf, listGenerations, parseGenerationFolder } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { readJsonFile } from '@nexus/kit/read-file'
-import { findNamedGeneration, type Network } from '@nexus/lib/find-generations'
+import { findNamedGeneration, type GenerationsReader } from '@nexus/lib/find-generations'
 import { usualVault } from '@nexus/payments/store/place'
 import { z } from 'zod'
 import { invocation } from './define.ts'
@@ -18,7 +18,7 @@ const MAX_NAMES = 8
 
 const signedFile = z.object({ contract: z.string() })
 
-export async function chooseGeneration(network: Network): Promise<Manifest> {
+export async function chooseGeneration(network: GenerationsReader): Promise<Manifest> {
   const { path: [group = '', command = ''] = [], input = {} } = invocation.getStore() ?? {}
   const newest = network.manifest
   if (OF_WHOLE_NETWORK.includes(group) && !OF_ONE_GENERATION.includes(command)) return newest

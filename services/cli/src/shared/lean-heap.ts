@@ -1,4 +1,4 @@
-import { limitHeapGrowth } from '@nexus/runtime/heap-growth'
+import { limitHeapGrowth } from '@nexus/runtime/process/heap-growth'
 
 const LARGE_BYTES = 4 * 1024 * 1024
 

@@ -1,6 +1,12 @@
 import { jsonOption, optional } from './fields.ts'
 import { lastStores, runAt, withLastChain } from './last-run.ts'
-import { type ListContracts, type Network, type NetworkOptions, openNetwork, reading } from './network.ts'
+import {
+  type CommandNetwork,
+  type ListContracts,
+  type NetworkOptions,
+  openNetwork,
+  withChainErrors,
+} from './network.ts'
 import { networkOptions } from './network-options.ts'
 import { asVerdict } from './refusal.ts'
 import { storedLists } from './stored-lists.ts'
@@ -19,15 +25,15 @@ export const lookOptions = {
 /** On the chain that is named, else on the last run's. A manifest names a chain that has to be reached. */
 export async function look<T>(
   { rpc, manifest, dir }: LookOptions,
-  use: (network: Network) => Promise<T>,
+  use: (network: CommandNetwork) => Promise<T>,
   listContracts?: ListContracts,
 ): Promise<T> {
   const kept = runAt(dir)
   const addresses = manifest ? { manifest } : dir ? { manifest: kept.manifest } : {}
-  const on = (url: { rpc?: string }, more: Pick<Network, 'listSource'> = {}): Promise<T> =>
+  const on = (url: { rpc?: string }, more: Pick<CommandNetwork, 'listSource'> = {}): Promise<T> =>
     asVerdict(async () => {
       const network = await openNetwork({ ...addresses, ...url }, listContracts)
-      return reading(() => use({ ...network, ...more }))
+      return withChainErrors(() => use({ ...network, ...more }))
     })
   if (rpc) return on({ rpc })
   // A run that has ended serves nothing, so its lists are read from its folder.

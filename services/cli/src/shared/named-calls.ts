@@ -13,7 +13,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Abi, type Address, encodeFunctionData, type Hex, slice } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { flag } from './fields.ts'
-import { type Network, reading } from './network.ts'
+import { type CommandNetwork, withChainErrors } from './network.ts'
 import { emit, type Row, rows } from './output.ts'
 import { namesKey, type SignerOptions } from './signer.ts'
 import { type ConsentOptions, type Deps, type Plan, type PlannedCall, type SentCall, simulate } from './write.ts'
@@ -75,14 +75,14 @@ const unlistedAbis: Partial<Record<NamedCall['contract'], Abi>> = {
 }
 
 /** @throws NexusError `no-such-contract` */
-function findContract({ manifest }: Network, { contract: name, address }: NamedCall): Named {
+function findContract({ manifest }: CommandNetwork, { contract: name, address }: NamedCall): Named {
   const abi = unlistedAbis[name]
   const contract = address && abi ? { name, address, abi } : contractNamed(contractsOf(manifest), name)
   if (typeof contract === 'string') throw inputError('no-such-contract', contract, { name })
   return contract
 }
 
-function toPlannedCall(network: Network, call: NamedCall, index: number): PlannedCall {
+function toPlannedCall(network: CommandNetwork, call: NamedCall, index: number): PlannedCall {
   const { address, abi } = findContract(network, call)
   const planned = { label: call.function, address, abi, functionName: call.function, args: call.args }
   return index === 0 ? planned : { ...planned, afterOthers: true }
@@ -111,7 +111,7 @@ export async function resolveNamedPlan(
   if (!first) throw new Error(`${title}: a plan without a call`)
 
   const selector = slice(encode(first).data, 0, 4)
-  const gate = needsRole ? await reading(() => getRequiredRole(network, first.address, selector)) : null
+  const gate = needsRole ? await withChainErrors(() => getRequiredRole(network, first.address, selector)) : null
   const holder = only ?? gate?.holders.find(one => one === network.manifest.governance?.safe) ?? gate?.holders[0]
   const simulatesAsHolder = options.asCalls || (options.dryRun && !namesKey(options) && (needsRole || only))
   if (simulatesAsHolder && !holder)
@@ -124,7 +124,7 @@ export async function resolveNamedPlan(
   const isSimulated = !(options.asCalls && options.later) && !named.needsBefore && !alreadyDone
   const returned = isSimulated ? await simulate(deps, first) : undefined
   const result = isSimulated ? named.result?.(returned) : undefined
-  const needs = gate && { ...gate, class: await reading(() => classNeeded(network, calls.map(encode))) }
+  const needs = gate && { ...gate, class: await withChainErrors(() => classNeeded(network, calls.map(encode))) }
 
   const lines: Row[] = [...named.rows, ...(result?.rows ?? [])]
   if (needs) {
@@ -153,12 +153,12 @@ export async function resolveNamedPlan(
   }
   if (named.execute) plan.execute = named.execute
   if (before) plan.before = before
-  if (after && !options.json) plan.after = sent => reading(() => after(sent))
+  if (after && !options.json) plan.after = sent => withChainErrors(() => after(sent))
   return { plan, deps }
 }
 
 /** A contract that the manifest does not name goes by its address. */
-function printCallsFile(network: Network, calls: readonly NamedCall[]): void {
+function printCallsFile(network: CommandNetwork, calls: readonly NamedCall[]): void {
   const file = calls.map(call => {
     if (!call.address) return { contract: call.contract, function: call.function, args: call.args }
     const { to, data } = encode(toPlannedCall(network, call, 0))

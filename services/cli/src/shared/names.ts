@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { NexusError } from '@nexus/kit/errors'
-import { describeName, type NameKind, readNotes, resolveName } from '@nexus/runtime/own-names'
+import { describeName, type NameKind, readNotes, resolveName } from '@nexus/runtime/files/own-names'
 import type { Naming } from './fields.ts'
 import type { NetworkOptions } from './network-options.ts'
 

@@ -1,13 +1,13 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import type { ListSource } from '@nexus/cover/runs/list'
 import { inputError } from '@nexus/kit/errors'
-import { confirmChain, isChainOf } from '@nexus/runtime/chain-identity'
-import { chainProfile, nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
-import { commandEndpoint, type IndexOptions } from '@nexus/runtime/command-endpoint'
-import { commandFees } from '@nexus/runtime/command-fees'
-import { splitRpcUrls } from '@nexus/runtime/rpc-urls'
-import { hostOf } from '@nexus/runtime/secrets'
+import { confirmChain, isChainOf } from '@nexus/runtime/chain/identity'
+import { chainProfile, nativeCurrencyOf } from '@nexus/runtime/chain/profiles'
+import { commandFees } from '@nexus/runtime/gas/command-fees'
+import { commandEndpoint, type IndexOptions } from '@nexus/runtime/rpc/command-endpoint'
+import { splitRpcUrls } from '@nexus/runtime/rpc/urls'
+import { hostOf } from '@nexus/runtime/service/secrets'
 import { type Chain, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'
 import { invocation } from './define.ts'
 import { announceTrust, chooseIndexes } from './event-indexes.ts'
@@ -15,7 +15,7 @@ import { lastManifest } from './last-run.ts'
 import type { NetworkOptions } from './network-options.ts'
 import { requireCommandSystems } from './systems.ts'
 
-export { reading } from '@nexus/actions/reading'
+export { withChainErrors } from '@nexus/actions/reading'
 export type { NetworkOptions } from './network-options.ts'
 
 export function manifestOf({ manifest: file }: NetworkOptions): Manifest {
@@ -24,7 +24,7 @@ export function manifestOf({ manifest: file }: NetworkOptions): Manifest {
   return manifest
 }
 
-export interface Network {
+export interface CommandNetwork {
   manifest: Manifest
   /** Over any transport that has a URL. */
   client: PublicClient<Transport<string, { url?: string | undefined }>, Chain>
@@ -45,9 +45,9 @@ function clientOf(
   manifest?: Manifest,
   sharedScan?: readonly string[],
   indexes?: IndexOptions,
-): Network['client'] {
+): CommandNetwork['client'] {
   const id = chainId ?? 0
-  const client: Network['client'] = createPublicClient({
+  const client: CommandNetwork['client'] = createPublicClient({
     chain: defineChain({
       id,
       name: chainProfile(id)?.name ?? `chain ${id}`,
@@ -70,19 +70,19 @@ export function requireRpc({ rpc }: NetworkOptions): string {
 }
 
 /** A chain on which nothing of the suite needs to be. @throws NexusError `no-rpc`, `bad-rpc`, `chain-unavailable` */
-export async function openChain(options: NetworkOptions): Promise<Network['client']> {
+export async function openChain(options: NetworkOptions): Promise<CommandNetwork['client']> {
   const rpc = requireRpc(options)
-  return clientOf(rpc, await reading(() => clientOf(rpc, undefined).getChainId()))
+  return clientOf(rpc, await withChainErrors(() => clientOf(rpc, undefined).getChainId()))
 }
 
 /** @throws NexusError `no-rpc`, `wrong-chain`: the manifest is of another chain than the one that answers */
-export async function openNetwork(options: NetworkOptions, listContracts?: ListContracts): Promise<Network> {
+export async function openNetwork(options: NetworkOptions, listContracts?: ListContracts): Promise<CommandNetwork> {
   if (!options.rpc) throw inputError('no-rpc', 'no chain given: add --rpc URL')
   const manifest = manifestOf(options)
   const rpc = requireRpc(options)
   const client = clientOf(rpc, manifest.chainId, manifest, listContracts?.(manifest), chooseIndexes(options.manifest))
   announceTrust(client)
-  const [chainId, isSame] = await reading(() => Promise.all([client.getChainId(), isChainOf(client, manifest)]))
+  const [chainId, isSame] = await withChainErrors(() => Promise.all([client.getChainId(), isChainOf(client, manifest)]))
   if (chainId === manifest.chainId && isSame) {
     confirmChain(client, manifest)
     if (!manifest.earlier) return { manifest, client }

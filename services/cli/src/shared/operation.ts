@@ -141,7 +141,7 @@ async function lock(id: string): Promise<() => void> {
   } catch {
     return () => {} // the journal warns of this folder
   }
-  const { lockFolder } = await import('@nexus/runtime/lock')
+  const { lockFolder } = await import('@nexus/runtime/files/lock')
   try {
     return lockFolder(file)
   } catch (error) {

@@ -1,6 +1,6 @@
 import { ExitCode } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { setExitReason } from '@nexus/runtime/exit-reason'
+import { setExitReason } from '@nexus/runtime/process/exit-reason'
 import { explain } from './explain.ts'
 
 /** One JSON document on stdout with `--json`, else text for people. Logs and progress go to stderr. */

@@ -5,7 +5,7 @@ import { type EarlierTable, findTable, type Payment } from '@nexus/governance/tr
 import { inputError } from '@nexus/kit/errors'
 import { asPayee, flag, type Input, optional } from './fields.ts'
 import { readBytes, writeBytes } from './files.ts'
-import { reading } from './network.ts'
+import { withChainErrors } from './network.ts'
 
 export const tableOptions = {
   table: asPayee(
@@ -31,7 +31,7 @@ export async function readTableOptions(
 ): Promise<readonly Payment[]> {
   if (table === undefined && (sheet ?? tokens.token) !== undefined)
     throw inputError('usage', '--repeat pays the same tokens and amounts again: leave out --sheet and --token')
-  if (table === undefined) return reading(async () => findTable(await readHistory(), repeat ?? 'last'))
+  if (table === undefined) return withChainErrors(async () => findTable(await readHistory(), repeat ?? 'last'))
   if (repeat !== undefined) throw inputError('usage', 'give either --table or --repeat')
   const { readPayeeTable } = await import('@nexus/governance/treasury/payee-table')
   const { payments, warnings } = readPayeeTable(await readBytes(table), { ...tokens, sheet })

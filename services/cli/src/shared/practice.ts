@@ -5,9 +5,9 @@ const isPractice = (): boolean => process.env['NEXUS_PRACTICE'] === 'on'
 export async function readPracticeClock({ mirror }: { mirror?: string | undefined }) {
   const rpc = process.env['NEXUS_RPC']
   if (!isPractice() || !rpc || mirror === undefined) return undefined
-  const { openChain, reading } = await import('./network.ts')
+  const { openChain, withChainErrors } = await import('./network.ts')
   const client = await openChain({ rpc })
-  const { timestamp } = await reading(() => client.getBlock())
+  const { timestamp } = await withChainErrors(() => client.getBlock())
   return { nowSeconds: () => Number(timestamp) }
 }
 

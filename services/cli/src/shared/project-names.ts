@@ -4,7 +4,7 @@ import { type RoundOnChain, readRound } from '@nexus/funding/chain/round'
 import type { DecodedCall } from '@nexus/governance/decode'
 import { printable } from '@nexus/kit/printable'
 import { getAddress } from 'viem'
-import type { Network } from './network.ts'
+import type { CommandNetwork } from './network.ts'
 
 const flatten = (calls: readonly DecodedCall[]): DecodedCall[] =>
   calls.flatMap(call => [call, ...flatten([...(call.carries ?? []), ...(call.consentsTo ?? [])])])
@@ -13,7 +13,11 @@ const flatten = (calls: readonly DecodedCall[]): DecodedCall[] =>
  * Adds the names of the projects that a vote is about. They stand apart from the calls' sentences, because an applicant chooses its own
  * name. A round that cannot be read stops no vote.
  */
-export async function withProjectNames(network: Network, calls: readonly DecodedCall[], text: string): Promise<string> {
+export async function withProjectNames(
+  network: CommandNetwork,
+  calls: readonly DecodedCall[],
+  text: string,
+): Promise<string> {
   const rounds = new Map<string, RoundOnChain | null>()
   const lines = new Set<string>()
   for (const call of flatten(calls)) {

@@ -1,11 +1,11 @@
 import { action, type Definition, type NoFields, type Spec } from './define.ts'
 import type { Fields, Input } from './fields.ts'
 import { type LookOptions, look, lookOptions } from './look.ts'
-import type { Network } from './network.ts'
+import type { CommandNetwork } from './network.ts'
 import { emit } from './output.ts'
 
 export interface QuerySpec<A extends Fields, O extends Fields, Result> extends Spec<A, O> {
-  read(input: Input<A> & Input<O> & LookOptions, network: Network): Promise<Result>
+  read(input: Input<A> & Input<O> & LookOptions, network: CommandNetwork): Promise<Result>
   /** The document of `--json`. By default it is the result. */
   json?(result: NoInfer<Result>): unknown
   text(result: NoInfer<Result>, input: Input<A> & Input<O>): string

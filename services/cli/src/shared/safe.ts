@@ -6,7 +6,7 @@ import { planMark } from '@nexus/governance/signing/safe-mark'
 import { describeNextOwner, ensureMultiSend, planSafeStep, requireSafe } from '@nexus/governance/signing/safe-step'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { type Address, isAddressEqual } from 'viem'
-import { reading } from './network.ts'
+import { withChainErrors } from './network.ts'
 import { rows } from './output.ts'
 import { namesKey, type SignerOptions } from './signer.ts'
 import { type ExportOptions, toKeyless } from './unsigned.ts'
@@ -26,7 +26,7 @@ export async function planAsOwner(
       'usage',
       `the seats decide for the Safe ${address}: add --unsigned FILE, and have a seat run \`nexus nvm open --calls FILE\``,
     )
-  const safe = await reading(() => requireSafe(network, address))
+  const safe = await withChainErrors(() => requireSafe(network, address))
   const asSafe = { network, abi, account: toKeyless(address) }
   const plan = await planAs(asSafe)
   const [first] = plan.calls
@@ -34,10 +34,10 @@ export async function planAsOwner(
   await simulateCall(asSafe, first)
   const calls = await encodeBatch(asSafe, plan)
   const sender = options.dryRun && !namesKey(options) ? undefined : owner.account.address
-  const step = await reading(() => planSafeStep(network, safe, { calls, sender, expected: options.safeTx }))
+  const step = await withChainErrors(() => planSafeStep(network, safe, { calls, sender, expected: options.safeTx }))
   const { call, signCall, isFirst, ...facts } = step
   const mayRepeat = !isFirst || options.again === true
-  const marking = await reading(() =>
+  const marking = await withChainErrors(() =>
     planMark(network, safe, { calls: plan.mainCalls ?? plan.calls, sender, mayRepeat }),
   )
   if (isFirst && safe.threshold > 1) await requireSameCalls(plan, () => planAs(asSafe))
@@ -57,7 +57,7 @@ export async function planAsOwner(
     json: { ...plan.json, safe: facts },
     async before() {
       await plan.before?.()
-      if (calls.length > 1) await reading(() => ensureMultiSend(createWiring(owner)))
+      if (calls.length > 1) await withChainErrors(() => ensureMultiSend(createWiring(owner)))
     },
   }
   if (step.executes) return { ...plan, ...own }

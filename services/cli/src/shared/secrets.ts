@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { ignoreInGit } from '@nexus/runtime/gitignore'
+import { ignoreInGit } from '@nexus/runtime/files/gitignore'
 import { requireAbsent } from './files.ts'
 
 /**

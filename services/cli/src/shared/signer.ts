@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { openKey } from '@nexus/runtime/keystore'
+import { openKey } from '@nexus/runtime/keys/keystore'
 import type { Command } from 'commander'
 import { type PrivateKeyAccount, privateKeyToAccount } from 'viem/accounts'
 import { optional } from './fields.ts'

@@ -4,13 +4,13 @@ import { sendPlan } from '@nexus/actions/send-calls'
 import type { Manifest } from '@nexus/chain/manifest'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
-import { writeNotes } from '@nexus/runtime/own-names'
+import { writeNotes } from '@nexus/runtime/files/own-names'
 import { type Abi, type Account, toHex, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { invocation } from './define.ts'
 import { toIntent } from './intent.ts'
 import { type NamedPlan, type RoleOptions, resolveNamedPlan } from './named-calls.ts'
-import { type NetworkOptions, openNetwork, reading } from './network.ts'
+import { type NetworkOptions, openNetwork, withChainErrors } from './network.ts'
 import { networkOptions } from './network-options.ts'
 import { type CommandOperation, warnIfInterrupted, withOperation } from './operation.ts'
 import { emit } from './output.ts'
@@ -191,7 +191,7 @@ async function runPlan(options: ConsentOptions, plan: Plan, sendAll: (calls: Pla
   const go = hasWork && (await consent(options, text))
   if (go) await before?.()
   const sent = go ? await sendAll(calls) : []
-  const executed = go && execute ? await reading(() => execute(sent)) : undefined
+  const executed = go && execute ? await withChainErrors(() => execute(sent)) : undefined
   const note = go ? await runAfter(plan, sent) : undefined
   const unsentText = plan.unsentText ?? (hasWork ? sentText(false, []) : text)
   return {

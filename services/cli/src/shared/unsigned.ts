@@ -5,7 +5,7 @@ import { type Account, type Address, type Hex, isHash } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { flag, optional } from './fields.ts'
 import { requireAbsent, writeJson } from './files.ts'
-import { type Network, reading } from './network.ts'
+import { type CommandNetwork, withChainErrors } from './network.ts'
 import { emit } from './output.ts'
 import { parseAddress } from './suite.ts'
 import type { Plan } from './write.ts'
@@ -82,7 +82,7 @@ export const isKeyless = (account: Account): boolean => account.signTypedData ==
 
 /** @throws NexusError `not-a-safe`, `file-exists` */
 export async function exportUnsigned(
-  network: Network,
+  network: CommandNetwork,
   options: ExportOptions,
   unsigned: Unsigned & Pick<Plan, 'effects' | 'before'>,
 ): Promise<void> {
@@ -90,13 +90,13 @@ export async function exportUnsigned(
   const file = `${options.unsigned ?? options.forSafe}`
   if (
     (options.forSafe ?? options.safe) !== undefined &&
-    !(await reading(() => network.client.getCode({ address: from })))
+    !(await withChainErrors(() => network.client.getCode({ address: from })))
   )
     throw inputError('not-a-safe', `${from} is a key and not a Safe: sign with that key, or use --unsigned FILE`, {
       owner: from,
     })
   await requireAbsent(file)
-  const document = await reading(() => unsignedDocument(network, unsigned, Date.now()))
+  const document = await withChainErrors(() => unsignedDocument(network, unsigned, Date.now()))
   await unsigned.before?.()
   await writeJson(file, document)
   const sign = 'safeMessage' in document ? 'Have the owners sign its "safeMessage"' : 'Sign its "typedData"'

@@ -5,17 +5,17 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Hex } from 'viem'
-import { type Network, reading } from './network.ts'
+import { type CommandNetwork, withChainErrors } from './network.ts'
 
 export const valueText = (value: bigint, decimals: number, feed: FeedSpec | undefined): string =>
   [unscaleDecimal(value, decimals), feed && unitOfFeed(feed)].filter(Boolean).join(' ')
 
 /** Adds `measured`, such as "12.5 mm", if the feed's description is published. A dispute must not fail for want of it. */
 export async function withMeasured<T extends { feedId: Hex; value: bigint }>(
-  network: Network,
+  network: CommandNetwork,
   found: T,
 ): Promise<T & { measured?: string }> {
-  const feed = await reading(() => readFeed(network, found.feedId)).catch(error => {
+  const feed = await withChainErrors(() => readFeed(network, found.feedId)).catch(error => {
     if (!(error instanceof NexusError)) throw error
     process.stderr.write(`warning: the value is shown without its decimals and unit: ${error.message}\n`)
     return undefined

@@ -4,11 +4,11 @@ import type { SendingContext, SentCall } from '@nexus/actions/send-calls'
 import type { Episode } from '@nexus/governance/agents/episodes'
 import type { TypedData } from '@nexus/governance/signing/signature'
 import { inputError } from '@nexus/kit/errors'
-import type { Note } from '@nexus/runtime/own-names'
+import type { Note } from '@nexus/runtime/files/own-names'
 import type { Abi, Account } from 'viem'
 import { writeNotices } from './define.ts'
 import { flag, jsonOption } from './fields.ts'
-import type { Network } from './network.ts'
+import type { CommandNetwork } from './network.ts'
 
 export { sendCalls as send, simulateCall as simulate } from '@nexus/actions/send-calls'
 export type { PlannedCall, SentCall }
@@ -62,7 +62,7 @@ export interface Plan {
 
 export interface Deps {
   sending?: SendingContext | undefined
-  network: Network
+  network: CommandNetwork
   account: Account
   /** The events and errors to decode. */
   abi: Abi

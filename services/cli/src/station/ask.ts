@@ -1,5 +1,5 @@
 import { verificationError } from '@nexus/kit/errors'
-import { httpTransport, jsonOf } from '@nexus/runtime/transport'
+import { httpTransport, jsonOf } from '@nexus/runtime/http/transport'
 
 const TIMEOUT_MS = 30_000
 

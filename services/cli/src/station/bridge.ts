@@ -4,7 +4,7 @@ import { acceptDevices, addDevice, addLogins, bridgeFiles, type NewBridge, write
 import { STICK_FOLDER } from '@nexus/edge-bridge/uplinks/stick-files'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { newFolder } from '@nexus/runtime/new-folder'
+import { newFolder } from '@nexus/runtime/files/new-folder'
 import type { Role } from '@nexus/runtime/node/role'
 import type { Command } from 'commander'
 import { examineService } from '../node/examine.ts'

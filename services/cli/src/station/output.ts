@@ -8,14 +8,14 @@ import { governanceOf } from '@nexus/governance/contracts'
 import { isDecisionExecuted } from '@nexus/governance/is-executed'
 import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, inputError, NexusError, verificationError } from '@nexus/kit/errors'
-import { systemClock } from '@nexus/runtime/clock'
-import type { Finding } from '@nexus/runtime/finding'
+import type { Finding } from '@nexus/runtime/doctor/finding'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { isHash } from 'viem'
 import { feedNamed } from '../feed/specification.ts'
 import { action } from '../shared/define.ts'
 import { flag, type Input, jsonOption, optional, required, withDefault } from '../shared/fields.ts'
 import { look, lookOptions } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { ask } from './ask.ts'
 
@@ -113,7 +113,7 @@ async function retryUntilSent<T>(send: () => Promise<T>): Promise<T> {
 }
 
 /** @returns the reason for an order, or a sentence that says why there is none */
-async function findReason(network: Network, options: OrderOptions): Promise<Reason | string> {
+async function findReason(network: CommandNetwork, options: OrderOptions): Promise<Reason | string> {
   const { feed, atLeast, maxAgeHours, decision, cover } = options
   if (cover !== undefined) {
     if ((feed ?? atLeast ?? decision) === undefined) return findPayingReason(network, cover)

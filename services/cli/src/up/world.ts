@@ -2,7 +2,7 @@ import path from 'node:path'
 import { tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { startWorld } from '@nexus/practice/world/world'
-import { terminationSignal } from '@nexus/runtime/lifecycle'
+import { terminationSignal } from '@nexus/runtime/service/lifecycle'
 import { examplesPath, guidePath } from '../shared/manual.ts'
 import { emit, rows } from '../shared/output.ts'
 

@@ -1,5 +1,6 @@
-import { type CoverLimits, combinedAssets, min, NO_LIMIT } from '../terms/covers/formula.ts'
-import { type Formula, paidAssetsOf, payoutAt, WAD } from '../terms/formula.ts'
+import { min, WAD } from '@nexus/kit/bigint'
+import { type Formula, paidAssetsOf, payoutAt } from '@nexus/kit/formula'
+import { type CoverLimits, combinedAssets, NO_LIMIT } from '../terms/covers/formula.ts'
 import { compareLosses, type LossComparison } from './basis-risk.ts'
 import { type Interval, meanInterval } from './interval.ts'
 import type { Losses } from './losses.ts'

@@ -1,4 +1,4 @@
-import { max, min } from '../terms/covers/formula.ts'
+import { max, min, sum } from '@nexus/kit/bigint'
 import { type HedgedYear, hedgingEffectiveness, relativeBenefit } from './hedge.ts'
 import { isLoss, type Losses, placeKey } from './losses.ts'
 import type { YearResult } from './year-result.ts'
@@ -111,7 +111,6 @@ export function compareLosses(years: readonly YearResult[], losses: Losses, limi
 }
 
 function amountsOf(years: readonly { loss: bigint; paid: bigint }[], said: bigint | null, limit: bigint): LossAmounts {
-  const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n)
   const income = said ?? 2n * years.map(({ loss }) => loss).reduce(max, 0n)
   const hedged = years.map(({ loss, paid }): HedgedYear => ({ loss: Number(loss), payout: Number(paid) }))
   return {

@@ -1,6 +1,7 @@
+import { WAD } from '@nexus/kit/bigint'
+import type { Formula } from '@nexus/kit/formula'
 import { incompleteGamma } from '../../../../oracles/models/math/gamma.ts'
 import { fitGamma, type MixedGamma } from '../../../../oracles/models/spi/distribution.ts'
-import { type Formula, WAD } from '../terms/formula.ts'
 import { type BacktestInput, payoutOf, payoutTogether } from './backtest.ts'
 
 const MIN_YEARS = 20

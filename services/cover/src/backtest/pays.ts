@@ -1,5 +1,6 @@
+import { WAD } from '@nexus/kit/bigint'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { type Formula, formula, type Knot, MOST_KNOTS, WAD } from '../terms/formula.ts'
+import { type Formula, formula, type Knot, MAX_KNOTS } from '@nexus/kit/formula'
 import { readMeasure, readPayout } from '../terms/written-values.ts'
 import { writtenNumber } from './written-number.ts'
 
@@ -46,7 +47,7 @@ const refuse = (problem: string, details: Record<string, unknown> = {}) => input
  * @param place where the rule stands, for messages
  * @throws NexusError `bad-pays`
  */
-export function parsePays(text: string, index: IndexUnit, place = '--pays', maxKnots = MOST_KNOTS): Formula {
+export function parsePays(text: string, index: IndexUnit, place = '--pays', maxKnots = MAX_KNOTS): Formula {
   try {
     return read(text, index, maxKnots)
   } catch (error) {
@@ -65,7 +66,7 @@ function read(text: string, index: IndexUnit, maxKnots: number): Formula {
   const knots = steps > 0 ? knotsOfSteps(parts) : knotsOfLine(parts)
   if (knots.length > maxKnots) {
     const advice =
-      maxKnots > MOST_KNOTS ? 'join some' : 'for more, write the index as an expression, such as "sum(rain)"'
+      maxKnots > MAX_KNOTS ? 'join some' : 'for more, write the index as an expression, such as "sum(rain)"'
     throw inputError('bad-formula', `a formula has 1 to ${maxKnots} knots, not ${knots.length}: ${advice}`, {
       knots: knots.length,
     })

@@ -1,9 +1,9 @@
+import { min } from '@nexus/kit/bigint'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { Money } from '../backtest/money.ts'
 import type { IndexUnit } from '../backtest/pays.ts'
 import { parseSeason, seasonText } from '../backtest/season.ts'
-import { min } from '../terms/covers/formula.ts'
 import type { Phase } from '../terms/phases.ts'
 import type { WrittenDesign } from './schema.ts'
 

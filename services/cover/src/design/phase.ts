@@ -1,7 +1,7 @@
+import type { Formula } from '@nexus/kit/formula'
 import type { Money } from '../backtest/money.ts'
 import type { IndexUnit } from '../backtest/pays.ts'
 import type { Season } from '../backtest/season.ts'
-import type { Formula } from '../terms/formula.ts'
 
 /** The index of a phase: a model with its parameters, or the rain of the whole phase. */
 export interface DesignIndex extends IndexUnit {

@@ -12,7 +12,7 @@ import type { SourceRequest } from '../../../../oracles/sources/request.ts'
 import { request } from '../../../../oracles/sources/series/request.ts'
 
 /** A day in an address, with or without hyphens; not the digits of a coordinate or of a longer number. */
-const DAY = /(?<![\d.])((?:19|20)\d\d)(-?)(\d\d)\2(\d\d)(?!\d|\.\d)/g
+const DATE_IN_ADDRESS = /(?<![\d.])((?:19|20)\d\d)(-?)(\d\d)\2(\d\d)(?!\d|\.\d)/g
 
 /** ArcGIS takes JSON in its query. Escaped, its braces are no placeholders. */
 const withoutOtherBraces = (address: string): string =>
@@ -63,7 +63,7 @@ export function feedAddress(url: string, sample: Uint8Array): FeedAddress {
 function withPlaceholders(address: string): string {
   // an escape such as %20 or %2F may stand right before a day
   const plain = address.replace(/%[\dA-F]{2}/gi, '___')
-  const days = [...plain.matchAll(DAY)].flatMap(({ 0: text, 1: year, 3: month, 4: day, index }) => {
+  const days = [...plain.matchAll(DATE_IN_ADDRESS)].flatMap(({ 0: text, 1: year, 3: month, 4: day, index }) => {
     const position = parseDay(`${year}-${month}-${day}`)
     return position === null ? [] : [{ text, index, position }]
   })

@@ -6,6 +6,7 @@ import { editionWithPublishers } from '@nexus/evidence/packs/publishers'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
+import { formulaId } from '@nexus/kit/formula'
 import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import type { Money } from '../backtest/money.ts'
 import type { Report } from '../backtest/report.ts'
@@ -14,8 +15,7 @@ import { editionForDesign, withDesignPack } from '../marketplace/design.ts'
 import { countsFrom } from '../sale/first-day.ts'
 import { asSold } from '../sheet/long-table.ts'
 import { phaseSource } from '../sheet/sources.ts'
-import { formulaId } from '../terms/formula.ts'
-import { LEAST_REPORTING_SECONDS, renderTerms, type TermsDocument, type TermsJson } from '../terms/terms.ts'
+import { MIN_REPORTING_SECONDS, renderTerms, type TermsDocument, type TermsJson } from '../terms/terms.ts'
 import type { Design, DesignPhase } from './design.ts'
 import { feedSource } from './feed-source.ts'
 import { editionOfReport } from './grid.ts'
@@ -33,7 +33,7 @@ export interface Sale {
 }
 
 /** Evidence can come so long after the last day: the least that terms allow, and a month. */
-const REPORTING_SECONDS = LEAST_REPORTING_SECONDS + 30 * SECONDS_PER_DAY
+const REPORTING_SECONDS = MIN_REPORTING_SECONDS + 30 * SECONDS_PER_DAY
 
 /** The terms of one phase in one year. They name no asset, so they suit any pool. @throws NexusError `eql-out-of-reach`, `fallback` */
 export function createPhaseTerms(catalogue: Catalogue, report: Report, phase: DesignPhase, sale: Sale): TermsDocument {

@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
+import { DAY_MS } from '@nexus/kit/time'
 import type { Attributes, GridMetadata } from './grid.ts'
-import { DAY_MS } from './steps.ts'
 
 const SECONDS: Readonly<Record<string, number>> = {
   second: 1,

@@ -11,7 +11,7 @@ import { recordPlace } from './cells.ts'
 import type { Block, Grid } from './grid.ts'
 import { openGrid } from './open.ts'
 import { MIN_AREA_SHARE, PartialMeans } from './partial-means.ts'
-import { type Answers, decideReading, type Reading } from './reading.ts'
+import { type Answers, decideReading, type GridConversion } from './reading.ts'
 import { PACKING_NOISE, Rows, requireAccumulation } from './rows.ts'
 import { readSteps, requireDays, timeColumnsOf, timeText } from './steps.ts'
 import { PlaceValues } from './values.ts'
@@ -66,7 +66,7 @@ export async function cutGrids(
   const [partial, assumed] = [new PartialMeans(), new AssumedUnit()]
   const assumedDays: number[] = []
   const isContinued = options.earlier !== undefined
-  let first: { reading: Reading; origin: GridOrigin; cells: readonly (readonly Cell[])[] } | null = null
+  let first: { reading: GridConversion; origin: GridOrigin; cells: readonly (readonly Cell[])[] } | null = null
   for (const [n, file] of files.entries()) {
     onFile(file, n)
     const grid = await openGrid(file, variable)
@@ -142,7 +142,7 @@ export function valuesFor(areas: readonly Area[]): PlaceValues {
 }
 
 /** Rain that is clearly below zero is a code for a missing value, even if the file names another code. */
-function withoutCodes(grid: Grid, { convert }: Reading, [time = 0]: readonly number[]): Grid {
+function withoutCodes(grid: Grid, { convert }: GridConversion, [time = 0]: readonly number[]): Grid {
   const min = -PACKING_NOISE / convert(1, time)
   return {
     ...grid,
@@ -150,7 +150,7 @@ function withoutCodes(grid: Grid, { convert }: Reading, [time = 0]: readonly num
   }
 }
 
-function incompleteText(days: readonly string[], { isEnding }: Pick<Reading, 'isEnding'>): string[] {
+function incompleteText(days: readonly string[], { isEnding }: Pick<GridConversion, 'isEnding'>): string[] {
   if (days.length === 0) return []
   const more = days.length > MAX_DAYS_SHOWN ? ` and ${days.length - MAX_DAYS_SHOWN} more` : ''
   const advice = isEnding

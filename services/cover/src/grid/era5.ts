@@ -2,6 +2,7 @@
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import { isZip, zipNames, zipReader } from '@nexus/kit/tables/archive'
+import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
 import type { Area, Cell } from './areas.ts'
 import { recordPlace } from './cells.ts'
 import { retrieve, type Store } from './climate-data-store.ts'
@@ -11,7 +12,7 @@ import { GrowingTable, gapError, monthsBetween } from './growing-table.ts'
 import type { OnFile } from './published.ts'
 import { decideReading } from './reading.ts'
 import { Rows } from './rows.ts'
-import { DAY_MS, HOUR_MS, periodStart, timeText } from './steps.ts'
+import { periodStart, timeText } from './steps.ts'
 
 const DATASET = 'reanalysis-era5-single-levels-timeseries'
 /** The store leaves out the rain of 1 January 1940, which lacks hours. */

@@ -1,7 +1,7 @@
 /** The products whose files are read without a question, and what their publishers say that the values mean. */
 import { basename } from 'node:path'
 import { cellSize, type Grid } from './grid.ts'
-import type { Step } from './steps.ts'
+import type { GridTimeStep } from './steps.ts'
 
 /** What a value stands for. */
 export const MEANINGS = {
@@ -25,9 +25,9 @@ export interface KnownProduct {
   /** For a file that states none. */
   unit?: string
   /** For a file of a single time. */
-  step?: Step
+  step?: GridTimeStep
   /** Null: its files of this step can mean several things. Absent: they say it themselves. */
-  meaning?(step: Step, isAmount: boolean): Meaning | null
+  meaning?(step: GridTimeStep, isAmount: boolean): Meaning | null
 }
 
 interface Facts {
@@ -97,7 +97,7 @@ function ecmwf({ grid, name, said }: Facts, product: 'ERA5' | 'ERA5-Land', degre
   const isUntouched = STORE_TIME.test(`${time['units']}`) && time['time_shift'] === undefined && !TOOLS.test(history)
   const isMonthlyMean = /\bmoda\b/.test(history) || /^avg[ai]d$/.test(`${variable['GRIB_stepType']}`)
   const statistic = DAILY_STATISTICS[/daily[-_](sum|mean|max|min)/i.exec(name)?.[1]?.toLowerCase() ?? '']
-  const step: Step | null = isMonthlyMean ? { kind: 'month' } : statistic ? { kind: 'day' } : null
+  const step: GridTimeStep | null = isMonthlyMean ? { kind: 'month' } : statistic ? { kind: 'day' } : null
   return {
     name: product,
     ...(step && { step }),

@@ -1,6 +1,7 @@
 import { createDownloader, type Downloader } from '@nexus/evidence/packs/downloader'
 import { type GridOrigin, UNNAMED_PRODUCT } from '@nexus/evidence/packs/grid-origin'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { DAY_MS } from '@nexus/kit/time'
 import type { Area, Cell } from './areas.ts'
 import { recordPlace } from './cells.ts'
 import { boundingBox, type Cut, cellFinder, readSeries, valuesFor } from './cut.ts'
@@ -9,7 +10,6 @@ import { sizeField } from './grid.ts'
 import { GrowingTable, gapError, monthsBetween } from './growing-table.ts'
 import { PartialMeans } from './partial-means.ts'
 import type { PublishedGrid } from './products.ts'
-import { DAY_MS } from './steps.ts'
 
 export interface PublishedOptions {
   grid: PublishedGrid

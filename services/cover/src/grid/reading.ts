@@ -2,6 +2,7 @@
 import { basename } from 'node:path'
 import { type GridProduct, UNNAMED_PRODUCT } from '@nexus/evidence/packs/grid-origin'
 import { inputError, type NexusError } from '@nexus/kit/errors'
+import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
 import { namesPlainRain } from './assumed-unit.ts'
 import { type Grid, sizeField } from './grid.ts'
 import {
@@ -13,7 +14,7 @@ import {
   MEANINGS,
   type Meaning,
 } from './known-products.ts'
-import { askPeriod, DAY_MS, HOUR_MS, type Period, periodStart, type Step, type Steps } from './steps.ts'
+import { askPeriod, type GridTimeStep, type Period, periodStart, type Steps } from './steps.ts'
 import { parseRainUnit, type RainUnit, splitFactor, toCelsius } from './units.ts'
 
 /** What the user says where the files do not. */
@@ -30,7 +31,7 @@ export interface Answers {
 }
 
 /** How the steps of a grid become the rows of a table. */
-export interface Reading {
+export interface GridConversion {
   product: GridProduct
   column: string
   period: Period
@@ -51,7 +52,7 @@ interface Subject {
   grid: Grid
   file: string
   known: KnownProduct | null
-  step: Step
+  step: GridTimeStep
   isCentred: boolean
   answer: Meaning | null
   /** Without its factor; empty if nobody states one. */
@@ -59,7 +60,7 @@ interface Subject {
   earlier: Answers['earlier']
 }
 
-type Measured = Pick<Reading, 'column' | 'meaning' | 'period' | 'convert'> & {
+type Measured = Pick<GridConversion, 'column' | 'meaning' | 'period' | 'convert'> & {
   variable: string
   isUnitAssumed?: boolean
 }
@@ -72,7 +73,7 @@ const AMOUNTS: readonly Meaning[] = ['total', 'ending', 'since-midnight', 'per-d
 const STATISTICS: readonly Meaning[] = ['max', 'min', 'mean']
 
 /** @throws NexusError `which-values`, `unknown-unit`, `which-period`, `usage` */
-export function decideReading(grid: Grid, file: string, steps: Steps, answers: Answers): Reading {
+export function decideReading(grid: Grid, file: string, steps: Steps, answers: Answers): GridConversion {
   const known = findProduct(grid, file)
   const stated = grid.unit === INTEGERS ? '' : grid.unit.trim()
   const { factor, name: unit } = splitFactor(answers.unit ?? (stated || (known?.unit ?? '')))
@@ -152,7 +153,7 @@ function requireAmong({ grid, answer }: Subject, choices: readonly Meaning[]): v
 }
 
 /** A file with one time and no bounds. */
-function singleStep(grid: Grid, file: string, unit: string, answer: Meaning | null): Step {
+function singleStep(grid: Grid, file: string, unit: string, answer: Meaning | null): GridTimeStep {
   const per = parseRainUnit(unit)?.per
   if (per === 'day' || per === 'pentad' || per === 'dekad' || per === 'month') return { kind: per }
   const [time = 0] = grid.times ?? []

@@ -1,7 +1,8 @@
 /** Makes the rows of a table from the steps of grids. The hours of a day can be in several files. */
 import { inputError } from '@nexus/kit/errors'
-import { askMeaning, type Reading } from './reading.ts'
-import { DAY_MS, type Period, timeText } from './steps.ts'
+import { DAY_MS } from '@nexus/kit/time'
+import { askMeaning, type GridConversion } from './reading.ts'
+import { type Period, timeText } from './steps.ts'
 import type { PlaceValues } from './values.ts'
 
 /** In mm. Packing into 16 bits moves a value of rain by less, also below zero. */
@@ -45,7 +46,7 @@ export class Rows {
   }
 
   /** @param series for each place, a value for each time */
-  add(reading: Reading, times: readonly number[], series: readonly Float64Array[]): void {
+  add(reading: GridConversion, times: readonly number[], series: readonly Float64Array[]): void {
     const { period, meaning, stepsPerDay, isEnding, convert } = reading
     for (const [step, stamp] of times.entries()) {
       const ms = isEnding ? stamp - DAY_MS / (stepsPerDay ?? 1) / 2 : stamp
@@ -67,7 +68,7 @@ export class Rows {
     }
   }
 
-  #write(time: string, steps: readonly Float64Array[], { meaning, isRain, period }: Reading): void {
+  #write(time: string, steps: readonly Float64Array[], { meaning, isRain, period }: GridConversion): void {
     for (const [place, name] of this.#names.entries()) {
       const values = steps.map(one => one[place] ?? Number.NaN)
       const sum = values.reduce((total, value) => total + value, 0)
@@ -99,7 +100,7 @@ const MIN_WET_STEPS = 4
  */
 export function requireAccumulation(
   file: string,
-  { meaning, stepsPerDay, isRain, convert, product }: Reading,
+  { meaning, stepsPerDay, isRain, convert, product }: GridConversion,
   times: readonly number[],
   series: readonly Float64Array[],
 ): void {

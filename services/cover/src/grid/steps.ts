@@ -1,23 +1,21 @@
 /** When the steps of a grid are, and how long. */
 import { basename } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
 import type { Grid } from './grid.ts'
 import { daysInName } from './named-period.ts'
-
-export const HOUR_MS = 3_600_000
-export const DAY_MS = 24 * HOUR_MS
 
 /** What a row of a table stands for. */
 export type Period = 'day' | 'pentad' | 'dekad' | 'month'
 
 /** `days` are several days that are no part of a month, such as the 16 of MODIS. */
-export type Step = { kind: Period } | { kind: 'hours'; hours: number } | { kind: 'days'; days: number }
+export type GridTimeStep = { kind: Period } | { kind: 'hours'; hours: number } | { kind: 'days'; days: number }
 
 export interface Steps {
   /** Unix milliseconds. Where the file has bounds, the middle of each step. */
   times: readonly number[]
   /** Null for a single time whose length the file does not state. */
-  step: Step | null
+  step: GridTimeStep | null
   /** The times are inside of their steps, so they cannot mean their start or their end. */
   isCentred: boolean
   /** Why the step is a guess. That does no harm to a single state, such as a map of vegetation. */
@@ -52,7 +50,7 @@ export function periodStart(period: Period, ms: number, count = 0): number {
   return Date.UTC(year, month + Math.floor(part / inMonth), 1 + (part % inMonth) * days)
 }
 
-export const stepOfDays = (days: number): Step =>
+export const stepOfDays = (days: number): GridTimeStep =>
   days === 1
     ? { kind: 'day' }
     : days === 5
@@ -93,13 +91,13 @@ export function readSteps(grid: Grid, file: string, given: Given): Steps {
 }
 
 /** The shortest gap counts, since a download can leave out seasons. */
-function stepBetween(times: readonly number[]): Step | null {
+function stepBetween(times: readonly number[]): GridTimeStep | null {
   const sorted = times.toSorted((a, b) => a - b)
   const gap = sorted.reduce((least, ms, n) => (n === 0 ? least : Math.min(least, ms - (sorted[n - 1] ?? 0))), Infinity)
   return gap === Infinity ? null : stepOfLength(gap, times)
 }
 
-function stepOfLength(ms: number, times: readonly number[]): Step {
+function stepOfLength(ms: number, times: readonly number[]): GridTimeStep {
   // tools write the bounds of a day as 00:00 to 23:00
   if (ms < 18 * HOUR_MS) return { kind: 'hours', hours: ms / HOUR_MS }
   const days = Math.round(ms / DAY_MS)

@@ -1,12 +1,12 @@
 import type { Asset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { isFinal } from '@nexus/chain/states'
-import { readEvents } from '@nexus/runtime/events'
+import { paidAssetsOf, payoutAt } from '@nexus/kit/formula'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc721Abi } from 'viem'
 import { readingsWithin, stateOf } from '../onchain/evidence.ts'
 import { subjects } from '../onchain/subjects.ts'
-import { paidAssetsOf, payoutAt } from '../terms/formula.ts'
 import { viewCover } from './cover/read.ts'
 import { type PolicyView, viewPolicy } from './policy/read.ts'
 import { salesIn } from './sold.ts'
@@ -107,7 +107,7 @@ async function receivedBy({ client, manifest }: Readable, to: Address): Promise<
   const { policyBook, covers, deployedAtBlock } = manifest
   const address = [policyBook, covers?.book].filter(book => book !== undefined)
   if (address.length === 0) return new Set()
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(client, {
       address,
       abi: erc721Abi,
@@ -124,7 +124,7 @@ async function receivedBy({ client, manifest }: Readable, to: Address): Promise<
 async function refundsIn({ client, manifest }: Readable): Promise<ReadonlyMap<bigint, bigint>> {
   const { covers } = manifest
   if (!covers) return new Map()
-  const cancelled = await reading(() =>
+  const cancelled = await withChainErrors(() =>
     readEvents(client, {
       ...{ address: covers.book, abi: coverBookAbi, eventName: 'CoverCancelled', strict: true },
       fromBlock: BigInt(manifest.deployedAtBlock),

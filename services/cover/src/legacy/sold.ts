@@ -1,8 +1,8 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 import type { CoverPart, CoverTerms } from '../terms/covers/terms.ts'
 import { publishedCover } from './cover/read.ts'
@@ -42,7 +42,7 @@ export async function findSold(network: Readable, policyId: bigint): Promise<Sol
   ] as const
   for (const { kind, address } of books) {
     // both books have this function
-    const { termsIndex, status, paidAssets } = await reading(() =>
+    const { termsIndex, status, paidAssets } = await withChainErrors(() =>
       client.readContract({ address, abi: policyBookAbi, functionName: 'policyOf', args: [policyId] }),
     )
     if (termsIndex === 0) continue
@@ -68,7 +68,7 @@ interface Choice {
 export async function salesIn({ client, manifest }: Readable, { fromBlock, ...args }: Choice = {}) {
   const range = { args, fromBlock: fromBlock ?? BigInt(manifest.deployedAtBlock), strict: true } as const
   const { policyBook, covers } = manifest
-  const [ofPolicies, ofCovers] = await reading(() =>
+  const [ofPolicies, ofCovers] = await withChainErrors(() =>
     Promise.all([
       policyBook
         ? readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'PolicyBound' })
@@ -90,7 +90,7 @@ export async function settlementsIn(
     strict: true,
   } as const
   const { policyBook, covers } = manifest
-  const [ofPolicies, ofCovers] = await reading(() =>
+  const [ofPolicies, ofCovers] = await withChainErrors(() =>
     Promise.all([
       policyBook ? readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'Settled' }) : [],
       covers

@@ -8,7 +8,7 @@ import { decodeText } from '@nexus/kit/tables/text'
 import { readJsonText } from '../design/json-text.ts'
 import { templateDesigns } from '../design/template.ts'
 import { findProblems } from './check.ts'
-import { type MarketManifest, manifestSchema, type Pack } from './manifest.ts'
+import { type MarketManifest, type MarketPack, manifestSchema } from './manifest.ts'
 
 export const MANIFEST_FILE = 'pack.json'
 export const MAX_PACK_BYTES = 2_000_000
@@ -30,7 +30,7 @@ export const tooLarge = (): NexusError =>
  * @param catalogue null checks the format only, for a reader that shows the pack and does not use it
  * @throws NexusError `bad-pack`
  */
-export function openPack(zip: Uint8Array, catalogue: Catalogue | null): Pack {
+export function openPack(zip: Uint8Array, catalogue: Catalogue | null): MarketPack {
   if (zip.length > MAX_PACK_BYTES) throw tooLarge()
   const texts = readTexts(zip)
   const readText = (file: string): string => {
@@ -93,7 +93,7 @@ function parseManifest(text: string): MarketManifest {
   throw badPack(...problems.map((problem, n) => at(json.lineOf(parsed.error.issues[n]?.path ?? []), problem)))
 }
 
-function fillTemplates({ templates }: MarketManifest, readText: (file: string) => string): Pack['templates'] {
+function fillTemplates({ templates }: MarketManifest, readText: (file: string) => string): MarketPack['templates'] {
   const cache = new Map<string, string>()
   function readSetting(file: string): string {
     const text = cache.get(file) ?? (/\.json$/i.test(file) ? minify(file, readText(file)) : readText(file).trim())

@@ -5,7 +5,7 @@ import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import { NexusError } from '@nexus/kit/errors'
 import { listTemplates, type OfferedTemplate } from './design.ts'
 import { loadPack } from './download.ts'
-import type { Pack } from './manifest.ts'
+import type { MarketPack } from './manifest.ts'
 import { findPack, type ListedPack, namesVersion, type PackRelease, readReleases, withStanding } from './registry.ts'
 import { createUsageReader, type PackUsage } from './usage.ts'
 
@@ -14,7 +14,7 @@ const MAX_PROPOSALS = 50
 
 export interface PackContent {
   /** Its texts are a stranger's. Null if it was not downloaded, or has a `problem`. */
-  untrustedContent: Pack | null
+  untrustedContent: MarketPack | null
   problem: { code: string; message: string } | null
 }
 
@@ -53,7 +53,7 @@ export async function listPacks(network: Readable, word = ''): Promise<(ListedPa
 }
 
 /** Whether a pack's name, publisher or texts have all these words. */
-export function matchesSearch({ name, publisher }: PackRelease, content: Pack | null, search: string): boolean {
+export function matchesSearch({ name, publisher }: PackRelease, content: MarketPack | null, search: string): boolean {
   const titles = content
     ? [content, ...content.datasets, ...Object.values(content.templates)].map(one => one.title)
     : []

@@ -21,9 +21,9 @@ import { bindFeed } from '../design/named-feed.ts'
 import { checkFragment } from '../playbooks/check-fragment.ts'
 import { readWritten } from '../sheet/fit-history.ts'
 import type { TermSheet } from '../sheet/schema.ts'
-import type { Pack, PackTemplate } from './manifest.ts'
+import type { MarketPack, PackTemplate } from './manifest.ts'
 
-export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] {
+export function findProblems(pack: MarketPack, catalogue: Catalogue | null): string[] {
   const ofTables = pack.tables.flatMap(table => attempt(`template ${table.id}`, () => checkTable(table, pack)))
   if (catalogue === null) return ofTables
   const ofStandards = standardsFindings({ ...pack, models: [], sources: [], terms: [] }, catalogue)
@@ -58,7 +58,7 @@ function attempt(subject: string, check: () => void): string[] {
 /** The request fills these in. */
 const DAY_PLACEHOLDER = /\{(?:(?:first|last|end|issue)(?:-compact)?|(?:first|last)-year)\}/g
 
-function checkSource(source: PackSource, { datasets }: Pack, catalogue: Catalogue): void {
+function checkSource(source: PackSource, { datasets }: MarketPack, catalogue: Catalogue): void {
   if ([...datasets, ...catalogue.datasets()].some(other => other !== source && other.id === source.id))
     throw refuse('another source has this name: rename it')
   for (const variable of Object.keys(source.service.variables)) {
@@ -69,7 +69,7 @@ function checkSource(source: PackSource, { datasets }: Pack, catalogue: Catalogu
   }
 }
 
-function checkTable(table: PackTable, { datasets, templates }: Pack): void {
+function checkTable(table: PackTable, { datasets, templates }: MarketPack): void {
   const { error } = packTableSchema.safeParse(table)
   if (error) throw refuse(explainIssues(error, table)[0])
   if (/[{}]/.test(table.address.replace(DAY_PLACEHOLDER, '')))
@@ -78,7 +78,7 @@ function checkTable(table: PackTable, { datasets, templates }: Pack): void {
   if (datasets.some(({ id }) => id === table.id)) throw refuse('a source has this name: rename one of them')
 }
 
-function checkTermSheet(template: PackTemplate, design: TermSheet, pack: Pack, catalogue: Catalogue): void {
+function checkTermSheet(template: PackTemplate, design: TermSheet, pack: MarketPack, catalogue: Catalogue): void {
   if (Object.values(design.variables ?? {}).some(({ settings }) => settings && 'address' in settings))
     throw refuse('a variable cannot have an address: describe it in datasets, and name it as source')
   const { sheet } = readWritten(catalogue, { ...design, name: template.title, station: 'history.csv' })
@@ -114,7 +114,11 @@ function checkFeatures({ coefficients, variables }: PackTemplate['settings']): v
 }
 
 /** The source must give what the index needs, in its unit. */
-function checkFit({ source: name, variable, index, settings }: PackTemplate, { datasets }: Pack, builtIn: Catalogue) {
+function checkFit(
+  { source: name, variable, index, settings }: PackTemplate,
+  { datasets }: MarketPack,
+  builtIn: Catalogue,
+) {
   if (name === undefined) return
   const own = datasets.find(({ id }) => id === name)
   const catalogue = withPackSources(builtIn, [{ componentId: zeroHash, datasets }])

@@ -6,7 +6,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { z } from 'zod'
 import { designPackSchema } from './design-schema.ts'
-import type { Pack, PackTemplate } from './manifest.ts'
+import type { MarketPack, PackTemplate } from './manifest.ts'
 
 /** The ID of a pack that its author tries from a folder. */
 export const UNPUBLISHED: Hex = `0x${'00'.repeat(32)}`
@@ -23,7 +23,7 @@ export interface OfferedTemplate {
   design: { pack: z.infer<typeof designPackSchema>; loadings: Record<string, string> }
 }
 
-export const listTemplates = (pack: Pack, componentId: Hex): OfferedTemplate[] =>
+export const listTemplates = (pack: MarketPack, componentId: Hex): OfferedTemplate[] =>
   Object.entries(pack.templates).map(([key, template]) => {
     const { authorPercent } = pack
     const source = pack.datasets.find(({ id }) => id === template.source)

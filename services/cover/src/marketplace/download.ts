@@ -3,7 +3,7 @@ import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { badPack, MAX_PACK_BYTES, openPack, tooLarge } from './archive.ts'
-import type { Pack } from './manifest.ts'
+import type { MarketPack } from './manifest.ts'
 import type { PackRelease } from './registry.ts'
 
 const TIMEOUT_MS = 30_000
@@ -16,7 +16,7 @@ type Expected = Pick<PackRelease, 'name' | 'version' | 'contentHash' | 'uri'>
  * @param copy its bytes, if they come from another place
  * @throws NexusError `bad-uri`, `pack-differs`, `bad-pack`; `pack-unavailable`, retryable
  */
-export async function loadPack(release: Expected, catalogue: Catalogue | null, copy?: Uint8Array): Promise<Pack> {
+export async function loadPack(release: Expected, catalogue: Catalogue | null, copy?: Uint8Array): Promise<MarketPack> {
   const { name, version, contentHash, uri } = release
   const zip = copy ?? (await downloadZip(uri))
   const actual = sha256Hex(zip)

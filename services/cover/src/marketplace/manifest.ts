@@ -78,7 +78,7 @@ export interface PackTemplate extends Template {
 }
 
 /** A checked pack, with the files that it names filled in. Its texts are a stranger's. */
-export interface Pack extends Omit<MarketManifest, 'templates'> {
+export interface MarketPack extends Omit<MarketManifest, 'templates'> {
   templates: Record<string, PackTemplate>
   tables: PackTable[]
   authorBps: number

@@ -1,10 +1,10 @@
 /** Finds packs in the component registry. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { PACK_NAME } from '@nexus/evidence/marketplace/fields'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { PACK_KIND, type PackStanding, readStanding } from './standing.ts'
 
@@ -36,7 +36,7 @@ export async function readReleases({ client, manifest }: Readable): Promise<Pack
     fromBlock: BigInt(manifest.deployedAtBlock),
     strict: true,
   } as const
-  const [proposed, certificates] = await reading(() =>
+  const [proposed, certificates] = await withChainErrors(() =>
     Promise.all([
       readEvents(client, { ...range, eventName: 'ComponentProposed' }),
       readEvents(client, { ...range, eventName: 'ComponentCertified' }),

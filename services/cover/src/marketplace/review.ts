@@ -9,11 +9,11 @@ import { obtainSource } from '@nexus/evidence/packs/fetch'
 import type { Asking } from '@nexus/evidence/packs/read-named'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
-import type { Pack, PackTemplate } from './manifest.ts'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
+import type { MarketPack, PackTemplate } from './manifest.ts'
 import { EXAMPLE_AUTHOR, EXAMPLE_PLAYBOOK } from './starter.ts'
 
-export function reviewTexts({ author, playbook, playbookText, clauses, templates }: Pack, catalogue: Catalogue) {
+export function reviewTexts({ author, playbook, playbookText, clauses, templates }: MarketPack, catalogue: Catalogue) {
   const findings: Finding[] = []
   if (author === EXAMPLE_AUTHOR) findings.push(warning('author', `it is still "${author}"`, 'Write who you are.'))
   if (playbookText === EXAMPLE_PLAYBOOK)

@@ -1,6 +1,6 @@
 /** What the component registry says of a pack now. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { componentStatuses } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, parseAbi } from 'viem'
@@ -31,7 +31,7 @@ export async function readStanding({ client, manifest }: Readable, componentId: 
   const address = manifest.registries?.component
   if (!address) return null
   const call = { address, abi, args: [componentId] } as const
-  return reading(async () => {
+  return withChainErrors(async () => {
     const [conformanceLevel, number, expiresAt] = await client.readContract({ ...call, functionName: 'standingOf' })
     const status = componentStatuses[number] ?? 'none'
     if (status === 'none') return null

@@ -1,12 +1,12 @@
 /** The use and the past performance of packs, from the chain alone. */
 
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { readPackReference } from '@nexus/evidence/marketplace/reference'
 import { feedSpecOf, unlessUnreadable } from '@nexus/evidence/onchain/feed'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { decodeAbiParameters, getAbiItem, type Hex, hexToBytes } from 'viem'
 import { type CoverOutcome, coverOutcome } from '../onchain/pools/outcome.ts'
 import { decodePoolTerms } from '../onchain/pools/pool-terms.ts'
@@ -46,7 +46,7 @@ export interface PackUsage {
 
 /** The events are read once, for any number of packs. */
 export async function createUsageReader(network: Readable): Promise<(componentId: Hex) => Promise<PackUsage>> {
-  const offers = await reading(() => readPackOffers(network))
+  const offers = await withChainErrors(() => readPackOffers(network))
   return async componentId => {
     const own = offers.filter(({ packs }) => packs.some(part => part.componentId === componentId))
     const sold = own.filter(({ isSold }) => isSold)

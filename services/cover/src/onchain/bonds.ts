@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
@@ -12,7 +12,7 @@ export async function quorumOfBonds({
   const { operatorBonds: address, registry } = manifest
   if (!address) return null
   const bonds = { address, abi: evidenceBondsAbi } as const
-  const [asset, each] = await reading(() =>
+  const [asset, each] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...bonds, functionName: 'asset' }),
       client.readContract({ ...bonds, functionName: 'bondAssets' }),
@@ -23,7 +23,7 @@ export async function quorumOfBonds({
   if ('value' in backing) return { asset, assets: backing.value }
   // the first contract for bonds does not say it
   const committee = { address: registry, abi: evidenceRegistryAbi } as const
-  return reading(async () => {
+  return withChainErrors(async () => {
     const version = await client.readContract({ ...committee, functionName: 'currentConfigVersion' })
     if (version === 0) return { asset, assets: 0n } // nobody can sign yet, and no bond is posted
     const [, quorum] = await client.readContract({ ...committee, functionName: 'configuration', args: [version] })

@@ -1,9 +1,9 @@
 /** The brake on deposits and sales: contracts/safety/README.md. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError, type NexusError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
+import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, parseAbi } from 'viem'
 import { coverPoolsOf } from './pools/read.ts'
 
@@ -36,7 +36,7 @@ export interface Brake {
 export async function findBrakeContract({ client, manifest }: Readable, scope: BrakeScope): Promise<Address | null> {
   if (scope === 'facilities') return manifest.contracts?.['Facilities'] ?? null
   if (!manifest.contracts?.['CoverPools']) return null
-  return reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
+  return withChainErrors(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
 }
 
 /** Null for a contract of an earlier release, which has no brake. A request that fails in any other way throws. */
@@ -60,7 +60,7 @@ export async function readBrake(network: Readable, scope: BrakeScope, now?: numb
   const [last] = (await Promise.all(scopes.map(readOne))).flat().sort((a, b) => b.until - a.until)
   if (!last) return null
   if (last.until === FOR_EVER) return { ...last, until: null }
-  const at = now ?? Number((await reading(() => network.client.getBlock())).timestamp)
+  const at = now ?? Number((await withChainErrors(() => network.client.getBlock())).timestamp)
   return at < last.until ? last : null
 }
 

@@ -1,15 +1,15 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import type { Terms } from '../terms/terms.ts'
 
 export async function stateOf({ client, manifest }: Readable, aepId: Hex): Promise<AnchorState> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   return anchorStateOf(
-    await reading(() => client.readContract({ ...registry, functionName: 'stateOf', args: [aepId] })),
+    await withChainErrors(() => client.readContract({ ...registry, functionName: 'stateOf', args: [aepId] })),
   )
 }
 
@@ -19,7 +19,7 @@ export async function readFinality(
   aepId: Hex,
 ): Promise<{ state: AnchorState; finalAt: number }> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const [{ finalAt }, state] = await reading(() =>
+  const [{ finalAt }, state] = await withChainErrors(() =>
     client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] }),
   )
   return { state: anchorStateOf(state), finalAt }
@@ -46,7 +46,7 @@ export async function readingsWithin(
   terms: Pick<Terms, 'feedId' | 'from' | 'to' | 'minEql' | 'readings'>,
 ): Promise<ReadingWithin[]> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const logs = await reading(() =>
+  const logs = await withChainErrors(() =>
     readEvents(client, {
       ...registry,
       eventName: 'AepAnchored',

@@ -1,6 +1,6 @@
 /** FeedAggregator and IndexRounds, the contracts through which other contracts read a feed. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Refusal, unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
@@ -25,7 +25,7 @@ export interface Round {
 
 /** The time from an anchor until it is final. A feed contract must accept readings that are older than this. */
 export const readChallengeSeconds = ({ client, manifest }: Readable): Promise<number> =>
-  reading(() =>
+  withChainErrors(() =>
     client.readContract({ address: manifest.registry, abi: evidenceRegistryAbi, functionName: 'challengeSeconds' }),
   )
 
@@ -63,7 +63,7 @@ export async function readFeedContract(network: Readable, address: Address, maxR
     )
   const [published, rounds, newest, answer] = await Promise.all([
     publishedFeed(network, feedId),
-    reading(() => readRounds(network, address, feedId, maxRounds)),
+    withChainErrors(() => readRounds(network, address, feedId, maxRounds)),
     readLatestAnchor(network, feedId),
     unlessRefused(() => client.readContract({ ...contract, functionName: 'latestRoundData' })),
   ])
@@ -76,7 +76,7 @@ export async function readFeedContract(network: Readable, address: Address, maxR
   })
   async function withPack(round: Omit<RawRound, 'aepId'>): Promise<Round> {
     const known = rounds.recorded.find(({ roundId }) => roundId === round.roundId)?.aepId
-    return toRound({ ...round, aepId: known ?? (await reading(() => rounds.findPack(round))) ?? null })
+    return toRound({ ...round, aepId: known ?? (await withChainErrors(() => rounds.findPack(round))) ?? null })
   }
   const [roundId = 0n, value = 0n, from, to] = 'value' in answer ? answer.value : []
   const state = newest?.state

@@ -1,10 +1,10 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { isDeployed, ownArtifact, placed } from '@nexus/runtime/create2'
+import { isDeployed, ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import { type Address, type Hex, type PublicClient, zeroAddress } from 'viem'
 import { stateOf } from './evidence.ts'
 
@@ -29,12 +29,12 @@ export async function planDelivery(
   network: { client: PublicClient; manifest: Manifest },
   { gateway, recipient, aepId }: { gateway: Address; recipient: Address; aepId: Hex },
 ): Promise<PlannedCall> {
-  if (!(await reading(() => isDeployed(network, gateway))))
+  if (!(await withChainErrors(() => isDeployed(network, gateway))))
     throw inputError('no-gateway', `there is no gateway at ${gateway}: run nexus feed gateway`, { gateway })
   if ((await stateOf(network, aepId)) === 'none')
     throw inputError('unknown-evidence', `evidence ${aepId} is not anchored on this chain`, { aepId })
   const call = { address: gateway, abi: evidenceGatewayAbi, args: [recipient, aepId] } as const
-  const [number] = await reading(() => network.client.readContract({ ...call, functionName: 'statusOf' }))
+  const [number] = await withChainErrors(() => network.client.readContract({ ...call, functionName: 'statusOf' }))
   const status = deliveryStatuses[number]
   if (status === 'due') return { ...call, functionName: 'deliver', label: 'deliver the evidence' }
   const createError = status === 'not final' ? tryAgainError : inputError

@@ -1,8 +1,8 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import { tryAgainError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { historyHash } from '../terms/covers/counted.ts'
 import type { AnchoredPack, RegistryClock } from '../terms/covers/expected.ts'
 import type { Terms } from '../terms/terms.ts'
@@ -26,7 +26,7 @@ export async function readHistory(
   { feedId, from, to }: Pick<Terms, 'feedId' | 'from' | 'to'>,
 ): Promise<AnchoredPack[]> {
   const registry = { address: manifest.registry, abi: windowRegistryAbi } as const
-  const [events, expected] = await reading(() =>
+  const [events, expected] = await withChainErrors(() =>
     Promise.all([
       readEvents(client, {
         ...registry,
@@ -47,7 +47,7 @@ export async function readHistory(
     )
   return Promise.all(
     listed.map(async pack => {
-      const [anchor, state] = await reading(() =>
+      const [anchor, state] = await withChainErrors(() =>
         client.readContract({ ...registry, functionName: 'anchorOf', args: [pack.aepId] }),
       )
       const { value, eql, flags, finalAt } = anchor
@@ -68,7 +68,7 @@ export function readPausedSeconds({ client, manifest }: Readable, blockNumber: b
     strict: true,
   } as const
   const readTime = async (blockNumber: bigint) => Number((await client.getBlock({ blockNumber })).timestamp)
-  return reading(async () => {
+  return withChainErrors(async () => {
     const names = ['Paused', 'PauseExtended', 'Stopped'] as const
     const events = (await Promise.all(names.map(eventName => readEvents(client, { ...range, eventName })))).flat()
     events.sort((a, b) => Number(a.blockNumber - b.blockNumber) || a.logIndex - b.logIndex)

@@ -1,8 +1,9 @@
 import type { Asset } from '@nexus/actions/asset'
 import { assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
+import { sum } from '@nexus/kit/bigint'
 import { isAddressEqual } from 'viem'
 import { quorumOfBonds } from './bonds.ts'
 import { coverAt, coverIdsOf, coverPoolsOf, openedPools, viewOfferPool } from './pools/read.ts'
@@ -27,11 +28,9 @@ export async function beyondBonds(network: Readable): Promise<Resting | null> {
 
 /** The highest amount that open policies and covers can pay, in the token of the bonds. */
 export async function coverAssetsOf(network: Readable, asset: Asset): Promise<bigint> {
-  const all = await reading(() => Promise.all([lockedAssets(network, asset), insuredByPools(network, asset)]))
+  const all = await withChainErrors(() => Promise.all([lockedAssets(network, asset), insuredByPools(network, asset)]))
   return sum(all.flat())
 }
-
-const sum = (all: readonly bigint[]) => all.reduce((total, assets) => total + assets, 0n)
 
 /** The capital that pools have locked for each book. */
 const lockedAssets = ({ client, manifest }: Readable, asset: Asset): Promise<bigint[]> =>

@@ -1,15 +1,15 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { feedSpecBytes } from '@nexus/kit/feed'
+import { encodeFormula } from '@nexus/kit/formula'
 import { bytesToHex } from 'viem'
-import { encodeFormula } from '../terms/formula.ts'
 import type { TermsDocument } from '../terms/terms.ts'
 
 /** Whether a store has an item. Stores revert with `…Unknown…` for one that they lack; any other revert is an error. */
 export const isPublished = (read: () => Promise<unknown>): Promise<boolean> =>
-  reading(read).then(
+  withChainErrors(read).then(
     () => true,
     error => {
       if (error instanceof NexusError && /Unknown/.test(String(error.details['reason']))) return false

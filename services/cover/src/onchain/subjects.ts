@@ -1,8 +1,8 @@
 import type { Readable } from '@nexus/actions/reading'
 import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
-import type { Formula } from '../terms/formula.ts'
 import { perilOf } from '../terms/peril.ts'
 
 interface Part {

@@ -6,7 +6,7 @@ import { formatDay, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.
 import { parseMoney } from '../backtest/money.ts'
 import { parseSeason, seasonDays } from '../backtest/season.ts'
 import { type OfferDraft, renderPart } from '../terms/offer-document.ts'
-import { LEAST_REPORTING_SECONDS, parseTerms } from '../terms/terms.ts'
+import { MIN_REPORTING_SECONDS, parseTerms } from '../terms/terms.ts'
 import { feedOf } from './feed.ts'
 import { checkService } from './forecast-services.ts'
 import type { Plan, PlanPhase } from './schema.ts'
@@ -60,7 +60,7 @@ export function createPlanPool(
       waitingSeconds: 0,
       window: { from: formatUtcSeconds(from), to: formatUtcSeconds(to) },
       minEql: plan.uncertainty === undefined ? 1 : 2,
-      reportingDeadline: formatUtcSeconds(to + LEAST_REPORTING_SECONDS),
+      reportingDeadline: formatUtcSeconds(to + MIN_REPORTING_SECONDS),
     },
   }))
   const pool = {

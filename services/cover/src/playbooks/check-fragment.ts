@@ -1,9 +1,9 @@
-import type { Pack } from '../marketplace/manifest.ts'
+import type { MarketPack } from '../marketplace/manifest.ts'
 import { lookUp } from '../sheet/language.ts'
 import { playbookSchema, signalSchema } from './schema.ts'
 
 /** Finds what no rail's file could mend in a marketplace pack's field `rail`. */
-export function checkFragment({ rail, templates }: Pick<Pack, 'rail' | 'templates'>): string[] {
+export function checkFragment({ rail, templates }: Pick<MarketPack, 'rail' | 'templates'>): string[] {
   if (!rail) return []
   const problems: string[] = []
   function requireFields(subject: string, shape: object, { asks = {}, ...entry }: { asks?: object | undefined }): void {

@@ -1,7 +1,7 @@
 /** From the past of one place to its expected loss. All losses are shares of its limit. */
 import type { PricingSettings } from './settings.ts'
 import { createPayer, createSimulator, pairYears, type Risk, type RiskPhase } from './simulate.ts'
-import { clamp, returnLevel, sum, type Weighted, weightedMean, type Yearly } from './statistics.ts'
+import { clamp, returnLevel, sumNumbers, type Weighted, weightedMean, type Yearly } from './statistics.ts'
 import { weighYears } from './weights.ts'
 
 export interface LossEstimate {
@@ -40,9 +40,9 @@ function findExpectedLoss(risk: Risk, settings: PricingSettings): number {
   const cost = (phase: RiskPhase, years: Yearly) =>
     weightedMean(simulateLosses({ phases: [phase], combination, weights: years }, settings)) || 0
   const alone = phases.map(one => cost(one, weighYears([...one.indexes.keys()], settings, one.halfLifeYears ?? null)))
-  const shared = sum(phases.map(one => cost(one, weights)))
-  if (combination === 'smallest') return shared === 0 ? 0 : Math.min((together * sum(alone)) / shared, ...alone)
-  return clamp(sum(alone) * (shared === 0 ? 1 : together / shared), Math.max(...alone), 1)
+  const shared = sumNumbers(phases.map(one => cost(one, weights)))
+  if (combination === 'smallest') return shared === 0 ? 0 : Math.min((together * sumNumbers(alone)) / shared, ...alone)
+  return clamp(sumNumbers(alone) * (shared === 0 ? 1 : together / shared), Math.max(...alone), 1)
 }
 
 /** What a premium needs. */
@@ -76,7 +76,7 @@ export function summarise(payouts: Yearly, weights: Yearly) {
   const past = [...payouts].map(([year, value]) => ({ value, weight: weights.get(year) ?? 0 }))
   const weighted = weightedMean(past)
   // Unequal weights are worth fewer years.
-  const years = sum(past.map(({ weight }) => weight)) ** 2 / sum(past.map(({ weight }) => weight ** 2))
+  const years = sumNumbers(past.map(({ weight }) => weight)) ** 2 / sumNumbers(past.map(({ weight }) => weight ** 2))
   const spread = weightedMean(past.map(({ value, weight }) => ({ value: (value - weighted) ** 2, weight })))
   // One year that nobody has seen yet counts too, so a layer that never paid is not certain to be free.
   const unseen = Math.max(weighted, 1 - weighted) ** 2 / (years + 1)

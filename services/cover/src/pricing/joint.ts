@@ -1,7 +1,7 @@
 /** The losses of several places in the same simulated years. */
 import type { PricingSettings } from './settings.ts'
 import { createSimulator, pairYears, type Risk, type SimulatedYear } from './simulate.ts'
-import { returnLevel, sum, type Weighted } from './statistics.ts'
+import { returnLevel, sumNumbers, type Weighted } from './statistics.ts'
 
 export interface Exposure {
   risk: Risk
@@ -14,7 +14,7 @@ export type JointYear = SimulatedYear & Weighted
 
 /** A year counts if most of the sum insured has a result. The other places then lose as these do. */
 export function simulateTogether(exposures: readonly Exposure[]) {
-  const limit = sum(exposures.map(one => one.limit))
+  const limit = sumNumbers(exposures.map(one => one.limit))
   const known = new Map<number, { limit: number; weight: number }>()
   for (const one of exposures)
     for (const [year, weight] of one.risk.weights) {
@@ -35,7 +35,7 @@ export function simulateTogether(exposures: readonly Exposure[]) {
     })
   const years = pairs.map((pair): JointYear => {
     const total = known.get(pair.year) ?? { limit, weight: 0 }
-    const value = (sum(ownLosses(pair).map(loss => loss ?? 0)) * limit) / total.limit
+    const value = (sumNumbers(ownLosses(pair).map(loss => loss ?? 0)) * limit) / total.limit
     return { year: pair.year, partner: pair.partner, value, weight: total.weight / total.limit }
   })
   const lossesByPlace = (year: JointYear): number[] =>
@@ -57,7 +57,7 @@ export interface JointRisk {
 export function allocateWorstYears(exposures: readonly Exposure[]): { together: JointRisk; shares: number[] } | null {
   if (exposures.length < 2) return null
   const { limit, pastYears, years, lossesByPlace } = simulateTogether(exposures)
-  const weigh = (some: readonly Weighted[]) => sum(some.map(({ weight }) => weight))
+  const weigh = (some: readonly Weighted[]) => sumNumbers(some.map(({ weight }) => weight))
   const tail = weigh(years) / 20
   if (tail === 0) return null
   const edge = returnLevel(years, 20)
@@ -68,7 +68,7 @@ export function allocateWorstYears(exposures: readonly Exposure[]): { together: 
     const weight = (year.weight * (year.value === edge ? Math.max(0, atEdge) : 1)) / tail
     parts = lossesByPlace(year).map((loss, n) => (parts[n] ?? 0) + weight * loss)
   }
-  const shortfall = sum(parts)
+  const shortfall = sumNumbers(parts)
   return {
     together: {
       pastYears,

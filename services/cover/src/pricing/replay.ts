@@ -2,7 +2,7 @@
 import { type Interval, meanInterval } from '../backtest/interval.ts'
 import { type Basis, type PlacePast, toCover } from './method.ts'
 import { createPayer } from './simulate.ts'
-import { mean, sum, type Yearly } from './statistics.ts'
+import { mean, sumNumbers, type Yearly } from './statistics.ts'
 
 /** Amounts are shares of the limit. */
 export interface ReplayedYear {
@@ -78,7 +78,9 @@ export function summariseReplay(places: readonly { limit: number; years: readonl
   const years = Map.groupBy(rows, ({ year }) => year)
   if (years.size < MIN_YEARS) return null
   const byYear = (field: Exclude<keyof ReplayedYear, 'year'>) =>
-    [...years.values()].map(own => sum(own.map(row => row[field] * row.limit)) / sum(own.map(({ limit }) => limit)))
+    [...years.values()].map(
+      own => sumNumbers(own.map(row => row[field] * row.limit)) / sumNumbers(own.map(({ limit }) => limit)),
+    )
   const paid = byYear('paid').map(share => Number(share.toFixed(9)))
   const { low, high } = meanInterval(paid)
   const over = (prices: readonly number[]): LossRatio | null => {

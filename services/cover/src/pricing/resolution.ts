@@ -1,6 +1,6 @@
 /** The values that a station can report. One that reads whole degrees will do so next year, so a moved value must be one of them. */
 import { isTemperatureUnit } from './shift.ts'
-import { sum } from './statistics.ts'
+import { sumNumbers } from './statistics.ts'
 import type { Track } from './weather.ts'
 
 /** Values are read in steps from `zero`, and published as multiples of `precision`: 90 °F as 32.2 °C. */
@@ -76,10 +76,10 @@ const MIN_ON_GRID = 0.9
 const MAX_CHANCE = { history: 1e-6, season: 1e-12 }
 
 function findGrid(seasons: readonly Season[], grids: readonly Grid[], maxChance: number): Grid | undefined {
-  const count = sum(seasons.map(season => season.count))
+  const count = sumNumbers(seasons.map(season => season.count))
   return grids.find(({ step, precision }, n) => {
     const found = seasons.map(({ onGrid }) => onGrid[n] ?? [])
-    if (sum(found.map(({ length }) => length)) < MIN_ON_GRID * count) return false
+    if (sumNumbers(found.map(({ length }) => length)) < MIN_ON_GRID * count) return false
     return Math.max(0.1, precision / step) ** new Set(found.flat()).size < maxChance
   })
 }

@@ -1,5 +1,5 @@
 /** Adverse selection: whether something that buyers know when sales end predicts the payout. */
-import { fitLine, mean, sum, variance, type Yearly } from './statistics.ts'
+import { fitLine, mean, sumNumbers, variance, type Yearly } from './statistics.ts'
 
 export interface Signal {
   name: string
@@ -58,7 +58,7 @@ function correlate(payouts: Yearly, signal: Yearly) {
   const points = [...fitLine(ranks).residuals].map(([year, rank]) => ({ rank, loss: payouts.get(year) ?? 0 }))
   const scale = Math.sqrt(variance(points.map(({ rank }) => rank)) * variance(points.map(({ loss }) => loss)))
   if (scale < 1e-9) return null
-  const correlation = sum(points.map(({ rank, loss }) => rank * loss)) / (years - 1) / scale
+  const correlation = sumNumbers(points.map(({ rank, loss }) => rank * loss)) / (years - 1) / scale
   const worst = points.sort((a, b) => correlation * (b.rank - a.rank)).slice(0, Math.round(years / 3))
   const z = Math.abs(correlation) * Math.sqrt(years - 2)
   return { years, correlation, z, selectedLoss: mean(worst.map(({ loss }) => loss)) }

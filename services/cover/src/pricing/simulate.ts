@@ -2,8 +2,9 @@
  * Simulated years, by a smoothed bootstrap. Each is a past year whose indexes are nudged by the anomalies of a second past year. That keeps
  * the mean, the variance and the dependence of phases and places, and it reaches beyond the worst year on record.
  */
+
+import type { Formula } from '@nexus/kit/formula'
 import type { CoverLimits } from '../terms/covers/formula.ts'
-import type { Formula } from '../terms/formula.ts'
 import type { PricingSettings } from './settings.ts'
 import { evenFraction, mean, variance, type Yearly } from './statistics.ts'
 

@@ -9,20 +9,20 @@ export interface Weighted {
 /** With fewer places, borrowing does not lower the error (James and Stein). */
 export const MIN_PLACES = 4
 
-export function sum(values: Iterable<number>): number {
+export function sumNumbers(values: Iterable<number>): number {
   let total = 0
   for (const value of values) total += value
   return total
 }
 
-export const mean = (values: readonly number[]): number => sum(values) / values.length
+export const mean = (values: readonly number[]): number => sumNumbers(values) / values.length
 
 export const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value))
 
 /** Of a sample. It is 0 for a single value. */
 export function variance(values: readonly number[]): number {
   const centre = mean(values)
-  return sum(values.map(value => (value - centre) ** 2)) / Math.max(1, values.length - 1)
+  return sumNumbers(values.map(value => (value - centre) ** 2)) / Math.max(1, values.length - 1)
 }
 
 export function weightedMean(items: readonly Weighted[]): number {
@@ -36,7 +36,7 @@ export function weightedMean(items: readonly Weighted[]): number {
 
 /** The smallest loss that at most one year in so many exceeds. */
 export function returnLevel(losses: readonly Weighted[], oneInYears: number): number {
-  let left = (sum(losses.map(({ weight }) => weight)) / oneInYears) * (1 + 1e-9)
+  let left = (sumNumbers(losses.map(({ weight }) => weight)) / oneInYears) * (1 + 1e-9)
   for (const { value, weight } of losses.filter(one => one.value > 0).sort((a, b) => b.value - a.value)) {
     left -= weight
     if (left < 0) return value
@@ -47,8 +47,8 @@ export function returnLevel(losses: readonly Weighted[], oneInYears: number): nu
 /** The least-squares line through `level` in `year`. `spread` is the sum of the squared distances from that year. */
 export function fitLine(values: Yearly) {
   const [year, level] = [mean([...values.keys()]), mean([...values.values()])]
-  const spread = sum([...values.keys()].map(at => (at - year) ** 2))
-  const slope = sum([...values].map(([at, value]) => (at - year) * (value - level))) / spread
+  const spread = sumNumbers([...values.keys()].map(at => (at - year) ** 2))
+  const slope = sumNumbers([...values].map(([at, value]) => (at - year) * (value - level))) / spread
   const residuals: Yearly = new Map([...values].map(([at, value]) => [at, value - level - slope * (at - year)]))
   return { year, level, spread, slope, residuals }
 }

@@ -3,7 +3,7 @@ import { csvLines } from '@nexus/kit/csv'
 import { premiumParts, type Report } from '../backtest/report.ts'
 import { simulateTogether } from './joint.ts'
 import { listExposures } from './price-report.ts'
-import { sum } from './statistics.ts'
+import { sumNumbers } from './statistics.ts'
 
 export const YLT_START = 'Period,PeriodWeight,PastYear,PartnerYear,Loss'
 export const PRICES_START = 'place,burn 10,burn 20,burn all'
@@ -20,7 +20,7 @@ export function yearLossTable(all: readonly Report[]): string {
   const decimals = reports[0]?.design.limit.decimals ?? 0
   const money = (assets: number) => (assets / 10 ** decimals).toFixed(decimals)
   const names = reports.length > 1 && reports.length <= MAX_COLUMNS ? reports.map(({ design }) => design.name) : []
-  const weights = sum(years.map(({ weight }) => weight))
+  const weights = sumNumbers(years.map(({ weight }) => weight))
   const rows = years.map((year, n) => [
     `${n + 1}`,
     (year.weight / weights).toFixed(12),

@@ -1,5 +1,5 @@
 /** How a variable's past is moved to the year of the cover. */
-import { clamp, fitLine, MIN_PLACES, mean, meanByYear, sum, type Yearly } from './statistics.ts'
+import { clamp, fitLine, MIN_PLACES, mean, meanByYear, sumNumbers, type Yearly } from './statistics.ts'
 
 export interface Levels {
   /** Amounts move by ratios, so dry days stay dry. */
@@ -63,7 +63,7 @@ export function fitTrends(
   })
   const lines = fits.flatMap(fit => fit?.line ?? [])
   const spreads = lines.map(({ spread }) => spread)
-  const shared = sum(lines.map(({ slope, spread }) => slope * spread)) / sum(spreads)
+  const shared = sumNumbers(lines.map(({ slope, spread }) => slope * spread)) / sumNumbers(spreads)
   // Neighbours have the same weather, so the error comes from their mean and not from their number.
   const sharedError = slopeError(meanByYear(lines.map(({ residuals }) => residuals)), mean(spreads))
   const isWarming = shared > 0 && places.every(({ isTemperature }) => isTemperature)
@@ -87,7 +87,7 @@ export function fitTrends(
 const NO_SLOPE = 1e-12
 
 const slopeError = (residuals: Yearly, spread: number): number =>
-  Math.sqrt(sum([...residuals.values()].map(value => value ** 2)) / (residuals.size - 2) / spread)
+  Math.sqrt(sumNumbers([...residuals.values()].map(value => value ** 2)) / (residuals.size - 2) / spread)
 
 const toScore = (slope: number, error: number): number => (Math.abs(slope) < NO_SLOPE ? 0 : Math.abs(slope) / error)
 

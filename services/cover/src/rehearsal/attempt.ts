@@ -12,7 +12,7 @@ import { type Compute, createOwnReadings, type Obtain, obtainFrom } from '@nexus
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, IndexResult, Window } from '@nexus/kit/observation'
-import { systemClock } from '@nexus/runtime/clock'
+import { systemClock } from '@nexus/runtime/service/clock'
 import type { VariablesDataset } from '../../../../oracles/sources/variables/parse.ts'
 import type { Product } from '../onchain/pools/product.ts'
 import { backtestIndex } from './backtest-index.ts'

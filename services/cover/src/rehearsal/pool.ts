@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { fallbackOf, listDatasets } from '@nexus/evidence/packs/feed-sources'
 import type { ReadStations } from '@nexus/evidence/packs/fetch'
@@ -13,7 +13,7 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
-import { httpTransport } from '@nexus/runtime/transport'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { withFeedPacks } from '../marketplace/rehearsal.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import { defaultAccess, givenAccess, remoteHost } from './access.ts'
@@ -70,7 +70,7 @@ export async function rehearsePool(
 ): Promise<Rehearsal[]> {
   const { client, manifest } = network
   const offers = await listSoldFeeds(network, pool)
-  const chainAt = Number((await reading(() => client.getBlock())).timestamp)
+  const chainAt = Number((await withChainErrors(() => client.getBlock())).timestamp)
   const feeds = options.localOnly ? [] : offers.flat().map(({ feed }) => feed)
   const catalogue = await withFeedPacks(network, options.catalogue, feeds)
   const transport = httpTransport()

@@ -1,6 +1,6 @@
 /** Compares the payout curves of covers on one index. It needs no chain. */
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
-import { type Formula, formula, payoutAt } from '../terms/formula.ts'
+import { type Formula, formula, payoutAt } from '@nexus/kit/formula'
 
 /** The index values at which any of these curves can bend or jump, ascending. Between two of them, all are straight. */
 export const listBreakpoints = (formulas: readonly Formula[]): bigint[] =>

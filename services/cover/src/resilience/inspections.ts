@@ -5,7 +5,7 @@ import type { Readable } from '@nexus/actions/reading'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { easAbi, schemaRegistryAbi } from '@nexus/chain/eas'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import {
   type Address,
   decodeAbiParameters,

@@ -1,7 +1,7 @@
 /** Reads the layers that a rail can buy, and those that it has bought. */
 
 import type { Readable } from '@nexus/actions/reading'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import type { OfferDescription } from '../onchain/pools/describe-offer.ts'
 import { readDeposits } from '../onchain/pools/describe-pool.ts'

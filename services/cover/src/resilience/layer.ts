@@ -1,6 +1,8 @@
 /** Sizes a reinsurance layer on the index of the covers that it protects. Amounts are base units. It needs no chain. */
-import { maxOf, minOf, payoutOf, premiumOf, WAD } from '../onchain/pools/shares.ts'
-import { type Formula, payoutAt } from '../terms/formula.ts'
+
+import { max, min, WAD } from '@nexus/kit/bigint'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
+import { payoutOf, premiumOf } from '../onchain/pools/shares.ts'
 import { listBreakpoints } from './curve.ts'
 
 /** A pool's capital, and one depositor's part of it. */
@@ -12,7 +14,7 @@ export interface Stake {
 }
 
 /** A depositor's exposure to covers on one index. */
-export interface Book {
+export interface DepositorExposure {
   stake: Stake
   covers: readonly { formula: Formula; sumInsuredAssets: bigint }[]
 }
@@ -33,23 +35,23 @@ export interface Layer<Offer extends LayerOffer = LayerOffer> {
 
 /** The depositor's share of a pool's payouts, before premiums. Junior capital bears them first. */
 export function shareOfLoss(stake: Stake, payoutAssets: bigint): bigint {
-  const share = (loss: bigint, own: bigint, all: bigint) => (all === 0n ? 0n : (minOf(loss, all) * own) / all)
+  const share = (loss: bigint, own: bigint, all: bigint) => (all === 0n ? 0n : (min(loss, all) * own) / all)
   return (
     share(payoutAssets, stake.ownJuniorAssets, stake.juniorAssets) +
-    share(maxOf(0n, payoutAssets - stake.juniorAssets), stake.ownSeniorAssets, stake.seniorAssets)
+    share(max(0n, payoutAssets - stake.juniorAssets), stake.ownSeniorAssets, stake.seniorAssets)
   )
 }
 
-const payoutsAt = ({ covers }: Book, x: bigint): bigint =>
+const payoutsAt = ({ covers }: DepositorExposure, x: bigint): bigint =>
   covers.reduce((sum, one) => sum + payoutOf(one.sumInsuredAssets, payoutAt(one.formula, x).payoutWad), 0n)
 
-export const grossAt = (book: Book, x: bigint): bigint => shareOfLoss(book.stake, payoutsAt(book, x))
+export const grossAt = (book: DepositorExposure, x: bigint): bigint => shareOfLoss(book.stake, payoutsAt(book, x))
 
 export const cededAt = ({ offer, sumInsuredAssets }: Pick<Layer, 'offer' | 'sumInsuredAssets'>, x: bigint): bigint =>
   (sumInsuredAssets * payoutAt(offer.formula, x).payoutWad) / WAD
 
 /** All extremes lie at these values: where a curve bends, and where the junior capital runs out. */
-function listCorners(book: Book, others: readonly Formula[] = []): bigint[] {
+function listCorners(book: DepositorExposure, others: readonly Formula[] = []): bigint[] {
   const isExhausted = (x: bigint) => payoutsAt(book, x) > book.stake.juniorAssets
   return listBreakpoints([...book.covers.map(({ formula }) => formula), ...others]).flatMap((x, n, all) => {
     let [low, high] = [x, all[n + 1] ?? x]
@@ -63,27 +65,32 @@ function listCorners(book: Book, others: readonly Formula[] = []): bigint[] {
   })
 }
 
-export const maxGross = (book: Book): bigint => listCorners(book).reduce((max, x) => maxOf(max, grossAt(book, x)), 0n)
+export const maxGross = (book: DepositorExposure): bigint =>
+  listCorners(book).reduce((top, x) => max(top, grossAt(book, x)), 0n)
 
 /** Buys the largest loss above the retention, but never so much that some value of the index pays more than the loss: that would be a bet. */
-function sizeLayer<Offer extends LayerOffer>(book: Book, retentionAssets: bigint, offer: Offer): Layer<Offer> {
-  const excessAssets = maxOf(0n, maxGross(book) - retentionAssets)
+function sizeLayer<Offer extends LayerOffer>(
+  book: DepositorExposure,
+  retentionAssets: bigint,
+  offer: Offer,
+): Layer<Offer> {
+  const excessAssets = max(0n, maxGross(book) - retentionAssets)
   const corners = listCorners(book, [offer.formula])
-  const sumInsuredAssets = corners.reduce((max, x) => {
+  const sumInsuredAssets = corners.reduce((top, x) => {
     const { payoutWad } = payoutAt(offer.formula, x)
-    return payoutWad === 0n ? max : minOf(max, (minOf(grossAt(book, x), excessAssets) * WAD) / payoutWad)
+    return payoutWad === 0n ? top : min(top, (min(grossAt(book, x), excessAssets) * WAD) / payoutWad)
   }, offer.capacityAssets)
   return {
     offer,
     sumInsuredAssets,
     premiumAssets: premiumOf(sumInsuredAssets, BigInt(offer.premiumPpm)),
-    maxNetAssets: corners.map(x => grossAt(book, x) - cededAt({ offer, sumInsuredAssets }, x)).reduce(maxOf),
+    maxNetAssets: corners.map(x => grossAt(book, x) - cededAt({ offer, sumInsuredAssets }, x)).reduce(max),
   }
 }
 
 /** The layer with the lowest worst case, its premium included. Null if none lowers it. */
 export function chooseLayer<Offer extends LayerOffer>(
-  book: Book,
+  book: DepositorExposure,
   retentionAssets: bigint,
   offers: readonly Offer[],
 ): Layer<Offer> | null {
@@ -101,7 +108,7 @@ export interface PastYear {
 
 /** The worst year before the layer and the worst after it, which can differ. Of equal ones, the latest. Null without years. */
 export function findWorstYears(
-  book: Book,
+  book: DepositorExposure,
   layer: Pick<Layer, 'offer' | 'sumInsuredAssets'> | null,
   indexes: ReadonlyMap<number, bigint>,
 ): { gross: PastYear; net: PastYear } | null {

@@ -1,8 +1,9 @@
 /** What a rail saves because a project has moved a trigger. Amounts are base units. It needs no chain. */
+
+import { max } from '@nexus/kit/bigint'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { type Formula, formulaId } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
-import { maxOf } from '../onchain/pools/shares.ts'
-import { type Formula, formulaId } from '../terms/formula.ts'
 import { findTrigger, shiftCurve } from './curve.ts'
 
 const ONE_PPM = 1_000_000n
@@ -76,7 +77,7 @@ export function listSavings(offers: readonly SoldOffer[], signed: readonly Signe
 
 /** The subsidy saved, less the fee lost. */
 export const dividendOf = (savings: readonly Saving[]): bigint =>
-  maxOf(
+  max(
     0n,
     savings.reduce((sum, { subsidyAssets, feeAssets }) => sum + subsidyAssets - feeAssets, 0n),
   )

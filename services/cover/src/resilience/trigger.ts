@@ -1,11 +1,11 @@
 /** Moves a cover's trigger for the places behind a dyke. It needs no chain. */
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { type Formula, formulaId, MAX_KNOTS } from '@nexus/kit/formula'
 import { type IndexUnit, parsePays } from '../backtest/pays.ts'
 import type { Design } from '../design/design.ts'
 import { phaseIndex } from '../design/phase.ts'
 import type { WrittenDesign } from '../design/schema.ts'
-import { type Formula, formulaId, MOST_KNOTS } from '../terms/formula.ts'
 import { readMeasure } from '../terms/written-values.ts'
 import { findTrigger, shiftCurve } from './curve.ts'
 
@@ -46,8 +46,8 @@ export function moveTrigger(design: Design, protections: readonly Protection[]):
   if (!phase || second || design.places.length > 0 || phase.limit.assets !== design.limit.assets)
     throw refuse(first.name, `only a cover with one phase, place and limit can move, and "${design.name}" has more`)
   const trigger = findTrigger(phase.formula)
-  if (trigger === null || phase.formula.knots.length > MOST_KNOTS)
-    throw refuse(first.name, `"${design.name}" must pay as its index rises, by at most ${MOST_KNOTS} points or steps`)
+  if (trigger === null || phase.formula.knots.length > MAX_KNOTS)
+    throw refuse(first.name, `"${design.name}" must pay as its index rises, by at most ${MAX_KNOTS} points or steps`)
   const index = phaseIndex(design, phase)
 
   const highest = new Map<string, { name: string; place: string; level: bigint }>()

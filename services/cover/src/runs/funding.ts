@@ -1,7 +1,8 @@
 /** Which sources pay a run's lines. It takes totals only, so no missing list changes it. */
+
+import { max, min } from '@nexus/kit/bigint'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, zeroHash } from 'viem'
-import { maxOf, minOf } from '../onchain/pools/shares.ts'
 import { lower } from './bytes.ts'
 import { once, perOwner } from './cache.ts'
 import { type Origin, type Payer, sourceIdOf } from './groups.ts'
@@ -52,7 +53,7 @@ export function balanceOf(history: RunHistory, payer: Payer, origin: Origin, bas
   const id = sourceIdOf(origin)
   const group = findGroup(history, payer, id)
   const assets = group ? shareOf(basis.receivedAssets, group.enrolledAssets, basis.coverAssets) : basis.receivedAssets
-  return maxOf(0n, assets - spendingOf(history, payer, id).takenAssets)
+  return max(0n, assets - spendingOf(history, payer, id).takenAssets)
 }
 
 /** The returns that have tokens left, oldest first, each as a source of all that it has. */
@@ -83,7 +84,7 @@ export async function fundLines(
   for (const { origin, assets: wanted } of totals) {
     const basis = await readBasis(view, payer, origin)
     const id = sourceIdOf(origin)
-    const assets = minOf(wanted, balanceOf(view, payer, origin, basis))
+    const assets = min(wanted, balanceOf(view, payer, origin, basis))
     sources.push({ id, previous: lastRunOf(view, payer, id), assets, ...basis })
     missing += wanted - assets
   }
@@ -92,7 +93,7 @@ export async function fundLines(
   for (const sparesClaims of [true, false])
     for (const one of returns) {
       const spared = sparesClaims ? claimedAssets(requireRun(view, one.source.id)) : 0n
-      const assets = minOf(missing, maxOf(0n, one.source.assets - one.takenAssets - spared))
+      const assets = min(missing, max(0n, one.source.assets - one.takenAssets - spared))
       one.takenAssets += assets
       missing -= assets
     }

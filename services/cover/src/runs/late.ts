@@ -3,7 +3,7 @@
 import type { Readable } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { DAY } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, ContractFunctionArgs, ContractFunctionReturnType, Hex } from 'viem'
 
 export interface RunStanding {

@@ -1,6 +1,7 @@
 /** What each member of one origin is owed. A list that is unread can only make it less. */
+
+import { max, min } from '@nexus/kit/bigint'
 import type { Hex } from 'viem'
-import { maxOf, minOf } from '../onchain/pools/shares.ts'
 import { lower } from './bytes.ts'
 import { MEMBERS } from './formats.ts'
 import { balanceOf, listReturns, readBasis, shareOf, spendingOf } from './funding.ts'
@@ -108,7 +109,7 @@ export async function readLedger(
           if (member && withLines) member.lines = member.lines.concat(Object.assign(line, { runId, run }))
           if (line.isFunded) continue
           returnedAssets -= line.assets
-          if (member) member.owedAssets = maxOf(0n, member.owedAssets - line.assets)
+          if (member) member.owedAssets = max(0n, member.owedAssets - line.assets)
         }
       if (!isVoid) found.unread.push(...(await readStates(view, runId)).unread)
     } catch (error) {
@@ -120,7 +121,7 @@ export async function readLedger(
       returnedAssets = 0n
     }
   }
-  return { ...found, returnedAssets: maxOf(0n, returnedAssets) }
+  return { ...found, returnedAssets: max(0n, returnedAssets) }
 }
 
 /** What a new run can pay each member. Read one origin after the other: the result holds all of its members. */
@@ -133,9 +134,9 @@ export async function readOwed(
   const basis = await readBasis(view, payer, origin)
   const ledger = await readLedger(view, payer, origin, basis, { withLines })
   const inReturns = listReturns(view, payer).reduce((sum, { assets }) => sum + assets, 0n)
-  const available = balanceOf(view, payer, origin, basis) + minOf(ledger.returnedAssets, inReturns)
+  const available = balanceOf(view, payer, origin, basis) + min(ledger.returnedAssets, inReturns)
   const owed = sumOf(ledger, 'owedAssets')
   if (owed > available)
     for (const member of ledger.members.values()) member.owedAssets = shareOf(available, member.owedAssets, owed)
-  return { ...ledger, basis, shortAssets: maxOf(0n, owed - available) }
+  return { ...ledger, basis, shortAssets: max(0n, owed - available) }
 }

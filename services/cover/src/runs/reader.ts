@@ -1,10 +1,10 @@
 /** Reads the contract. Requests grow with groups, and never with people. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeFunctionData, type Hex, isAddressEqual, type PublicClient, parseAbi } from 'viem'
 import { poolIdOf } from '../onchain/pools/read.ts'
 import { sha256Of } from './bytes.ts'
@@ -87,7 +87,7 @@ function basisReader({ client, payoutRuns: address, coverPools }: RunsOptions): 
     const receivedAssets = isPoolAsset ? state.receivedAssets : await readReceived(payer, id)
     return { receivedAssets, coverId, coverAssets: state.coverAssets }
   }
-  return (payer, id, group) => reading(() => read(payer, id, group))
+  return (payer, id, group) => withChainErrors(() => read(payer, id, group))
 }
 
 /** Keep the reader: it caches what cannot change. */
@@ -102,7 +102,7 @@ export function openRuns(options: RunsOptions): RunsReader {
     if (toBlock !== undefined && toBlock < nextBlock) return known.filter(event => event.blockNumber <= toBlock)
     // The latest block may be the last final one, and some endpoints refuse a range that begins after it.
     const fromBlock = toBlock === undefined && nextBlock > options.fromBlock ? nextBlock - 1n : nextBlock
-    const found = await reading(() =>
+    const found = await withChainErrors(() =>
       readEvents(client, { address: payoutRuns, abi, fromBlock, toBlock: toBlock ?? 'latest', strict: true }),
     )
     const events = [...known, ...found.filter(event => event.blockNumber >= nextBlock)]

@@ -1,4 +1,6 @@
 /** What later runs tell of a verdict whose list is lost. */
+
+import { sumAssets } from '@nexus/kit/bigint'
 import { type Hex, zeroHash } from 'viem'
 import { lower } from './bytes.ts'
 import { findOrigin } from './check.ts'
@@ -7,14 +9,12 @@ import { type RunRecord, requireRun } from './history.ts'
 import { readLineIndex } from './line-index.ts'
 import { listFault, unreadList } from './list.ts'
 import { orderIdOf } from './order.ts'
-import { type EarlierLine, readLedger } from './owed.ts'
+import { readLedger } from './owed.ts'
 import { isMarked, listDecisions } from './rule.ts'
 import { toOrder } from './run.ts'
 import { readStates } from './states.ts'
 import { readVerdictList } from './step-lists.ts'
 import { type RunsView, viewOf } from './view.ts'
-
-const total = (lines: readonly EarlierLine[]) => lines.reduce((sum, { assets }) => sum + assets, 0n)
 
 /**
  * The lines of a run that later runs have ordered again, and that are not known as funded returns. A later line names such a line in
@@ -52,7 +52,7 @@ export async function listRepaid(
             : 'others',
       )
       for (const line of named) if (line.runId === runId) repaid.push(line.number)
-      let excessAssets = total(others) - entitledAssets
+      let excessAssets = sumAssets(others) - entitledAssets
       const candidates = others.filter(line => line.runId === runId && (isOnlyLoss || !isPaid(line.number)))
       for (const line of candidates.sort((a, b) => Number(isPaid(a.number)) - Number(isPaid(b.number)))) {
         if (excessAssets <= 0n) break

@@ -1,6 +1,7 @@
 /** Which rule gives a run's lines their states. See standards/runs.md. */
+
+import { max } from '@nexus/kit/bigint'
 import type { Hex } from 'viem'
-import { maxOf } from '../onchain/pools/shares.ts'
 import { creditedAssets, type RunRecord, type RunStep } from './history.ts'
 import { linesRootOf, type RunTerms } from './run.ts'
 import { isSameNode } from './tree.ts'
@@ -42,4 +43,4 @@ export function decidedAssets(record: RunRecord): bigint {
  * are the provider's, and no member is owed them.
  */
 export const claimedAssets = (record: RunRecord): bigint =>
-  isMarked(record.run) ? maxOf(0n, creditedAssets(record) - decidedAssets(record)) : 0n
+  isMarked(record.run) ? max(0n, creditedAssets(record) - decidedAssets(record)) : 0n

@@ -1,5 +1,5 @@
+import { min } from '@nexus/kit/bigint'
 import { encodeAbiParameters, type Hex, parseAbiParameters } from 'viem'
-import { minOf } from '../onchain/pools/shares.ts'
 import { buildStates, type LineState } from './formats.ts'
 import { creditedAssets, type RunRecord, requireRun } from './history.ts'
 import { readLineIndex } from './line-index.ts'
@@ -24,7 +24,7 @@ export const verdictLeaf = (runId: Hex, verdict: Verdict): Hex =>
 /** Whether a verdict with these totals would change the contract's. They part from the lines' when a verdict crosses another, or a return. */
 export const changesTotals = (record: RunRecord, totals: Pick<Verdict, 'paidAssets' | 'returnedAssets'>): boolean =>
   totals.returnedAssets > record.returnedAssets ||
-  minOf(totals.paidAssets, record.run.assets - record.returnedAssets) !== record.paidAssets
+  min(totals.paidAssets, record.run.assets - record.returnedAssets) !== record.paidAssets
 
 type StateOf = (number: number) => LineState
 

@@ -1,6 +1,6 @@
 /** The checks that an opening and a sale share. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { capsRegistryOf } from '@nexus/chain/generations'
 import type { Hex } from 'viem'
@@ -54,7 +54,9 @@ async function findCappedFeeds({ client, manifest }: Readable, parts: readonly P
   const registry = { address: capsRegistryOf(manifest), abi: evidenceRegistryAbi } as const
   async function readBlockingCap({ product: { feedId, minEql } }: Part) {
     if (minEql <= LOWEST_CAP) return null
-    const maxEql = await reading(() => client.readContract({ ...registry, functionName: 'capOf', args: [feedId] }))
+    const maxEql = await withChainErrors(() =>
+      client.readContract({ ...registry, functionName: 'capOf', args: [feedId] }),
+    )
     return maxEql < minEql ? { feedId, minEql, maxEql } : null
   }
   const capped = new Map<Hex, { feedId: Hex; minEql: number; maxEql: number }>()

@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { combineModes } from '../onchain/pools/basket.ts'
@@ -83,7 +83,7 @@ export async function checkTimes(
   { client }: Readable,
   { terms: { startsAt, offers } }: ParsedPool,
 ): Promise<Finding[]> {
-  const now = Number((await reading(() => client.getBlock())).timestamp)
+  const now = Number((await withChainErrors(() => client.getBlock())).timestamp)
   const [start, today] = [formatUtcSeconds(startsAt), formatUtcSeconds(now)]
   if (startsAt <= now) {
     const message = `startsAt is ${start}, and the chain's time is already ${today}. Deposits end at startsAt, so the pool could get no capital: choose a later time`

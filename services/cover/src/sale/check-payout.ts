@@ -1,7 +1,7 @@
+import { type Formula, isInt64, payoutAt } from '@nexus/kit/formula'
 import type { Window } from '@nexus/kit/observation'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import type { Combine } from '../onchain/pools/basket.ts'
-import { type Formula, isInt64, payoutAt } from '../terms/formula.ts'
 import { createFinding, type Finding } from './findings.ts'
 import { findIndexRange, type IndexCode, type IndexRange } from './index-range.ts'
 

@@ -1,12 +1,12 @@
 /** Payout rules in money, as term sheets state them. */
 
+import { max, min, WAD } from '@nexus/kit/bigint'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { type Formula, formula } from '@nexus/kit/formula'
 import { inLimit, type Money, moneyText } from '../backtest/money.ts'
 import { type IndexUnit, parsePays } from '../backtest/pays.ts'
 import { writtenNumber } from '../backtest/written-number.ts'
-import { maxOf, minOf } from '../onchain/pools/shares.ts'
-import { type Formula, formula, WAD } from '../terms/formula.ts'
 import { MAX_LIFT_WAD } from '../terms/trigger.ts'
 import { namesUnit } from '../terms/written-values.ts'
 
@@ -46,13 +46,13 @@ export function readPayouts(written: string, context: Context): { formula: Formu
   if (amounts.length === 0) return { formula: parsePays(text, index, place, maxKnots), limit: context.limit }
   if (/: ?[\d.,]*[1-9][\d.,]* ?%/.test(text))
     throw inputError('bad-pays', `${place}: it has both amounts and percentages: use one of them`)
-  const max = amounts.reduce(maxOf)
-  if (max > context.limit.assets)
+  const largest = amounts.reduce(max)
+  if (largest > context.limit.assets)
     throw inputError(
       'bad-pays',
-      `${place}: ${moneyText(max, context.limit)} is above the limit of ${moneyText(context.limit.assets, context.limit)}: correct one of them`,
+      `${place}: ${moneyText(largest, context.limit)} is above the limit of ${moneyText(context.limit.assets, context.limit)}: correct one of them`,
     )
-  const limit = context.isOpen && max > 0n ? { ...context.limit, assets: max } : context.limit
+  const limit = context.isOpen && largest > 0n ? { ...context.limit, assets: largest } : context.limit
   // Payouts round down, so a share rounds up.
   const asWritten = new Map<string, string>()
   const shares = text.replace(AMOUNT, (whole, amount: string) => {
@@ -84,7 +84,7 @@ export function readPlacePayouts(
 ): ReturnType<typeof readPayouts> {
   if (!context.isOpen || !isInMoney(shared) || (own !== shared && isInMoney(own))) return readPayouts(own, context)
   const read = readPayouts(shared, { ...context, limit: whole })
-  const limit = { ...whole, assets: maxOf(1n, (read.limit.assets * context.limit.assets) / whole.assets) }
+  const limit = { ...whole, assets: max(1n, (read.limit.assets * context.limit.assets) / whole.assets) }
   return own === shared ? { ...read, limit } : readPayouts(own, { ...context, limit })
 }
 
@@ -134,9 +134,7 @@ function expandRates(text: string, context: Context): string {
  */
 function liftSlopes({ rounding, xDecimals, knots }: Formula): Formula {
   const lift = (low: bigint, high: bigint, steps: bigint) =>
-    high - low > MAX_LIFT_WAD && (high - low) % steps !== 0n
-      ? low + minOf(maxOf(steps, MIN_LIFT_WAD), MAX_LIFT_WAD)
-      : low
+    high - low > MAX_LIFT_WAD && (high - low) % steps !== 0n ? low + min(max(steps, MIN_LIFT_WAD), MAX_LIFT_WAD) : low
   const lifted = knots.map((knot, n) => {
     const [before, after] = [knots[n - 1], knots[n + 1]]
     return {

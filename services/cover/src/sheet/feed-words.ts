@@ -1,11 +1,11 @@
 /** The wording that follows from a feed alone, so a page can show it without trusting the seller. */
 
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import type { Params } from '@nexus/kit/observation'
 import type { Rule } from '../../../../oracles/models/expression/v2/rule.ts'
 import { readAnyRule } from '../../../../oracles/models/expression/versions.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
-import { type Formula, payoutAt } from '../terms/formula.ts'
 import { statedPeril } from '../terms/peril.ts'
 import { partsOf } from '../terms/trigger.ts'
 import { type Language, lookUp, quantityText, quote, sentence, WORDS } from './language.ts'

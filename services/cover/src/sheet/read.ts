@@ -1,6 +1,7 @@
 /** Reads what is particular to a term sheet: its variables, and the index and payout of each phase. */
 
 import { NexusError } from '@nexus/kit/errors'
+import type { Formula } from '@nexus/kit/formula'
 import { canPayEarly, checkPeriod } from '../../../../oracles/models/expression/design.ts'
 import { formatPayout } from '../../../../oracles/models/expression/payout.ts'
 import type { Rule } from '../../../../oracles/models/expression/rule.ts'
@@ -14,7 +15,6 @@ import type { DesignIndex } from '../design/phase.ts'
 import { refuse } from '../design/problems.ts'
 import type { Written, WrittenPhase } from '../design/schema.ts'
 import { datasetOfFile } from '../design/slug.ts'
-import type { Formula } from '../terms/formula.ts'
 import { capitalise, indexWords } from './feed-words.ts'
 import { inLocalTime, requireUtcOffset, zoneParams } from './local-time.ts'
 import { compile, sealed, toWindow } from './rule.ts'

@@ -1,5 +1,6 @@
 /** The policy wording of a term sheet. */
 
+import { WAD } from '@nexus/kit/bigint'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { payoutOf, payoutTogether } from '../backtest/backtest.ts'
 import type { Money } from '../backtest/money.ts'
@@ -7,7 +8,6 @@ import { type Report, yearName } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { describeGrid, gridOfReport } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
-import { WAD } from '../terms/formula.ts'
 import {
   capitalise,
   clockWords,

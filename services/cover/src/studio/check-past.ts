@@ -1,11 +1,11 @@
 /** Checks a seller's "would have paid in 7 of 35 years": the chain's terms, applied to an operator's history. */
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { payoutAt } from '@nexus/kit/formula'
 import { isCumulative } from '@nexus/runtime/pools/windows'
 import { combineBasket } from '../onchain/pools/basket.ts'
 import type { OfferDescription } from '../onchain/pools/describe-offer.ts'
 import type { PartDescription } from '../onchain/pools/describe-parts.ts'
 import { addYears } from '../programme/next-season.ts'
-import { payoutAt } from '../terms/formula.ts'
 import type { OfferDocument } from '../terms/offer-document.ts'
 import { askNode } from './client.ts'
 import { MAX_SEASONS } from './protocol.ts'

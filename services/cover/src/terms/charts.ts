@@ -2,8 +2,8 @@
 import type { ProgressLine } from '@nexus/evidence/progress/format'
 import { INDEX, listQuantities, type Quantity } from '@nexus/evidence/progress/quantities'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import { findTable } from '../sheet/feed-words.ts'
-import type { Formula } from './formula.ts'
 import { triggerOf } from './threshold.ts'
 
 export type Measured = Quantity & ProgressLine

@@ -1,4 +1,4 @@
-import { type Formula, paidAssetsOf } from './formula.ts'
+import { type Formula, paidAssetsOf } from '@nexus/kit/formula'
 
 /** The largest fraction any index value can pay: lines bend only at knots, so one of their three values is it. */
 export const mostPayoutWad = ({ knots }: Pick<Formula, 'knots'>): bigint => {

@@ -2,13 +2,13 @@
 import { canonicalBytes } from '@nexus/kit/canonical'
 import { decodeCanonical } from '@nexus/kit/canonical-document'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { type Formula, formula, formulaId, MAX_DECIMALS, MAX_KNOTS } from '@nexus/kit/formula'
 import { explainIssues } from '@nexus/kit/issues'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { keccak256 } from 'ox/Hash'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
 import { combinations } from './covers/formula.ts'
-import { type Formula, formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './formula.ts'
 import type { TermsDocument } from './terms.ts'
 
 export const MAX_DOCUMENT_BYTES = 16_384
@@ -44,11 +44,11 @@ const part = z.strictObject({
   curve: z
     .strictObject({
       rounding: z.enum(['down', 'up']),
-      xDecimals: z.int().min(0).max(MOST_DECIMALS),
+      xDecimals: z.int().min(0).max(MAX_DECIMALS),
       knots: z
         .array(z.strictObject({ x: z.string().regex(/^(0|-?[1-9]\d{0,18})$/), below: wad, at: wad, above: wad }))
         .min(1)
-        .max(MOST_KNOTS),
+        .max(MAX_KNOTS),
     })
     .describe('The payout formula.'),
 })

@@ -1,4 +1,4 @@
-import { type Formula, payoutAt } from './formula.ts'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 
 /** Every index value from `from` to `to`, both included, pays `payoutWad`. Null is an open end. */
 export interface PayoutStep {

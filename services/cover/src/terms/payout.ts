@@ -1,9 +1,9 @@
 import { scaleDecimal, tooManyDecimals } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { formulaId, isInt64, paidAssetsOf, payoutAt, type Reading } from './formula.ts'
+import { type FormulaPosition, formulaId, isInt64, paidAssetsOf, payoutAt } from '@nexus/kit/formula'
 import type { TermsDocument } from './terms.ts'
 
-export interface PayoutQuote extends Reading {
+export interface PayoutQuote extends FormulaPosition {
   /** The index as it was given. */
   value: string
   /** The same in units of 10^-xDecimals. */

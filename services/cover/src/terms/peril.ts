@@ -1,5 +1,5 @@
+import type { Formula } from '@nexus/kit/formula'
 import type { Params } from '@nexus/kit/observation'
-import type { Formula } from './formula.ts'
 
 const RAIN: ReadonlySet<string> = new Set([
   'rain-sum',

@@ -1,5 +1,6 @@
+import { WAD } from '@nexus/kit/bigint'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { type Formula, isInt64, payoutAt, WAD } from './formula.ts'
+import { type Formula, isInt64, payoutAt } from '@nexus/kit/formula'
 
 const COLUMNS = 61
 const ROWS = 11

@@ -1,4 +1,4 @@
-import type { Formula } from './formula.ts'
+import type { Formula } from '@nexus/kit/formula'
 import { mostPayoutWad } from './most.ts'
 
 /** Where a formula begins to pay, and from where on it pays the most. */

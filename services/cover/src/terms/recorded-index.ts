@@ -1,7 +1,7 @@
 /** An expression anchors one value for a whole stretch with the same payout, so the chain knows only that stretch. */
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { FeedSpec } from '@nexus/kit/feed'
-import type { Formula } from './formula.ts'
+import type { Formula } from '@nexus/kit/formula'
 import { type PayoutStep, payoutSteps } from './payout-steps.ts'
 
 type Feed = Pick<FeedSpec, 'model' | 'params'> | undefined

@@ -1,6 +1,7 @@
 import { decimalsText } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
+import { type Formula, formula, formulaId, MAX_DECIMALS, MAX_KNOTS } from '@nexus/kit/formula'
 import { explainIssues } from '@nexus/kit/issues'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import * as AbiParameters from 'ox/AbiParameters'
@@ -9,17 +10,16 @@ import { hashStruct } from 'ox/TypedData'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
 import { combinations } from './covers/formula.ts'
-import { type Formula, formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './formula.ts'
 
 export const TERMS_VERSION = 1
 /** Evidence may come this long after the window: nothing lapses without it before. */
-export const LEAST_REPORTING_SECONDS = 180 * 86_400
+export const MIN_REPORTING_SECONDS = 180 * 86_400
 
-const MOST_UINT40 = 2 ** 40 - 1
+const MAX_UINT40 = 2 ** 40 - 1
 /** The highest bit is the mark of withdrawn terms on chain. */
-const MOST_WAITING_SECONDS = 2 ** 31 - 1
+const MAX_WAITING_SECONDS = 2 ** 31 - 1
 /** A policy's amounts are kept in 96 bits on chain. */
-const MOST_COVER = 2n ** 96n - 1n
+const MAX_COVER = 2n ** 96n - 1n
 
 export const evidenceGrades = ['final', 'provisional'] as const
 export const readingKinds = ['whole', 'any'] as const
@@ -63,7 +63,7 @@ export interface SharedLimit {
 const time = z.string().transform((text, context) => {
   try {
     const seconds = parseUtcSeconds(text)
-    if (seconds >= 0 && seconds <= MOST_UINT40) return seconds
+    if (seconds >= 0 && seconds <= MAX_UINT40) return seconds
   } catch {
     // reported below, with its place in the document
   }
@@ -81,7 +81,7 @@ const address = z
 const schema = z.strictObject({
   version: z.literal(TERMS_VERSION),
   feed: z.union([hash, feedSpecSchema]),
-  xDecimals: z.int().min(0).max(MOST_DECIMALS),
+  xDecimals: z.int().min(0).max(MAX_DECIMALS),
   formula: z.strictObject({
     rounding: z.enum(['down', 'up']),
     knots: z
@@ -94,7 +94,7 @@ const schema = z.strictObject({
         }),
       )
       .min(1)
-      .max(MOST_KNOTS),
+      .max(MAX_KNOTS),
   }),
   asset: address.optional(),
   coverAssets: amount,
@@ -102,7 +102,7 @@ const schema = z.strictObject({
   minEql: z.int().min(1).max(4),
   evidence: z.enum(evidenceGrades).default('final'),
   readings: z.enum(readingKinds).default('whole'),
-  waitingSeconds: z.int().min(0).max(MOST_WAITING_SECONDS),
+  waitingSeconds: z.int().min(0).max(MAX_WAITING_SECONDS),
   reportingDeadline: time.optional(),
   sharedLimit: z.strictObject({ limitAssets: amount, combine: z.enum(combinations), parts: z.int().min(1) }).optional(),
 })
@@ -130,12 +130,12 @@ export function parseTerms(json: unknown): TermsDocument {
   const refuse = (message: string, details: Record<string, unknown>) =>
     inputError('bad-terms', `terms: ${message}`, details)
   if (from >= to) throw refuse('the window ends before it begins', { from, to })
-  if (data.coverAssets > MOST_COVER) throw refuse('coverAssets does not fit 96 bits', { coverAssets: data.coverAssets })
+  if (data.coverAssets > MAX_COVER) throw refuse('coverAssets does not fit 96 bits', { coverAssets: data.coverAssets })
   const reportingDeadline = data.reportingDeadline ?? null
-  if (reportingDeadline !== null && reportingDeadline < to + LEAST_REPORTING_SECONDS)
+  if (reportingDeadline !== null && reportingDeadline < to + MIN_REPORTING_SECONDS)
     throw refuse('reportingDeadline is less than 180 days after the window', {
       reportingDeadline: formatUtcSeconds(reportingDeadline),
-      earliest: formatUtcSeconds(to + LEAST_REPORTING_SECONDS),
+      earliest: formatUtcSeconds(to + MIN_REPORTING_SECONDS),
     })
   const f = formula(data.formula.rounding, data.xDecimals, data.formula.knots)
   const { coverAssets, minEql, evidence, readings, waitingSeconds } = data

@@ -1,4 +1,4 @@
-import type { Formula } from './formula.ts'
+import type { Formula } from '@nexus/kit/formula'
 
 /** From where on a formula pays anything: on one side of one value, or otherwise. */
 export type Trigger =

@@ -1,5 +1,6 @@
+import { WAD } from '@nexus/kit/bigint'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { type Formula, WAD } from './formula.ts'
+import type { Formula } from '@nexus/kit/formula'
 import { percentOf } from './percent.ts'
 
 /** The payout from `from` to `to`, both included; a missing end is open. A slope goes from `first` to `last`. */

@@ -7,11 +7,11 @@ import {
   type WordingDescription,
   type WordingFacts,
 } from '@nexus/evidence/wording/describe'
+import { formulaId } from '@nexus/kit/formula'
 import { isHash } from 'viem'
 import type { OfferDescription } from '../onchain/pools/describe-offer.ts'
 import type { OfferTerms } from '../onchain/pools/pool-terms.ts'
 import { readOpening } from '../onchain/pools/read.ts'
-import { formulaId } from '../terms/formula.ts'
 import { readFeedSetting } from './select.ts'
 
 /** A stranger's wording could repeat a long setting thousands of times. */

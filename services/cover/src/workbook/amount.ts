@@ -1,6 +1,7 @@
 /** Formulas that round money as the contracts do. */
+
+import type { Formula } from '@nexus/kit/formula'
 import type { Money } from '../backtest/money.ts'
-import type { Formula } from '../terms/formula.ts'
 import { MAX_LIFT_WAD } from '../terms/trigger.ts'
 
 /** A spreadsheet cannot hold all 18 decimals of a token. */

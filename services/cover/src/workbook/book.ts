@@ -38,7 +38,7 @@ export interface Table {
   column(heading: Heading | string, key?: unknown): Column
 }
 
-export interface Book {
+export interface WorkbookTables {
   tables: Map<string, Table>
   /** @param name never a user's text, since formulas contain it */
   table(name: string): Table
@@ -63,7 +63,7 @@ const columnLetters = (n: number): string =>
   (n < 26 ? '' : columnLetters(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + (n % 26))
 
 /** Its columns throw NexusError `workbook-too-large`. */
-export function createBook(): Book {
+export function createBook(): WorkbookTables {
   const tables = new Map<string, Table>()
   let count = 0
 

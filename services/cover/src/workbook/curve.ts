@@ -1,6 +1,6 @@
 /** The sheet "Payout rules", and the formulas that read it, as standards/formula.md defines them. */
 import type { Knot } from '../../../../oracles/models/expression/payout.ts'
-import { absolute, type Book, formula, type Table } from './book.ts'
+import { absolute, formula, type Table, type WorkbookTables } from './book.ts'
 import { safeDecimals } from './operators.ts'
 import { toNumber } from './reading.ts'
 
@@ -22,7 +22,7 @@ export interface Curve {
 }
 
 /** @returns a function that writes the share which an index pays into a row, and returns its address */
-export function writeCurve(book: Book, { of, knots, decimals, unit }: Curve) {
+export function writeCurve(book: WorkbookTables, { of, knots, decimals, unit }: Curve) {
   const rules = book.table(RULES)
   const first = rules.rows
   const owners = rules.column({ title: 'Of', detail: 'The payout is linear between two points', width: 28 })

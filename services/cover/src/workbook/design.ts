@@ -1,4 +1,6 @@
 /** The workbook of a design: from the data of each past year to the burning cost. */
+
+import { MAX_DECIMALS } from '@nexus/kit/formula'
 import { type Backtest, backtest } from '../backtest/backtest.ts'
 import { measureHistory } from '../backtest/measure.ts'
 import type { Report } from '../backtest/report.ts'
@@ -7,9 +9,8 @@ import type { Study } from '../backtest/study.ts'
 import type { Design } from '../design/design.ts'
 import { type DesignPhase, phaseIndex } from '../design/phase.ts'
 import { isLongTable } from '../sheet/long-table.ts'
-import { MOST_DECIMALS } from '../terms/formula.ts'
 import { COMBINE, cutsShares, lostUnit, percentUp, roundAmount, shownDecimals } from './amount.ts'
-import { type Book, decimalFormat, formula, NOTE, withUnit } from './book.ts'
+import { decimalFormat, formula, NOTE, type WorkbookTables, withUnit } from './book.ts'
 import { PERCENT } from './curve.ts'
 import { type PhaseSeason, writePhase } from './phase.ts'
 import { chooseReport, listSeasons, reopenStudy } from './place.ts'
@@ -21,7 +22,7 @@ import { writeXlsx } from './xlsx.ts'
 const YEARS = 'Years'
 
 interface Context {
-  book: Book
+  book: WorkbookTables
   design: Design
   /** The years as they were, without any trend. */
   past: Backtest
@@ -68,7 +69,7 @@ function writePayouts(
     table.column(NOTE).set(row, note)
     if (share === null || isFixed) return { address: payouts.set(row, our, { mark: 'constant' }), isFixed, note }
     const lost = cuts ? `-${cuts.set(row, formula(lostUnit(share, limitCell, limit)))}` : ''
-    const sold = isLongTable(rule) ? `${percentUp(share, MOST_DECIMALS)}/100` : share
+    const sold = isLongTable(rule) ? `${percentUp(share, MAX_DECIMALS)}/100` : share
     const amount = roundAmount(`${limitCell}*${sold}`, limit, rule.rounding)
     return { address: payouts.set(row, formula(amount + lost)), isFixed, note }
   })

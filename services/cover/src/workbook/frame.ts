@@ -1,7 +1,7 @@
 /** Where the steps of one season stand: its numbers in one row, and its series in a block of rows on the sheet of their calendar. */
 import type { Node } from '../../../../oracles/models/expression/syntax.ts'
 import type { Rule } from '../../../../oracles/models/expression/v2/rule.ts'
-import { type Book, type Column, formula, getOrAdd, type Table } from './book.ts'
+import { type Column, formula, getOrAdd, type Table, type WorkbookTables } from './book.ts'
 import { stepHeading } from './headings.ts'
 import { type Given, type SeasonData, timeText } from './reading.ts'
 
@@ -20,7 +20,7 @@ export interface Cells extends Rows {
 
 /** What all seasons of a phase share. */
 export interface Scope {
-  book: Book
+  book: WorkbookTables
   rule: Rule
   /** The phase, for the reader. */
   title: string

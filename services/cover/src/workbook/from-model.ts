@@ -7,7 +7,7 @@ import { inside, spanOf } from '../../../../oracles/models/series/periods.ts'
 import { compile } from '../sheet/rule.ts'
 import { expandModel, isSimpleModel } from '../sheet/simple-models.ts'
 import { translateSeries } from './from-series.ts'
-import { type Given, type Reading, type SeasonData, timeText } from './reading.ts'
+import { type Given, type SeasonData, type SeasonMeasurement, timeText } from './reading.ts'
 
 export interface ModelRun {
   model: string
@@ -107,7 +107,7 @@ function compileBare(expression: string, decimals: number) {
   return compile({ expression, decimals, ...Object.fromEntries(variables) })
 }
 
-export function readModelRun(run: ModelRun): Reading {
+export function readModelRun(run: ModelRun): SeasonMeasurement {
   const { model, dataset, window, result } = run
   const { index, quality } = result
   const rows = dataset.observations

@@ -1,6 +1,6 @@
 /** The reading in an evidence pack, computed again from the pack's raw inputs. */
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
-import type { Pack } from '@nexus/evidence/aep/open-pack'
+import type { FetchedPack } from '@nexus/evidence/aep/open-pack'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, Window } from '@nexus/kit/observation'
@@ -10,10 +10,10 @@ import { sealed } from '../sheet/rule.ts'
 import { EXPRESSION } from '../sheet/schema.ts'
 import { readModelRun } from './from-model.ts'
 import { readTrace } from './from-trace.ts'
-import type { Reading } from './reading.ts'
+import type { SeasonMeasurement } from './reading.ts'
 
 /** An early payout gets formulas if the days so far, taken as a whole season, give the index that was certain. */
-function readExpression(feed: FeedSpec, dataset: Dataset, window: Window): Reading {
+function readExpression(feed: FeedSpec, dataset: Dataset, window: Window): SeasonMeasurement {
   const trace = traceDataset(feed, dataset, window)
   if (trace.decision.isClosing) return readTrace(trace)
   const { lastDay: _, ...params } = feed.params
@@ -30,7 +30,7 @@ function readExpression(feed: FeedSpec, dataset: Dataset, window: Window): Readi
 }
 
 /** @throws NexusError `unknown-code`, `code-not-loaded` */
-export async function readPack(pack: Pack, feed: FeedSpec): Promise<Reading> {
+export async function readPack(pack: FetchedPack, feed: FeedSpec): Promise<SeasonMeasurement> {
   const method = await loadMethod(pack, feed)
   if (method === null)
     throw inputError(

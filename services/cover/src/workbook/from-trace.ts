@@ -2,7 +2,7 @@
 import { compare } from '../../../../oracles/models/expression/exact.ts'
 import type { Node } from '../../../../oracles/models/expression/syntax.ts'
 import { exactNumber, type Trace, type Worksheet } from '../../../../oracles/models/expression/trace.ts'
-import type { Reading, SeasonData } from './reading.ts'
+import type { SeasonData, SeasonMeasurement } from './reading.ts'
 
 const DECIDED_BY = [
   'every possible index pays the same',
@@ -46,7 +46,7 @@ function hidesUnknown({ columns }: Worksheet): boolean {
   )
 }
 
-export function readTrace({ rule, decision, worksheets }: Trace): Reading {
+export function readTrace({ rule, decision, worksheets }: Trace): SeasonMeasurement {
   const { step, unknown, measured, isClosing } = decision
   const own = worksheets.filter(({ source }) => source !== 'fallback')
   const reading = { rule, measured, x: decision.unclamped, stations: own.map(toSeasonData) }

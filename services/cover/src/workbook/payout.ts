@@ -1,13 +1,13 @@
 /** The workbook of a settled payout: from the data in its evidence packs to the amount. It runs in browsers too. */
 
 import type { Unit } from '@nexus/actions/asset'
-import type { Pack } from '@nexus/evidence/aep/open-pack'
+import type { FetchedPack } from '@nexus/evidence/aep/open-pack'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import type { Combine } from '../onchain/pools/basket.ts'
-import { type Formula, payoutAt } from '../terms/formula.ts'
 import { COMBINE, roundAmount, shownDecimals } from './amount.ts'
-import { type Book, decimalFormat, formula, NOTE, withUnit } from './book.ts'
+import { decimalFormat, formula, NOTE, type WorkbookTables, withUnit } from './book.ts'
 import { PERCENT, WAD_DECIMALS } from './curve.ts'
 import { readPack } from './from-pack.ts'
 import { writePhase } from './phase.ts'
@@ -20,7 +20,7 @@ export interface SettledReading {
   aepId: string
   anchor: { value: bigint; from: number }
   feed: FeedSpec
-  pack: Pack
+  pack: FetchedPack
   formula: Formula
   /** The part of the cover that it decides, from 0, and that part's share of the sum insured. */
   part: number
@@ -55,7 +55,7 @@ export interface SettledPayout {
 const SHARE = { decimals: 9, format: PERCENT }
 
 /** @returns the formula of its share of the sum insured */
-async function writeReading(book: Book, number: number, settled: SettledReading): Promise<string> {
+async function writeReading(book: WorkbookTables, number: number, settled: SettledReading): Promise<string> {
   const { aepId, anchor, feed, pack, formula: rule, part, shareWad } = settled
   const title = `${number}: ${settled.name || `part ${part + 1}`}`
   const reading = await readPack(pack, feed)
@@ -94,7 +94,7 @@ async function writeReading(book: Book, number: number, settled: SettledReading)
   return `${weight}*${paid}`
 }
 
-function writeAmount(book: Book, cover: StatedCover, shares: readonly string[]): void {
+function writeAmount(book: WorkbookTables, cover: StatedCover, shares: readonly string[]): void {
   const { coverId, asset, sumInsuredAssets, payoutAssets, combine, partCount, rounding = 'up' } = cover
   const limit = { currency: asset.symbol, decimals: asset.decimals, assets: sumInsuredAssets }
   const money = (name: string, assets: bigint) => ({

@@ -1,16 +1,17 @@
 /** The sheets of one index: its data and steps, and a row for each season that ends with the share of the limit. */
+
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import { listNodes } from '../../../../oracles/models/expression/syntax.ts'
-import { type Formula, payoutAt } from '../terms/formula.ts'
 import { percentUp } from './amount.ts'
-import { type Book, decimalFormat, formula, type Table, withUnit } from './book.ts'
+import { decimalFormat, formula, type Table, type WorkbookTables, withUnit } from './book.ts'
 import { PERCENT, WAD_DECIMALS, writeCurve } from './curve.ts'
 import { cellAt, type Frame, openFrame, rangeOf, type Scope } from './frame.ts'
 import { writeData } from './inputs.ts'
-import { periodText, type Reading, toNumber } from './reading.ts'
+import { periodText, type SeasonMeasurement, toNumber } from './reading.ts'
 import { writeStep } from './steps.ts'
 import { addTerm } from './terms.ts'
 
-export interface PhaseSeason extends Reading {
+export interface PhaseSeason extends SeasonMeasurement {
   label: string | number
 }
 
@@ -81,7 +82,7 @@ function openShares({ book, rule, title }: Scope, { formula: { knots, xDecimals 
   }
 }
 
-export function writePhase(book: Book, phase: Phase) {
+export function writePhase(book: WorkbookTables, phase: Phase) {
   const { number, title, seasons } = phase
   const table = book.table(`${number} index`)
   const first = seasons.find(({ kind }) => kind === 'live') ?? seasons[0]

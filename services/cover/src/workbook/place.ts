@@ -15,7 +15,7 @@ import { sealed, toWindow } from '../sheet/rule.ts'
 import { readModelRun } from './from-model.ts'
 import { readTrace } from './from-trace.ts'
 import type { PhaseSeason } from './phase.ts'
-import type { Reading } from './reading.ts'
+import type { SeasonMeasurement } from './reading.ts'
 
 const MAX_NAMES = 5
 
@@ -71,7 +71,7 @@ async function openModel({ catalogue }: Study, { cover, dataset: history, facts 
   const ownYear = ({ first }: PastSeason) => civilFromDays(first).year
   const seasons = (cover.phases[phase]?.seasons ?? []).map(season => ({ ...season, year: ownYear(season) }))
   const dataOf = splitSeasons(history, seasons, model, params)
-  return (season: PastSeason): Reading => {
+  return (season: PastSeason): SeasonMeasurement => {
     const [dataset, window] = [dataOf(ownYear(season)), toWindow(season)]
     const result = sealed(() => runner.run(dataset, params, window))
     return { ...readModelRun({ model: model.id, params, dataset, window, result }), measured: season.x }

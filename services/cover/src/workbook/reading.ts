@@ -25,7 +25,7 @@ export interface SeasonData {
   otherYears(call: Node): readonly SeasonData[]
 }
 
-export interface Reading {
+export interface SeasonMeasurement {
   rule: Rule
   /** One for the source, or for each gauge. */
   stations: readonly SeasonData[]

@@ -1,5 +1,5 @@
 /** The first sheet: the results of the formulas beside those of Nexus, and how to read the others. */
-import { type Book, type Content, createBook, decimalFormat, formula } from './book.ts'
+import { type Content, createBook, decimalFormat, formula, type WorkbookTables } from './book.ts'
 import { RULES } from './curve.ts'
 import { TERMS } from './terms.ts'
 
@@ -22,7 +22,7 @@ export interface Figure {
 }
 
 /** @param overview the sheet that follows the summary */
-export function openBook(title: string, detail: string, overview?: string): Book {
+export function openBook(title: string, detail: string, overview?: string): WorkbookTables {
   const book = createBook()
   const summary = book.table(SUMMARY)
   summary.column({ title, detail, width: 90 }, SUMMARY)
@@ -31,7 +31,7 @@ export function openBook(title: string, detail: string, overview?: string): Book
   return book
 }
 
-export function addLine(book: Book, text: string): number {
+export function addLine(book: WorkbookTables, text: string): number {
   const table = book.table(SUMMARY)
   const row = table.rows
   table.column(SUMMARY).set(row, text)
@@ -39,7 +39,7 @@ export function addLine(book: Book, text: string): number {
 }
 
 /** @returns the address of its formula */
-export function addFigure(book: Book, figure: Figure): string {
+export function addFigure(book: WorkbookTables, figure: Figure): string {
   const { name, computed, ours, decimals, format = decimalFormat(decimals) } = figure
   const [table, row] = [book.table(SUMMARY), addLine(book, name)]
   const [left, right] = [table.column('By the formulas'), table.column('By Nexus')]
@@ -50,6 +50,6 @@ export function addFigure(book: Book, figure: Figure): string {
   return left.at(row)
 }
 
-export function addGuide(book: Book, own: readonly string[]): void {
+export function addGuide(book: WorkbookTables, own: readonly string[]): void {
   for (const line of ['', ...own, ...GUIDE]) addLine(book, line)
 }

@@ -1,5 +1,5 @@
 /** The sheet "Terms": each number of a cover stands here once, and formulas refer to it. */
-import { absolute, type Book, type Column } from './book.ts'
+import { absolute, type Column, type WorkbookTables } from './book.ts'
 
 export const TERMS = 'Terms'
 
@@ -11,7 +11,7 @@ export interface Term {
 }
 
 export function addTerms(
-  book: Book,
+  book: WorkbookTables,
   term: Term,
   values: readonly (number | string)[],
 ): { column: Column; row: number } {
@@ -29,7 +29,7 @@ export function addTerms(
 }
 
 /** @returns its address */
-export function addTerm(book: Book, term: Term, value: number | string): string {
+export function addTerm(book: WorkbookTables, term: Term, value: number | string): string {
   const { column, row } = addTerms(book, term, [value])
   return absolute(column.at(row))
 }

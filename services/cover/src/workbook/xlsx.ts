@@ -1,6 +1,6 @@
 /** Writes a workbook as an Excel file. It stores no result of a formula: the reader's program computes each. */
 import writeExcelFile, { type CellObject, type Feature } from 'write-excel-file/universal'
-import { type Book, type Cell, HEADING_ROWS, type Heading, type Table } from './book.ts'
+import { type Cell, HEADING_ROWS, type Heading, type Table, type WorkbookTables } from './book.ts'
 
 const MARKS = {
   input: { textColor: '#0000FF' },
@@ -56,7 +56,7 @@ function toSheet(table: Table) {
   }
 }
 
-export async function writeXlsx({ tables }: Book): Promise<Uint8Array> {
+export async function writeXlsx({ tables }: WorkbookTables): Promise<Uint8Array> {
   const sheets = [...tables.values()].filter(({ rows }) => rows > 0).map(toSheet)
   const blob = await writeExcelFile(sheets, { features: [calculateOnLoad] }).toBlob()
   return new Uint8Array(await blob.arrayBuffer())

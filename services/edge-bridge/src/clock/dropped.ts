@@ -1,6 +1,6 @@
 /** Lists the readings that this machine has left out, because nobody knows their time. `/devices` shows them under `lost`. */
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Gap } from '../spool.ts'
 
 export const droppedMigration = `CREATE TABLE dropped (

@@ -3,7 +3,7 @@ import type { InstrumentReading } from '@nexus/evidence/stations/instrument-read
 import { PIECE_ROWS } from '@nexus/evidence/stations/long-table'
 import type { Metric } from '@nexus/evidence/stations/signed/reading'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import type { Amendments } from '../counters/amendments.ts'
 import { findTakenBack } from '../counters/falls.ts'
 import { schema } from '../schema.ts'

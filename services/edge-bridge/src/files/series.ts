@@ -7,7 +7,7 @@ import type { Unit } from '@nexus/evidence/stations/units'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { durationText, formatUtcSeconds, HOUR } from '@nexus/kit/time'
 import { type Converted, convertValue } from '../intake/convert.ts'
 import type { CellList } from './cell-list.ts'
 import type { ColumnConfig } from './config.ts'
@@ -26,8 +26,6 @@ export interface Series {
 export interface LongSeries extends Omit<Series, 'cells'> {
   cells: CellList
 }
-
-const HOUR = 3_600
 
 /** What tells a column from any other: its name without a logger's serial number, or its place if it has no name. */
 export function headerOf({ columns, sensors }: InstrumentTable, place: number): string {

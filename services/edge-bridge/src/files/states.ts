@@ -1,7 +1,7 @@
 import { readdir, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { keepHeapSmall } from './small-heap.ts'
 
 /** How far each file has been read. Rows that somebody changes later are not read again: a signed reading does not change. */

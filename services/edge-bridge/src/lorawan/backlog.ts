@@ -1,7 +1,7 @@
 /** Stores what is known of each device's late uplinks, and tells its owner what became of them. */
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Store } from '@nexus/runtime/sqlite'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Dated, Dating } from './dating.ts'
 import type { Rhythm } from './rhythm.ts'
 import type { Uplink } from './uplink.ts'

@@ -1,5 +1,5 @@
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Store } from '@nexus/runtime/sqlite'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { fieldOf } from './uplink.ts'
 
 export const fieldsMigration = `CREATE TABLE fields (

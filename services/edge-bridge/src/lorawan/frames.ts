@@ -3,7 +3,7 @@ import { fromFrames } from '@nexus/evidence/stations/signed/frames'
 import { BODY_BYTES } from '@nexus/evidence/stations/signed/reading'
 import type { Hex } from '@nexus/kit/canonical'
 import { verificationError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const framesMigration = `CREATE TABLE frames (
   id INTEGER PRIMARY KEY, device TEXT NOT NULL, sequence INTEGER NOT NULL, -- of its last reading

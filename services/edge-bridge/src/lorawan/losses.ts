@@ -1,7 +1,7 @@
 import type { Reading } from '@nexus/evidence/stations/signed/reading'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Store } from '@nexus/runtime/sqlite'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Uplink } from './uplink.ts'
 
 export const lossesMigration = `CREATE TABLE last_uplinks (

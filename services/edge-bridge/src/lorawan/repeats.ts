@@ -1,5 +1,5 @@
 import { sha256Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Uplink } from './uplink.ts'
 
 export const uplinksMigration = `CREATE TABLE uplinks (

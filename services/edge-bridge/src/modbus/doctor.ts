@@ -1,9 +1,9 @@
 /** Shows the value of each Modbus register, so that a wrong setting is seen before anything is signed. */
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { remedyOf } from '@nexus/runtime/alarms'
-import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { remedyOf } from '@nexus/runtime/alarms/alarms'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import { registerOrigin, sourceOf } from '../counters/source.ts'
 import { isCounter } from '../intake/measure.ts'
 import type { ModbusConfig, ModbusRegister } from './config.ts'

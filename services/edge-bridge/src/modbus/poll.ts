@@ -1,5 +1,5 @@
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Store } from '@nexus/runtime/sqlite'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { registerOrigin } from '../counters/source.ts'
 import type { Converted } from '../intake/convert.ts'
 import { isCounter, measure } from '../intake/measure.ts'

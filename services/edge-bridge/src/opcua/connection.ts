@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import type { OpcuaConfig } from './config.ts'
 import type { Identity } from './identity.ts'
 import type { Client, Library } from './library.ts'

@@ -1,5 +1,5 @@
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
-import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
 import type { OpcuaConfig } from './config.ts'
 import { findEndpoint, problemOf, withOpcua } from './connection.ts'
 import { identityFiles, readIdentity, temporaryIdentity } from './identity.ts'

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import type { Library } from './library.ts'
 
 /** How the gateway shows itself to OPC UA servers. */

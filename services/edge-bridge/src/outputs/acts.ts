@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { signBytes } from '@nexus/evidence/stations/signed/signature'
 import { canonicalBytes, type Hex, sha256Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const actsMigration = `CREATE TABLE acts (
   sequence INTEGER PRIMARY KEY, at INTEGER NOT NULL, output TEXT NOT NULL, act TEXT NOT NULL,

@@ -1,8 +1,8 @@
 /** Checks whether an output would obey an order now. The doctors of both sides, and the drill, use it. */
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { remedyOf } from '@nexus/runtime/alarms'
-import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { remedyOf } from '@nexus/runtime/alarms/alarms'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import type { OutputConfig } from './config.ts'
 import type { OutputState } from './envelope.ts'

@@ -1,12 +1,12 @@
 import type { Readable } from '@nexus/actions/reading'
 import { isFinal } from '@nexus/chain/states'
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
-import { payoutAt } from '@nexus/cover/terms/formula'
 import type { PublishedFeed } from '@nexus/evidence/onchain/feed'
 import { readLatestAnchor } from '@nexus/evidence/onchain/latest-anchor'
 import type { Hex } from '@nexus/kit/canonical'
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { payoutAt } from '@nexus/kit/formula'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Reason } from './order.ts'
 

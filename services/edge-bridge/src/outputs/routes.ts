@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Finding } from '@nexus/runtime/finding'
-import type { FastifyInstance } from '@nexus/runtime/server'
+import type { Finding } from '@nexus/runtime/doctor/finding'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
 import type { Acts } from './acts.ts'
 import type { OutputState } from './envelope.ts'
 import { type Order, parseOrder, parseRelease } from './order.ts'

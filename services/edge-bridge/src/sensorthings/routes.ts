@@ -1,6 +1,6 @@
 import type { Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
-import type { FastifyInstance } from '@nexus/runtime/server'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
 import type { DeviceConfig } from '../config.ts'
 import type { Spool, StoredReading } from '../spool.ts'
 import { createAnswer, type Entity, type List, listOf } from './answer.ts'

@@ -1,7 +1,7 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { remedyOf } from '@nexus/runtime/alarms'
-import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { remedyOf } from '@nexus/runtime/alarms/alarms'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import type { DeviceState, SourcesState } from './sources.ts'
 
 /** @param url of the running gateway. @param told the messages of its alarms, which the doctor has listed already */

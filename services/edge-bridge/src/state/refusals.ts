@@ -1,6 +1,6 @@
 import { ExitCode, NexusError } from '@nexus/kit/errors'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
 
 export const refusalsMigration = `CREATE TABLE refusals (
   device TEXT PRIMARY KEY, count INTEGER NOT NULL, at INTEGER NOT NULL, reason TEXT NOT NULL -- of the last one

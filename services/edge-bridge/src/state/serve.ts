@@ -1,7 +1,7 @@
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Metrics } from '@nexus/runtime/metrics'
-import type { FastifyInstance } from '@nexus/runtime/server'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
+import type { Clock } from '@nexus/runtime/service/clock'
+import type { Metrics } from '@nexus/runtime/service/metrics'
 import type { Problem, ReadSources } from './sources.ts'
 
 /** The process keeps 100 alarms, and many silent devices must not push the others out. */

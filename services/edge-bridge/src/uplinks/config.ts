@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { milliseconds, url } from '@nexus/runtime/config'
+import { milliseconds, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { publicKeySchema } from '../public-key.ts'
 

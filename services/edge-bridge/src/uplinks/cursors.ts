@@ -1,6 +1,6 @@
 import { type Head, START } from '@nexus/evidence/stations/signed/batch'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Spool, Waiting } from '../spool.ts'
 import type { ReceiverConfig } from './config.ts'
 

@@ -1,10 +1,11 @@
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Lifecycle } from '@nexus/runtime/lifecycle'
-import type { LoopOptions } from '@nexus/runtime/loop'
-import type { Metrics } from '@nexus/runtime/metrics'
-import { httpTransport } from '@nexus/runtime/transport'
+import { HOUR_MS } from '@nexus/kit/time'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import { httpTransport } from '@nexus/runtime/http/transport'
+import type { Lifecycle } from '@nexus/runtime/service/lifecycle'
+import type { LoopOptions } from '@nexus/runtime/service/loop'
+import type { Metrics } from '@nexus/runtime/service/metrics'
 import type { BridgeConfig } from '../config.ts'
 import type { OwnClock } from '../own-clock.ts'
 import { afterPause, MAX_HOURS_UNSENT, reportDrift } from '../sending.ts'
@@ -37,7 +38,6 @@ export interface Uplinks {
   waiting(): number
 }
 
-const HOUR_MS = 3_600_000
 /** For a receiver that only sticks reach. */
 const MAX_HOURS_UNCARRIED = 45 * 24
 const ROUNDS_OF_REST = 30

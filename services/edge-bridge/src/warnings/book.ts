@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const warningsMigration = `
   CREATE TABLE warnings (

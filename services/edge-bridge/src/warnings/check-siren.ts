@@ -1,9 +1,9 @@
 /** Finds out, before a flood, whether the gateways of a warning's sirens would obey its orders. Nothing sounds, and no order is used up. */
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import { bad, type Finding, unknown, warning } from '@nexus/runtime/finding'
-import type { Transport } from '@nexus/runtime/transport'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import { bad, type Finding, unknown, warning } from '@nexus/runtime/doctor/finding'
+import type { Transport } from '@nexus/runtime/http/transport'
 import { checkOutput, fetchOutputs, stoppedFinding } from '../outputs/doctor.ts'
 import type { OutputState } from '../outputs/envelope.ts'
 import { stoppedText } from '../outputs/output.ts'

@@ -8,7 +8,7 @@ import {
   watchedSchema,
 } from '@nexus/cover/playbooks/warning-fields'
 import { inputError } from '@nexus/kit/errors'
-import { parseConfig, readConfig, resolveFrom, url } from '@nexus/runtime/config'
+import { parseConfig, readConfig, resolveFrom, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 const publicKey = z

@@ -3,7 +3,7 @@ import { readLimited } from '@nexus/kit/read-file'
 import { languageOf } from '@nexus/kit/sms-languages'
 import { formatLines, openList } from '@nexus/kit/tables/list'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
 import type { WarningConfig } from './config.ts'
 
 export interface Warned {

@@ -1,7 +1,7 @@
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Outbox, recover, sendBatch } from '@nexus/runtime/notify/outbox'
 import { type Delivery, readGateway, smsTransport } from '@nexus/runtime/notify/sms'
-import type { Store } from '@nexus/runtime/sqlite'
 import { dueSendings, type Sending, setSending } from './book.ts'
 import type { WarningConfig } from './config.ts'
 

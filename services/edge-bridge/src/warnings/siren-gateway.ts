@@ -2,7 +2,7 @@
 import { isSigned } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { verificationError } from '@nexus/kit/errors'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import { type ActKind, actBytes, type SignedAct } from '../outputs/acts.ts'
 import type { WarningConfig } from './config.ts'
 

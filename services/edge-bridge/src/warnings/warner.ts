@@ -3,7 +3,7 @@ import { isSigned, signBytes } from '@nexus/evidence/stations/signed/signature'
 import { canonicalBytes, canonicalJson, type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Reason } from '../outputs/order.ts'
 import {
   type Answer,

@@ -2,7 +2,7 @@ import { tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, ModelModule, Window } from '@nexus/kit/observation'
 import { loadBundledModel, loadBundledParser } from '../packs/bundled.ts'
-import type { Pack } from './open-pack.ts'
+import type { FetchedPack } from './open-pack.ts'
 import { parsePack } from './parse-pack.ts'
 
 /**
@@ -11,7 +11,7 @@ import { parsePack } from './parse-pack.ts'
  * @throws NexusError `code-not-loaded` if a browser cannot download it; and what the parser throws
  */
 export async function loadMethod(
-  pack: Pack,
+  pack: FetchedPack,
   feed: FeedSpec,
 ): Promise<{ dataset: Dataset; model: ModelModule; window: Window } | null> {
   const [parser, model] = await Promise.all([

@@ -33,7 +33,7 @@ const SIZE = { width: 960, height: 380 }
 const PLOT = { left: 64, right: 812, top: 24, bottom: 332 }
 const LABEL_GAP = 15
 /** Up to so many values each has its own dot; more are a line. */
-const MOST_DOTS = 80
+const MAX_DOTS = 80
 
 interface Placed {
   x: number
@@ -130,7 +130,7 @@ ${
 ${thresholds.map(({ value }) => html`<line class="threshold" x1="${PLOT.left}" x2="${PLOT.right}" y1="${round(y(value))}" y2="${round(y(value))}"/>`)}
 <line class="index" x1="${PLOT.left}" x2="${PLOT.right}" y1="${round(y(index.value))}" y2="${round(y(index.value))}"/>
 ${
-  dots.length <= MOST_DOTS
+  dots.length <= MAX_DOTS
     ? html`<g class="dots">${dots.map(dot => html`<line x1="${round(dot.x)}" x2="${round(dot.x)}" y1="${round(y(0))}" y2="${round(dot.y)}"/><circle cx="${round(dot.x)}" cy="${round(dot.y)}" r="3"><title>${dot.time}: ${dot.value}</title></circle>`)}</g>`
     : html`<path class="line" d="${stretches(placed).map(path).join('')}"/>`
 }

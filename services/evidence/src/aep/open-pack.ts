@@ -9,7 +9,7 @@ export { readBody }
 
 const MAX_PACK_BYTES = 256 * 2 ** 20
 
-export interface Pack {
+export interface FetchedPack {
   /** Where it came from. */
   url: string
   files: ReadonlyMap<string, Uint8Array>
@@ -26,7 +26,11 @@ export interface Pack {
  * @returns null when no operator has it
  * @throws the first failure when one could not be reached or sent something else, and no other has it
  */
-export async function fetchPack(relayers: readonly string[], aepId: Hex, timeoutMs = 60_000): Promise<Pack | null> {
+export async function fetchPack(
+  relayers: readonly string[],
+  aepId: Hex,
+  timeoutMs = 60_000,
+): Promise<FetchedPack | null> {
   let failure: unknown
   for (const relayer of relayers) {
     const url = `${relayer.replace(/\/+$/, '')}/packs/${aepId}.zip`
@@ -44,7 +48,7 @@ export async function fetchPack(relayers: readonly string[], aepId: Hex, timeout
 }
 
 /** @throws if the zip is not the pack with this root */
-export function openPack(url: string, zip: Uint8Array, aepId: Hex): Pack {
+export function openPack(url: string, zip: Uint8Array, aepId: Hex): FetchedPack {
   const files = unzipPack(zip)
   const bytes = (name: string) => files.get(name) ?? new Uint8Array()
   const read = <T>(name: string) => JSON.parse(new TextDecoder().decode(bytes(name))) as T

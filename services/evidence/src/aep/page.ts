@@ -168,19 +168,19 @@ ${sources}
 </ol>`
 }
 
-const MOST_ROWS = 200
+const MAX_ROWS = 200
 
 function observations(pack: OpenedPack): Markup {
   const all = pack.documents['claims.json'].observations
   if (all.length === 0) return html`<p>None: the source was looked at, and nothing qualified.</p>`
   const rows = all
-    .slice(0, MOST_ROWS)
+    .slice(0, MAX_ROWS)
     .map(
       ({ id, time, value, unit, quality }, n) =>
         html`<tr><td><code>${observationClaimName(n)}</code></td><td>${id}</td><td>${time}</td><td class="number">${value ?? 'missing'} ${unit}</td><td>${quality}</td></tr>`,
     )
   const table = html`<table><thead><tr><th scope="col">claim</th><th scope="col">id</th><th scope="col">time</th><th scope="col">value</th><th scope="col">quality</th></tr></thead><tbody>${rows}</tbody></table>`
-  const rest = all.length > MOST_ROWS ? html`<p>and ${all.length - MOST_ROWS} more in claims.json</p>` : nothing
+  const rest = all.length > MAX_ROWS ? html`<p>and ${all.length - MAX_ROWS} more in claims.json</p>` : nothing
   return all.length > 12
     ? html`<details><summary>${all.length} observations</summary>${table}${rest}</details>`
     : html`${table}${rest}`

@@ -1,4 +1,4 @@
-import { bad, type Finding } from '@nexus/runtime/finding'
+import { bad, type Finding } from '@nexus/runtime/doctor/finding'
 
 /** Whether something keeps to our formats. */
 export interface Conformity {

@@ -1,15 +1,15 @@
 /** Compares what a live service answers with its description. */
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Observation } from '@nexus/kit/observation'
-import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
 import { SECONDS_PER_DAY as DAY, formatDay } from '../../../../oracles/shared/calendar.ts'
 import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
 import { bindSource, type Choices, exampleChoices, hasOwnServer, type NamedSource } from '../packs/named-sources.ts'
 import { type Asking, readNamed, secondsAt } from '../packs/read-named.ts'
-import type { Step } from '../packs/service.ts'
+import type { SourceInterval } from '../packs/service.ts'
 
 /** The shortest and the longest time between two values, in days. */
-const STEP_DAYS: Readonly<Record<Step, readonly [number, number]>> = {
+const STEP_DAYS: Readonly<Record<SourceInterval, readonly [number, number]>> = {
   minutes: [0, 1 / 24],
   hour: [1 / 24, 1 / 24],
   day: [1, 1],
@@ -126,7 +126,7 @@ function isOtherUnit(stated: string, described: string): boolean {
 }
 
 /** So many days hold enough values to tell their step. */
-const stretchOf = (step: Step): number => Math.max(14, 4 * STEP_DAYS[step][1])
+const stretchOf = (step: SourceInterval): number => Math.max(14, 4 * STEP_DAYS[step][1])
 const withValues = (all: readonly Observation[]) => all.filter(({ value }) => value !== null)
 const dayAt = ({ time }: Observation): number => secondsAt(time) / DAY
 
@@ -134,7 +134,12 @@ const dayAt = ({ time }: Observation): number => secondsAt(time) / DAY
 function recentFindings(
   name: string,
   recent: readonly Observation[],
-  { step, delayDays, today, hasOtherUnit }: { step: Step; delayDays: number; today: number; hasOtherUnit: boolean },
+  {
+    step,
+    delayDays,
+    today,
+    hasOtherUnit,
+  }: { step: SourceInterval; delayDays: number; today: number; hasOtherUnit: boolean },
 ): Finding[] {
   const [shortest, longest] = STEP_DAYS[step]
   const days = recent.map(dayAt)

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { bad, good } from '@nexus/runtime/finding'
+import { bad, good } from '@nexus/runtime/doctor/finding'
 import { attempt, type Conformity } from './conformity.ts'
 
 const vectors = join(import.meta.dirname, '../../../../standards/vectors')

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import { eqlOf } from '../aep/eql.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { codeClosure, codeHashOf } from '../packs/closure.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { good, unknown } from '@nexus/runtime/finding'
+import { good, unknown } from '@nexus/runtime/doctor/finding'
 import { z } from 'zod'
 import { readSeries } from '../../../../oracles/sources/series/v3/parse.ts'
 import { prepare } from '../../../../oracles/sources/series/v6/prepare.ts'

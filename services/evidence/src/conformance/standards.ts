@@ -1,5 +1,5 @@
 import { printable } from '@nexus/kit/printable'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { parseFeedSetting } from '../packs/clause-rules.ts'
 import { clauseProblems, listParameters } from '../packs/clauses.ts'

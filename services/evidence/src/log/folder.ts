@@ -2,7 +2,7 @@ import { readFile, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, verificationError } from '@nexus/kit/errors'
-import { lockFolder } from '@nexus/runtime/lock'
+import { lockFolder } from '@nexus/runtime/files/lock'
 import { leafHash, merkleRoot } from '../aep/merkle.ts'
 import { isSignedBy, noteText, readNote, type SecretKey, signatureOf } from './notes.ts'
 import {
@@ -19,7 +19,7 @@ import {
 } from './tree.ts'
 
 /** The length of an entry has two bytes. */
-const MOST_ENTRY_BYTES = 65_535
+const MAX_ENTRY_BYTES = 65_535
 export const CHECKPOINT = 'checkpoint'
 
 /** Reads the files of a log in a folder. */
@@ -69,8 +69,8 @@ export async function addEntries(
   key: SecretKey,
   entries: readonly Uint8Array[],
 ): Promise<{ added: number; size: number }> {
-  const long = entries.find(entry => entry.length > MOST_ENTRY_BYTES)
-  if (long) throw inputError('entry-too-long', `an entry has ${long.length} bytes: at most ${MOST_ENTRY_BYTES} fit`)
+  const long = entries.find(entry => entry.length > MAX_ENTRY_BYTES)
+  if (long) throw inputError('entry-too-long', `an entry has ${long.length} bytes: at most ${MAX_ENTRY_BYTES} fit`)
   const release = lockFolder(folder)
   try {
     const read = filesIn(folder)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
-import { parseConfig } from '@nexus/runtime/config'
+import { parseConfig } from '@nexus/runtime/service/config'
 import { readRelayerConfig, relayerSchema } from '../relayer/config.ts'
 import type { AddedPack } from './added.ts'
 import { packDatasetName } from './reference.ts'

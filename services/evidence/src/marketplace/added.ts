@@ -1,4 +1,4 @@
-import { address } from '@nexus/runtime/config'
+import { address } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { authorBps, hash, name, version } from './fields.ts'
 import { packSourceSchema, packTableSchema } from './source.ts'

@@ -12,7 +12,7 @@ import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Hex } from '@nexus/kit/canonical'
-import type { BatchReader } from '@nexus/runtime/batch-reader'
+import type { BatchReader } from '@nexus/runtime/rpc/batch-reader'
 import { type Abi, parseAbi, toFunctionSelector, zeroHash } from 'viem'
 import type { Contracts } from './adopted.ts'
 

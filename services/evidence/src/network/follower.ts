@@ -1,7 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
-import type { ChainConfig, logLevelSchema } from '@nexus/runtime/config'
 import type { Card } from '@nexus/runtime/network/card'
+import type { ChainConfig, logLevelSchema } from '@nexus/runtime/service/config'
 import type { z } from 'zod'
 import type { NetworkSettings } from './settings.ts'
 

@@ -1,4 +1,4 @@
-import { address, milliseconds } from '@nexus/runtime/config'
+import { address, milliseconds } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 /** How a service follows its network. It pins `chain.chainId`, `chain.registry` and `accessManager`. */

@@ -1,6 +1,6 @@
 import { listGenerations } from '@nexus/chain/generations'
-import { createBatchReader } from '@nexus/runtime/batch-reader'
-import { type Chain, headOf } from '@nexus/runtime/chain'
+import { type Chain, headOf } from '@nexus/runtime/chain/chain'
+import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
 import { type Adopted, withContracts } from './adopted.ts'
 import { createAuthority, readAccessManager } from './authority.ts'
 import { adoptContracts } from './contracts.ts'

@@ -1,6 +1,6 @@
 /** Tells the clock of a practice world what an observatory is doing, and when it has more to measure. */
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import type { Agenda } from '@nexus/runtime/agenda'
+import type { Agenda } from '@nexus/runtime/service/agenda'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { Job } from './config.ts'
 import type { Correction } from './corrections.ts'

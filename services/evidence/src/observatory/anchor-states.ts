@@ -1,9 +1,9 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
-import { type AnchorState, type Registry, readStates } from '@nexus/runtime/registry'
-import { createRotation } from '@nexus/runtime/rotation'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { createRotation } from '@nexus/runtime/chain/rotation'
+import { type AnchorState, type Registry, readStates } from '@nexus/runtime/evidence-registry/registry'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
 import type { Job } from './config.ts'
 import type { State } from './state.ts'
 

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
-import type { Registry } from '@nexus/runtime/registry'
-import type { Transport } from '@nexus/runtime/transport'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import type { Transport } from '@nexus/runtime/http/transport'
 import type { Claims } from '../aep/documents.ts'
 import { openPack } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
-import { FIRST_SLOT, isInReach, MOST_SEQUENCES_AHEAD, slotOf } from '../relayer/sequences.ts'
+import { FIRST_SLOT, isInReach, MAX_SEQUENCES_AHEAD, slotOf } from '../relayer/sequences.ts'
 import type { Job } from './config.ts'
 import type { State } from './state.ts'
 
@@ -123,7 +123,7 @@ export function commonSequence(
   if (isCommon(common)) return common
   const slot = slotOf(nowSeconds)
   if (slot >= Math.max(FIRST_SLOT, common)) return slot
-  return common <= latest + MOST_SEQUENCES_AHEAD ? common : next
+  return common <= latest + MAX_SEQUENCES_AHEAD ? common : next
 }
 
 /** Runs what has the same key one after the other. */

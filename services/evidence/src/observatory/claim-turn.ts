@@ -1,8 +1,8 @@
 /** Takes turns with observatories that share nothing with this one but the relayers. */
 import { canonicalBytes, type Hex } from '@nexus/kit/canonical'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Registry } from '@nexus/runtime/registry'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
+import type { Clock } from '@nexus/runtime/service/clock'
 import { TURN_MS, type TurnClaim, turnAnswerSchema } from '../relayer/turns.ts'
 import type { Job } from './config.ts'
 

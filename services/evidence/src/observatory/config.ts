@@ -16,8 +16,8 @@ import {
   type TlsFiles,
   tlsSchema,
   url,
-} from '@nexus/runtime/config'
-import { replicaSchema } from '@nexus/runtime/replica'
+} from '@nexus/runtime/service/config'
+import { replicaSchema } from '@nexus/runtime/service/replica'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import type { AddedPack } from '../marketplace/added.ts'

@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Chain } from '@nexus/runtime/chain'
+import type { Chain } from '@nexus/runtime/chain/chain'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { expectedWaitSeconds } from '../packs/source-delay.ts'
 import { publishedFeeds } from './published-feeds.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '@nexus/runtime/clock'
+import type { Clock } from '@nexus/runtime/service/clock'
 
 /** Makes an offer when those before it are done. @param offer says whether the relayer takes more packs now */
 export type InLine = (relayer: string, offer: () => Promise<boolean>) => Promise<unknown>

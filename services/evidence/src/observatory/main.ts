@@ -1,5 +1,5 @@
-import { runService } from '@nexus/runtime/clock-reset'
-import { withReplica } from '@nexus/runtime/replica'
+import { runService } from '@nexus/runtime/service/clock-reset'
+import { withReplica } from '@nexus/runtime/service/replica'
 import { followOnce, startFollowing } from '../network/run.ts'
 import { readObservatoryConfig } from './config.ts'
 import { observatoryFollower } from './follower.ts'

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Transport } from '@nexus/runtime/transport'
+import type { Transport } from '@nexus/runtime/http/transport'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { Scope } from '../scope/scope.ts'
 import { MAX_STATEMENT_BYTES, readStatement, type Statement } from '../scope/statement.ts'
 

@@ -1,6 +1,6 @@
-import type { Clock } from '@nexus/runtime/clock'
-import { createPoller, idleMsOf } from '@nexus/runtime/polling'
-import type { Registry } from '@nexus/runtime/registry'
+import { createPoller, idleMsOf } from '@nexus/runtime/chain/polling'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { ObservatoryConfig } from './config.ts'
 import type { JobReport } from './outcome.ts'
 

@@ -4,8 +4,8 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { fromHex, type Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
-import { type Chain, readChain } from '@nexus/runtime/chain'
-import { queues } from '@nexus/runtime/queues'
+import { type Chain, readChain } from '@nexus/runtime/chain/chain'
+import { queues } from '@nexus/runtime/service/queues'
 import { readFeedEvents } from '../onchain/feed-events.ts'
 
 /** Null: the published bytes are no feed specification. Anyone can publish any bytes. @throws NexusError retryable */

@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import type { WorkDeps } from './outcome.ts'
 import type { Delivery } from './state.ts'
 

@@ -1,8 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
-import { followMigration } from '@nexus/runtime/follow'
-import { registryMigration } from '@nexus/runtime/registry'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { followMigration } from '@nexus/runtime/events/follow'
+import { registryMigration } from '@nexus/runtime/evidence-registry/registry'
 import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { Job } from './config.ts'
 

@@ -1,4 +1,4 @@
-import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import { preferLocalPeers } from '../relayer/local-peers.ts'
 import type { ObservatoryConfig } from './config.ts'
 

@@ -1,4 +1,4 @@
-import type { Shard, Work } from '@nexus/runtime/shard'
+import type { Shard, Work } from '@nexus/runtime/service/shard'
 import type { Job } from './config.ts'
 
 /** `try`: build the pack, but only to learn whether the owner could have. */

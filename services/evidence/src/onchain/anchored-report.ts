@@ -1,7 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { unpackHeader } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, type PublicClient, slice } from 'viem'
 import { carriedSignatures, operatorsBehind, recovery, type SignedReport, signedReport } from './anchor-call.ts'
 import { readTransaction } from './transaction.ts'

@@ -1,6 +1,6 @@
 /** Finds the event that holds a feed's specification. Services, commands and pages all ask here. */
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { countsParentBlocks, parentNumberOf } from '@nexus/runtime/rpc/block-numbers'
 import type { Hex, PublicClient } from 'viem'
 

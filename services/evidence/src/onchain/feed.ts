@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { fromHex } from '@nexus/kit/canonical'
@@ -25,7 +25,7 @@ export async function publishedFeed({ client, manifest }: Readable, feedId: Hex)
   )
   if ('refusal' in block) return null
   const { chainId, termsStore, deployedAtBlock } = manifest
-  const [event] = await reading(() =>
+  const [event] = await withChainErrors(() =>
     readFeedEvents({ client, chainId, termsStore, fromBlock: BigInt(deployedAtBlock) }, feedId, block.value),
   )
   if (!event) return null

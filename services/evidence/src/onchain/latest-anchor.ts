@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import { NexusError } from '@nexus/kit/errors'
@@ -8,7 +8,7 @@ import type { Hex } from 'viem'
 export async function readLatestAnchor({ client, manifest }: Readable, feedId: Hex) {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   try {
-    const [anchor, state] = await reading(() =>
+    const [anchor, state] = await withChainErrors(() =>
       client.readContract({ ...registry, functionName: 'latestOf', args: [feedId] }),
     )
     return { ...anchor, state: anchorStateOf(state) }

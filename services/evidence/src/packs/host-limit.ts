@@ -1,9 +1,9 @@
 /** The rate limit of each host, and the pauses that it has asked for. All downloads of a process, or of a node, share them. */
 
 import { tryAgainError } from '@nexus/kit/errors'
-import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { nodeFolder } from '@nexus/runtime/node/environment'
 import { sharedLimit } from '@nexus/runtime/node/rate-limits'
+import { type Clock, systemClock } from '@nexus/runtime/service/clock'
 import { isLoopback } from './redirects.ts'
 
 const DEFAULT_INTERVAL_MS = 1_000

@@ -1,6 +1,6 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import type { LoginScheme } from './fetch-rules.ts'
 
 const BEARER: LoginScheme = { in: 'header', name: 'authorization', prefix: 'Bearer ' }

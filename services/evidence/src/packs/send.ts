@@ -1,7 +1,7 @@
 /** One request, with its redirects. Each of them waits for its host's rate limit. */
 import { inputError } from '@nexus/kit/errors'
-import type { Clock } from '@nexus/runtime/clock'
-import { usesProxy } from '@nexus/runtime/proxy'
+import { usesProxy } from '@nexus/runtime/http/proxy'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { FetchRules } from './fetch-rules.ts'
 import { limitFor, steadyClock } from './host-limit.ts'
 import type { Credentials } from './login.ts'

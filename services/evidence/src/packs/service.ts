@@ -11,7 +11,7 @@ export interface Service {
   /** The first is the default. */
   variables: Readonly<Record<string, Variable>>
   /** The time between two values. */
-  step: Step
+  step: SourceInterval
   /** The first day with data. Null: it depends on the station, or the service forgets. */
   since: string | null
   /** A value is normally published at most so many days after its period ends. */
@@ -37,7 +37,7 @@ export interface Service {
   checked: { on: string; against: readonly string[]; unverified: readonly string[] }
 }
 
-export type Step = 'minutes' | 'hour' | 'day' | 'pentad' | 'week' | 'month'
+export type SourceInterval = 'minutes' | 'hour' | 'day' | 'pentad' | 'week' | 'month'
 
 export interface Choice {
   description: string
@@ -63,7 +63,7 @@ export interface Variable {
   /** Added to the dataset's options, or instead of them. */
   options?: Params
   /** Instead of the service's. */
-  step?: Step
+  step?: SourceInterval
   /** Instead of the service's. */
   delayDays?: number
   /** Its values lie ahead, so plans can use it and covers cannot. */

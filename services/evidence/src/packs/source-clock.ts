@@ -1,5 +1,5 @@
-import { isDevelopmentChain } from '@nexus/runtime/chain'
-import type { Clock } from '@nexus/runtime/clock'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
+import type { Clock } from '@nexus/runtime/service/clock'
 
 interface FollowedChain {
   chainId: number

@@ -6,10 +6,10 @@ import { type FeedDataset, listDatasets, listSignedDatasets, PLAN } from './feed
 import { findGridSource } from './grid-sources.ts'
 import { choicesIn, findNamedSource } from './named-sources.ts'
 import { HOLD_DAYS } from './revisions.ts'
-import type { Step } from './service.ts'
+import type { SourceInterval } from './service.ts'
 
 /** A window can end on the first day of a period, whose value comes only after its last. */
-const REST_OF_PERIOD: Partial<Record<Step, number>> = { week: 6, month: 30 }
+const REST_OF_PERIOD: Partial<Record<SourceInterval, number>> = { week: 6, month: 30 }
 
 const DEFAULT_GAP_DAYS = 30
 /** A service that still fails so long after its data were due gives way to its fallback. */

@@ -1,9 +1,9 @@
 /** Keeps the files of progress in a public store up to date. Visitors read only those files, so they cause no request to a source. */
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
-import type { Clock } from '@nexus/runtime/clock'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { DAILY_RETRIES } from '../observatory/daily-publisher.ts'
 import { retryAfterMs } from '../packs/retry-after.ts'
 import { expectedWaitSeconds } from '../packs/source-delay.ts'

@@ -1,5 +1,5 @@
 /** Tells the clock of a practice world what an operator is doing about false evidence. */
-import type { Agenda } from '@nexus/runtime/agenda'
+import type { Agenda } from '@nexus/runtime/service/agenda'
 import type { Findings } from './disputes/alarms.ts'
 import type { Contradiction } from './disputes/ledger.ts'
 import { planDisputes, type Rules } from './disputes/policy.ts'

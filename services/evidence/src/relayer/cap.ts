@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Report } from '@nexus/kit/report'
-import type { Registry } from '@nexus/runtime/registry'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 
 /** Why a report is neither signed nor sent: the registry would refuse it. */
 export interface AboveCap {

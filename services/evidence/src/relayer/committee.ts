@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { firstToLead } from '@nexus/kit/report'
-import type { Configuration } from '@nexus/runtime/registry'
+import type { Configuration } from '@nexus/runtime/evidence-registry/registry'
 
 /**
  * Place of an operator in the order in which they may lead: 0 leads, k takes over after k silences. Undefined for an address that is not

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { Registry } from '@nexus/runtime/registry'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { receiptName, receiptsRoot } from '../aep/receipt.ts'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'

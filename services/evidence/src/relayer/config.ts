@@ -1,5 +1,5 @@
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
-import { bucketSchema, resolveBucket } from '@nexus/runtime/bucket'
+import { bucketSchema, resolveBucket } from '@nexus/runtime/backup/bucket'
 import {
   address,
   chainSchema,
@@ -13,7 +13,7 @@ import {
   tlsSchema,
   transactionsSchema,
   url,
-} from '@nexus/runtime/config'
+} from '@nexus/runtime/service/config'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import { networkSchema, resolveNetwork } from '../network/settings.ts'

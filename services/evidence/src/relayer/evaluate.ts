@@ -2,7 +2,7 @@ import { canonicalJson, type Hex } from '@nexus/kit/canonical'
 import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult, Observation, Window } from '@nexus/kit/observation'
-import type { Registry } from '@nexus/runtime/registry'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { Claims, InputsDocument } from '../aep/documents.ts'
 import { readDocument } from '../aep/pack.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
@@ -13,7 +13,7 @@ import { explainOutOfRange } from '../scope/feeds/range.ts'
 import type { FeedWindow } from '../scope/windows.ts'
 import { computeLevel } from './own-level.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
-import { isInReach, lastInReach, MOST_SEQUENCES_AHEAD } from './sequences.ts'
+import { isInReach, lastInReach, MAX_SEQUENCES_AHEAD } from './sequences.ts'
 import { withRecordsOf } from './signed-records.ts'
 import type { Difference, OwnInput, PackRecord } from './state.ts'
 
@@ -118,7 +118,7 @@ async function sequenceDifferences({ registry }: EvaluateDeps, claims: Claims): 
   const { sequence } = claims
   if (isInReach(sequence, latest, registry.head()?.timestamp ?? 0)) return []
   const anchors = registry.anchorsWithin?.(claims.feedId, 0, Number.MAX_SAFE_INTEGER) ?? []
-  const max = lastInReach(anchors, latest) + MOST_SEQUENCES_AHEAD
+  const max = lastInReach(anchors, latest) + MAX_SEQUENCES_AHEAD
   if (latest < sequence && sequence <= max) return []
   return [{ check: 'sequence', mine: `${latest + 1} to ${max}`, theirs: String(sequence) }]
 }

@@ -1,4 +1,4 @@
-import { addressIn } from '@nexus/runtime/keystore'
+import { addressIn } from '@nexus/runtime/keys/keystore'
 import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import type { Follower } from '../network/follower.ts'
 import { trustCards } from '../network/operators.ts'

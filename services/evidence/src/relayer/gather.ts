@@ -1,7 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { packAttestation, packHeader, type Report } from '@nexus/kit/report'
-import type { Configuration } from '@nexus/runtime/registry'
+import type { Configuration } from '@nexus/runtime/evidence-registry/registry'
 import { encodeFunctionData } from 'viem'
 import { createCollection } from './collect.ts'
 import type { Collection, GatherDeps, GatherOutcome } from './gather-types.ts'

@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { NexusError } from '@nexus/kit/errors'
-import { requireRoom } from '@nexus/runtime/disk'
+import { requireRoom } from '@nexus/runtime/files/disk'
 import { parseRecords, type RecordsWindow } from '../stations/records/history.ts'
 import type { HeldRecords } from '../stations/records/reader.ts'
 

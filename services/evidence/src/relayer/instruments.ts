@@ -1,5 +1,5 @@
-import { createChainMetrics } from '@nexus/runtime/chain-metrics'
-import { createMetrics } from '@nexus/runtime/metrics'
+import { createChainMetrics } from '@nexus/runtime/chain/metrics'
+import { createMetrics } from '@nexus/runtime/service/metrics'
 
 const STEPS = [
   ...['pack-received', 'pack-kept', 'pack-accepted', 'pack-refused', 'pack-archived', 'anchor-gathered'],

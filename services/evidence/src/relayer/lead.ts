@@ -1,8 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Log } from '@nexus/runtime/log'
-import type { Configuration, Registry } from '@nexus/runtime/registry'
-import type { Sender } from '@nexus/runtime/sender'
+import type { Configuration, Registry } from '@nexus/runtime/evidence-registry/registry'
+import type { Sender } from '@nexus/runtime/sender/sender'
+import type { Clock } from '@nexus/runtime/service/clock'
+import type { Log } from '@nexus/runtime/service/log'
 import { aboveCap } from './cap.ts'
 import { leadersOf } from './committee.ts'
 import { anchorKey, type GatherOutcome } from './gather.ts'
@@ -35,7 +35,7 @@ export interface LeadDeps {
 }
 
 /** Packs worked on at once. The others follow at once: none waits for ever behind some that nobody will sign. */
-const MOST_AT_ONCE = 8
+const MAX_AT_ONCE = 8
 
 /** A pack that was given up is tried again after this: a reorganisation can take back a later anchor, and a restored peer judges anew. */
 const GIVEN_UP_MS = 3_600_000
@@ -146,8 +146,8 @@ export function createLeader(deps: LeadDeps): Leader {
       const ours = unanchored
         .filter(pack => isOurs(pack, configuration))
         .sort((a, b) => (triedAtMs.get(a.aepId) ?? -1) - (triedAtMs.get(b.aepId) ?? -1))
-      await Promise.all(ours.slice(0, MOST_AT_ONCE).map(pack => lead(pack, configuration)))
-      const isMore = ours.slice(MOST_AT_ONCE).some(({ aepId }) => !triedAtMs.has(aepId))
+      await Promise.all(ours.slice(0, MAX_AT_ONCE).map(pack => lead(pack, configuration)))
+      const isMore = ours.slice(MAX_AT_ONCE).some(({ aepId }) => !triedAtMs.has(aepId))
       return isMore ? 0 : undefined
     },
   }

@@ -1,4 +1,4 @@
-import { runService } from '@nexus/runtime/clock-reset'
+import { runService } from '@nexus/runtime/service/clock-reset'
 import { startFollowing } from '../network/run.ts'
 import { readRelayerConfig } from './config.ts'
 import { relayerFollower } from './follower.ts'

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Log } from '@nexus/runtime/log'
-import type { Configuration } from '@nexus/runtime/registry'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Configuration } from '@nexus/runtime/evidence-registry/registry'
+import type { Log } from '@nexus/runtime/service/log'
 
 const CODE = 'not-in-committee'
 

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Registry } from '@nexus/runtime/registry'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 
 /** Packs that others anchored without an operator while it was in the committee. */
 export const missedBy = (

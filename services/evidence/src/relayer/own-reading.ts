@@ -1,7 +1,7 @@
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import type { Dataset, IndexResult, Window } from '@nexus/kit/observation'
-import type { Clock } from '@nexus/runtime/clock'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { Collection } from '../packs/collection.ts'
 import type { NamedInput } from '../packs/compute.ts'
@@ -81,7 +81,7 @@ export interface OwnReadings {
   of(feed: FeedSpec, window: Window, notOlderThanMs: number, heldAt?: number): Promise<OwnReading>
 }
 
-const MOST_KEPT = 4
+const MAX_KEPT = 4
 
 export async function computeReading(
   { catalogue, compute }: Pick<OwnReadingDeps, 'catalogue' | 'compute'>,
@@ -109,7 +109,7 @@ export function createOwnReadings(deps: OwnReadingDeps): OwnReadings {
       const reading = await computeReading(deps, feed, window, inputs)
       kept.delete(key)
       kept.set(key, { atMs, reading })
-      for (const oldest of [...kept.keys()].slice(0, Math.max(0, kept.size - MOST_KEPT))) kept.delete(oldest)
+      for (const oldest of [...kept.keys()].slice(0, Math.max(0, kept.size - MAX_KEPT))) kept.delete(oldest)
       return reading
     },
   }

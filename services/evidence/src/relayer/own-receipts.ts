@@ -1,10 +1,10 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { Transport } from '@nexus/runtime/transport'
+import type { Transport } from '@nexus/runtime/http/transport'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { operatorOf, pqKeyHashOf, type ReceiptSigner, verifyReceipt } from '../aep/receipt.ts'
 import type { OwnInput } from './state.ts'
-import { MOST_RECEIPT_BYTES } from './wire.ts'
+import { MAX_RECEIPT_BYTES } from './wire.ts'
 
 export interface OwnReceiptsDeps {
   /** This operator's relayers on other chains. */
@@ -25,7 +25,7 @@ export const ownReceipts =
     for (const relayer of relayers) {
       const url = `${relayer}/receipts/${aepId}`
       try {
-        const answer = await transport.request({ method: 'GET', url, timeoutMs, mostBytes: MOST_RECEIPT_BYTES })
+        const answer = await transport.request({ method: 'GET', url, timeoutMs, mostBytes: MAX_RECEIPT_BYTES })
         if (answer.status !== 200) continue
         const { receipt, operator, pqKeyHash } = verifyReceipt(answer.bytes)
         const isOurs = operator === operatorOf(signer.ecPublicKey) && pqKeyHash === pqKeyHashOf(signer.mlDsaPublicKey)

@@ -1,12 +1,12 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Report } from '@nexus/kit/report'
-import { type Answer, jsonOf, type Transport } from '@nexus/runtime/transport'
+import { type Answer, jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import type { z } from 'zod'
 import type { PeerConfig } from './config.ts'
 import {
   attestationAnswerSchema,
-  MOST_RECEIPT_BYTES,
+  MAX_RECEIPT_BYTES,
   packListSchema,
   refusalSchema,
   toWireReport,
@@ -43,7 +43,7 @@ export interface PeerOptions {
   mostPackBytes: number
 }
 
-const MOST_ANSWER_BYTES = 256_000
+const MAX_ANSWER_BYTES = 256_000
 
 function createPeer(http: Transport, { operator, url, pqPublicKeyHash }: PeerConfig, options: PeerOptions): Peer {
   const { timeoutMs, packTimeoutMs, mostPackBytes } = options
@@ -60,7 +60,7 @@ function createPeer(http: Transport, { operator, url, pqPublicKeyHash }: PeerCon
       }
     },
   }
-  const get = (path: string, mostBytes = MOST_ANSWER_BYTES, timeout = timeoutMs) =>
+  const get = (path: string, mostBytes = MAX_ANSWER_BYTES, timeout = timeoutMs) =>
     transport.request({ method: 'GET', url: `${url}${path}`, timeoutMs: timeout, mostBytes })
 
   const parsed = <T>(answer: Answer, schema: z.ZodType<T>): T => {
@@ -90,7 +90,7 @@ function createPeer(http: Transport, { operator, url, pqPublicKeyHash }: PeerCon
         () => false,
       ),
     async receipt(aepId) {
-      const answer = await get(`/receipts/${aepId}`, MOST_RECEIPT_BYTES, packTimeoutMs)
+      const answer = await get(`/receipts/${aepId}`, MAX_RECEIPT_BYTES, packTimeoutMs)
       return answer.status === 200 ? { kind: 'receipt', bytes: answer.bytes } : refusalOf(answer)
     },
     async attest(report, receipts) {
@@ -103,7 +103,7 @@ function createPeer(http: Transport, { operator, url, pqPublicKeyHash }: PeerCon
         url: `${url}/attestations`,
         body: new TextEncoder().encode(JSON.stringify(message)),
         timeoutMs: packTimeoutMs,
-        mostBytes: MOST_ANSWER_BYTES,
+        mostBytes: MAX_ANSWER_BYTES,
       })
       if (answer.status !== 200) return refusalOf(answer)
       return { kind: 'signed', signature: parsed(answer, attestationAnswerSchema).signature }
@@ -115,7 +115,7 @@ function createPeer(http: Transport, { operator, url, pqPublicKeyHash }: PeerCon
         body: zip,
         contentType: 'application/zip',
         timeoutMs: packTimeoutMs,
-        mostBytes: MOST_ANSWER_BYTES,
+        mostBytes: MAX_ANSWER_BYTES,
       })
     },
     packsSince: async position => parsed(await get(`/packs?since=${position}`), packListSchema),

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
-import { type Clock, systemClock } from '@nexus/runtime/clock'
-import { errorFields, type Log } from '@nexus/runtime/log'
+import { type Clock, systemClock } from '@nexus/runtime/service/clock'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import type { Peer } from './peers.ts'
 import type { PackRecord, State } from './state.ts'
 
@@ -14,7 +14,7 @@ export interface PullDeps {
 }
 
 /** Packs taken from one peer in one pass; the rest comes with the next. */
-const MOST_PER_PASS = 20
+const MAX_PER_PASS = 20
 
 /** So long, a pack that one peer is asked for is not asked of another one. */
 const PATIENCE_MS = 2_000
@@ -58,7 +58,7 @@ async function pullFrom(deps: PullDeps, peer: Peer, fetches: Fetches): Promise<b
     for (const { position, aepId } of packs) {
       if (position <= since) continue
       if (!state.pack(aepId)) {
-        if (fetched++ === MOST_PER_PASS) return true
+        if (fetched++ === MAX_PER_PASS) return true
         const outcome = await fetchPack(deps, peer, aepId, fetches)
         if (outcome instanceof NexusError) {
           log.info({ peer: peer.operator, aepId, ...errorFields(outcome) }, 'pack of a peer not taken')

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Check } from '@nexus/runtime/doctor/check'
 import { fault } from '@nexus/runtime/doctor/fault'
-import type { Registry } from '@nexus/runtime/registry'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { Peer } from './peers.ts'
 
 interface QuorumDeps {

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Configuration } from '@nexus/runtime/registry'
+import type { Configuration } from '@nexus/runtime/evidence-registry/registry'
 import { signBytes, signsDigests } from '@nexus/runtime/signer/account'
 import { hexToBytes, type LocalAccount } from 'viem'
 import type { PackReport } from '../aep/build.ts'

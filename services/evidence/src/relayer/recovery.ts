@@ -1,16 +1,16 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { unpackHeader } from '@nexus/kit/report'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Head } from '@nexus/runtime/chain'
-import type { Log } from '@nexus/runtime/log'
-import type { Configuration } from '@nexus/runtime/registry'
-import type { Store } from '@nexus/runtime/sqlite'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Head } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Configuration } from '@nexus/runtime/evidence-registry/registry'
+import type { Log } from '@nexus/runtime/service/log'
 import { signersOf } from './committee.ts'
-import { FIRST_SLOT, MOST_SEQUENCES_AHEAD, slotOf } from './sequences.ts'
+import { FIRST_SLOT, MAX_SEQUENCES_AHEAD, slotOf } from './sequences.ts'
 
 // A database that was lost, or restored from a copy, does not know everything that this operator has signed. What it may have signed is
-// bounded: an operator signs a sequence only up to MOST_SEQUENCES_AHEAD above the latest that is anchored. So once the chain is known up
-// to a block after the last signature, every sequence above `latest + MOST_SEQUENCES_AHEAD` at that block is certainly unsigned, but for the
+// bounded: an operator signs a sequence only up to MAX_SEQUENCES_AHEAD above the latest that is anchored. So once the chain is known up
+// to a block after the last signature, every sequence above `latest + MAX_SEQUENCES_AHEAD` at that block is certainly unsigned, but for the
 // numbers of ten minutes up to then. For the other sequences it asks its peers: see ask-peers.ts.
 
 /** For the relayer's own database. One row, or none while the database is known to be complete. */
@@ -87,7 +87,7 @@ export function doubtfulUpTo(store: Store, feedId: Hex): number {
     feedId,
     recovery.settled_block,
   )
-  const last = (latest?.latest ?? 0) + MOST_SEQUENCES_AHEAD
+  const last = (latest?.latest ?? 0) + MAX_SEQUENCES_AHEAD
   return last + 1 >= FIRST_SLOT ? Math.max(last, recovery.settled_slot) : last
 }
 

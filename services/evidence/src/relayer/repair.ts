@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import { errorFields, type Log } from '@nexus/runtime/log'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { findReceipts } from './complete.ts'

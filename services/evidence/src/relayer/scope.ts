@@ -1,12 +1,12 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
-import { DAY_MS } from '@nexus/kit/time'
-import type { Clock } from '@nexus/runtime/clock'
-import type { SigningKey } from '@nexus/runtime/device-key'
-import type { Registry } from '@nexus/runtime/registry'
-import type { FastifyInstance } from '@nexus/runtime/server'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
+import type { SigningKey } from '@nexus/runtime/keys/device-key'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
 import type { PackReport } from '../aep/build.ts'
@@ -27,7 +27,6 @@ import type { FeedWindow } from '../scope/windows.ts'
 import type { RelayerConfig } from './config.ts'
 import type { State } from './state.ts'
 
-const HOUR_MS = 3_600_000
 /** When an observatory last asked for the scope, in unix milliseconds. It is 0 once that one counts as gone. */
 const OBSERVATORY_CURSOR = 'observatory-seen'
 /** When the relayer noticed its silence. It is 0 after a call. */

@@ -1,5 +1,5 @@
 /** Sequences this far above the latest are refused: one pack with the highest of all would end its feed. */
-export const MOST_SEQUENCES_AHEAD = 64
+export const MAX_SEQUENCES_AHEAD = 64
 
 // An operator with a restored database signs the next 64 sequences only after its peers, since it may have signed them before. If too few peers
 // are left to ask, a feed would stop. So the number of the current ten minutes is a sequence too, for a day: one that began after the restoration was
@@ -17,7 +17,7 @@ export function isInReach(sequence: number, latest: number, nowSeconds: number):
   if (sequence <= latest) return false
   const now = slotOf(nowSeconds)
   const isSlot = sequence >= FIRST_SLOT && sequence <= now && sequence > now - SLOTS_OPEN
-  return isSlot || sequence <= latest + MOST_SEQUENCES_AHEAD
+  return isSlot || sequence <= latest + MAX_SEQUENCES_AHEAD
 }
 
 interface Anchored {
@@ -37,6 +37,6 @@ export function latestAmong(anchors: readonly Anchored[]): number {
  */
 export const lastInReach = (anchors: readonly Anchored[], latest: number): number =>
   anchors.reduce(
-    (last, { sequence }) => (sequence > last && sequence <= last + MOST_SEQUENCES_AHEAD ? sequence : last),
+    (last, { sequence }) => (sequence > last && sequence <= last + MAX_SEQUENCES_AHEAD ? sequence : last),
     latest,
   )

@@ -1,8 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Log } from '@nexus/runtime/log'
-import type { AnchorRecord } from '@nexus/runtime/registry'
-import { admission, type FastifyInstance } from '@nexus/runtime/server'
+import type { AnchorRecord } from '@nexus/runtime/evidence-registry/registry'
+import { admission, type FastifyInstance } from '@nexus/runtime/http/server'
+import type { Log } from '@nexus/runtime/service/log'
 import { RESTORED } from './ask-peers.ts'
 import type { AttestationOutcome, AttestationRequest } from './attest.ts'
 import type { PackRecord, State, StoredReceipt } from './state.ts'
@@ -10,8 +10,8 @@ import {
   aepIdSchema,
   attestationRequestSchema,
   fromWireReport,
-  MOST_ATTESTATION_BYTES,
-  MOST_LISTED,
+  MAX_ATTESTATION_BYTES,
+  MAX_LISTED,
   recordsParamsSchema,
   type WireContradiction,
   type WirePackList,
@@ -92,7 +92,7 @@ export function addRoutes(server: FastifyInstance, api: RelayerApi): void {
   server.get('/packs', async (request): Promise<WirePackList> => {
     const since = Number((request.query as Record<string, unknown>)['since'] ?? 0) // whatever it is, Number makes a number
     if (!Number.isSafeInteger(since) || since < 0) throw inputError('bad-since', 'since is a position in this list')
-    const packs = state.servedAfter(since, MOST_LISTED).map(({ position, aepId, report }) => ({
+    const packs = state.servedAfter(since, MAX_LISTED).map(({ position, aepId, report }) => ({
       position,
       aepId,
       feedId: report.feedId,
@@ -160,7 +160,7 @@ export function addRoutes(server: FastifyInstance, api: RelayerApi): void {
       .send({ code, message: 'we have no receipt for this pack', details: { differences: pack.differences } })
   })
 
-  server.post('/attestations', { bodyLimit: MOST_ATTESTATION_BYTES }, async (request, reply) => {
+  server.post('/attestations', { bodyLimit: MAX_ATTESTATION_BYTES }, async (request, reply) => {
     const parsed = attestationRequestSchema.safeParse(request.body)
     if (!parsed.success) {
       const [issue] = parsed.error.issues

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { type Report, reportDigest, reportTypedData } from '@nexus/kit/report'
-import type { SigningKey } from '@nexus/runtime/device-key'
+import type { SigningKey } from '@nexus/runtime/keys/device-key'
 import {
   compactSignatureToSignature,
   parseCompactSignature,

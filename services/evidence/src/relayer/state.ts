@@ -1,9 +1,9 @@
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
-import { callsMigration } from '@nexus/runtime/calls'
-import { followMigration } from '@nexus/runtime/follow'
-import { registryMigration } from '@nexus/runtime/registry'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { followMigration } from '@nexus/runtime/events/follow'
+import { registryMigration } from '@nexus/runtime/evidence-registry/registry'
+import { callsMigration } from '@nexus/runtime/sender/calls'
 import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { PackReport } from '../aep/build.ts'
 import { disputesMigration, gapsMigration } from './disputes/ledger.ts'
@@ -196,10 +196,10 @@ export interface State {
   setCursor(name: string, value: number): void
 }
 
-const MOST_SETS_PER_PACK = 64
+const MAX_SETS_PER_PACK = 64
 /** An honest operator gives one receipt for a pack; a dishonest one shall not fill our disk. */
-const MOST_RECEIPTS_EACH = 4
-const MOST_REFUSALS = 10_000
+const MAX_RECEIPTS_EACH = 4
+const MAX_REFUSALS = 10_000
 
 type Receipts = Pick<
   State,
@@ -212,7 +212,7 @@ function openReceipts(store: Store): Receipts {
       for (const { operator, bytes } of receipts)
         store.run(
           `INSERT INTO receipts (hash, aep_id, operator, config_version, bytes) SELECT ?1, ?2, ?3, ?4, ?5
-           WHERE (SELECT count(*) FROM receipts WHERE aep_id = ?2 AND config_version = ?4 AND operator = ?3) < ${MOST_RECEIPTS_EACH}
+           WHERE (SELECT count(*) FROM receipts WHERE aep_id = ?2 AND config_version = ?4 AND operator = ?3) < ${MAX_RECEIPTS_EACH}
            ON CONFLICT DO NOTHING`,
           sha256Hex(bytes),
           aepId,
@@ -250,7 +250,7 @@ function openReceipts(store: Store): Receipts {
         )
         store.run(
           `DELETE FROM receipt_sets WHERE receipts_root IN
-             (SELECT receipts_root FROM receipt_sets WHERE aep_id = ? ORDER BY at_ms DESC LIMIT -1 OFFSET ${MOST_SETS_PER_PACK})`,
+             (SELECT receipts_root FROM receipt_sets WHERE aep_id = ? ORDER BY at_ms DESC LIMIT -1 OFFSET ${MAX_SETS_PER_PACK})`,
           aepId,
         )
       }),
@@ -341,7 +341,7 @@ export function openState(store: Store): State {
         )
         store.run(
           `DELETE FROM packs WHERE position IN
-             (SELECT position FROM packs WHERE state = 'refused' ORDER BY position DESC LIMIT -1 OFFSET ${MOST_REFUSALS})`,
+             (SELECT position FROM packs WHERE state = 'refused' ORDER BY position DESC LIMIT -1 OFFSET ${MAX_REFUSALS})`,
         )
       }),
     archive: (aepId, nowMs) =>

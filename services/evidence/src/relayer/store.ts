@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } fr
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { writeFileDurably } from '@nexus/kit/durable'
-import { requireRoom, watchDisk } from '@nexus/runtime/disk'
+import { requireRoom, watchDisk } from '@nexus/runtime/files/disk'
 import { openPack } from '../aep/pack.ts'
 import { receiptName } from '../aep/receipt.ts'
 import { unzipPack, zipPack } from '../aep/zip.ts'

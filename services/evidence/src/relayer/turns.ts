@@ -4,9 +4,9 @@
  */
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Clock } from '@nexus/runtime/clock'
-import { address, hash } from '@nexus/runtime/config'
-import type { FastifyInstance } from '@nexus/runtime/server'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { address, hash } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 /** Long enough to bring a pack to every operator. */

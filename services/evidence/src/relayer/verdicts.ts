@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Clock } from '@nexus/runtime/clock'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { PackRecord } from './state.ts'
 
 /** Less than callers wait for an answer: `attestation.peerTimeoutMs`. */

@@ -12,11 +12,11 @@ const uint = (bits: number) =>
     .min(0)
     .max(2 ** bits - 1)
 
-export const MOST_RECEIPTS = 31
+export const MAX_RECEIPTS = 31
 /** A receipt has about 8 kB; more inputs make it longer. */
-export const MOST_RECEIPT_BYTES = 64_000
-export const MOST_ATTESTATION_BYTES = MOST_RECEIPTS * MOST_RECEIPT_BYTES
-export const MOST_LISTED = 200
+export const MAX_RECEIPT_BYTES = 64_000
+export const MAX_ATTESTATION_BYTES = MAX_RECEIPTS * MAX_RECEIPT_BYTES
+export const MAX_LISTED = 200
 
 export const aepIdSchema = hash
 
@@ -42,7 +42,7 @@ const reportSchema = z.strictObject({
 export const attestationRequestSchema = z.strictObject({
   report: reportSchema,
   /** RFC 8785 text of each receipt. */
-  receipts: z.array(z.string().max(MOST_RECEIPT_BYTES)).max(MOST_RECEIPTS),
+  receipts: z.array(z.string().max(MAX_RECEIPT_BYTES)).max(MAX_RECEIPTS),
 })
 export type WireAttestationRequest = z.infer<typeof attestationRequestSchema>
 
@@ -54,7 +54,7 @@ export const attestationAnswerSchema = z.strictObject({
 export const packListSchema = z.strictObject({
   packs: z
     .array(z.strictObject({ position: z.int().positive(), aepId: hash, feedId: hash, sequence: uint(32) }))
-    .max(MOST_LISTED),
+    .max(MAX_LISTED),
   /** Highest position there is, listed or not. */
   last: z.int().min(0),
 })

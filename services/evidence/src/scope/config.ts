@@ -1,5 +1,5 @@
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { hash } from '@nexus/runtime/config'
+import { hash } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { addedPackSchema } from '../marketplace/added.ts'
 import { repeatSchema } from './repeats.ts'

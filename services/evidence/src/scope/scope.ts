@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { feedIdOf } from '@nexus/kit/feed'
-import { parseUtcSeconds } from '@nexus/kit/time'
-import { address, hash } from '@nexus/runtime/config'
+import { HOUR, parseUtcSeconds } from '@nexus/kit/time'
+import { address, hash } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { packDatasetName } from '../marketplace/reference.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
@@ -16,7 +16,6 @@ import { MAX_POOLS, MAX_SCHEDULES, type ScheduleConfig, type ScopeConfig } from 
 import { toleranceSchema } from './feeds/tolerance.ts'
 import { cadenceSchema, valueSecuredSchema } from './repeats.ts'
 
-const HOUR = 3_600
 const seconds = z.int().min(0)
 
 /** Times are unix seconds. The first window starts at `from`, and the last one ends at `to` or before. */

@@ -1,6 +1,6 @@
 import { canonicalBytes, type Hex, sha256Hex } from '@nexus/kit/canonical'
-import { address } from '@nexus/runtime/config'
-import type { SigningKey } from '@nexus/runtime/device-key'
+import type { SigningKey } from '@nexus/runtime/keys/device-key'
+import { address } from '@nexus/runtime/service/config'
 import { signBytes } from '@nexus/runtime/signer/account'
 import { hashMessage, recoverAddress } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'

@@ -1,7 +1,7 @@
 import type { LoggerDates } from './timestamps.ts'
 
 /** One record of a logger. What is missing is NaN. */
-export interface Reading {
+export interface LoggerRecord {
   station: string
   /** Name of the logger's table: one logger can write several, of different intervals. */
   table: string

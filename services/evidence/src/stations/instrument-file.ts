@@ -1,7 +1,7 @@
 import { NexusError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { readInputFile } from '../packs/input-file.ts'
-import type { FileSummary, Reading, ReadSettings } from './file-records.ts'
+import type { FileSummary, LoggerRecord, ReadSettings } from './file-records.ts'
 import { type InstrumentTable, instrumentTable, instrumentText } from './instrument.ts'
 import {
   type ColumnMap,
@@ -23,7 +23,7 @@ const USUAL_TIP_MM = 0.2
 export async function readInstrumentFile(
   path: string,
   { offset, dates, stationOf, sensorOf }: ReadSettings,
-  visit: (reading: Reading) => void,
+  visit: (reading: LoggerRecord) => void,
 ): Promise<FileSummary | null> {
   const found = await open(path)
   if (found === null) return null

@@ -1,5 +1,5 @@
 import { plainName } from '@nexus/kit/tables/dialect'
-import { DAY, durationText } from '@nexus/kit/time'
+import { DAY, durationText, HOUR } from '@nexus/kit/time'
 import { usualInterval } from './instrument-times.ts'
 import type { ColumnOfValue } from './instrument-values.ts'
 import { isRegister } from './signed/reading.ts'
@@ -17,7 +17,6 @@ export interface Kind extends Pick<ColumnOfValue, 'metric' | 'isTotal'> {
 /** In the signed unit, in the order of time. */
 type Points = readonly { at: number; value: number }[]
 
-const HOUR = 3_600
 const RATE = /rate\b|rate[^a-z]|intensit/
 const TOTAL =
   /accum|cumul|today|since(?! (?:the )?(?:last|prev))|\b(?:day|daily|week(?:ly)?|month(?:ly)?|year(?:ly)?|storm|season)\b/

@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { type DateOrder, dateOrderOf } from '@nexus/kit/tables/dates'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { DAY, formatUtcSeconds, HOUR } from '@nexus/kit/time'
 import { columnNamed, hasSeveralSensors, type InstrumentTable, partsOfDate } from './instrument.ts'
 import { withTime } from './long-table.ts'
 import { type LoggerDates, timestampReader } from './timestamps.ts'
@@ -45,7 +45,6 @@ export interface TimedRows {
 const TIME_NAME = /^(?:timestamp|date|time\b|time_|datum|zeit|uhrzeit|fecha|data\b|hora|heure|[dt]$)/
 const TIME_OF_DAY = /^\d{1,2}:\d{2}(?::\d{2}(?:[.,]\d+)?)?(?:\s?[ap](?:\.?\s?m\.?)?)?$/i
 const WITH_OFFSET = /:\d{2}.*?(?:z|utc|gmt|[+-]\d{2}:?\d{2})$/i
-const HOUR = 3_600
 
 /**
  * Gives each row its time. @param latest no row can be later, in unix seconds

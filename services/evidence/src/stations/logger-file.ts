@@ -6,13 +6,13 @@ import { toMm } from '../../../../oracles/shared/intake/units.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { type Block, readBlocks } from './blocks.ts'
 import { type LoggerColumns, loggerColumns, unitBelow } from './columns.ts'
-import type { FileSummary, Reading, ReadSettings } from './file-records.ts'
+import type { FileSummary, LoggerRecord, ReadSettings } from './file-records.ts'
 import { readInstrumentFile } from './instrument-file.ts'
 import { readSoundRecords } from './lines.ts'
 import { type FlagColumn, findFlagColumns } from './quality.ts'
 import { timestampReader } from './timestamps.ts'
 
-export type { Reading }
+export type { LoggerRecord }
 
 /** Codes of loggers for a broken sensor, such as 7999, -9999 and 999.9. No interval has so much rain. */
 const CODES_FROM = 999
@@ -21,7 +21,7 @@ const CODES_FROM = 999
 export async function readLoggerFile(
   path: string,
   settings: ReadSettings,
-  visit: (reading: Reading) => void,
+  visit: (reading: LoggerRecord) => void,
 ): Promise<FileSummary> {
   let isEmpty = true
   const summary = await readTable(path, settings, reading => {
@@ -34,7 +34,7 @@ export async function readLoggerFile(
 async function readTable(
   path: string,
   settings: ReadSettings,
-  visit: (reading: Reading) => void,
+  visit: (reading: LoggerRecord) => void,
 ): Promise<FileSummary> {
   const summary = { hasRain: false, badLines: 0, firstBadLine: 0 }
   let [read, delimiter]: [ReadRow | null, Dialect['delimiter']] = [null, ',']
@@ -63,7 +63,7 @@ async function readTable(
 }
 
 /** Null for a row without a record, such as that of the units. */
-type ReadRow = (fields: readonly string[]) => Reading | 'bad' | null
+type ReadRow = (fields: readonly string[]) => LoggerRecord | 'bad' | null
 
 function openTable(path: string, { text }: Block, settings: ReadSettings): (Dialect & { read: ReadRow }) | null {
   const environment = environmentOf(text)

@@ -12,7 +12,7 @@ import { isApproval } from '@nexus/actions/approval'
 import type { ActionFields, ActionInput } from '@nexus/actions/fields'
 import type { Message } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { planReason } from '@nexus/actions/reasons'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
@@ -45,7 +45,7 @@ async function simulateFirst({ chain, account }: ActionContext, calls: readonly 
   const { address, functionName, args } = call
   try {
     const abi: Abi = [...call.abi, ...roundErrorsAbi]
-    await reading(() => chain.client.simulateContract({ account, address, abi, functionName, args }))
+    await withChainErrors(() => chain.client.simulateContract({ account, address, abi, functionName, args }))
   } catch (error) {
     const lacksApproval =
       call !== calls[0] &&
@@ -74,7 +74,7 @@ export function defineRoundAction<Fields extends ActionFields, Plan extends Acti
     ...action,
     done,
     plan: (context, input) =>
-      reading(() => plan(context, input)).catch(error => {
+      withChainErrors(() => plan(context, input)).catch(error => {
         throw explainRefusal(error)
       }),
   }
@@ -95,7 +95,7 @@ export const onFactory = (
 
 /** The values by which a sentence names a project. */
 export async function nameProject({ chain }: ActionContext, round: Address, project: number) {
-  const { recipient } = await reading(() =>
+  const { recipient } = await withChainErrors(() =>
     chain.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'projectOf', args: [project] }),
   )
   return { project, recipient: { account: recipient } }

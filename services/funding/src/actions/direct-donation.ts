@@ -2,9 +2,9 @@
 import { actionCall, inOrder } from '@nexus/actions/action'
 import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { transferCall } from '@nexus/chain/token'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, isAddressEqual } from 'viem'
 import { readAdmission } from '../chain/admission.ts'
 import { readRoundSteps } from '../chain/applicants.ts'
@@ -31,7 +31,7 @@ function requirePayable({ projects, timestamp }: RoundOnChain, projectId: number
  * events are the only record of a direct donation, and every machine can read them.
  */
 const readSent = (chain: Readable, round: Address, token: Address, from: Address) =>
-  reading(async () => {
+  withChainErrors(async () => {
     const accepted = (await readRoundSteps(chain, [round])).findLast(({ eventName }) => eventName === 'ProjectAccepted')
     return readEvents(chain.client, {
       address: token,
@@ -63,14 +63,14 @@ export const giveDirectly = defineRoundAction({
     if (admission.kind === 'confirmed') throw refusal('attested', say('directAttested'), { account })
     if (!admission.isLookedUp) throw refusal('not-looked-up', say('directUnknown'), { account })
 
-    const state = await reading(() => readRound(roundsOn(chain), round))
+    const state = await withChainErrors(() => readRound(roundsOn(chain), round))
     if (state.phase !== 'contribution') throw refusal('voting-closed', say('wrongStatus'), { round })
     const transfers = donations.map(one => {
       const project = requirePayable(state, one.projectId)
       return { ...one, recipient: project.recipient, name: dossierOf(project).name }
     })
     const total = donations.reduce((sum, { assets }) => sum + assets, 0n)
-    const balance = await reading(() =>
+    const balance = await withChainErrors(() =>
       chain.client.readContract({ address: asset.address, abi: erc20Abi, functionName: 'balanceOf', args: [account] }),
     )
     if (balance < total) {

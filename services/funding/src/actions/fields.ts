@@ -1,6 +1,6 @@
 import type { Asset } from '@nexus/actions/asset'
 import { addressField, type FieldTexts, numberField, optionalField, reasonField } from '@nexus/actions/fields'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address } from 'viem'
 import { getToken, readRoundTokens } from '../chain/tokens.ts'
 import { say } from './messages.ts'

@@ -4,7 +4,7 @@ import { type ActionContext, actionCall, planApprovalOf } from '@nexus/actions/a
 import { isApproval } from '@nexus/actions/approval'
 import { type ActionField, addressField, hashField, optionalField } from '@nexus/actions/fields'
 import { amountValue, type Message, refusal } from '@nexus/actions/message'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type Address, getAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
@@ -109,9 +109,9 @@ export const strikeDonor = defineRoundAction({
   who: say('byAnyone'),
   fields: { ...ofRound, account: addressField(say('account')) },
   async prepare({ chain }, { round, account }) {
-    const state = await reading(() => readRound(roundsOn(chain), round))
+    const state = await withChainErrors(() => readRound(roundsOn(chain), round))
     const isInTime = state.timestamp < getStrikeDeadline(state) || state.cocm?.leftOut.includes(account)
-    const { successors } = await reading(() => readRegistrations(chain, state, [getAddress(account)]))
+    const { successors } = await withChainErrors(() => readRegistrations(chain, state, [getAddress(account)]))
     const newWallets = [...successors.values()].map(one => say('rowNewWallet', { account: { account: one } }))
     return {
       calls: [onRound(say('strikeCall', { account: { account } }), round, 'strike', [account])],
@@ -121,7 +121,9 @@ export const strikeDonor = defineRoundAction({
 })
 
 const readGift = ({ chain }: ActionContext, round: Address, args: readonly [number, Address, number]) =>
-  reading(() => chain.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'giftOf', args }))
+  withChainErrors(() =>
+    chain.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'giftOf', args }),
+  )
 
 export const refundGift = defineRoundAction({
   name: 'round.refund',

@@ -3,7 +3,7 @@
 import { type ActionContext, actionCall } from '@nexus/actions/action'
 import { addressField, numberField, optionalField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import type { Sender } from '@nexus/actions/send-calls'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
@@ -63,7 +63,7 @@ export const collectPayouts = defineRoundAction({
   async prepare(context, { round, project, to: other }) {
     const { chain } = context
     const [state, known, { recipient }] = await Promise.all([
-      reading(() => readRound(roundsOn(chain), round)),
+      withChainErrors(() => readRound(roundsOn(chain), round)),
       readRoundTokens(chain, round),
       nameProject(context, round, project),
     ])
@@ -136,7 +136,7 @@ export const forfeitMilestones = defineRoundAction({
   who: say('byReviewer'),
   fields: { ...ofProject, ...withReason },
   async prepare(context, { round, project, reason }) {
-    const { leaf, path } = lineOf(await reading(() => readRound(roundsOn(context.chain), round)), project)
+    const { leaf, path } = lineOf(await withChainErrors(() => readRound(roundsOn(context.chain), round)), project)
     const sentence = say('forfeitCall', await nameProject(context, round, project))
     return { calls: [onRound(sentence, round, 'forfeit', [project, leaf, path, hashReason(reason)])] }
   },
@@ -156,7 +156,7 @@ export const collectOwed = defineRoundAction({
   async prepare({ chain }, { round, token, from, to = from }) {
     const asset = await readRoundToken(chain, round, token)
     const args = [asset.address, from] as const
-    const assets = await reading(() =>
+    const assets = await withChainErrors(() =>
       chain.client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'owedOf', args }),
     )
     const sentence = say('returnCall', { amount: amountValue(assets, asset), account: { account: to } })

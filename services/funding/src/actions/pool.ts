@@ -5,9 +5,9 @@ import type { Asset } from '@nexus/actions/asset'
 import { addressField, amountField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { approveCall } from '@nexus/chain/token'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address } from 'viem'
 import { roundsOn } from '../chain/network.ts'
 import { isLeftoverForFunders, isUnstarted, listUnrefundedFunders, readPoolRefund } from '../chain/payouts.ts'
@@ -17,7 +17,7 @@ import { findRoundToken, ofRound, readRoundToken, withToken } from './fields.ts'
 import { say } from './messages.ts'
 
 const readWithAsset = (chain: ChainReader, round: Address) =>
-  reading(() => Promise.all([readRound(roundsOn(chain), round), readRoundToken(chain, round)]))
+  withChainErrors(() => Promise.all([readRound(roundsOn(chain), round), readRoundToken(chain, round)]))
 
 export const fundPool = defineRoundAction({
   name: 'round.fund',

@@ -2,7 +2,7 @@
 import { type ActionContext, actionCall } from '@nexus/actions/action'
 import { hashField, optionalField, textField } from '@nexus/actions/fields'
 import { amountValue, type Message, refusal } from '@nexus/actions/message'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import type { Address } from 'viem'
@@ -44,7 +44,7 @@ export const postMatch = defineRoundAction({
     const known = await readCocmRound(context, round)
     const amounts =
       given === undefined
-        ? await computeFinalMatch(await reading(() => readRound(roundsOn(context.chain), round)))
+        ? await computeFinalMatch(await withChainErrors(() => readRound(roundsOn(context.chain), round)))
         : parseAmounts(given)
     const total = amounts.reduce((sum, one) => sum + one, 0n)
     const sentence = say('postMatchCall', { count: amounts.length, amount: amountValue(total, getToken(known, 0)) })

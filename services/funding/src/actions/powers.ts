@@ -4,7 +4,7 @@ import { type ActionContext, defineAction } from '@nexus/actions/action'
 import { addressField, numberField, optionalField, textField, timeField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
 import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
@@ -27,7 +27,7 @@ export async function hasRoundPower(
   account: Address,
   name: 'openRound' | 'cancelRound' | 'holdPayouts',
 ): Promise<boolean> {
-  const [isAllowed] = await reading(() =>
+  const [isAllowed] = await withChainErrors(() =>
     network.client.readContract({
       address: network.manifest.accessManager,
       abi: accessManagerAbi,

@@ -3,7 +3,7 @@ import { type ActionCall, type ActionContext, actionCall } from '@nexus/actions/
 import { addressField, hashField, textField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
 import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Address, Hex } from 'viem'
@@ -32,7 +32,7 @@ export const applyToRound = defineRoundAction({
 
 /** A COCM round with more projects than one transaction can post would lapse. @throws Refusal `too-many-projects` */
 const requireRoom = ({ chain }: ActionContext, round: Address): Promise<void> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const count = await chain.client.readContract({
       address: round,
       abi: quadraticRoundAbi,

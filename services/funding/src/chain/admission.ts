@@ -1,5 +1,5 @@
 /** Whether the gate of a round lets an account give, and whom to ask if it does not. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
@@ -17,7 +17,7 @@ export type Admission =
 
 /** An account whose attestation is revoked counts as unconfirmed, since anyone can have its gifts refunded. */
 export async function readAdmission(network: Readable, round: RoundTokens, account: Address): Promise<Admission> {
-  const { isRegistered, isRevoked } = await reading(() => personAt(network, round, account))
+  const { isRegistered, isRevoked } = await withChainErrors(() => personAt(network, round, account))
   if (isRegistered && !isRevoked) return { kind: 'confirmed' }
   try {
     await requireAttestation(network, round, account)

@@ -2,7 +2,7 @@
 
 import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 import { roundsOn } from './network.ts'
 import type { Application } from './round.ts'

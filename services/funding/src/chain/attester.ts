@@ -1,8 +1,8 @@
 import type { ActionSigner } from '@nexus/actions/action'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import type { Abi, Address, Hex } from 'viem'
 import type { Resident } from '../residents.ts'
 import {
@@ -23,7 +23,7 @@ import {
 
 /** Reads a gate for which `account` attests. @throws NexusError `not-attester` */
 export async function readOwnGate(network: Readable, address: Address, account: Address): Promise<Gate> {
-  const gate = await reading(() => readGate(network, address))
+  const gate = await withChainErrors(() => readGate(network, address))
   if (account === gate.attester) return gate
   throw inputError(
     'not-attester',
@@ -74,14 +74,14 @@ export async function planAttestations(
     new Map(rows.map(({ account, person }) => [account, attestedData(pseudonymOf(secret, person), score)]))
   const wanted = toData(residents)
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const valid = await reading(() =>
+  const valid = await withChainErrors(() =>
     readValidAttestations({ client, fromBlock }, gate, one => isList || wanted.has(one)),
   )
   const existing = pickAttested(valid, wanted)
   const missing = [...wanted]
     .filter(([account]) => !existing.has(account))
     .map(([account, data]) => ({ account, data }))
-  const calls = (await reading(() => hasBatchFunction(client, gate, 'multiAttest')))
+  const calls = (await withChainErrors(() => hasBatchFunction(client, gate, 'multiAttest')))
     ? attestTogether(gate, missing)
     : missing.map(({ account, data }) => attestCall(gate, account, data))
   const { unlisted, replacements } = compareWithList(isList ? valid : [], wanted, toData(revoked))

@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { inputError } from '@nexus/kit/errors'
 import { type Account, type Address, type Hex, isAddressEqual } from 'viem'
@@ -51,8 +51,8 @@ export async function planContribution(
   const wanted = checkDonations(round, request.donations)
   if (wanted.length === 0) throw inputError('bad-gift', 'no donation given: name at least one project')
   const attestation = await attestationForDonation(network, round, address, request.attestation)
-  const before = await reading(() => readAccountBefore(network, round, address, attestation))
-  const earlier = await reading(() => giftsBefore(network, round.address, before, wanted))
+  const before = await withChainErrors(() => readAccountBefore(network, round, address, attestation))
+  const earlier = await withChainErrors(() => giftsBefore(network, round.address, before, wanted))
   const totals = mode === 'add' ? earlier.map(gift => addToEarlier(gift, address)) : earlier
   const donations = checkDonations(round, totals)
   const changes = changesOf(totals, { contributor: address, payer: address })

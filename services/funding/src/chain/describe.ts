@@ -1,7 +1,7 @@
 import type { Asset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 import { matchDifferences } from './compare.ts'
 import { type Dossier, describeMetadata, dossierOf, visibleDossier } from './dossier.ts'
@@ -111,7 +111,7 @@ export async function describeRound(
   compute: (state: RoundOnChain) => Forecast | Promise<Forecast> = forecast,
 ): Promise<RoundDescription> {
   const { address, tokens } = await readRoundTokens(network, round)
-  const state = await reading(() => readRound(roundsOn(network), address))
+  const state = await withChainErrors(() => readRound(roundsOn(network), address))
   const computed = await compute(state)
   const isMatchFinal = state.status === 'matched'
   return {
@@ -120,7 +120,10 @@ export async function describeRound(
     projects: describeProjects(state, computed),
     isMatchFinal,
     leftoverAssets: isMatchFinal ? state.leftoverAssets : computed.leftoverAssets,
-    differences: [...tallyDifferences(state), ...(await reading(() => matchDifferences(network, state, computed)))],
+    differences: [
+      ...tallyDifferences(state),
+      ...(await withChainErrors(() => matchDifferences(network, state, computed))),
+    ],
     isPostRight: isPostRight(state, computed),
     state,
     forecast: computed,
@@ -129,7 +132,7 @@ export async function describeRound(
 
 /** All rounds of a network, oldest first. */
 export const listRounds = (network: Readable): Promise<RoundSummary[]> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const chain = roundsOn(network)
     const opened = await readEvents(network.client, {
       address: chain.factories ? [...chain.factories] : chain.factory,

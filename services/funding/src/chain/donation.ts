@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { type GiftWish, MOST_GIFT } from './gift.ts'
+import { type GiftWish, MAX_GIFT } from './gift.ts'
 import { getToken, type RoundTokens } from './tokens.ts'
 
 export interface Donation {
@@ -30,8 +30,8 @@ export function checkDonations(round: Pick<RoundTokens, 'tokens'>, donations: re
     if (!Number.isInteger(projectId) || projectId < 0 || projectId > MAX_PROJECT_ID)
       throw invalid(`invalid project ${projectId}: expected its number, starting at 0`)
     getToken(round, token)
-    if (typeof assets !== 'bigint' || assets < 0n || assets > MOST_GIFT)
-      throw invalid(`invalid donation to project ${projectId}: expected a bigint from 0 to ${MOST_GIFT} base units`)
+    if (typeof assets !== 'bigint' || assets < 0n || assets > MAX_GIFT)
+      throw invalid(`invalid donation to project ${projectId}: expected a bigint from 0 to ${MAX_GIFT} base units`)
     if (seen.has(`${projectId} ${token}`)) throw invalid(`project ${projectId} is given twice: add up the amounts`)
     seen.add(`${projectId} ${token}`)
     return { projectId, token, assets }

@@ -1,9 +1,9 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { inputError } from '@nexus/kit/errors'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
 import { isRegister } from '../residents/register.ts'
 import { findAttestation, isPassportGate, readGate } from './gate.ts'
@@ -29,12 +29,12 @@ export interface Donor {
 }
 
 export const readBallotNonce = ({ client }: Readable, round: Address, account: Address): Promise<bigint> =>
-  reading(() =>
+  withChainErrors(() =>
     client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'nonceOf', args: [account] }),
   )
 
 export async function readDonor(network: Readable, round: RoundTokens, account: Address): Promise<Donor> {
-  const [person, nonce, { given }] = await reading(() =>
+  const [person, nonce, { given }] = await withChainErrors(() =>
     Promise.all([
       personAt(network, round, account),
       readBallotNonce(network, round.address, account),
@@ -53,7 +53,7 @@ export async function readDonor(network: Readable, round: RoundTokens, account: 
  * `other-account` if the same person is registered with another account, whose attestation stands
  */
 export const requireAttestation = (network: Readable, round: RoundTokens, account: Address): Promise<Hex> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const gate = await readGate(network, round.terms.gate).catch(error => {
       if (revertDataOf(error) === undefined) throw error
       return null // the gate is no AttestationGate, and has no list to search
@@ -116,6 +116,6 @@ export async function attestationForDonation(
   account: Address,
   given?: Hex,
 ): Promise<Hex> {
-  const { isRegistered } = await reading(() => personAt(network, round, account))
+  const { isRegistered } = await withChainErrors(() => personAt(network, round, account))
   return isRegistered ? zeroHash : (given ?? requireAttestation(network, round, account))
 }

@@ -1,7 +1,7 @@
 /** A plain round counts a revoked or struck donor until her gifts are refunded. This finds those donors, and what they draw. */
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, zeroHash } from 'viem'
 import { listDonors } from '../cocm/donors.ts'
 import { forecast } from './forecast.ts'

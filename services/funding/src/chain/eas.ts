@@ -1,5 +1,5 @@
 import { easAbi, schemaRegistryAbi } from '@nexus/chain/eas'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import {
   type Address,
   encodeFunctionData,

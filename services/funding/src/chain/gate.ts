@@ -1,8 +1,8 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { easAbi } from '@nexus/chain/eas'
 import { tryAgainError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import {
   type Address,
   concat,
@@ -62,11 +62,11 @@ export const attestCall = ({ attestations, schema }: Gate, recipient: Address, d
 })
 
 /** Attestations in one transaction: about 8 million gas. */
-const MOST_TOGETHER = 40
+const MAX_TOGETHER = 40
 
 /** Calls that attest many accounts together, so that a wallet asks a few times only. */
 export const attestTogether = ({ attestations, schema }: Gate, people: readonly { account: Address; data: Hex }[]) =>
-  inChunks(people, MOST_TOGETHER).map(chunk => ({
+  inChunks(people, MAX_TOGETHER).map(chunk => ({
     address: attestations,
     abi: attestationsAbi,
     functionName: 'multiAttest' as const,

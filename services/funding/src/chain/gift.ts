@@ -5,7 +5,7 @@ export interface GiftWish {
   assets: bigint
 }
 
-export const MOST_GIFT = 2n ** 112n - 1n
+export const MAX_GIFT = 2n ** 112n - 1n
 
 /** projectId 32 bits at 224 | token 8 at 112 | assets 112 at 0: as in `Gift.sol`. */
 export const giftWord = ({ projectId, token, assets }: GiftWish): bigint =>
@@ -14,5 +14,5 @@ export const giftWord = ({ projectId, token, assets }: GiftWish): bigint =>
 export const giftOfWord = (word: bigint): GiftWish => ({
   projectId: Number(word >> 224n),
   token: Number((word >> 112n) & 0xffn),
-  assets: word & MOST_GIFT,
+  assets: word & MAX_GIFT,
 })

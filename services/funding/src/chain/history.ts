@@ -2,7 +2,7 @@
 import { amountValue, type Message } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
 import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
-import { blockTimes } from '@nexus/runtime/chain-reader'
+import { blockTimes } from '@nexus/runtime/chain/reader'
 import { type Address, type Hex, zeroHash } from 'viem'
 import { say } from '../actions/messages.ts'
 import type { Applicant, RoundStep } from './applicants.ts'

@@ -1,3 +1,4 @@
+import { WAD } from '@nexus/kit/bigint'
 import type { Address } from 'viem'
 import { root } from '../root.ts'
 import { giftOfWord } from './gift.ts'
@@ -24,8 +25,6 @@ export interface ProjectTally {
   contributed: bigint
   contributors: number
 }
-
-const WAD = 10n ** 18n
 
 /** The value of a token's amount in the round, in base units of its asset; each token is rounded down by itself. */
 export const unitsOf = (token: number, assets: bigint, others: readonly TokenRate[]): bigint =>

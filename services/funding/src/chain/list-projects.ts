@@ -1,5 +1,5 @@
 /** The projects of a round, for a list that names those it cannot read. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Address, zeroAddress } from 'viem'
 import { describeProjects, type ProjectDescription } from './describe.ts'
 import { forecast } from './forecast.ts'
@@ -33,7 +33,7 @@ export async function listProjects(network: Readable, round: Address): Promise<L
     errors.set(projectId, error)
     return { ...UNREAD, projectId, status: isDisqualified ? 'disqualified' : 'accepted' }
   }
-  const state = await reading(() => readRound(roundsOn(network), address, undefined, replaceUnread))
+  const state = await withChainErrors(() => readRound(roundsOn(network), address, undefined, replaceUnread))
   return describeProjects(state, forecast(state)).map(project => {
     const { projectId } = project
     return errors.has(projectId) ? { projectId, error: errors.get(projectId) } : { projectId, project }

@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { verificationError } from '@nexus/kit/errors'
 import { roundCall } from './contribution.ts'
@@ -21,9 +21,9 @@ export async function* matchingCalls(
   const at = { address, abi: quadraticRoundAbi } as const
   const overCap = overTheCap(round)
   const readStatus = async () =>
-    roundStatuses[await reading(() => client.readContract({ ...at, functionName: 'status' }))]
+    roundStatuses[await withChainErrors(() => client.readContract({ ...at, functionName: 'status' }))]
   const isCapped = async (projectId: number) =>
-    (await reading(() => client.readContract({ ...at, functionName: 'projectOf', args: [projectId] }))).capped
+    (await withChainErrors(() => client.readContract({ ...at, functionName: 'projectOf', args: [projectId] }))).capped
   let tallied = 0
   for (let status = await readStatus(); status !== 'matched'; status = await readStatus()) {
     if (status === 'cancelled') throw verificationError('cancelled', 'the round was cancelled', { round: address })

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, type Hex, zeroAddress, zeroHash } from 'viem'
@@ -27,7 +27,7 @@ export async function planGate(network: Sender['network'], settings: GateSetting
       'the manifest has no attestation service: run `nexus deploy attestations`, or add --attestations ADDRESS',
     )
   const attestations = getAddress(named)
-  const service = await reading(() => readAttestationService(client, attestations, settings.schema))
+  const service = await withChainErrors(() => readAttestationService(client, attestations, settings.schema))
   if (service.kind === 'no-contract')
     throw inputError(
       'no-attestations',

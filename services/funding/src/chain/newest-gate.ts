@@ -1,7 +1,7 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { listRoundFactories } from '@nexus/chain/generations'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 
 /** The gate of the newest round; undefined if there is no round. */

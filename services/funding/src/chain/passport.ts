@@ -1,7 +1,7 @@
 /** The settings of a gate that asks Human Passport for each donor's score. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, ContractFunctionZeroDataError, parseAbi, toFunctionSelector, zeroAddress, zeroHash } from 'viem'
 import { unregisteredSchemaId } from './eas.ts'
 
@@ -37,7 +37,7 @@ export async function planPassportGate(network: Readable, decoder: Address, scor
       `invalid score ${score} for Human Passport: expected its points, from 1 to ${MAX_SCORE}, such as ${DEFAULT_PASSPORT_SCORE}`,
       { text: `${score}` },
     )
-  if (!(await reading(() => isDecoder(network, decoder))))
+  if (!(await withChainErrors(() => isDecoder(network, decoder))))
     throw inputError(
       'bad-decoder',
       `${decoder} does not answer as Human Passport's decoder: give the address of GitcoinPassportDecoder on this chain`,

@@ -1,6 +1,6 @@
 import { amountText } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { approveCall } from '@nexus/chain/token'
 import { inputError } from '@nexus/kit/errors'
 import { type Account, type Address, erc20Abi, type Hex, parseAbi, parseSignature } from 'viem'
@@ -94,7 +94,7 @@ export async function planPayment(
   const approvals: PlannedCall[] = []
   for (const { token, due } of changes) {
     const at = { address: getToken(round, token).address, abi: erc20Abi } as const
-    const allowance = await reading(() =>
+    const allowance = await withChainErrors(() =>
       network.client.readContract({ ...at, functionName: 'allowance', args: [account.address, round.address] }),
     )
     if (due <= allowance) continue
@@ -114,7 +114,7 @@ export async function requireBalances(
 ): Promise<void> {
   for (const { token, due } of changes) {
     const asset = getToken(round, token)
-    const balance = await reading(() =>
+    const balance = await withChainErrors(() =>
       client.readContract({ address: asset.address, abi: erc20Abi, functionName: 'balanceOf', args: [account] }),
     )
     if (balance < due)

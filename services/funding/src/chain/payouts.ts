@@ -1,9 +1,9 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 import { roundCall } from './contribution.ts'
 import { lineOf } from './line.ts'
@@ -57,7 +57,7 @@ export async function readPoolRefund(
   const isFirstRelease = unmatchedAssets === null
   if (isFirstRelease && status === 'matched') return null
   const functionName = isFirstRelease || status === 'open' ? 'fundedBy' : 'refundablePool'
-  return reading(() => client.readContract({ address, abi: quadraticRoundAbi, functionName, args: [funder] }))
+  return withChainErrors(() => client.readContract({ address, abi: quadraticRoundAbi, functionName, args: [funder] }))
 }
 
 /** Whether anyone can cancel the round, because it has accepted no project in time. */
@@ -65,12 +65,12 @@ export const isUnstarted = async (network: Readable, { status, phase, projects }
   status === 'open' &&
   phase !== 'application' &&
   projects.length === 0 &&
-  reading(() => canRefundFunders(roundsOn(network)))
+  withChainErrors(() => canRefundFunders(roundsOn(network)))
 
 /** In a round whose forfeits go to its funders: those who were not refunded since the last forfeit. */
 export async function listUnrefundedFunders(network: Readable, { address, atBlock }: RoundOnChain): Promise<Address[]> {
   const { fromBlock } = roundsOn(network)
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(network.client, { address, abi: quadraticRoundAbi, fromBlock, toBlock: atBlock, strict: true }),
   )
   const [funders, refunded] = [new Set<Address>(), new Set<Address>()]

@@ -1,6 +1,6 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, zeroAddress, zeroHash } from 'viem'
 import type { RoundsOnChain, RoundTerms } from './terms.ts'
 

@@ -1,8 +1,8 @@
 /** The public report of a round. The command, the page and the MCP tool only render it. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { listLeftOut, readRevocations } from '../cocm/donors.ts'
 import { createCocmInput } from '../cocm/input.ts'
@@ -78,13 +78,13 @@ export async function reportRound(
   compute: ComputeCocm = matchCocm,
 ): Promise<RoundReport> {
   const { state } = round
-  const [events, progress] = await reading(() =>
+  const [events, progress] = await withChainErrors(() =>
     Promise.all([readRoundEvents(network, state), readProgress(network, state.address, state.atBlock)]),
   )
   const { paid, forfeited } = sumPayments(events, state)
   const chain = roundsOn(network)
-  const revocations = state.cocm ? undefined : await reading(() => readRevocations(chain, state))
-  const stillCounted = await reading(() => findDoubtedDonors(chain, state, revocations))
+  const revocations = state.cocm ? undefined : await withChainErrors(() => readRevocations(chain, state))
+  const stillCounted = await withChainErrors(() => findDoubtedDonors(chain, state, revocations))
   const leftOut = state.cocm?.leftOut ?? listLeftOut(state, revocations)
   const cocm = state.status === 'cancelled' ? [] : await compute(createCocmInput(state, leftOut, BPS))
   const projects = state.projects.map((project): ReportedProject => {

@@ -1,6 +1,6 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, type Hex, zeroAddress, zeroHash } from 'viem'
 import { listLeftOut, readRevocations } from '../cocm/donors.ts'
 import { readTellerPost, type TellerPost } from '../cocm/post.ts'

@@ -1,6 +1,6 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, stringify } from 'viem'
 import { roundsOn } from './network.ts'
 import { type RoundTerms, readTerms } from './terms.ts'
@@ -11,7 +11,7 @@ const fingerprint = (terms: RoundTerms): string =>
 
 /** The newest round of today's factory that has exactly these terms. */
 export const findRoundWithTerms = (network: Readable, terms: RoundTerms): Promise<Address | undefined> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const chain = roundsOn(network)
     const opened = await readEvents(network.client, {
       address: chain.factory,

@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Account, Address, Hex } from 'viem'
 import { type Ballot, giftBallotTypedData } from './ballot.ts'
 import { changesOf, giftsBefore } from './changes.ts'
@@ -60,7 +60,7 @@ const readChanges = (
   ballot: SignedBallot['ballot'],
   gifts: readonly GiftWish[],
 ) =>
-  reading(async () => {
+  withChainErrors(async () => {
     const before = await readAccountBefore(network, round, ballot.contributor, ballot.attestation)
     return changesOf(await giftsBefore(network, round.address, before, gifts), ballot)
   })

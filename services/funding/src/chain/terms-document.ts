@@ -1,11 +1,11 @@
 import { findAsset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
+import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, getAddress, isAddress, zeroAddress, zeroHash } from 'viem'
 import { z } from 'zod'
 import { MAX_POSTING_DAYS } from '../cocm/days.ts'
@@ -162,7 +162,7 @@ export interface RoundTermsDocument extends Omit<z.input<typeof schema>, 'versio
 /** The factory takes any contract as a gate. One that lacks a gate's function reverts without data, or returns nothing. */
 async function isOtherContract({ client }: Readable, address: Address): Promise<boolean> {
   // An earlier call of the same decision may create the gate.
-  if (!(await reading(() => client.getCode({ address })))) return false
+  if (!(await withChainErrors(() => client.getCode({ address })))) return false
   try {
     await client.readContract({ address, abi: attestationGateAbi, functionName: 'isRevoked', args: [zeroHash] })
     return false
@@ -178,7 +178,7 @@ async function isOtherContract({ client }: Readable, address: Address): Promise<
 /** Checks the terms against the network too, and looks up their asset. @throws NexusError as `parseRoundTerms`, and `no-such-asset` */
 export async function resolveRoundTerms(network: Readable, file: string, json: unknown): Promise<RoundTerms> {
   const terms = parseRoundTerms(file, json, network.manifest)
-  if (terms.forfeits && !(await reading(() => canRefundFunders(roundsOn(network)))))
+  if (terms.forfeits && !(await withChainErrors(() => canRefundFunders(roundsOn(network)))))
     throw inputError(
       'bad-terms',
       `${file}: remove forfeits: this network's rounds are of an earlier release, and send them to the commons`,

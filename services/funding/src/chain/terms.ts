@@ -1,7 +1,7 @@
 import { readPosting } from '@nexus/actions/posting'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Posting } from '@nexus/chain/teller-results'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import type { Address, PublicClient } from 'viem'
 
 /** As in `MatchVariant`, by the names of the standards. */

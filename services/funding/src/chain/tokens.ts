@@ -1,5 +1,5 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { type Address, getAddress, isAddress } from 'viem'
 import { roundsOn } from './network.ts'
@@ -17,7 +17,7 @@ export async function readRoundTokens(network: Readable, round: Address): Promis
   if (!isAddress(round))
     throw inputError('bad-address', `invalid address of a round "${round}": expected 0x and 40 hex digits`, { round })
   const address = getAddress(round)
-  const terms = await reading(() => readTerms(roundsOn(network), address)).catch(cause => {
+  const terms = await withChainErrors(() => readTerms(roundsOn(network), address)).catch(cause => {
     if (!(cause instanceof NexusError) || cause.code !== 'would-revert') throw cause
     throw inputError('no-such-round', `there is no funding round ${address} on this network`, { round: address }, cause)
   })

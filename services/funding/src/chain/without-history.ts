@@ -1,5 +1,5 @@
 /** Reads as much of a round as a donor needs, from the contract's storage. It takes no events, so its cost does not grow with the chain. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type Address, zeroHash } from 'viem'
 import type { Applicant } from './applicants.ts'
@@ -55,7 +55,7 @@ export const describeWithoutHistory = (
   { address, block, projectCount }: Awaited<ReturnType<typeof readRoundHead>>,
   known: readonly Applicant[],
 ): Promise<{ description: RoundDescription; applicants: Applicant[] }> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const at = { address, abi: quadraticRoundAbi, blockNumber: block.number } as const
     const [{ address: round, terms, tokens }, poolAssets, stored] = await Promise.all([
       readRoundTokens(network, address),

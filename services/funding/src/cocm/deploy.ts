@@ -1,5 +1,5 @@
 /** Deploys the TellerResults that a COCM round names. The factory opens no round without it. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Sender, sendDeps } from '@nexus/actions/send-calls'
 import { type Posting, placeTellerResults } from '@nexus/chain/teller-results'
 import { inputError } from '@nexus/kit/errors'
@@ -13,7 +13,7 @@ export async function findMissingResults(
   { client }: Pick<Readable, 'client'>,
   { posting, results }: Pick<RoundTerms, 'posting' | 'results'>,
 ): Promise<Posting | undefined> {
-  return posting && !(await reading(() => client.getCode({ address: results }))) ? posting : undefined
+  return posting && !(await withChainErrors(() => client.getCode({ address: results }))) ? posting : undefined
 }
 
 /** For calls that a Safe, the seats or a rail make later. @throws NexusError `no-teller-contract` */
@@ -31,7 +31,7 @@ export async function requireResults(network: Pick<Readable, 'client'>, terms: R
 
 /** It does nothing if the contract is there, so it is safe to repeat. @throws NexusError `no-singleton-factory`, `reverted` */
 export const deployResults = (sender: Omit<Sender, 'abi'>, posting: Posting): Promise<void> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const deps = sendDeps(sender)
     const { address, transaction } = placeTellerResults(posting)
     if (await deps.client.getCode({ address })) return

@@ -3,7 +3,7 @@
 import { isOtherContract } from '@nexus/actions/other-contract'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { easAbi } from '@nexus/chain/eas'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { readGate } from '../chain/gate.ts'
 import type { Given } from '../chain/ledger.ts'

@@ -1,4 +1,6 @@
 /** Shares a pool by COCM, or by its mix with the plain match: see `standards/cocm.md`. It also runs in a page's worker. */
+
+import { sum } from '@nexus/kit/bigint'
 import { inputError } from '@nexus/kit/errors'
 import { root } from '../root.ts'
 import { BPS } from '../share.ts'
@@ -16,8 +18,6 @@ export interface CocmInput {
 
 /** Computes the match of each project. A page passes one that runs in a worker. */
 export type ComputeCocm = (input: CocmInput) => bigint[] | Promise<bigint[]>
-
-const sum = (numbers: readonly bigint[]): bigint => numbers.reduce((all, one) => all + one, 0n)
 
 /** The match of each project, in base units. If every COCM weight is 0, it is the plain match. */
 export function matchCocm({ byProject, poolAssets, capBps, cocmBps }: CocmInput): bigint[] {

@@ -1,13 +1,13 @@
 /** The terms of a new COCM round: its teller, its guard and their times. Every way to open one checks them here. */
 import { type Message, refusal } from '@nexus/actions/message'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { type Posting, placeTellerResults } from '@nexus/chain/teller-results'
 import { DAY } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, isAddressEqual, zeroAddress } from 'viem'
 import { say } from '../actions/messages.ts'
 import { roundsOn } from '../chain/network.ts'
@@ -102,7 +102,7 @@ async function checkRails(network: Readable, posting: Posting): Promise<void> {
 
 /** Checks teller and guard against the network. @throws Refusal `bad-terms` */
 export const checkPosting = (network: Readable, posting: Posting): Promise<void> =>
-  reading(async () => {
+  withChainErrors(async () => {
     // Older rounds are not tested with a teller, and the oldest keep no time of a strike.
     if (!(await canRefundFunders(roundsOn(network)))) throw badTerms(say('noCocm'))
     await checkRails(network, posting)

@@ -38,10 +38,10 @@ export interface IndexedRound {
   givers: readonly (readonly number[])[]
 }
 
-const MOST_OF_A_PROJECT = 2n ** 127n
+const MAX_OF_A_PROJECT = 2n ** 127n
 
 function checkTerms({ variant, parameter, projectCount }: PostedTerms): void {
-  const most = variant === 'pairwise' ? 2n ** 128n : MOST_OF_A_PROJECT
+  const most = variant === 'pairwise' ? 2n ** 128n : MAX_OF_A_PROJECT
   if (parameter < 1n || parameter >= most) {
     throw inputError('bad-parameter', `the parameter of ${variant} is not within 1 and ${most - 1n}`, {
       parameter: parameter.toString(),
@@ -76,7 +76,7 @@ export function indexRound(terms: PostedTerms, contributions: readonly Contribut
     known.gifts.set(project, { amount, root: isqrt(amount) })
     byAddress.set(place, known)
   }
-  const project = totals.findIndex(total => total >= MOST_OF_A_PROJECT)
+  const project = totals.findIndex(total => total >= MAX_OF_A_PROJECT)
   if (project >= 0) {
     throw inputError('too-much', 'the contributions to a project are not below 2^127', { project })
   }

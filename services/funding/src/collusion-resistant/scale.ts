@@ -1,6 +1,5 @@
+import { WAD } from '@nexus/kit/bigint'
 import type { PostedTerms } from './round.ts'
-
-const ONE = 10n ** 18n
 
 /** As in `IMatchResult`: sums over projects. */
 export interface MatchTotals {
@@ -29,7 +28,7 @@ export function matchedOf(
   const all = rest >= weight
   const capped = all ? raw > capAssets : raw * rest > capAssets * weight
   if (capped) return { assets: capAssets, capped }
-  return { assets: all ? raw : (raw * ((rest * ONE) / weight)) / ONE, capped }
+  return { assets: all ? raw : (raw * ((rest * WAD) / weight)) / WAD, capped }
 }
 
 /** The totals behind a line of `raw` that is paid `matched`; of words as posted, so they may wrap. */

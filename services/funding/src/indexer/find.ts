@@ -1,6 +1,6 @@
 /** Finds attestations without reading logs, through the Indexer of the Ethereum Attestation Service (EAS). */
 import { SINGLETON_FACTORY } from '@nexus/chain/singleton-factory'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import {
   type Address,
   ContractFunctionZeroDataError,

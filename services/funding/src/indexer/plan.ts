@@ -1,6 +1,6 @@
 /** Plans what it takes to put attestations into the Indexer of EAS. Anyone can send that, and it is safe to repeat. */
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { SINGLETON_FACTORY } from '@nexus/chain/singleton-factory'
 import type { Address, Hex } from 'viem'
 import { type Gate, isPassportGate, readValidAttestations } from '../chain/gate.ts'
@@ -24,7 +24,7 @@ export interface Indexing {
 
 /** @param uids existing attestations of the gate's service */
 export const planIndexing = ({ client, manifest }: Readable, gate: Gate, uids: readonly Hex[]): Promise<Indexing> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const indexer = await findIndexer({ client, chainId: manifest.chainId }, gate.attestations)
     if (!indexer) {
       const { address, data } = await placeIndexer(gate.attestations)
@@ -51,7 +51,7 @@ export async function planIndexingOfGate(
   isWanted?: (account: Address) => boolean,
 ): Promise<Indexing> {
   const chain = { client: network.client, fromBlock: BigInt(network.manifest.deployedAtBlock) }
-  const valid = isPassportGate(gate) ? [] : await reading(() => readValidAttestations(chain, gate, isWanted))
+  const valid = isPassportGate(gate) ? [] : await withChainErrors(() => readValidAttestations(chain, gate, isWanted))
   return planIndexing(
     network,
     gate,

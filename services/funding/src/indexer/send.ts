@@ -1,5 +1,5 @@
 /** Sends what `planIndexing` has planned, for commands and the SDK. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Sender, type SentCall, sendCalls, sendDeps } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { sendTransaction } from '@nexus/runtime/transactions/send'
@@ -19,6 +19,6 @@ async function deployIndexer(sender: Sender, { indexer: address, deployment }: I
 /** @returns the calls that index, without the deployment */
 export async function sendIndexing(sender: Sender, indexing: Indexing): Promise<SentCall[]> {
   if (indexing.uids.length === 0) return []
-  await reading(() => deployIndexer(sender, indexing))
+  await withChainErrors(() => deployIndexer(sender, indexing))
   return sendCalls(sender, listIndexCalls(indexing))
 }

@@ -2,12 +2,12 @@
 
 import type { Asset } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Sender, type SentCall, sendCalls } from '@nexus/actions/send-calls'
 import { approveCall } from '@nexus/chain/token'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { expectedOf, isRight, type KnownRound } from './known-round.ts'
 import { attack, openAgainst } from './posted/attack.ts'
 import { defend } from './posted/defend.ts'
@@ -39,7 +39,7 @@ const toCall = (network: Network, { functionName, args }: Pick<PlannedCall, 'fun
 })
 
 const getPost = (network: Network, postId: bigint) =>
-  reading(() => readPost({ client: network.client, address: postsAt(network).address }, postId))
+  withChainErrors(() => readPost({ client: network.client, address: postsAt(network).address }, postId))
 
 export const readPostStatus = async (network: Network, postId: bigint) => (await getPost(network, postId)).status
 
@@ -47,18 +47,18 @@ async function readPostAndRound(network: Network, postId: bigint) {
   const post = await getPost(network, postId)
   if (post.status === 'none')
     throw inputError('no-such-post', `posted result ${postId} does not exist: see \`nexus fund posts\``, { postId })
-  return { post, known: await reading(() => knownAt(network, post.round)) }
+  return { post, known: await withChainErrors(() => knownAt(network, post.round)) }
 }
 
 function readView(network: Network, challengeId: bigint) {
   const { client, manifest } = network
   const at = { client, address: postsAt(network).address, fromBlock: BigInt(manifest.deployedAtBlock) }
-  return reading(() => readChallenge(at, challengeId))
+  return withChainErrors(() => readChallenge(at, challengeId))
 }
 
 /** The sender's first open challenge of a post. */
 const findOwnChallenge = ({ network, account }: Sender, postId: bigint): Promise<bigint | undefined> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const opened = await readEvents(network.client, {
       ...postsAt(network),
       eventName: 'ChallengeOpened',
@@ -83,7 +83,7 @@ export async function planChallenge(sender: Sender, postId: bigint): Promise<Cha
       { postId },
     )
   const challengeId = await findOwnChallenge(sender, postId)
-  const { challenge: assets, asset } = await reading(() => bondsAt(network))
+  const { challenge: assets, asset } = await withChainErrors(() => bondsAt(network))
   const opens = opening.functionName
   const bond = opens === 'demand' || opens === 'dispute' ? { assets, asset } : null
   const approve: PlannedCall = {
@@ -115,7 +115,7 @@ export async function playChallenge(
     const challengeId = await findOwnChallenge(sender, postId)
     if (challengeId === undefined) break
     const view = await readView(network, challengeId)
-    const [{ moveBy }, { timestamp }] = await reading(() =>
+    const [{ moveBy }, { timestamp }] = await withChainErrors(() =>
       Promise.all([readChallengeState(network, challengeId), network.client.getBlock()]),
     )
     const expire = timestamp > moveBy ? { functionName: 'expire', args: [challengeId] } : undefined
@@ -143,7 +143,7 @@ export async function planAnswer(
   network: Network,
   challengeId: bigint,
 ): Promise<{ postId: bigint; turn: Turn; call: PlannedCall }> {
-  const { postId } = await reading(() => readChallengeState(network, challengeId))
+  const { postId } = await withChainErrors(() => readChallengeState(network, challengeId))
   const { post, known } = await readPostAndRound(network, postId)
   if (!isRight(known, post.posting))
     throw verificationError('post-is-wrong', `posted result ${postId} is wrong: it cannot be defended`, { postId })

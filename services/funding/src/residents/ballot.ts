@@ -1,7 +1,7 @@
 /** What a resident does: she uses her letter once, and spreads her credits. */
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, isAddressEqual } from 'viem'
@@ -24,7 +24,7 @@ export const decodeChoice = (word: number): CreditChoice => ({
 })
 
 export async function readBallot({ client }: Readable, { address }: Credits, id: number) {
-  const [words, isCounted] = await reading(() =>
+  const [words, isCounted] = await withChainErrors(() =>
     client.readContract({ address, abi: roundCreditsAbi, functionName: 'ballotOf', args: [id] }),
   )
   return { choices: words.map(decodeChoice), isCounted }
@@ -43,7 +43,9 @@ export async function planLetterUse(
   const code = parseCode(text)
   if (!code || code.id === 0 || code.id > counts.enrolled) throw wrongCodeError()
   const [resident, own] = await Promise.all([
-    reading(() => network.client.readContract({ ...registerAt(address), functionName: 'residentOf', args: [code.id] })),
+    withChainErrors(() =>
+      network.client.readContract({ ...registerAt(address), functionName: 'residentOf', args: [code.id] }),
+    ),
     readResident(network, address, account),
   ])
   if (!isAddressEqual(resident.letterKey, letterKeyOf(address, code.secret))) throw wrongCodeError()

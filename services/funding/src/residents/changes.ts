@@ -2,10 +2,10 @@
 
 import { amountText } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, concat, zeroHash } from 'viem'
 import { readBallot } from './ballot.ts'
 import { type Credits, missingAssetsFor, readCredits } from './credits.ts'
@@ -64,7 +64,7 @@ export async function planChanges(network: Readable, roll: Roll, list: ListedPer
   const movers = register.rounds.length > 0 ? await findMovers(network, roll, listed) : []
   for (const round of register.rounds) {
     const credits = await readCredits(network, register, round)
-    const recount = await reading(() => planRecount(network, credits, movers))
+    const recount = await withChainErrors(() => planRecount(network, credits, movers))
     calls.push(...recount.calls)
     warnings.push(...recount.warnings)
     const missing = missingAssetsFor(credits, persons.length)
@@ -100,7 +100,7 @@ async function findMovers(
   roll: Roll,
   listed: ReadonlyMap<Address, string>,
 ): Promise<Mover[]> {
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(client, {
       ...registerAt(roll.register.address),
       eventName: 'ResidentReturned',

@@ -2,7 +2,7 @@
 
 import { type Asset, readBalance } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
 import { transferCall } from '@nexus/chain/token'
@@ -57,7 +57,7 @@ export function missingAssetsFor(credits: Omit<Credits, 'missingAssets'>, reside
 }
 
 export const readCredits = (network: Readable, register: Register, round: Address): Promise<Credits> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const { client } = network
     const [known, address, { number: blockNumber }] = await Promise.all([
       readRoundTokens(network, round),
@@ -107,7 +107,7 @@ export async function describeRegister(network: Readable, address: Address): Pro
 /** @throws NexusError `no-such-round`, `no-such-register` */
 export async function readRoundRegister(network: Readable, round: Address) {
   const { gate } = (await readRoundTokens(network, round)).terms
-  if (!(await reading(() => isRegister(network, gate))))
+  if (!(await withChainErrors(() => isRegister(network, gate))))
     throw inputError('no-such-register', `round ${round} has no credits: its gate is not a register of residents`)
   const register = await readRegister(network, gate)
   return { register, credits: await readCredits(network, register, round) }

@@ -6,7 +6,7 @@ import { createWiring, type Sender } from '@nexus/actions/send-calls'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import { type Address, bytesToHex, type Hex, isHash, keccak256 } from 'viem'
 import { requireFunding } from '../chain/network.ts'
 

@@ -1,13 +1,13 @@
 /** Reads what a register of residents shows to everybody. */
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { listRoundFactories } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, type ContractFunctionArgs, type ContractFunctionName, ContractFunctionZeroDataError } from 'viem'
 
 export interface Register {
@@ -44,7 +44,7 @@ export const isRegister = ({ client }: Pick<Readable, 'client'>, gate: Address):
 
 /** @throws NexusError `no-such-register` */
 export const readRegister = (network: Readable, address: Address): Promise<Register> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const { client } = network
     if (!(await isRegister(network, address)))
       throw inputError('no-such-register', `${address} is not a register of residents`, { register: address })
@@ -68,7 +68,7 @@ export const readRegister = (network: Readable, address: Address): Promise<Regis
 
 /** The resident for whom an account votes, or null. */
 export const readResident = ({ client }: Readable, register: Address, account: Address) =>
-  reading(async () => {
+  withChainErrors(async () => {
     const id = await client.readContract({ ...registerAt(register), functionName: 'idOf', args: [account] })
     if (id === 0) return null
     const { hasLeft } = await client.readContract({ ...registerAt(register), functionName: 'residentOf', args: [id] })
@@ -77,7 +77,7 @@ export const readResident = ({ client }: Readable, register: Address, account: A
 
 /** The clerks of an account's registers, among the gates of all rounds and the `known` registers. */
 export const listClerks = (network: Readable, account: Address, known: readonly Address[]): Promise<Address[]> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const clerks: Address[] = []
     for (const gate of new Set([...known, ...(await listGates(network))]))
       if ((await isRegister(network, gate)) && (await readResident(network, gate, account)))

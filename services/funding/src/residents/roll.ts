@@ -1,7 +1,7 @@
 /** The register as the clerk sees it: her secret tells which person each entry is. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isHash, keccak256, zeroAddress } from 'viem'
 import { deriveLetterSecret, formatCode, letterKeyOf } from './code.ts'
 import { type Register, readRegister, registerAt, registerCall } from './register.ts'
@@ -28,7 +28,7 @@ export interface Roll {
 export async function readRoll(network: Readable, address: Address, secret: Hex): Promise<Roll> {
   const register = await readRegister(network, address)
   const { client } = network
-  return reading(async () => {
+  return withChainErrors(async () => {
     const secretHash = await client.readContract({ ...registerAt(address), functionName: 'secretHash' })
     if (!isHash(secret) || keccak256(secret) !== secretHash)
       throw inputError('wrong-secret', `register ${address} was opened with another secret: use that one`)
@@ -76,7 +76,7 @@ export function planReplacement(roll: Roll, person: string, again = false) {
 export async function readLetterUsers({ client, manifest }: Readable, register: Address) {
   const filter = { ...registerAt(register), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const users = new Map<number, Set<Address>>()
-  for (const { args } of await reading(() => readEvents(client, { ...filter, eventName: 'LetterUsed' })))
+  for (const { args } of await withChainErrors(() => readEvents(client, { ...filter, eventName: 'LetterUsed' })))
     users.set(args.id, (users.get(args.id) ?? new Set<Address>()).add(args.account))
   return users
 }

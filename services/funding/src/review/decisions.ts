@@ -4,7 +4,7 @@ import { findDocumentLog } from '@nexus/actions/documents'
 import { type Message, refusal } from '@nexus/actions/message'
 import { hasMulticall3 } from '@nexus/actions/multicall3'
 import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { hashReason, readReasons } from '@nexus/actions/reasons'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type Address, isAddressEqual, stringToHex } from 'viem'
@@ -52,7 +52,7 @@ export interface DecisionsRequest {
 }
 
 export const readApplicants = async (network: Readable, round: Address, toBlock?: bigint): Promise<Applicant[]> =>
-  listApplicants(await reading(() => readRoundSteps(network, [round], toBlock)))
+  listApplicants(await withChainErrors(() => readRoundSteps(network, [round], toBlock)))
 
 /** The applicants that share a name with another one that waits or was accepted. */
 export function findNamesakes(applicants: readonly Applicant[]): Set<Address> {
@@ -89,10 +89,12 @@ export async function planDecisions(network: Readable, request: DecisionsRequest
   const { account, decisions, isOneBatch } = request
   if (account && !isAddressEqual(account, terms.reviewer))
     throw refusal('not-reviewer', say('onlyAccount', { account: { account: terms.reviewer } }), { account })
-  const { number: blockNumber, timestamp } = await reading(() => client.getBlock())
+  const { number: blockNumber, timestamp } = await withChainErrors(() => client.getBlock())
   const [applicants, status] = await Promise.all([
     readApplicants(network, round, blockNumber),
-    reading(() => client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'status', blockNumber })),
+    withChainErrors(() =>
+      client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'status', blockNumber }),
+    ),
   ])
   const byAccount = new Map(applicants.map(one => [one.applicant, one]))
   const namesakes = findNamesakes(applicants)

@@ -5,7 +5,7 @@
  */
 import type { ActionCall } from '@nexus/actions/action'
 import type { Readable } from '@nexus/actions/reading'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { concat, type Hex, keccak256, parseAbi, stringToHex } from 'viem'
 import { say } from '../actions/messages.ts'
 import type { Gate } from '../chain/gate.ts'

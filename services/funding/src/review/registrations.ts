@@ -1,7 +1,7 @@
 /** Reads with which attestations some donors have registered in a round, and which of them have been given a new wallet since. */
 import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { type Gate, isSamePerson } from '../chain/gate.ts'
 import { roundsOn } from '../chain/network.ts'

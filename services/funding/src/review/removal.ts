@@ -5,7 +5,7 @@
 import type { ActionCall } from '@nexus/actions/action'
 import { amountValue, type Message } from '@nexus/actions/message'
 import { canAggregate, hasMulticall3 } from '@nexus/actions/multicall3'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type Abi, type Address, getAbiItem, type Hex, isAddressEqual } from 'viem'
@@ -154,8 +154,8 @@ export const countSteps = ({ mark, revoke, strike, refunds }: DonorSteps): numbe
 export async function planRemoval(network: Readable, request: RemovalRequest): Promise<RemovalPlan> {
   const tokens = await readRoundTokens(network, request.round)
   const { address, terms } = tokens
-  const facts = await reading(() => readFacts(network, { ...request, round: address }))
-  const planned = await reading(() => readEach(request.donors, donor => planDonor(facts, donor)))
+  const facts = await withChainErrors(() => readFacts(network, { ...request, round: address }))
+  const planned = await withChainErrors(() => readEach(request.donors, donor => planDonor(facts, donor)))
   const donors: DonorSteps[] = []
   let stepCount = 0
   for (const { steps } of planned) {

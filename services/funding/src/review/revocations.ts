@@ -1,8 +1,8 @@
 /** Finds the attestations of accounts, and plans their revocation. An account can have several, and each would let it register again. */
 import type { ActionCall } from '@nexus/actions/action'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { easAbi } from '@nexus/chain/eas'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { say } from '../actions/messages.ts'
 import { hasBatchFunction, revokeCall } from '../chain/attester.ts'
@@ -54,7 +54,7 @@ export const readAttestationsOf = (
   accounts: readonly Address[],
   known: readonly Hex[] = [],
 ): Promise<Attestation[]> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const events = await readAttested(network, gate)
     const wanted = new Set(accounts.map(account => account.toLowerCase()))
     const made = events.flatMap(({ args }) => (wanted.has(args.recipient.toLowerCase()) ? args.uid : []))
@@ -92,7 +92,7 @@ export async function findRevokedResidents(
 ): Promise<RevokedResidents> {
   const found: RevokedResidents = { removed: [], revokedBefore: [] }
   if (accounts.length === 0) return found
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(network.client, {
       address: gate.attestations,
       abi: easAbi,
@@ -134,7 +134,7 @@ export async function planAccountRevocation(network: Readable, gate: Gate, accou
 
 /** As few calls as the attestation service allows. */
 export async function planRevocations(network: Readable, gate: Gate, uids: readonly Hex[]): Promise<ActionCall[]> {
-  if (uids.length < 2 || !(await reading(() => hasBatchFunction(network.client, gate, 'multiRevoke'))))
+  if (uids.length < 2 || !(await withChainErrors(() => hasBatchFunction(network.client, gate, 'multiRevoke'))))
     return uids.map(uid => ({ ...revokeCall(gate, uid), sentence: say('revokeCall', { count: 1 }) }))
   return inChunks(uids, CALLS_PER_TRANSACTION).map(chunk => ({
     label: `revoke × ${chunk.length}`,

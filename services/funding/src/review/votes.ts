@@ -1,7 +1,7 @@
 /** Exports a round's donations in the columns of Gitcoin's export of votes. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { encodePacked, keccak256 } from 'viem'
 import { giftOfWord } from '../chain/gift.ts'
 import { listCounted, unitsOf } from '../chain/ledger.ts'
@@ -21,7 +21,7 @@ export const isVotesTable = (text: string): boolean => text.split(/\r?\n/, 1)[0]
  */
 export async function readVotesTable(network: Readable, round: RoundOnChain): Promise<string[][]> {
   const { address, terms, projects } = round
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(network.client, {
       address,
       abi: quadraticRoundAbi,

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { ensureDeployed, ensureSingletonFactory, placed, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, placed, type Wiring } from '@nexus/runtime/chain/create2'
 import { type Abi, type Address, type Hex, parseAbi } from 'viem'
 import { enforcerAt, enforcers, manager } from './enforcers.ts'
 

@@ -1,4 +1,4 @@
-import { isDeployed, mined, placed, SINGLETON_FACTORY, type Wiring } from '@nexus/runtime/create2'
+import { isDeployed, mined, placed, SINGLETON_FACTORY, type Wiring } from '@nexus/runtime/chain/create2'
 import { type Address, encodeFunctionData, type Hex, type LocalAccount, pad, parseAbi } from 'viem'
 import type { Call } from '../class-table.ts'
 import { type Delegation, delegationTypedData, redeemArgs } from './delegation.ts'

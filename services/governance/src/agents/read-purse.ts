@@ -1,7 +1,7 @@
 import { readBalance } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, type Hex } from 'viem'
 import { type Market, nonceAbi, type PurseBalance } from './begin.ts'
 import { enforcerAt, manager } from './enforcers.ts'
@@ -10,7 +10,7 @@ import { purchasesSinceClosing } from './used.ts'
 
 /** Only a mandate with this nonce is in force. It is 0 where the delegation framework is not deployed yet. */
 export const readMandateNonce = ({ client }: Readable, purse: Address): Promise<bigint> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const address = enforcerAt.NonceEnforcer
     if ((await client.getCode({ address })) === undefined) return 0n
     return client.readContract({ address, abi: nonceAbi, functionName: 'currentNonce', args: [manager, purse] })
@@ -23,9 +23,9 @@ export async function readPremiumAndAllowance(
   purse: Address,
   { cover, coverAssets }: Purchase,
 ): Promise<{ premium: bigint; allowance: bigint; held: PurseBalance }> {
-  const { number: blockNumber } = await reading(() => client.getBlock())
+  const { number: blockNumber } = await withChainErrors(() => client.getBlock())
   const token = { address: asset, abi: erc20Abi, blockNumber } as const
-  const [premium, allowance, balance] = await reading(() =>
+  const [premium, allowance, balance] = await withChainErrors(() =>
     Promise.all([
       client.readContract({
         address: pools,
@@ -47,8 +47,11 @@ export async function readSpentTotal(
   { purse, owner, agent }: { purse: Address; owner: Address; agent: Address },
 ): Promise<{ spent: bigint; held: PurseBalance }> {
   const balance = await readBalance(network, asset, purse)
-  const purchases = await reading(() => purchasesSinceClosing(network, purse, owner, agent))
-  return { spent: await reading(() => readSpending(network, asset, purse, purchases)), held: { purse, balance } }
+  const purchases = await withChainErrors(() => purchasesSinceClosing(network, purse, owner, agent))
+  return {
+    spent: await withChainErrors(() => readSpending(network, asset, purse, purchases)),
+    held: { purse, balance },
+  }
 }
 
 /** The sum that left a purse in some transactions, in base units. */

@@ -1,5 +1,6 @@
 import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import type { Readable } from '@nexus/actions/reading'
+import { DAY } from '@nexus/kit/time'
 import { type ReadItem, readOrThrow } from '@nexus/runtime/alerts/watcher'
 import type { EpisodeLog, Kept } from './episodes.ts'
 import type { SignedMandate } from './mandate.ts'
@@ -10,7 +11,6 @@ import { answersWith, purchasesWith } from './used.ts'
 /** This many refusals by people in a day, or requests beyond the mandate, are no accident. */
 const MAX_REFUSALS = 3
 export const MAX_BEYOND = 10
-const DAY_SECONDS = 86_400
 
 export interface AgentRecords {
   /** The agent's log; null if it cannot be read. The agent writes it, so it can add reasons, and never take one away. */
@@ -60,7 +60,7 @@ export function requestsBeyond(mandate: SignedMandate, log: EpisodeLog | null): 
 
 /** 24 hours ago, or when the mandate was signed if that is later. */
 const dayStart = ({ signed }: SignedMandate): string =>
-  new Date(Math.max(Date.now() - DAY_SECONDS * 1_000, Date.parse(signed.since.at))).toISOString()
+  new Date(Math.max(Date.now() - DAY * 1_000, Date.parse(signed.since.at))).toISOString()
 
 async function overspending(
   network: Readable,
@@ -86,5 +86,5 @@ async function ofLastDay<T extends { blockNumber: bigint }>(
   const later = all.filter(({ blockNumber }) => blockNumber > signed.since.block)
   const { timestamp } = await client.getBlock()
   const blocks = await Promise.all(later.map(({ blockNumber }) => client.getBlock({ blockNumber })))
-  return later.filter((_, n) => Number(blocks[n]?.timestamp) > Number(timestamp) - DAY_SECONDS)
+  return later.filter((_, n) => Number(blocks[n]?.timestamp) > Number(timestamp) - DAY)
 }

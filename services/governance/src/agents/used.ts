@@ -1,5 +1,5 @@
 import type { Manifest } from '@nexus/chain/manifest'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, isAddressEqual, type PublicClient } from 'viem'
 import { managerAbi } from './delegation.ts'
 import { manager } from './enforcers.ts'

@@ -3,7 +3,7 @@
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { amountValue } from '@nexus/actions/message'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import {
   type BondLedger,
   findCommittees,

@@ -10,7 +10,7 @@ import { say } from '@nexus/staking/operator-bonds/messages'
 import { readLies } from '@nexus/staking/operator-bonds/signers'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import type { Call } from '../call.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { readProposedPayers } from './payers.ts'
 import { readStartLimits, type StartLimits } from './start.ts'
 
@@ -42,7 +42,10 @@ export interface NextCommittee {
   cards?: readonly unknown[] | undefined
 }
 
-export async function readCommitteeChoices(network: Network, given?: readonly unknown[]): Promise<CommitteeChoices> {
+export async function readCommitteeChoices(
+  network: GovernedNetwork,
+  given?: readonly unknown[],
+): Promise<CommitteeChoices> {
   const [ledger, current, cards, limits] = await Promise.all([
     readBondLedger(network),
     readCurrentVersion(network),
@@ -102,7 +105,7 @@ export function checkNextCommittee({ candidates, limits }: CommitteeChoices, nex
  * It takes a higher number if a stranger has posted one of those bonds.
  * @throws Refusal, as `checkNextCommittee`
  */
-export async function planNextCommittee(network: Network, next: NextCommittee): Promise<Call> {
+export async function planNextCommittee(network: GovernedNetwork, next: NextCommittee): Promise<Call> {
   const choices = await readCommitteeChoices(network, next.cards)
   const members = checkNextCommittee(choices, next)
   const { operatorBonds, registry } = network.manifest

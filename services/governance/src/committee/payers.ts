@@ -2,11 +2,11 @@
 import type { BondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { type BondPayer, listBondPayers } from '@nexus/staking/operator-bonds/payers'
 import { readCommitteeId } from '@nexus/staking/operator-bonds/terms'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 
 /** The seats also know their own Safe. @param committee as `committeeIdOf` takes it */
 export async function readProposedPayers(
-  network: Network,
+  network: GovernedNetwork,
   { bonds }: Pick<BondLedger, 'bonds'>,
   committee: Parameters<typeof readCommitteeId>[1],
 ): Promise<BondPayer[]> {

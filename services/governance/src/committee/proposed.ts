@@ -8,7 +8,7 @@ import { readBondTerms, readCommitteeId } from '@nexus/staking/operator-bonds/te
 import { type Address, decodeFunctionData, type Hex, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
 import { classNames } from '../class-table.ts'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { stateNames } from '../decision.ts'
 import { type Opened, readOpened, ruleOf } from '../decisions.ts'
 import { readProposedPayers } from './payers.ts'
@@ -33,7 +33,7 @@ export interface ProposedCommittee {
   isTooLate: boolean
 }
 
-function decodeAnnouncement({ manifest }: Network, { to, data }: Call) {
+function decodeAnnouncement({ manifest }: GovernedNetwork, { to, data }: Call) {
   const { operatorBonds, registry } = manifest
   if (!isAddressEqual(to, operatorBonds ?? registry)) return undefined
   try {
@@ -48,7 +48,7 @@ function decodeAnnouncement({ manifest }: Network, { to, data }: Call) {
 
 /** Oldest first. @param decisionId only this one */
 export async function listProposedCommittees(
-  network: Network,
+  network: GovernedNetwork,
   { bonds, committees }: BondLedger,
   now: number,
   decisionId?: Hex,

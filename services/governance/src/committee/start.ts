@@ -2,14 +2,14 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { DAY } from '@nexus/kit/time'
 import { readCurrentVersion } from '@nexus/staking/operator-bonds/ledger'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { ruleOf } from '../decisions.ts'
 
 /** As in EvidenceBonds. */
 const MAX_AHEAD_SECONDS = 180 * DAY
 
 /** How long before its start a committee must be announced. The first one starts at once, whatever time it names. */
-export async function readNoticeSeconds(network: Network): Promise<number> {
+export async function readNoticeSeconds(network: GovernedNetwork): Promise<number> {
   const { client, manifest } = network
   const [current, seconds] = await Promise.all([
     readCurrentVersion(network),
@@ -30,7 +30,7 @@ export interface StartLimits {
 }
 
 /** For a decision that is opened now. */
-export async function readStartLimits(network: Network): Promise<StartLimits> {
+export async function readStartLimits(network: GovernedNetwork): Promise<StartLimits> {
   const [noticeSeconds, { voteSeconds, delaySeconds, mostDissentSeconds }, { timestamp }] = await Promise.all([
     readNoticeSeconds(network),
     ruleOf(network, 'ratification'),

@@ -3,7 +3,7 @@ import { actionCall, defineAction, inOrder, planApprovalOf } from '@nexus/action
 import type { Asset } from '@nexus/actions/asset'
 import { addressField, amountField, choiceField, hashField } from '@nexus/actions/fields'
 import { amountValue, type Message, refusal } from '@nexus/actions/message'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { encodeFunctionData, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
 import { say } from '../nvm/messages.ts'
 import { defineProposal } from '../nvm/propose.ts'

@@ -1,7 +1,7 @@
 /** Money that waits in the commons for a recipient or a beneficiary. */
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { amountValue } from '@nexus/actions/message'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, isAddressEqual } from 'viem'
 import { say } from '../nvm/messages.ts'
 import { collectAward, fetchIncome, releaseAward } from './actions.ts'

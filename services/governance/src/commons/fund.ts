@@ -1,8 +1,8 @@
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
-import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes, type ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { type AwardKind, awardKinds } from './award.ts'
 

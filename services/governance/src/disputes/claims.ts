@@ -1,8 +1,9 @@
 /** Who can claim how much of the bonds that a slashing takes, and what is then left for the commons. */
 import { type Backing, canBondsRepay, createBackingReader } from '@nexus/cover/onchain/pools/backing'
 import { poolIdOf } from '@nexus/cover/onchain/pools/read'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { min } from '@nexus/kit/bigint'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, parseAbi } from 'viem'
 import { type CoverAtStake, listCoversOfPack, readPack } from './covers.ts'
 
@@ -29,8 +30,6 @@ export interface BondClaims {
   minCommonsAssets: bigint
 }
 
-const minOf = (a: bigint, b: bigint) => (a < b ? a : b)
-
 /** A cover with several parts or windows can pay for some of them, and also refund the premium of those without evidence. */
 export function maxLossOf({ soldAssets, premiumAssets, terms }: CoverAtStake): bigint {
   const hasWindows = terms.parts.some(part => [part, ...part.fallbacks].some(({ windows }) => windows !== null))
@@ -56,10 +55,10 @@ export async function forecastClaims(chain: ChainReader, aepId: Hex, restAssets:
   const claims = sold.map(async (cover): Promise<CoverClaim> => {
     const { coverId, asset } = cover
     const backing = await readBacking({ poolId: poolIdOf(coverId), asset }, { firstAt: to, lastAt: to })
-    return { coverId, backing, maxAssets: canBondsRepay(backing) ? minOf(maxLossOf(cover), restAssets) : 0n }
+    return { coverId, backing, maxAssets: canBondsRepay(backing) ? min(maxLossOf(cover), restAssets) : 0n }
   })
   const covers = (await Promise.all(claims)).sort((a, b) => Number(b.maxAssets - a.maxAssets))
   const claimed = covers.reduce((sum, cover) => sum + cover.maxAssets, 0n)
-  const maxAssets = hasEarlierCovers ? restAssets : minOf(claimed, restAssets)
+  const maxAssets = hasEarlierCovers ? restAssets : min(claimed, restAssets)
   return { covers, hasEarlierCovers, maxAssets, minCommonsAssets: restAssets - maxAssets }
 }

@@ -1,7 +1,7 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf, isUpheldButHeld } from '@nexus/chain/states'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 
 export interface ListedDispute {
@@ -25,7 +25,7 @@ export async function findDisputes({ client, manifest }: Readable) {
     aepId,
     openedTx,
     async read(): Promise<ListedDispute> {
-      const [{ flags }, stateNumber] = await reading(() =>
+      const [{ flags }, stateNumber] = await withChainErrors(() =>
         client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] }),
       )
       const state = anchorStateOf(stateNumber)

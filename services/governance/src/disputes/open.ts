@@ -2,7 +2,7 @@
 
 import { amountText, readBalance } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
@@ -23,7 +23,7 @@ export async function prepareDispute(
   reasonHash: Hex,
 ): Promise<{ calls: PlannedCall[]; dispute: DisputeView }> {
   const { network } = sender
-  const view = await reading(() => viewDispute(network, aepId))
+  const view = await withChainErrors(() => viewDispute(network, aepId))
   const dispute = (await hasDisputerRole(sender)) ? { ...view, cost: null } : view
   const { cost, canBeDisputed } = dispute
   if (!canBeDisputed) throw notDisputableError(dispute)
@@ -42,7 +42,7 @@ export async function prepareDispute(
 
 /** Until the hand-over, whoever deployed the network disputes without a bond. */
 async function hasDisputerRole({ network: { client, manifest }, account }: Sender): Promise<boolean> {
-  const [hasRole] = await reading(() =>
+  const [hasRole] = await withChainErrors(() =>
     client.readContract({
       address: manifest.accessManager,
       abi: accessManagerAbi,
@@ -64,7 +64,7 @@ export interface PreparedHold {
 
 /** Extends a dispute that would end soon. @throws NexusError `no-such-evidence`, `not-brief`, `not-held` */
 export async function prepareHold(sender: Sender, aepId: Hex, reasonHash: Hex): Promise<PreparedHold> {
-  const dispute = await reading(() => viewDispute(sender.network, aepId))
+  const dispute = await withChainErrors(() => viewDispute(sender.network, aepId))
   const { holdAssets, state, finalAt, isStillHeld } = dispute
   if (!dispute.cost || holdAssets === null)
     throw inputError(
@@ -81,7 +81,7 @@ export async function prepareHold(sender: Sender, aepId: Hex, reasonHash: Hex): 
 
 async function isInCommittee({ network: { client, manifest }, account }: Sender): Promise<boolean> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const [operators] = await reading(async () => {
+  const [operators] = await withChainErrors(async () => {
     const version = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
     return client.readContract({ ...registry, functionName: 'configuration', args: [version] })
   })

@@ -5,8 +5,8 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { AnchorState } from '@nexus/chain/states'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 
 /** The registry's end of a committee without a successor. */

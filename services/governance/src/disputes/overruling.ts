@@ -1,6 +1,6 @@
 /** Stops a panel's finding before it takes operators' bonds. */
 import { inputError } from '@nexus/kit/errors'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import type { DecodedCall } from '../decode.ts'
 import { type FindingReader, readFinding } from '../grievance/finding.ts'

@@ -1,5 +1,5 @@
 import { type Message, Refusal } from '@nexus/actions/message'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { say } from './messages.ts'
 
@@ -22,7 +22,7 @@ const messages: Readonly<Record<string, Message>> = {
 /** Runs such a check. Its error keeps its code, exit status and details. @param others more messages, by code */
 export async function refusing<T>(check: () => Promise<T>, others: Readonly<Record<string, Message>> = {}): Promise<T> {
   try {
-    return await reading(check)
+    return await withChainErrors(check)
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     const message = others[error.code] ?? messages[error.code]

@@ -3,10 +3,10 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { generationOf } from '@nexus/chain/generations'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, isAddressEqual } from 'viem'
 import { roleId } from '../powers/roles.ts'
-import { MOST_SEATS } from '../seats.ts'
+import { MAX_SEATS } from '../seats.ts'
 
 /** Whether the account owns or signs for a seat whose term runs, or holds a role that rules. All its reads can be batched. */
 export async function isRuler({ client, manifest }: SmallChainReader, account: Address, now: number): Promise<boolean> {
@@ -21,7 +21,7 @@ export async function isRuler({ client, manifest }: SmallChainReader, account: A
     })
     return hasRole
   })
-  const seats = Array.from({ length: MOST_SEATS }, async (_, seatId) => {
+  const seats = Array.from({ length: MAX_SEATS }, async (_, seatId) => {
     if (!governance) return false
     const module = { address: governance.nvm, abi: nexusValidationModuleAbi } as const
     const { owner, signer, termEndsAt } = await client.readContract({

@@ -1,6 +1,6 @@
 /** The calls of each ruling, for whoever holds the role and for a decision of the seats. */
 import { inputError } from '@nexus/kit/errors'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex } from 'viem'
 import { hearingsOf } from '../grievance/hearing.ts'
 import { isHoldOfFinding } from './committee-holds.ts'

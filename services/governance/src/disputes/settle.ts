@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
@@ -26,7 +26,7 @@ export interface PreparedSettlement {
  * @throws NexusError `no-such-evidence`, `no-bond`, `not-decided` and `bond-kept` (exit 75)
  */
 export async function prepareDisputeSettlement(sender: Sender, aepId: Hex): Promise<PreparedSettlement> {
-  const dispute = await reading(() => viewDispute(sender.network, aepId))
+  const dispute = await withChainErrors(() => viewDispute(sender.network, aepId))
   const { disputer, cost, state, finalAt, bondOutcome } = dispute
   const reward = cost && (await findReward(sender, cost.contract, aepId))
   const hold = cost && (await findHoldSettlement(sender, cost.contract, aepId))

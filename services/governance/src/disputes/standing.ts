@@ -4,7 +4,7 @@ import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf, isFinal, isUpheldButHeld } from '@nexus/chain/states'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Hex, zeroHash } from 'viem'
 import { type DisputeLog, eventsNamed, type SignedPack } from './log.ts'
 

@@ -1,6 +1,6 @@
 /** Until when the seats can give each ruling: a decision's delay must end before the dispute does. */
 import type { Message } from '@nexus/actions/message'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, encodeFunctionData, type Hex, zeroHash } from 'viem'
 import { readDelay } from '../nvm/delay.ts'
 import { lastVoteAt } from '../nvm/last-vote.ts'

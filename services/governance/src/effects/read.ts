@@ -1,5 +1,5 @@
 /** Joins what a simulation shows with what the arguments tell. */
-import type { Named, Network } from '../contracts.ts'
+import type { GovernedNetwork, Named } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { Transfer } from '../money.ts'
 import type { CallEffects, Change, Warning } from './effect.ts'
@@ -37,7 +37,7 @@ export function effectsInArguments(
 
 /** Never throws: a simulation that cannot be had is a warning, so that one decision hides no other. */
 export async function readEffects(
-  network: Network,
+  network: GovernedNetwork,
   contracts: readonly Named[],
   proposed: Proposed,
   prepare: () => Promise<Execution>,

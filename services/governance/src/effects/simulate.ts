@@ -11,7 +11,7 @@ import {
   type StateOverride,
 } from 'viem'
 import type { Call } from '../call.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { nativeUnit, readUnit } from '../money.ts'
 import { firstRefusal } from '../rail/simulate.ts'
 import type { Change, Warning } from './effect.ts'
@@ -53,7 +53,7 @@ export interface Simulated {
 const MAX_UNKNOWN_CONTRACTS = 50
 
 /** @throws if the endpoint gives no simulation */
-export async function simulate(network: Network, names: Names, execution: Execution): Promise<Simulated> {
+export async function simulate(network: GovernedNetwork, names: Names, execution: Execution): Promise<Simulated> {
   const { client, manifest } = network
   const { from, check, stateOverrides } = execution
   const calls = execution.calls.filter(call => call !== null)
@@ -123,7 +123,7 @@ const allowanceCall = ({ token, owner, spender }: Allowance): Call => ({
   data: encodeFunctionData({ abi: erc20Abi, functionName: 'allowance', args: [owner, spender] }),
 })
 
-async function ifChanged({ client }: Network, allowance: Allowance, answer: Hex): Promise<Allowance[]> {
+async function ifChanged({ client }: GovernedNetwork, allowance: Allowance, answer: Hex): Promise<Allowance[]> {
   const { token: address, owner, spender } = allowance
   const before = await client.readContract({
     address,
@@ -136,7 +136,11 @@ async function ifChanged({ client }: Network, allowance: Allowance, answer: Hex)
 }
 
 /** A contract that emits a log, and has no code yet, is new. */
-async function findCreated({ client }: Network, { byAddress }: Names, logs: readonly Log[]): Promise<Set<Address>> {
+async function findCreated(
+  { client }: GovernedNetwork,
+  { byAddress }: Names,
+  logs: readonly Log[],
+): Promise<Set<Address>> {
   const emitters = new Set(logs.map(({ address }) => getAddress(address)))
   const unknown = [...emitters].filter(address => !byAddress.has(address) && !/^0xe{40}$/i.test(address))
   if (unknown.length > MAX_UNKNOWN_CONTRACTS) throw new Error('the calls reach too many unknown contracts')
@@ -145,7 +149,7 @@ async function findCreated({ client }: Network, { byAddress }: Names, logs: read
 }
 
 /** Reads each unit once. An amount without one is still true in base units. */
-function unitReader(network: Network): (token: Address | null) => Promise<Unit> {
+function unitReader(network: GovernedNetwork): (token: Address | null) => Promise<Unit> {
   const known = new Map<Address, Promise<Unit>>()
   return async token => {
     if (token === null) return nativeUnit(network)

@@ -1,6 +1,6 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { withChainErrors } from '@nexus/actions/reading'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import type { Address } from 'viem'
 import { grievanceContracts } from './contracts.ts'
 
@@ -53,6 +53,6 @@ export async function viewReserved(chain: SmallChainReader, respondent: Address)
 
 /** Does the same as `grievanceAssets`, and reads the token's symbol and decimals. */
 export async function readGrievanceToken(chain: SmallChainReader): Promise<{ token: Asset; spender: Address }> {
-  const { asset, spender } = await reading(() => grievanceAssets(chain))
+  const { asset, spender } = await withChainErrors(() => grievanceAssets(chain))
   return { token: await assetAt(chain, asset), spender }
 }

@@ -1,6 +1,6 @@
 /** Who can sit on a panel, now or later. Whoever chooses them decides complaints and hearings, so the seats check this list. */
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import type { Address } from 'viem'
 import { ARBITRATION, type CredentialView, listCredentials } from '../credentials.ts'
 import { type ArbiterView, listArbiters } from './case.ts'

@@ -1,5 +1,5 @@
 import { unlessRefused } from '@nexus/actions/unless-refused'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { grievanceContracts } from './contracts.ts'
 
 /** What an appeal that no panel hears does to the case. */

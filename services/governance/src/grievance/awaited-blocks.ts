@@ -1,5 +1,5 @@
 import { unlessRefused } from '@nexus/actions/unless-refused'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { caseTerms } from './case.ts'
 import { casesOf } from './case-list.ts'
 import { grievanceContracts } from './contracts.ts'

@@ -1,6 +1,6 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { parentNumberOf } from '@nexus/runtime/rpc/block-numbers'
 import type { Address } from 'viem'
 import { caseStanding } from './case.ts'

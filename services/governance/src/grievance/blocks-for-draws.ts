@@ -1,4 +1,4 @@
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { awaitedBlocks } from './awaited-blocks.ts'
 
 /** Each block is one request. */

@@ -1,17 +1,16 @@
 /** What a seller's bond is worth to the buyer of one cover. */
 import type { Asset } from '@nexus/actions/asset'
 import { amountText } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex } from 'viem'
 import { readGrievanceToken } from './accounts.ts'
 import { describeBond } from './bonds.ts'
 
-const DAY = 86_400
 /** A cover closes at the latest so long after its reporting deadline. */
 const CLOSING_SECONDS = 180 * DAY
 /** The time that a buyer has after that to complain. */
@@ -45,7 +44,7 @@ export async function describeSellerBond(
   const { seller, readAt } = await describePool(network, poolIdOf(coverId))
   if (!seller) return null
   const [bond, { token }, reportingEndsAt] = await Promise.all([
-    reading(() => describeBond(network, seller)),
+    withChainErrors(() => describeBond(network, seller)),
     readGrievanceToken(network),
     coverAt(network, coverId).then(({ offer }) => readReportingDeadline(network, offer)),
   ])

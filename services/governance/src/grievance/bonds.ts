@@ -2,7 +2,7 @@
 import { hasFunction } from '@nexus/actions/has-function'
 import type { Readable } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, erc20Abi } from 'viem'
 import { grievanceAssets, viewBond, viewReserved } from './accounts.ts'
 import type { CaseStanding } from './case.ts'

@@ -1,5 +1,5 @@
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, isAddressEqual } from 'viem'
 import { type CaseStanding, caseStanding } from './case.ts'
 import { grievanceContracts } from './contracts.ts'

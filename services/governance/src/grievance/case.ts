@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { blockTimes, type SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes, type SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { grievanceAssets } from './accounts.ts'
 import { readUnheardAppeal, unheardAppealText } from './appeal.ts'

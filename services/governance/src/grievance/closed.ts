@@ -1,6 +1,6 @@
 import { amountText, assetAt } from '@nexus/actions/asset'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { zeroAddress } from 'viem'
 import { owedTo } from './accounts.ts'
 import { readUnheardAppeal } from './appeal.ts'

@@ -7,7 +7,7 @@ export interface Court {
 }
 
 /** As many of the list are looked at, at most. */
-export const MOST_DEALT = 48
+export const MAX_DEALT = 48
 
 export interface CommittedRuling {
   caseId: bigint

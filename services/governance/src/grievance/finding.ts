@@ -6,8 +6,8 @@ import type { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { findingStateOf, type findingStates } from '@nexus/chain/states'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
 
 export interface Hearings {

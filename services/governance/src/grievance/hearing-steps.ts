@@ -1,7 +1,7 @@
 /** Checks a step of a hearing before it is sent. The contracts' errors name neither the deadline nor the next step. */
 import { tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { grievanceContracts } from './contracts.ts'
 import { HEARING_INSTANCE, type HearingView } from './hearing.ts'

@@ -1,5 +1,5 @@
 /** Tells a buyer whether any complaint could be heard. Unlike `shortageNow`, it reads no events, so every page of a cover can afford it. */
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { grievanceContracts } from './contracts.ts'
 import type { Shortage } from './shortage.ts'
 import { deskTerms } from './terms.ts'

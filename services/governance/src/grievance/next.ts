@@ -1,5 +1,5 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { readUnheardAppeal, type UnheardAppeal, unheardAppealText } from './appeal.ts'
 import { type CaseStanding, caseTerms } from './case.ts'
 import { closedText, outcomeText } from './closed.ts'

@@ -1,4 +1,4 @@
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import type { CaseStanding } from './case.ts'
 import { grievanceContracts } from './contracts.ts'
 import { awaitedRound, type HearingView } from './hearing.ts'

@@ -1,7 +1,7 @@
 /** One account's place in the register of arbiters. */
 import { unlessRefused } from '@nexus/actions/unless-refused'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, type Hex, slice } from 'viem'
 import { ARBITRATION, listCredentials, readMinLevel } from '../credentials.ts'
 import { grievanceContracts } from './contracts.ts'

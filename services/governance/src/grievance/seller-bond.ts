@@ -1,13 +1,13 @@
 import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
 import { approveCall } from '@nexus/chain/token'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import { readOpening } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { grievanceAssets, readGrievanceToken, viewBond } from './accounts.ts'
 import { bondNeededUntil, readReportingDeadline } from './bond-for-buyers.ts'
@@ -44,7 +44,7 @@ export async function planConsentBond(
   manager: Address,
 ): Promise<PlannedCall[]> {
   if (!network.manifest.grievance) return []
-  if ((await reading(() => viewBond(network, manager))).bondAssets === 0n) return []
+  if ((await withChainErrors(() => viewBond(network, manager))).bondAssets === 0n) return []
   const { terms } = await readOpening(network, poolId)
   const deadlines = await Promise.all(terms.offers.map(offer => readReportingDeadline(network, offer)))
   return planCommitment(network, manager, Math.max(...deadlines))
@@ -57,7 +57,7 @@ async function planCommitment(
 ): Promise<PlannedCall[]> {
   const { grievance } = network.manifest
   if (!grievance || !(await canCommit(network))) return []
-  const [bond, { timestamp }] = await reading(() =>
+  const [bond, { timestamp }] = await withChainErrors(() =>
     Promise.all([describeBond(network, seller), network.client.getBlock()]),
   )
   const until = Math.min(bondNeededUntil(reportingEndsAt), Number(timestamp) + MAX_COMMIT_SECONDS)
@@ -78,7 +78,7 @@ export async function planSellerBond(
 ): Promise<PlannedCall[]> {
   const { grievance } = network.manifest
   if (!grievance) return []
-  const [{ asset, spender }, { bondAssets }] = await reading(() =>
+  const [{ asset, spender }, { bondAssets }] = await withChainErrors(() =>
     Promise.all([grievanceAssets(network), viewBond(network, manager)]),
   )
   if (wanted === undefined && bondAssets === 0n)

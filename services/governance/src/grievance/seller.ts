@@ -4,8 +4,8 @@ import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { managerOf } from '@nexus/cover/onchain/pools/sold'
 import { inputError } from '@nexus/kit/errors'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, decodeFunctionData, type Hex } from 'viem'
 
 /**

@@ -1,9 +1,9 @@
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, isAddressEqual, pad } from 'viem'
 import { readUnheardAppeal, unheardAppealText } from './appeal.ts'
 import { caseTerms, listArbiters } from './case.ts'
 import { grievanceContracts } from './contracts.ts'
-import { MOST_DEALT } from './draw.ts'
+import { MAX_DEALT } from './draw.ts'
 import { type DeskTerms, deskTerms } from './terms.ts'
 
 /** Fewer arbiters than a panel needs. Conflicts of interest over the rail or the subject can lower `free` further. */
@@ -68,7 +68,7 @@ async function drawOf(chain: SmallChainReader, caseId: bigint): Promise<Draw | n
   ])
   const asOf = BigInt(filedAt - 1)
   const count = await client.readContract({ ...register, functionName: 'countAt', args: [asOf] })
-  if (count > MOST_DEALT) return null
+  if (count > MAX_DEALT) return null
   const listed = await Promise.all(
     Array.from({ length: Number(count) }, (_, index) =>
       client.readContract({ ...register, functionName: 'arbiterAt', args: [BigInt(index), asOf] }),

@@ -1,4 +1,4 @@
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { grievanceContracts } from './contracts.ts'
 
 /** The terms of a case, in the order that the contract has them, and what each counts. */

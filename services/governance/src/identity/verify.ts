@@ -1,5 +1,5 @@
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { isAddressEqual } from 'viem'
 import { competenceAt } from '../credentials.ts'
 import type { Credential } from './credential.ts'

@@ -4,7 +4,7 @@ import { type ActionField, idField, reasonField, textField, withHint } from '@ne
 import { refusal } from '@nexus/actions/message'
 import { stringToBytes } from 'viem'
 import { encodeCalls } from '../calls-file.ts'
-import { contractsOf, type Network } from '../contracts.ts'
+import { contractsOf, type GovernedNetwork } from '../contracts.ts'
 import { say } from '../nvm/messages.ts'
 import { defineProposal } from '../nvm/propose.ts'
 import { hashRationale } from '../nvm/rationale.ts'
@@ -65,7 +65,7 @@ export const commentOnNip = defineAction({
   },
 })
 
-export const withdrawalCall = (network: Network, { nipId, componentId }: Nip) => ({
+export const withdrawalCall = (network: GovernedNetwork, { nipId, componentId }: Nip) => ({
   ...componentRegistry(network),
   label: 'withdraw',
   functionName: 'withdraw',

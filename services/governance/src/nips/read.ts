@@ -5,10 +5,10 @@ import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { componentStatuses } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes, type ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, hexToBytes, sha256 } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { type ComponentStatus, componentKinds } from '../registry/component.ts'
 import { registryAt } from '../registry/contracts.ts'
 import { parseVersion, versionText } from '../registry/version.ts'
@@ -52,11 +52,11 @@ export interface Nip {
   ratification: { by: Address; at: number; expiresAt: number } | null
 }
 
-export const componentRegistry = ({ manifest }: Network) =>
+export const componentRegistry = ({ manifest }: GovernedNetwork) =>
   ({ address: registryAt(manifest, 'component'), abi: componentRegistryAbi }) as const
 
 /** Reads events only. */
-export async function listSubmissions(chain: Network) {
+export async function listSubmissions(chain: GovernedNetwork) {
   const events = await readEvents(chain.client, {
     ...componentRegistry(chain),
     eventName: 'ComponentProposed',

@@ -1,6 +1,6 @@
 /** The ready-made decisions of the NVM, as calls. */
 
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex } from 'viem'
 import type { Call } from '../call.ts'
 import { type CallInput, encodeCalls, readCallsFile } from '../calls-file.ts'

@@ -2,7 +2,7 @@
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { addressesField, addressField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, type Hex, isAddressEqual, zeroHash } from 'viem'
 import { encodeCalls } from '../calls-file.ts'
 import { contractsOf, governanceOf } from '../contracts.ts'

@@ -4,10 +4,10 @@ import { choiceField, hashField, reasonField, textField } from '@nexus/actions/f
 import { type Message, refusal, tooEarly } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { hashReason, planReason } from '@nexus/actions/reasons'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { type BallotFile, readBallot } from '../ballot-file.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { ChoiceName } from '../decision.ts'
 import { readDecision, readWithdrawals } from '../decisions.ts'
 import { requireSeat, type SeatView } from '../seats.ts'
@@ -54,7 +54,7 @@ async function requireVotable(chain: ChainReader, decisionId: Hex, seat: SeatVie
 }
 
 /** A signed ballot hashes a reason that is all hex as bytes, so its text could not be found by that hash. */
-export const planBallotReason = (network: Network, { rationale, rationaleHash }: BallotFile) =>
+export const planBallotReason = (network: GovernedNetwork, { rationale, rationaleHash }: BallotFile) =>
   planReason(network, rationale !== null && hashReason(rationale) === rationaleHash ? rationale : undefined)
 
 interface BallotOptions {
@@ -64,7 +64,12 @@ interface BallotOptions {
 }
 
 /** The calls of one vote, for forms, commands and the SDK. With a holder, it signs the ballot. */
-export async function planBallot(network: Network, { seat, holder }: OwnSeat, vote: Vote, options: BallotOptions) {
+export async function planBallot(
+  network: GovernedNetwork,
+  { seat, holder }: OwnSeat,
+  vote: Vote,
+  options: BallotOptions,
+) {
   const { publishesReason, deadlineAt } = options
   const unsigned = unsignedBallot(network, seat, vote)
   const ballot = holder

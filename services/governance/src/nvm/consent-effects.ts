@@ -1,6 +1,6 @@
 /** A consent itself only sets a flag. Seats need the effects of the proposal that it releases. */
 import type { Address, Hex } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { CallEffects, Consent, Warning } from '../effects/effect.ts'
 import { isConsent, withCarried } from '../effects/from-arguments.ts'
@@ -14,7 +14,7 @@ const MAX_CONSENTS = 5
 
 /** A consent whose proposal cannot be explained gets a warning. failed-request.ts says what throws. */
 export async function withConsents(
-  network: Network,
+  network: GovernedNetwork,
   calls: readonly DecodedCall[],
   effects: CallEffects,
 ): Promise<CallEffects> {
@@ -34,7 +34,10 @@ export async function withConsents(
   return { ...effects, warnings, consents }
 }
 
-async function readConsent(network: Network, { args, consentsTo: calls = [] }: DecodedCall): Promise<Consent | null> {
+async function readConsent(
+  network: GovernedNetwork,
+  { args, consentsTo: calls = [] }: DecodedCall,
+): Promise<Consent | null> {
   const [timelock, operationId] = args.map(({ value }) => value) as [Address, Hex] // as `isConsent` has checked
   const found = await findOperation(network, timelock, operationId)
   if (!found) return null

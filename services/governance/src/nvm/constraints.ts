@@ -1,7 +1,7 @@
 /** What decides whether a decision works, beyond its votes and its own deadline. The module's state shows none of it. */
 import { type Hex, isAddressEqual } from 'viem'
 import type { ClassName } from '../class-table.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { StateName } from '../decision.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { OverruledFindings } from '../disputes/overruling.ts'
@@ -35,7 +35,7 @@ const MAY_BE_DUE =
 
 /** @param openedAt none for a draft */
 export async function readConstraints(
-  network: Network,
+  network: GovernedNetwork,
   className: ClassName,
   calls: readonly DecodedCall[],
   openedAt?: number,
@@ -49,7 +49,7 @@ export async function readConstraints(
 }
 
 async function readRestsAndFindings(
-  network: Network,
+  network: GovernedNetwork,
   className: ClassName,
   calls: readonly DecodedCall[],
 ): Promise<Constraints> {

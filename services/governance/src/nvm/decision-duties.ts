@@ -1,7 +1,7 @@
 /** A seat's duties in the decisions that are open: to vote, to veto in time, and to execute before they expire. */
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { textIn } from '@nexus/kit/published-text'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Hex, isAddressEqual } from 'viem'
 import { assessmentIn, MISSING_ASSESSMENT } from '../assessment.ts'
 import { readMoney } from '../money.ts'

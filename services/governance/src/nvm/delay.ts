@@ -1,6 +1,6 @@
 import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import type { Call } from '../call.ts'
 import { governanceOf } from '../contracts.ts'
 

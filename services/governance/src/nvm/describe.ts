@@ -5,7 +5,7 @@ import type { Hex } from 'viem'
 import { type Assessment, assessmentIn, needsAssessment } from '../assessment.ts'
 import { listTexts } from '../call-texts.ts'
 import type { ClassName } from '../class-table.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { ChoiceName, StateName } from '../decision.ts'
 import {
   type BallotView,
@@ -146,18 +146,18 @@ export function describeDecision(
   }
 }
 
-async function withEffects(network: Network, view: DecisionView): Promise<DecisionDescription> {
+async function withEffects(network: GovernedNetwork, view: DecisionView): Promise<DecisionDescription> {
   const money = await readMoney(network, view.calls)
   return describeDecision(view, money, await readDecisionEffects(network, { ...view, money }))
 }
 
 /** @throws NexusError `no-such-decision` */
-export const readDecisionDescription = async (network: Network, id: Hex): Promise<DecisionDescription> =>
+export const readDecisionDescription = async (network: GovernedNetwork, id: Hex): Promise<DecisionDescription> =>
   withEffects(network, await readDecision(network, id))
 
 /** Describes every decision, oldest first. One that cannot be read stops no other. @param aepId only those that cite this evidence pack */
 export async function readDecisionDescriptions(
-  network: Network,
+  network: GovernedNetwork,
   aepId?: Hex,
 ): Promise<{ decisions: DecisionDescription[]; unreadable: Hex[] }> {
   const listed = await listDecisions(network, aepId)

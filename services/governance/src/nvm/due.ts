@@ -4,14 +4,14 @@ import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from 'viem'
 import { readNoticeSeconds } from '../committee/start.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import { readLiability, readStanding } from '../disputes/standing.ts'
 import type { Due } from './constraints.ts'
 
 type Found = Omit<Due, 'now'> | undefined
 
-async function readRulingDue(network: Network, aepId: Hex): Promise<Found> {
+async function readRulingDue(network: GovernedNetwork, aepId: Hex): Promise<Found> {
   const read = await unlessRefused(() => readStanding(network, aepId))
   if (!('value' in read)) return undefined
   const { state, isOpen, finalAt } = read.value
@@ -20,7 +20,7 @@ async function readRulingDue(network: Network, aepId: Hex): Promise<Found> {
   return ['void', 'upheld', 'final'].includes(state) ? { cause: 'dispute', at: 0 } : undefined
 }
 
-async function readSlashingDue(network: Network, aepId: Hex, now: number): Promise<Found> {
+async function readSlashingDue(network: GovernedNetwork, aepId: Hex, now: number): Promise<Found> {
   const registry = { address: network.manifest.registry, abi: evidenceRegistryAbi } as const
   const read = await unlessRefused(() =>
     network.client.readContract({ ...registry, functionName: 'timeline', args: [aepId] }),
@@ -31,7 +31,7 @@ async function readSlashingDue(network: Network, aepId: Hex, now: number): Promi
 
 /** @returns the first deadline after which a call reverts; without one, the end of the bonds that a call would take */
 export async function readDue(
-  network: Network,
+  network: GovernedNetwork,
   calls: readonly DecodedCall[],
   openedAt: number | undefined,
 ): Promise<Due | undefined> {

@@ -8,7 +8,7 @@ import type { Call } from '../call.ts'
 import { addCallWords } from '../call-words.ts'
 import type { ClassName } from '../class-table.ts'
 import { conditionText } from '../condition-text.ts'
-import { contractsOf, governanceOf, type Network } from '../contracts.ts'
+import { contractsOf, type GovernedNetwork, governanceOf } from '../contracts.ts'
 import type { StateName } from '../decision.ts'
 import { classOf, type Rule, ruleOf } from '../decisions.ts'
 import { asNvmReads, decodeCalls } from '../decode.ts'
@@ -42,14 +42,14 @@ export interface ProposedDecision extends Proposed, Constraints {
 
 export const isOpenDecision = (state: StateName): boolean => state === 'open' || state === 'passed' || state === 'ready'
 
-export const readDecisionEffects = async (network: Network, decision: ProposedDecision): Promise<CallEffects> =>
+export const readDecisionEffects = async (network: GovernedNetwork, decision: ProposedDecision): Promise<CallEffects> =>
   withSafeTable(
     network,
     { ...decision, isOpen: isOpenDecision(decision.state) },
     await simulateDecision(network, decision),
   )
 
-async function simulateDecision(network: Network, decision: ProposedDecision): Promise<CallEffects> {
+async function simulateDecision(network: GovernedNetwork, decision: ProposedDecision): Promise<CallEffects> {
   const { calls, rule, readyAt } = decision
   const contracts = contractsOf(network.manifest)
   if (!isOpenDecision(decision.state)) return effectsInArguments(contracts, decision, 'closed')
@@ -90,7 +90,7 @@ function withConstraints(decision: ProposedDecision, effects: CallEffects): Call
 }
 
 /** Decodes calls that nobody has proposed yet, and simulates them as a new decision. */
-export async function readDraft(network: Network, encoded: readonly Call[], readyAt: number | null = null) {
+export async function readDraft(network: GovernedNetwork, encoded: readonly Call[], readyAt: number | null = null) {
   const className = await classOf(network, encoded)
   const calls = await addCallWords(
     network,
@@ -104,7 +104,7 @@ export async function readDraft(network: Network, encoded: readonly Call[], read
 
 const view = (to: Address, data: Hex): Call => ({ to, value: 0n, data })
 
-function moduleCheck(network: Network, className: ClassName): Check {
+function moduleCheck(network: GovernedNetwork, className: ClassName): Check {
   const { constitution, nvm, safe } = governanceOf(network.manifest)
   const abi = constitutionAbi
   return {
@@ -124,7 +124,7 @@ function moduleCheck(network: Network, className: ClassName): Check {
 }
 
 /** @throws if the constitution failed for another reason, such as too little gas */
-async function brokenCondition({ client, manifest }: Network, data: Hex): Promise<string> {
+async function brokenCondition({ client, manifest }: GovernedNetwork, data: Hex): Promise<string> {
   const error = decodeErrorResult({ abi: constitutionAbi, data })
   if (error.errorName !== 'Constitution_Broken') throw new Error(`the constitution failed with ${error.errorName}`)
   const [index, target] = error.args

@@ -1,11 +1,11 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { DecisionDescription } from './describe.ts'
 import { moduleCall } from './module.ts'
 
 /** Builds the call that executes a decision. The module stores only a hash, so the call repeats the content. */
 export function executionCall(
-  network: Pick<Network, 'manifest'>,
+  network: Pick<GovernedNetwork, 'manifest'>,
   { decisionId, calls, contextHash }: Pick<DecisionDescription, 'decisionId' | 'calls' | 'contextHash'>,
 ): PlannedCall {
   const content = calls.map(({ to, value, data }) => ({ to, value, data }))

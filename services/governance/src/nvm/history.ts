@@ -1,7 +1,7 @@
 /** Who did what to a decision, when, and why. */
 import type { Message } from '@nexus/actions/message'
 import { type HistoryEntry, readReasons, withReasons } from '@nexus/actions/reasons'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { DecisionDescription } from './describe.ts'
 import { say } from './messages.ts'
 import { type DecisionEvent, readTimeline } from './timeline.ts'
@@ -19,7 +19,7 @@ export type DecisionEntry = HistoryEntry & Pick<DecisionEvent, 'kind'>
 
 /** Oldest first. A vote that gives the proposal's own reason does not repeat it. */
 export async function readDecisionHistory(
-  network: Network,
+  network: GovernedNetwork,
   { decisionId, rationaleHash }: Pick<DecisionDescription, 'decisionId' | 'rationaleHash'>,
 ): Promise<DecisionEntry[]> {
   const events = await readTimeline(network, Number.MAX_SAFE_INTEGER, decisionId)
@@ -37,7 +37,7 @@ export async function readDecisionHistory(
 
 /** Adds the published texts of the decisions' rationales and ballots, with one search for all. */
 export async function withPublishedReasons(
-  network: Network,
+  network: GovernedNetwork,
   decisions: readonly DecisionDescription[],
 ): Promise<DecisionDescription[]> {
   const hashesOf = ({ ballots, rationaleHash, untrusted }: DecisionDescription) => [

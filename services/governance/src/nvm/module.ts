@@ -2,10 +2,10 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, isHash } from 'viem'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import type { ModuleAt } from '../decision.ts'
 
-type Deployment = Pick<Network, 'manifest'>
+type Deployment = Pick<GovernedNetwork, 'manifest'>
 
 /** The chain and the module to which the signatures of seats are bound. */
 export const moduleAt = ({ manifest }: Deployment): ModuleAt => ({

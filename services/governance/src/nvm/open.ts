@@ -1,7 +1,7 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { bytesToBigInt, type Hex } from 'viem'
 import type { ClassName } from '../class-table.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
 import { citedStates, type DecisionView, type Rule, readDecision, readOpened } from '../decisions.ts'
 import type { DecodedCall } from '../decode.ts'
@@ -33,7 +33,7 @@ export const randomNonce = (): bigint => bytesToBigInt(crypto.getRandomValues(ne
 
 /** Builds the call that opens a decision. The owner of the seat sends it; with the holder's signature, anyone can. */
 export function openingCall(
-  network: Pick<Network, 'manifest'>,
+  network: Pick<GovernedNetwork, 'manifest'>,
   proposal: Proposal,
   signature: Hex = '0x',
 ): PlannedCall {
@@ -41,7 +41,7 @@ export function openingCall(
 }
 
 /** Votes that are split between two decisions pass neither. */
-async function warnOfDuplicates(network: Network, id: Hex, calls: readonly DecodedCall[]): Promise<Warning[]> {
+async function warnOfDuplicates(network: GovernedNetwork, id: Hex, calls: readonly DecodedCall[]): Promise<Warning[]> {
   const same = (await readOpened(network)).filter(one => one.id !== id && areSameCalls(calls, one.proposal.calls))
   const others = await Promise.all(same.map(one => readDecision(network, one.id)))
   return others.filter(({ state }) => isOpenDecision(state)).map(one => ({ kind: 'duplicate', decision: one.id }))
@@ -49,7 +49,7 @@ async function warnOfDuplicates(network: Network, id: Hex, calls: readonly Decod
 
 /** @throws NexusError `not-the-seats-key` */
 export async function planOpening(
-  network: Network,
+  network: GovernedNetwork,
   seat: SeatView,
   proposal: Proposal,
   holder: SeatHolder | null,

@@ -12,7 +12,7 @@ import {
 } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
 import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import type { Call } from '../call.ts'
 import { readCallsFile } from '../calls-file.ts'

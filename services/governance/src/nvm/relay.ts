@@ -5,7 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { BallotFile } from '../ballot-file.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { ballotDigest, choiceNames } from '../decision.ts'
 import { readWithdrawals } from '../decisions.ts'
 import { requireLostSeats } from '../lost-seats.ts'
@@ -34,7 +34,7 @@ export const hasVoted = ({ tally }: Pick<DecisionDescription, 'tally'>, seatId: 
 
 /** Builds the call for ballots that either all have a deadline, or all have none. */
 export function relayCall(
-  network: Pick<Network, 'manifest'>,
+  network: Pick<GovernedNetwork, 'manifest'>,
   decisionId: Hex,
   ballots: readonly BallotFile[],
 ): PlannedCall {
@@ -53,7 +53,7 @@ export function relayCall(
  * @throws NexusError `another-chain`, `ballot-unsigned`, `another-epoch`, `seat-lapsed`, `not-the-seats-key`, `ballot-withdrawn`,
  * `ballot-over`, `ballot-twice`
  */
-export async function planRelays(network: Network, named: readonly NamedBallot[]): Promise<RelayPlan[]> {
+export async function planRelays(network: GovernedNetwork, named: readonly NamedBallot[]): Promise<RelayPlan[]> {
   for (const one of named) await requireValid(network, one)
   const plans: RelayPlan[] = []
   for (const [decisionId, group] of Map.groupBy(named, ({ ballot }) => ballot.decisionId)) {
@@ -76,7 +76,7 @@ export async function planRelays(network: Network, named: readonly NamedBallot[]
 }
 
 /** A ballot file keeps its signature as the device gave it. Only the chain knows whose it must be. */
-async function withNormalSignature(network: Network, ballot: BallotFile): Promise<BallotFile> {
+async function withNormalSignature(network: GovernedNetwork, ballot: BallotFile): Promise<BallotFile> {
   const { key } = await requireSeat(network, ballot.seatId)
   if (key.kind === 'verifier' || ballot.signature === null) return ballot
   return {
@@ -85,7 +85,7 @@ async function withNormalSignature(network: Network, ballot: BallotFile): Promis
   }
 }
 
-async function requireValid(network: Network, { ballot, where }: NamedBallot): Promise<void> {
+async function requireValid(network: GovernedNetwork, { ballot, where }: NamedBallot): Promise<void> {
   const { decisionId, seatId, end } = ballot
   const { chainId, module } = moduleAt(network)
   const invalid = (code: string, what: string, details: Record<string, unknown>) =>

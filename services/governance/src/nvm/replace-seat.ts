@@ -4,7 +4,7 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import {
   type ReplacementView,
   readReplacement,
@@ -30,12 +30,12 @@ export const lostSeatsCall = (
   args: readonly unknown[],
 ): PlannedCall => ({ label, address, abi: lostSeatsAbi, functionName, args })
 
-const countAnnouncements = ({ client }: Network, address: Address): Promise<bigint> =>
+const countAnnouncements = ({ client }: GovernedNetwork, address: Address): Promise<bigint> =>
   client.readContract({ address, abi: lostSeatsAbi, functionName: 'announcementCount' })
 
 /** @returns the replacement for seats to sign, and the call that LostSeats would make for it, to simulate first */
 export async function draftReplacement(
-  network: Network,
+  network: GovernedNetwork,
   successor: Successor,
 ): Promise<{ replacement: Replacement; trial: PlannedCall }> {
   const { seatId, signer, owner, termEndsAt } = successor
@@ -76,7 +76,7 @@ export async function signReplacement(
 }
 
 /** @throws NexusError `another-chain`, `stale`, `too-few-signatures`, `not-the-seats-key` */
-export async function planAnnouncement(network: Network, replacement: Replacement): Promise<PlannedCall> {
+export async function planAnnouncement(network: GovernedNetwork, replacement: Replacement): Promise<PlannedCall> {
   const { successor, signatures } = replacement
   const lostSeats = await requireLostSeats(network, FIVE_SEATS)
   await requireCurrent(network, lostSeats, replacement)
@@ -91,7 +91,7 @@ export async function planAnnouncement(network: Network, replacement: Replacemen
   return lostSeatsCall(lostSeats, 'announce', 'announce', [successor, sorted])
 }
 
-async function requireCurrent(network: Network, lostSeats: Address, replacement: Replacement): Promise<void> {
+async function requireCurrent(network: GovernedNetwork, lostSeats: Address, replacement: Replacement): Promise<void> {
   const { chainId } = network.manifest
   const { successor, seatEpoch } = replacement
   if (replacement.chainId !== chainId || replacement.lostSeats !== lostSeats)
@@ -113,7 +113,7 @@ async function requireCurrent(network: Network, lostSeats: Address, replacement:
 }
 
 /** Reads the replacement that is underway. @throws NexusError `no-replacement` */
-export async function requireReplacement(network: Network): Promise<ReplacementView> {
+export async function requireReplacement(network: GovernedNetwork): Promise<ReplacementView> {
   const found = await readReplacement(network)
   if (found) return found
   throw inputError(
@@ -127,7 +127,7 @@ export interface ReplacementStep {
   replacement: ReplacementView
 }
 
-export async function planCompletion(network: Network): Promise<ReplacementStep> {
+export async function planCompletion(network: GovernedNetwork): Promise<ReplacementStep> {
   const lostSeats = await requireLostSeats(network, FIVE_SEATS)
   const replacement = await requireReplacement(network)
   return { call: lostSeatsCall(lostSeats, 'complete', 'complete', [replacement.successor]), replacement }
@@ -138,7 +138,7 @@ export async function planCompletion(network: Network): Promise<ReplacementStep>
  * @param sender the account that sends; null to sign in any case
  */
 export async function planStop(
-  network: Network,
+  network: GovernedNetwork,
   seatId: number,
   sender: Address | null,
   openHolder: () => Promise<SeatHolder>,
@@ -162,7 +162,7 @@ export async function planStop(
 
 /** Names the account that can stop a replacement in place of the holder. The zero address removes it. */
 export async function planStandIn(
-  network: Network,
+  network: GovernedNetwork,
   seat: SeatView,
   standIn: Address,
   holder: SeatHolder | null,

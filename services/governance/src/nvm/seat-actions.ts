@@ -4,9 +4,9 @@ import { addressField, numberField, optionalField, timeField } from '@nexus/acti
 import { refusal, tooEarly } from '@nexus/actions/message'
 import { DAY } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { readReplacement } from '../lost-seats.ts'
-import { MOST_SEATS, requireSeat } from '../seats.ts'
+import { MAX_SEATS, requireSeat } from '../seats.ts'
 import { planDecisionAction } from './actions.ts'
 import { say } from './messages.ts'
 import { findOwnSeat, seatsOf, toHolder } from './own-seat.ts'
@@ -19,14 +19,14 @@ export const renewSeatAction = defineProposal({
   name: 'nvm.renewSeat',
   title: say('renewSeat'),
   about: say('renewSeatAbout'),
-  fields: { seat: numberField(say('seat'), 0, MOST_SEATS - 1), until: timeField(say('until')) },
+  fields: { seat: numberField(say('seat'), 0, MAX_SEATS - 1), until: timeField(say('until')) },
   async calls(chain, { seat: seatId, until: termEndsAt }, reason) {
     await Promise.all([requireSeat(chain, seatId), requireEndWithin(chain, termEndsAt, MAX_TERM_SECONDS)])
     return planDecisionAction(chain, { kind: 'renewSeat', seatId, termEndsAt }, reason)
   },
 })
 
-async function requireUnderway(network: Network) {
+async function requireUnderway(network: GovernedNetwork) {
   const replacement = await readReplacement(network)
   if (replacement) return replacement
   throw refusal('no-replacement', say('noReplacement'))

@@ -3,7 +3,7 @@
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
 import { DAY } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { isAddressEqual } from 'viem'
 import { governanceOf } from '../contracts.ts'
 import { listAnnouncements } from '../decisions.ts'

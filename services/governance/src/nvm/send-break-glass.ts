@@ -11,13 +11,13 @@ import {
   type OwnerSignature,
   packedSignatures,
 } from '../break-glass.ts'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { safeAbi } from '../safe-abi.ts'
 import { readSeats } from '../seats.ts'
 import type { SeatHolder } from './holder.ts'
 
 /** @throws NexusError `another-chain` */
-export function requireSameSafe({ manifest }: Network, { chainId, safe, guard }: BreakGlass): void {
+export function requireSameSafe({ manifest }: GovernedNetwork, { chainId, safe, guard }: BreakGlass): void {
   const { safe: expectedSafe, nvmGuard } = governanceOf(manifest)
   if (chainId === manifest.chainId && safe === expectedSafe && guard === nvmGuard) return
   throw inputError(
@@ -65,7 +65,7 @@ export function breakGlassCall(transaction: BreakGlass, { isStale, missing, sign
  * @throws NexusError `no-rpc`, `not-the-seats-key`
  */
 export async function signAsOwner(
-  network: Network | null,
+  network: GovernedNetwork | null,
   { by, sign }: SeatHolder,
   digest: Hex,
 ): Promise<OwnerSignature> {
@@ -73,7 +73,7 @@ export async function signAsOwner(
   return { owner, signature: await sign(digest), isContract: by.kind !== 'account' }
 }
 
-async function findOwnerByKey(network: Network | null, publicKey: Hex): Promise<Address> {
+async function findOwnerByKey(network: GovernedNetwork | null, publicKey: Hex): Promise<Address> {
   if (!network)
     throw inputError('no-rpc', '--pem needs --rpc URL: the chain says which owner contract belongs to this key')
   const seat = (await readSeats(network)).find(({ key }) => key.kind === 'verifier' && key.key === publicKey)

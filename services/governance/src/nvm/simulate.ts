@@ -1,5 +1,5 @@
 import type { Call } from '../call.ts'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { type OpenFork, type SimulationNetwork, simulatingOn, withFork } from '../fork.ts'
@@ -36,7 +36,7 @@ export async function simulateAsSafe(
 ): Promise<DecisionSimulation> {
   const { safe } = governanceOf(network.manifest)
   const { number: blockNumber, timestamp } = await network.client.getBlock()
-  async function readFacts(on: Network) {
+  async function readFacts(on: GovernedNetwork) {
     const { calls: decoded, money, effects } = await readDraft(on, calls, readyAt || null)
     return { blockNumber, calls: decoded, money, effects }
   }

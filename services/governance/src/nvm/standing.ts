@@ -4,11 +4,11 @@ import { unlessRefused } from '@nexus/actions/unless-refused'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { DAY } from '@nexus/kit/time'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, zeroHash } from 'viem'
 import { type ClassName, classNames } from '../class-table.ts'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { type ChoiceName, choiceNames, type Proposal, stateNames } from '../decision.ts'
 import { type Rule, ruleOf, tallyOf } from '../decisions.ts'
 import { asNvmReads, type DecodedCall, decodeCalls } from '../decode.ts'
@@ -25,10 +25,10 @@ const MAX_LIFE_SECONDS = 98 * DAY
 const MAX_VOTE_SECONDS = 14 * DAY
 const DECISIONS_PER_STEP = 32
 
-const moduleOf = ({ manifest }: Network) =>
+const moduleOf = ({ manifest }: GovernedNetwork) =>
   ({ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi }) as const
 
-export async function readStanding(network: Network, id: Hex) {
+export async function readStanding(network: GovernedNetwork, id: Hex) {
   const found = await network.client.readContract({ ...moduleOf(network), functionName: 'decisionOf', args: [id] })
   return {
     id,
@@ -77,7 +77,7 @@ export interface Queue {
 }
 
 /** Reads the decisions that can still be voted on or executed. It reads none that events show as ended, and stops at old ones. */
-export async function readQueue(network: Network, now: number, readItem: ReadItem): Promise<Queue> {
+export async function readQueue(network: GovernedNetwork, now: number, readItem: ReadItem): Promise<Queue> {
   const events = await readEvents(network.client, {
     address: governanceOf(network.manifest).nvm,
     abi: pickEvents(nexusValidationModuleAbi, [

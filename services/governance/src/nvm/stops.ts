@@ -6,15 +6,14 @@ import { refusal } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { brakeAbi } from '@nexus/cover/onchain/brake'
+import { HOUR } from '@nexus/kit/time'
 import { type Address, encodeFunctionData } from 'viem'
 import { findBrake, findPauseCause, MAX_PAUSE_SECONDS, planBrake, toAdminCall } from '../brake.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { readSeats } from '../seats.ts'
 import { say } from './messages.ts'
 import { seatsOf } from './own-seat.ts'
 import { defineProposal, planProposal } from './propose.ts'
-
-const HOUR = 3_600
 
 const brakes = { pools: say('part.pools'), facilities: say('part.facilities') }
 const parts = { ...brakes, registry: say('part.registry'), policies: say('part.policies'), covers: say('part.covers') }
@@ -26,7 +25,7 @@ export interface StoppablePart {
   pausedUntil: number
 }
 
-export async function listStoppableParts(network: Network): Promise<StoppablePart[]> {
+export async function listStoppableParts(network: GovernedNetwork): Promise<StoppablePart[]> {
   const { registry, policyBook, covers } = network.manifest
   async function readPart(name: StoppablePart['name'], address: Address | undefined) {
     const read = address && network.client.readContract({ address, abi: brakeAbi, functionName: 'pausedUntil' })
@@ -44,7 +43,7 @@ export async function listStoppableParts(network: Network): Promise<StoppablePar
   return found.filter(part => part !== undefined)
 }
 
-async function requirePart(network: Network, name: StoppablePart['name']): Promise<StoppablePart> {
+async function requirePart(network: GovernedNetwork, name: StoppablePart['name']): Promise<StoppablePart> {
   const part = (await listStoppableParts(network)).find(one => one.name === name)
   if (part) return part
   throw refusal('no-brake', say('noPart'))

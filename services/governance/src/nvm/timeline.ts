@@ -1,8 +1,8 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { type ChoiceName, choiceNames } from '../decision.ts'
 
 export interface DecisionEvent {
@@ -26,7 +26,7 @@ const KINDS: Readonly<Record<string, DecisionEvent['kind']>> = {
 }
 
 /** The last `max` events of all decisions, or of one, oldest first. */
-export async function readTimeline(network: Network, max: number, decisionId?: Hex): Promise<DecisionEvent[]> {
+export async function readTimeline(network: GovernedNetwork, max: number, decisionId?: Hex): Promise<DecisionEvent[]> {
   const { client, manifest } = network
   const logs = await readEvents(client, {
     address: governanceOf(manifest).nvm,

@@ -4,7 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { BallotFile } from '../ballot-file.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { type Ballot, type ChoiceName, choiceNames, typedDataOfBallot, withdrawalTypedData } from '../decision.ts'
 import { readWithdrawals } from '../decisions.ts'
 import { requireLostSeats } from '../lost-seats.ts'
@@ -29,7 +29,7 @@ export interface Vote {
 
 /** @throws NexusError `bad-choice`, `no-rationale` */
 export function unsignedBallot(
-  network: Pick<Network, 'manifest'>,
+  network: Pick<GovernedNetwork, 'manifest'>,
   seat: SeatView,
   { decisionId, choice, rationale }: Vote,
 ): BallotFile {
@@ -48,7 +48,7 @@ export function unsignedBallot(
 
 /** Builds the call by which the owner of a seat votes. It replaces an earlier vote of the seat. */
 export const castCall = (
-  network: Pick<Network, 'manifest'>,
+  network: Pick<GovernedNetwork, 'manifest'>,
   { decisionId, seatId, choice, rationaleHash }: Omit<Ballot, 'seatEpoch'>,
 ): PlannedCall =>
   moduleCall(network, `${choice} of seat ${seatId}`, 'cast', [
@@ -75,7 +75,7 @@ export function withDeadline(ballot: BallotFile, deadline: number | undefined, w
 
 /** Does the same, and checks the deadline on chain. @throws NexusError `needs-until`, `older-nvm`, `until-past` */
 export async function withCheckedDeadline(
-  network: Network,
+  network: GovernedNetwork,
   ballot: BallotFile,
   deadline: number | undefined,
 ): Promise<BallotFile> {
@@ -106,7 +106,7 @@ export interface WithdrawalPlan {
 
 /** Takes back the vote of a seat, and voids the ballots that it has signed for the decision. @throws NexusError `older-nvm` */
 export async function planWithdrawal(
-  network: Network,
+  network: GovernedNetwork,
   seat: SeatView,
   decisionId: Hex,
   holder: SeatHolder | null,

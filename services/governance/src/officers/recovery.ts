@@ -6,7 +6,7 @@ import type { Readable } from '@nexus/actions/reading'
 import { unlessUnknown } from '@nexus/actions/unless-unknown'
 import { tryAgainError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import {
   type Address,
   encodeFunctionData,
@@ -95,7 +95,7 @@ export async function findTimelock(chain: Readable, safe: Address): Promise<Safe
  */
 export async function readTimelockEvents({ client, manifest }: Readable, address: Address) {
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const { withFullScan } = await import('@nexus/runtime/event-reader') // keeps the reader out of a page's first download
+  const { withFullScan } = await import('@nexus/runtime/events/reader') // keeps the reader out of a page's first download
   const scanning = withFullScan(client as PublicClient) // any other client is returned as it is
   const events = await readEvents(scanning, { address, abi: recoveryAbi, fromBlock, strict: true })
   return events.some(one => one.eventName === 'MinDelayChange' && one.args.oldDuration === 0n) ? events : undefined

@@ -5,13 +5,13 @@ import { type Address, decodeFunctionData, isAddressEqual, toFunctionSelector } 
 import { type Call, encodeCall } from '../call.ts'
 import { classTableCalls } from '../class-table.ts'
 import { addConditions, readConditions, roleConditions } from '../conditions.ts'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { ARBITRATION, competenceAt } from '../credentials.ts'
 import { contractsWithPowers, heirsIn } from '../suite.ts'
 import { watchedRoles } from './handover.ts'
 
 /** Lists the Safe's calls that give the new contracts their classes and conditions. They follow those that give the roles. */
-export async function listGoverningCalls(network: Network, grown: Manifest): Promise<Call[]> {
+export async function listGoverningCalls(network: GovernedNetwork, grown: Manifest): Promise<Call[]> {
   const { manifest } = network
   const { safe, actionClasses, constitution } = governanceOf(manifest)
   const known = contractsWithPowers(manifest).map(({ address }) => address)

@@ -1,6 +1,6 @@
 /** An issuer of credentials has no role, so the roles do not take its power along. The hand-over moves it by itself. */
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import { ARBITRATION, competenceAt, type Issuer, listIssuers, managesIssuers } from '../credentials.ts'
 import { roleId } from './roles.ts'

@@ -1,5 +1,5 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import {
   type Abi,
   type AbiFunction,

@@ -1,9 +1,9 @@
 /** What happens in many rails, from their events. The number of requests does not grow with the number of rails. */
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, zeroAddress } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { type Created, toCreated } from './list.ts'
 
 /** A proposal that has passed can be queued for so long after its vote, and executed for so long after its delay. */
@@ -24,7 +24,10 @@ export interface Membership {
 }
 
 /** Everybody who is or was a member, in the order of the first admission. */
-export async function readMemberships({ client, manifest }: Network, rails: readonly Rail[]): Promise<Membership[]> {
+export async function readMemberships(
+  { client, manifest }: GovernedNetwork,
+  rails: readonly Rail[],
+): Promise<Membership[]> {
   if (rails.length === 0) return []
   const transfers = await readEvents(client, {
     address: rails.map(({ membership }) => membership),
@@ -66,7 +69,7 @@ const stepsAbi = /* @__PURE__ */ railGovernorAbi.filter(
 
 /** Oldest first. */
 export async function readLoggedProposals(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   rails: readonly Rail[],
 ): Promise<LoggedProposal[]> {
   if (rails.length === 0) return []

@@ -3,7 +3,7 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { type Address, type Hex, hashTypedData, parseAbiParameters } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { requireSignature, type TypedData } from '../signing/signature.ts'
 import { type Support, supportNumber } from './calls.ts'
 
@@ -22,7 +22,7 @@ const types = {
 }
 
 /** Its nonce is the proposal's own, so that ballots for several proposals can wait side by side. */
-export async function readBallotTypedData({ client }: Network, ballot: RailBallot): Promise<TypedData> {
+export async function readBallotTypedData({ client }: GovernedNetwork, ballot: RailBallot): Promise<TypedData> {
   const { proposalId, voter, reason } = ballot
   const governor = { address: ballot.governor, abi: railGovernorAbi } as const
   const [[, name, version, chainId], nonce] = await Promise.all([
@@ -38,7 +38,7 @@ export async function readBallotTypedData({ client }: Network, ballot: RailBallo
 }
 
 /** @throws NexusError `bad-signature`, `too-few-signatures` */
-export async function planSignedVote(network: Network, ballot: RailBallot, given: Hex): Promise<PlannedCall> {
+export async function planSignedVote(network: GovernedNetwork, ballot: RailBallot, given: Hex): Promise<PlannedCall> {
   const { governor, proposalId, voter, support, reason } = ballot
   const digest = hashTypedData(await readBallotTypedData(network, ballot))
   return {

@@ -4,14 +4,14 @@ import { type Asset, assetAt, readBalance } from '@nexus/actions/asset'
 import { hasFunction } from '@nexus/actions/has-function'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { getAbiItem, type Hex, keccak256, stringToHex, toFunctionSelector } from 'viem'
-import { type Network, type RailAddresses, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, type RailAddresses, railsOf } from '../contracts.ts'
 import { OPEN_RAIL_WITH_BUDGET } from '../powers/signatures.ts'
 
 /** The one fee that has an effect: endorsed pools pay it. */
 export const PREMIUM_FEE = /* @__PURE__ */ keccak256(stringToHex('premium'))
 
 /** The rails of a network that an earlier release deployed have no budget, endorse no pool and open no round. */
-export const hasBudgets = (network: Network): Promise<boolean> =>
+export const hasBudgets = (network: GovernedNetwork): Promise<boolean> =>
   hasFunction(network, railsOf(network.manifest).factory, OPEN_RAIL_WITH_BUDGET)
 
 /** Each of these functions of the treasury can move more than the budget. Only the need for the NVM's consent prevents that. */
@@ -39,7 +39,7 @@ export interface BudgetView {
 }
 
 /** Null if the rail has none. */
-export async function readBudget(network: Network, { treasury }: RailAddresses): Promise<BudgetView | null> {
+export async function readBudget(network: GovernedNetwork, { treasury }: RailAddresses): Promise<BudgetView | null> {
   if (!(await hasBudgets(network))) return null
   const [budget, leftAssets, renewsAt] = await network.client.readContract({
     address: treasury,

@@ -7,7 +7,7 @@ import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
-import { type Network, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, railsOf } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { readMoney, type Transfer } from '../money.ts'
 import { withSignatures } from '../outside-calls/reading.ts'
@@ -52,7 +52,7 @@ export interface ProposalPlan {
  * @throws NexusError `no-description`
  */
 export async function planProposal(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   proposer: Address,
   { calls, description, aepIds, effects }: ProposalDraft,
@@ -109,7 +109,7 @@ export function voteCall(
 
 /** Reads the votes that an account had when voting started. It reverts before that time. */
 export const readVotingPower = (
-  { client }: Network,
+  { client }: GovernedNetwork,
   { rail, votingStartsAt }: RailProposalDescription,
   account: Address,
 ): Promise<bigint> =>

@@ -5,7 +5,7 @@ import { leavesOut, type System } from '@nexus/chain/systems'
 import { type RailParameter, railParameters } from '@nexus/evidence/packs/clause-rules'
 import { describeWording, type ParameterValue, type WordingDescription } from '@nexus/evidence/wording/describe'
 import { zeroAddress } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { RailView } from './read.ts'
 
 /** A common clause is shown once the network has its system. The published text has it from the start, so growth changes no charter. */
@@ -16,7 +16,7 @@ const systemOfRule: Partial<Record<string, System>> = {
 
 /** The values are today's: a vote that changes a setting changes what the charter says. */
 export async function readCharter(
-  network: Network,
+  network: GovernedNetwork,
   { page, settings, budget, budgetBypasses = [] }: Pick<RailView, 'page' | 'settings' | 'budget'> & Partial<RailView>,
 ): Promise<WordingDescription> {
   const feeBps = page.fees.find(({ kind }) => kind === 'premium')?.bps ?? 0

@@ -2,7 +2,7 @@
 import { readBalance } from '@nexus/actions/asset'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { type Address, getAddress, isAddressEqual } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import type { CallEffects, Warning } from '../effects/effect.ts'
 import { withCarried } from '../effects/from-arguments.ts'
@@ -27,7 +27,7 @@ function sumSpending(calls: readonly DecodedCall[], asset: Address, budget: Budg
   return { ofBudget, total: ofBudget + add(paid.map(({ assets }) => assets)) }
 }
 
-async function readOtherProposals(network: Network, rail: Rail, ownId: bigint) {
+async function readOtherProposals(network: GovernedNetwork, rail: Rail, ownId: bigint) {
   const logged = await readLoggedProposals(network, [rail])
   const unclosed = logged.filter(({ closedAs, created }) => !closedAs && created.proposalId !== ownId)
   const read = unclosed.slice(-MAX_PROPOSALS).map(async ({ created: { proposalId, calls } }) => {
@@ -41,7 +41,7 @@ async function readOtherProposals(network: Network, rail: Rail, ownId: bigint) {
 
 /** Adds a warning for each token of which this proposal and the other open ones want more than the treasury or its budget has. */
 export async function warnOfCompeting(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   own: { proposalId: bigint; calls: readonly DecodedCall[] },
   effects: CallEffects,

@@ -2,10 +2,10 @@
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeFunctionData, type Hex } from 'viem'
 import type { Call } from '../call.ts'
-import { type Network, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, railsOf } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { Budget } from './actions/action.ts'
 import { budgetSentence, sentenceText } from './actions/words.ts'
@@ -19,7 +19,7 @@ import { findRecovery } from './recovery.ts'
 
 /** The call by which the NVM consents, or takes that back. @throws NexusError `no-consent-needed`, `not-queued`, `no-consent` */
 export function planConsent(
-  network: Network,
+  network: GovernedNetwork,
   { proposalId, rail, state, track, consented, operationId }: RailProposalDescription,
   { reasonHash, withdraw }: { reasonHash: Hex; withdraw: boolean },
 ): Call {
@@ -40,7 +40,7 @@ export function planConsent(
 }
 
 export function consentCall(
-  { manifest }: Network,
+  { manifest }: GovernedNetwork,
   functionName: 'consent' | 'withdrawConsent',
   args: readonly [timelock: Address, operationId: Hex, reasonHash: Hex],
 ): Call {
@@ -49,7 +49,7 @@ export function consentCall(
 }
 
 /** Says in words what the calls of a decision do to rails. A consent names its proposal only by a hash, so that proposal's calls are added. */
-export const addRailWords = (network: Network, calls: readonly DecodedCall[]): Promise<DecodedCall[]> =>
+export const addRailWords = (network: GovernedNetwork, calls: readonly DecodedCall[]): Promise<DecodedCall[]> =>
   Promise.all(
     calls.map(async call => {
       const [first, second] = call.args.map(({ value }) => value)
@@ -75,7 +75,7 @@ export const addRailWords = (network: Network, calls: readonly DecodedCall[]): P
   )
 
 async function withProposal(
-  network: Network,
+  network: GovernedNetwork,
   call: DecodedCall,
   verb: string,
   timelock: Address,
@@ -90,7 +90,7 @@ async function withProposal(
 }
 
 /** The proposal that a consent names, or null if no rail has made it. */
-export async function findOperation(network: Network, timelock: Address, operationId: Hex) {
+export async function findOperation(network: GovernedNetwork, timelock: Address, operationId: Hex) {
   const [opened] = await readEvents(network.client, {
     address: railsOf(network.manifest).factory,
     abi: railFactoryAbi,

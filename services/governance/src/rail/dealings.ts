@@ -5,9 +5,9 @@ import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { listRoundFactories } from '@nexus/chain/generations'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
-import type { Network, RailAddresses } from '../contracts.ts'
+import type { GovernedNetwork, RailAddresses } from '../contracts.ts'
 
 export interface Endorsement {
   poolId: Hex
@@ -17,7 +17,7 @@ export interface Endorsement {
 
 /** The endorsements that were not withdrawn, oldest first. */
 export async function readEndorsements(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   { timelock }: Pick<RailAddresses, 'timelock'>,
 ): Promise<Endorsement[]> {
   const pools = manifest.contracts?.['CoverPools']
@@ -51,7 +51,7 @@ export async function readEndorsements(
 
 /** The rails that endorse a pool now. Anybody can write into the book, so only rails of the factory count. */
 export async function readEndorsers(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   poolId: Hex,
 ): Promise<{ id: bigint; name: string }[]> {
   const pools = manifest.contracts?.['CoverPools']
@@ -85,7 +85,7 @@ export async function readEndorsers(
 
 /** Oldest first. */
 export async function readRailRounds(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   { treasury }: Pick<RailAddresses, 'treasury'>,
 ): Promise<Address[]> {
   if (!manifest.funding) return []

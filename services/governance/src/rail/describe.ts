@@ -4,7 +4,7 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import type { Address, Hex } from 'viem'
 import { listTexts } from '../call-texts.ts'
-import { contractsOf, type Network } from '../contracts.ts'
+import { contractsOf, type GovernedNetwork } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
@@ -129,7 +129,7 @@ export function describeRailProposal(
 }
 
 export async function readProposalDescription(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   created: Created,
 ): Promise<RailProposalDescription> {
@@ -152,7 +152,7 @@ export async function readProposalDescription(
   }
 }
 
-async function readTotalVotes({ client }: Network, rail: Rail, { id, votes, snapshot }: ProposalView) {
+async function readTotalVotes({ client }: GovernedNetwork, rail: Rail, { id, votes, snapshot }: ProposalView) {
   if (votes.quorum === null || hasVoteToken(rail)) return undefined
   const [total, ofCredentials] = await Promise.all([
     client.readContract({
@@ -168,7 +168,7 @@ async function readTotalVotes({ client }: Network, rail: Rail, { id, votes, snap
 
 /** Describes the proposals of a rail, oldest first. One that cannot be read stops no other. @param limit only so many of the newest */
 export async function readProposalDescriptions(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   limit = Number.POSITIVE_INFINITY,
 ): Promise<{ total: number; proposals: RailProposalDescription[]; unreadable: bigint[] }> {

@@ -1,8 +1,8 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { canonicalJson } from '@nexus/kit/canonical'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { nameConsenter } from './consenter.ts'
 import { createdProposals } from './list.ts'
 import { type ProposalView, type Rail, type RailView, readProposal, readRail } from './read.ts'
@@ -13,7 +13,7 @@ const DAO_CONTEXT = 'http://www.daostar.org/schemas'
 const CONTEXT = 'https://www.daostar.org/schemas'
 const JSON_TYPE = 'application/json; charset=utf-8'
 const MARKDOWN_TYPE = 'text/markdown; charset=utf-8'
-const MOST_TITLE = 200
+const MAX_TITLE = 200
 
 export interface Document {
   type: string
@@ -30,7 +30,7 @@ const person = (id: Address) => ({ type: 'EthereumAddress', id })
  * The ERC-4824 documents of a rail as the chain has it at this moment: the same bytes for whoever asks at the same block.
  * @param base where they will be found, without a slash at the end
  */
-export async function railDocuments(network: Network, rail: Rail, base: string): Promise<Documents> {
+export async function railDocuments(network: GovernedNetwork, rail: Rail, base: string): Promise<Documents> {
   const { chainId } = network.manifest
   const view = await readRail(network, rail)
   const proposals: ProposalView[] = []
@@ -79,7 +79,7 @@ export async function railDocuments(network: Network, rail: Rail, base: string):
 /** The first line that says something, without what makes it a heading. */
 function titleOf(description: string): string | undefined {
   const lines = description.split('\n').map(line => line.replace(/^#+\s/, '').trim())
-  return lines.find(line => line !== '' && !line.startsWith('#proposer='))?.slice(0, MOST_TITLE)
+  return lines.find(line => line !== '' && !line.startsWith('#proposer='))?.slice(0, MAX_TITLE)
 }
 
 interface Activity {
@@ -91,7 +91,7 @@ interface Activity {
 }
 
 /** Who proposed and who voted, in that order of the chain's. */
-async function activitiesOf({ client, manifest }: Network, { governor }: Rail): Promise<Activity[]> {
+async function activitiesOf({ client, manifest }: GovernedNetwork, { governor }: Rail): Promise<Activity[]> {
   const on = {
     address: governor,
     abi: railGovernorAbi,

@@ -36,7 +36,7 @@ export interface Effects {
 }
 
 /** As in EffectsGuard: balances and slots together. */
-export const MOST_DECLARED = 32
+export const MAX_DECLARED = 32
 
 const layout = parseAbiParameters([
   'BalanceRef[] balances, int256[] changes, SlotRef[] slots, bytes32[] values',
@@ -110,12 +110,12 @@ export function parseEffects(json: unknown): Effects {
     })),
   }
   const count = balances.length + slots.length
-  if (count > MOST_DECLARED)
+  if (count > MAX_DECLARED)
     throw inputError(
       'too-many-effects',
-      `effects: ${count} changes, but a proposal can commit to ${MOST_DECLARED} at most. Simulate with --balances-only`,
+      `effects: ${count} changes, but a proposal can commit to ${MAX_DECLARED} at most. Simulate with --balances-only`,
       {
-        ...{ count, most: MOST_DECLARED },
+        ...{ count, most: MAX_DECLARED },
       },
     )
   const actual = effectsHashOf(effects)

@@ -2,7 +2,7 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { asRailReads, decodeCalls } from '../decode.ts'
 import { createdProposals } from './list.ts'
 import { proposalStates } from './proposal.ts'
@@ -13,7 +13,7 @@ export interface Funded {
 }
 
 /** Oldest first. It reads the executed proposals, because the events of the pools cannot be filtered by sponsor. */
-export async function readFunded(network: Network, rail: Rail): Promise<Funded> {
+export async function readFunded(network: GovernedNetwork, rail: Rail): Promise<Funded> {
   const { client, manifest } = network
   const pools = manifest.contracts?.['CoverPools']
   if (!pools) return { coverIds: [], poolIds: [] }

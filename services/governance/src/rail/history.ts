@@ -4,10 +4,10 @@ import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, formatUnits, type Log } from 'viem'
-import { type Network, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, railsOf } from '../contracts.ts'
 import type { Support } from './calls.ts'
 import type { RailProposalDescription } from './describe.ts'
 import { say } from './messages.ts'
@@ -27,7 +27,7 @@ type Step = Pick<HistoryEntry, 'what'> & Partial<HistoryEntry> & { log: Log<bigi
 
 /** Both lists are in the chain's order. */
 export async function readProposalHistory(
-  network: Network,
+  network: GovernedNetwork,
   { rail, proposalId, operationId }: Pick<RailProposalDescription, 'rail' | 'proposalId' | 'operationId'>,
 ): Promise<{ entries: HistoryEntry[]; ballots: CastBallot[] }> {
   const { client, manifest } = network

@@ -2,13 +2,13 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, type Hex } from 'viem'
 import type { Call } from '../call.ts'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import type { Content } from './proposal.ts'
 
-export async function listRails({ client, manifest }: Network): Promise<Rail[]> {
+export async function listRails({ client, manifest }: GovernedNetwork): Promise<Rail[]> {
   if (!manifest.rails) return []
   const opened = await readEvents(client, {
     address: manifest.rails.factory,
@@ -21,7 +21,7 @@ export async function listRails({ client, manifest }: Network): Promise<Rail[]> 
 }
 
 /** The rails of which this one is a member. */
-export async function listFederations(network: Network, { timelock }: Rail): Promise<Rail[]> {
+export async function listFederations(network: GovernedNetwork, { timelock }: Rail): Promise<Rail[]> {
   const rails = await listRails(network)
   const isMember = await Promise.all(
     rails.map(({ membership: address }) =>
@@ -52,7 +52,7 @@ export const toCreated = ({ proposalId, proposer, description, targets, values, 
 
 /** All proposals of a rail, or the one with an id, from what the governor said when they were made. */
 export async function createdProposals(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   { governor }: Rail,
   proposalId?: bigint,
 ): Promise<Created[]> {

@@ -1,12 +1,12 @@
 /** The chain knows which model a feed runs, but not which pack has that model. So a rail enables a pack by its certified models. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { loadSectorPack } from '@nexus/cover/playbooks/load'
 import { listPackModels } from '@nexus/cover/playbooks/models'
 import { SECTOR_NAMES } from '@nexus/cover/playbooks/sectors'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { findComponent, listComponents } from '../registry/component.ts'
 
@@ -20,7 +20,7 @@ type Model = { id: string; codeHash: string }
 export async function findModels(network: ChainReader, name: string, warn?: (message: string) => void): Promise<Hex[]> {
   const catalogue = loadCatalogue()
   const installed = catalogue.packs().find(({ id }) => id === name)
-  const components = (await reading(() => listComponents(network))).filter(
+  const components = (await withChainErrors(() => listComponents(network))).filter(
     ({ kind, status }) => kind === 'model' && status === 'certified',
   )
   const isModel = !installed && components.some(component => component.name === name.split('@')[0])
@@ -59,7 +59,9 @@ export async function findModelsToDisable(
   const installed = loadCatalogue()
     .packs()
     .find(({ id }) => id === name)
-  const components = (await reading(() => listComponents(network))).filter(one => found.includes(one.componentId))
+  const components = (await withChainErrors(() => listComponents(network))).filter(one =>
+    found.includes(one.componentId),
+  )
   const { own = [], shared = [] } = Object.groupBy(components, ({ contentHash }) =>
     installed?.models.some(({ codeHash }) => codeHash === contentHash) ? 'own' : 'shared',
   )
@@ -74,7 +76,7 @@ export async function findModelsToDisable(
 }
 
 async function findModel(network: ChainReader, name: string): Promise<Hex> {
-  const { kind, componentId } = await reading(() => findComponent(network, name))
+  const { kind, componentId } = await withChainErrors(() => findComponent(network, name))
   if (kind === 'model') return componentId
   throw inputError(
     'not-a-model',

@@ -1,9 +1,9 @@
 /** The history of a treasury. */
 
 import { DAY } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { readExecutedProposals } from '../treasury/rail.ts'
 import { movementsCsv, readTransfers, type TokenMovement } from '../treasury/statement.ts'
 
@@ -17,7 +17,7 @@ const RECENT_BLOCKS = 2_000n
 
 /** Whether the same transfer was made within a day, as far as the recent blocks tell. */
 export async function hasJustGiven(
-  { client }: Network,
+  { client }: GovernedNetwork,
   { token, from, to, assets }: { token: Address; from: Address; to: Address; assets: bigint },
 ): Promise<boolean> {
   const head = await client.getBlock()
@@ -37,7 +37,7 @@ export async function hasJustGiven(
 
 /** The newest transfers of some tokens, newest first, and the blocks that were read. */
 export async function readMovements(
-  network: Network,
+  network: GovernedNetwork,
   rail: Pick<Rail, 'governor' | 'treasury'>,
   tokens: readonly Address[],
   limit: number,

@@ -1,5 +1,5 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { readLoggedProposals } from './activity.ts'
 import { listRails } from './list.ts'
 import { isOpenState, proposalStates } from './proposal.ts'
@@ -11,7 +11,7 @@ export interface OpenProposal {
 }
 
 /** Lists the proposals of all rails that members can still decide or stop, newest first. It reads only the state of each, and keeps one whose state it cannot read. */
-export async function readOpenProposals(network: Network): Promise<OpenProposal[]> {
+export async function readOpenProposals(network: GovernedNetwork): Promise<OpenProposal[]> {
   const logged = (await readLoggedProposals(network, await listRails(network))).filter(({ closedAs }) => !closedAs)
   const states = await Promise.all(
     logged.map(({ rail, created }) =>

@@ -1,6 +1,6 @@
 import { durationText } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { PREMIUM_FEE } from './budget.ts'
 import { listRails } from './list.ts'
 import type { parseRailTerms } from './terms.ts'
@@ -22,7 +22,7 @@ export function openingText({ founders, votes, timelockDelay, voting, page }: Ra
 }
 
 /** Names the founders that are rails, and counts the others. */
-export async function foundersText(network: Network, { founders }: RailTerms): Promise<string> {
+export async function foundersText(network: GovernedNetwork, { founders }: RailTerms): Promise<string> {
   const rails = (await listRails(network)).filter(({ timelock }) => founders.includes(timelock))
   const others = founders.length - rails.length
   return `its founders are ${[...rails.map(({ id }) => `rail ${id}`), ...(others > 0 ? [counted(others, 'account')] : [])].join(', ')}`

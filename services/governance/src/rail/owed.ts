@@ -6,10 +6,10 @@ import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { type PlannedCollection, planCollection } from '@nexus/cover/onchain/pools/collect'
 import { coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, decodeFunctionData, type Hex, isAddress, isAddressEqual, toFunctionSelector } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { type LoggedProposal, railsBy } from './activity.ts'
 
 export interface Debtor {
@@ -19,7 +19,7 @@ export interface Debtor {
 }
 
 /** The pools in which a treasury has got tokens, and the rounds that it opened. */
-async function findInEvents({ client, manifest }: Network, rails: readonly Rail[]): Promise<Debtor[]> {
+async function findInEvents({ client, manifest }: GovernedNetwork, rails: readonly Rail[]): Promise<Debtor[]> {
   const since = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const treasuries = rails.map(({ treasury }) => treasury)
   const pools = manifest.contracts?.['CoverPools'] && { ...coverPoolsOf(manifest), ...since, args: { to: treasuries } }
@@ -46,7 +46,7 @@ async function findInEvents({ client, manifest }: Network, rails: readonly Rail[
 }
 
 /** A subsidy, and money for another's round, leave no event that names the treasury in a topic. */
-function findInCalls({ manifest }: Network, { rail, created }: LoggedProposal): Debtor[] {
+function findInCalls({ manifest }: GovernedNetwork, { rail, created }: LoggedProposal): Debtor[] {
   return created.calls.flatMap(({ to, data }) => {
     if (!isAddressEqual(to, rail.treasury) || data === '0x') return []
     const { functionName, args } = decodeFunctionData({ abi: railTreasuryAbi, data }) // it was executed, so it is well formed
@@ -58,7 +58,7 @@ function findInCalls({ manifest }: Network, { rail, created }: LoggedProposal): 
 
 /** All that may owe these rails something, in three requests. */
 export async function findDebtors(
-  network: Network,
+  network: GovernedNetwork,
   rails: readonly Rail[],
   proposals: readonly LoggedProposal[],
 ): Promise<Debtor[]> {
@@ -68,7 +68,11 @@ export async function findDebtors(
   return [...new Map(all.map(one => [`${one.rail.id} ${one.source.toLowerCase()}`, one])).values()]
 }
 
-async function planRefund(network: Network, round: Address, treasury: Address): Promise<PlannedCollection | null> {
+async function planRefund(
+  network: GovernedNetwork,
+  round: Address,
+  treasury: Address,
+): Promise<PlannedCollection | null> {
   const contract = { address: round, abi: quadraticRoundAbi } as const
   const assets = await network.client
     .readContract({ ...contract, functionName: 'refundablePool', args: [treasury] })
@@ -84,7 +88,7 @@ async function planRefund(network: Network, round: Address, treasury: Address): 
 
 /** Null if it owes nothing now. */
 export async function planFetching(
-  network: Network,
+  network: GovernedNetwork,
   { rail: { treasury }, source }: { rail: Pick<Rail, 'treasury'>; source: Hex },
 ): Promise<PlannedCollection | null> {
   if (isAddress(source, { strict: false })) return planRefund(network, source, treasury)
@@ -93,7 +97,7 @@ export async function planFetching(
 }
 
 /** The same, only in the manifest's tokens. Anybody can give a treasury a cover in a false one, which need not even be readable. */
-export async function planListedFetching(network: Network, debtor: Debtor): Promise<PlannedCollection | null> {
+export async function planListedFetching(network: GovernedNetwork, debtor: Debtor): Promise<PlannedCollection | null> {
   const { client, manifest } = network
   const { source } = debtor
   const pool = isAddress(source, { strict: false })

@@ -2,9 +2,9 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, isAddressEqual } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { type Membership, railsBy, readMemberships } from './activity.ts'
 import { listRails } from './list.ts'
 import { hasVoteToken, readVotes } from './roster.ts'
@@ -26,7 +26,7 @@ export const isVoter = ({ isMember, votes }: Part): boolean => isMember || votes
  * @returns also all memberships of those rails
  */
 export async function readParts(
-  network: Network,
+  network: GovernedNetwork,
   account: Address,
   readItem: ReadItem,
 ): Promise<{ parts: Part[]; memberships: Membership[] }> {

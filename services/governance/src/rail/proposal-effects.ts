@@ -4,7 +4,7 @@ import { effectsGuardAbi } from '@nexus/chain/abi/EffectsGuard'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { decodeFunctionResult, encodeFunctionData, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
-import { contractsOf, type Network, type RailAddresses, railsOf } from '../contracts.ts'
+import { contractsOf, type GovernedNetwork, type RailAddresses, railsOf } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { type Proposed, readEffects } from '../effects/read.ts'
 import type { Check } from '../effects/simulate.ts'
@@ -14,7 +14,7 @@ import { warnOfTimelockMoney } from './timelock-money.ts'
 
 /** @param readyAt null until the proposal is queued */
 export async function readProposalEffects(
-  network: Network,
+  network: GovernedNetwork,
   rail: RailAddresses,
   proposed: Proposed,
   readyAt: number | null,

@@ -9,16 +9,16 @@ import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { assembleWording, type EncodedWording } from '@nexus/evidence/wording/wording'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { type Call, encodeCall } from '../call.ts'
-import { type Network, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, railsOf } from '../contracts.ts'
 import type { Budget } from './actions/action.ts'
 import { hasBudgets } from './budget.ts'
 import { findRail } from './read.ts'
 import { firstVersionSchema, parseRailTerms } from './terms.ts'
 
-const DAY = 86_400
 export const MAX_PERIOD_DAYS = 3_660
 const MAX_BUDGET_ASSETS = 2n ** 96n - 1n
 /** Of one member, unless the rail has a vote token. */
@@ -74,7 +74,7 @@ export function toOpeningFile(json: unknown): object {
 }
 
 /** @param amount with its token, such as "50000 nxUSD" @throws NexusError `bad-amount`, `no-such-asset` */
-export async function parseBudget(network: Network, amount: string, periodDays = 0): Promise<Budget> {
+export async function parseBudget(network: GovernedNetwork, amount: string, periodDays = 0): Promise<Budget> {
   const symbol = /[A-Za-z]\S*$/.exec(amount.trim())?.[0]
   if (!symbol)
     throw inputError(
@@ -91,7 +91,7 @@ export async function parseBudget(network: Network, amount: string, periodDays =
 export const railNumberIn = (text: string): string | undefined => /^(?:rail\s*)?([1-9]\d{0,9})$/i.exec(text.trim())?.[1]
 
 /** A rail is a member by its timelock. Any other text is returned as it is. @throws NexusError `no-such-rail` */
-export async function resolveMember(network: Network, text: string): Promise<string> {
+export async function resolveMember(network: GovernedNetwork, text: string): Promise<string> {
   const number = railNumberIn(text)
   return number ? (await findRail(network, number)).timelock : text
 }
@@ -119,14 +119,14 @@ export interface RailFileDeps extends CharterDeps {
 }
 
 /** The call by which the NVM opens a rail with a budget. @throws NexusError `bad-terms`, `earlier-rail`, and those of `parseBudget` */
-export async function planRailOpening(network: Network, json: unknown, deps: RailFileDeps): Promise<Call> {
+export async function planRailOpening(network: GovernedNetwork, json: unknown, deps: RailFileDeps): Promise<Call> {
   const { terms, budget } = await readOpeningTerms(network, json, deps)
   return openWithBudgetCall(network, terms, budget)
 }
 
 type OpeningTerms = ReturnType<typeof parseRailTerms>
 
-export const openingCall = ({ manifest }: Network, terms: OpeningTerms, budget: Budget): PlannedCall => ({
+export const openingCall = ({ manifest }: GovernedNetwork, terms: OpeningTerms, budget: Budget): PlannedCall => ({
   label: 'open the rail',
   address: railsOf(manifest).factory,
   abi: railFactoryAbi,
@@ -134,11 +134,11 @@ export const openingCall = ({ manifest }: Network, terms: OpeningTerms, budget: 
   args: [terms, budget],
 })
 
-export const openWithBudgetCall = (network: Network, terms: OpeningTerms, budget: Budget): Call =>
+export const openWithBudgetCall = (network: GovernedNetwork, terms: OpeningTerms, budget: Budget): Call =>
   encodeCall(openingCall(network, terms, budget))
 
 /** A file of the second version, as the factory takes it. @throws NexusError as `planRailOpening` */
-export async function readOpeningTerms(network: Network, json: unknown, deps: RailFileDeps) {
+export async function readOpeningTerms(network: GovernedNetwork, json: unknown, deps: RailFileDeps) {
   const parsed = secondVersionSchema.safeParse(json)
   if (!parsed.success) throw inputError('bad-terms', `terms: ${explainIssues(parsed.error, json)[0]}`)
   if (!(await hasBudgets(network)))

@@ -6,11 +6,11 @@ import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, getAddress, type Hex, isAddress, keccak256, stringToHex, zeroAddress } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
-import { type Network, type Rail, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, type Rail, railsOf } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import { addReadings, signaturesIn } from '../outside-calls/reading.ts'
 import { explainCalls } from '../sentences/explain.ts'
@@ -34,7 +34,7 @@ export type { Rail } from '../contracts.ts'
 export type { Created } from './list.ts'
 
 /** By its number, or by its governor's address. @throws NexusError `bad-rail`, `no-such-rail` */
-export async function findRail({ client, manifest }: Network, text: string): Promise<Rail> {
+export async function findRail({ client, manifest }: GovernedNetwork, text: string): Promise<Rail> {
   const factory = { address: railsOf(manifest).factory, abi: railFactoryAbi } as const
   const opened = (filter: { governor?: Address; railId?: bigint }) =>
     readEvents(client, {
@@ -55,7 +55,7 @@ export async function findRail({ client, manifest }: Network, text: string): Pro
 export type RailReference = bigint | number | string
 
 /** Finds a rail or, without a reference, the only one. @throws NexusError `no-rail`, `bad-rail`, `no-such-rail` */
-export async function resolveRail(network: Network, reference?: RailReference): Promise<Rail> {
+export async function resolveRail(network: GovernedNetwork, reference?: RailReference): Promise<Rail> {
   if (reference !== undefined) return findRail(network, `${reference}`)
   const factory = { address: railsOf(network.manifest).factory, abi: railFactoryAbi } as const
   const count = await network.client.readContract({ ...factory, functionName: 'railCount' })
@@ -71,7 +71,7 @@ const KNOWN_FEES = ['premium', 'payout', 'withdrawal', 'data', 'membership']
 const feeName = (kind: Hex): string => KNOWN_FEES.find(name => keccak256(stringToHex(name)) === kind) ?? kind
 
 /** Everything a rail is, as the chain has it. */
-export async function readRail({ client, manifest }: Network, rail: Rail) {
+export async function readRail({ client, manifest }: GovernedNetwork, rail: Rail) {
   const { governor, timelock, membership } = rail
   const onGovernor = { address: governor, abi: railGovernorAbi } as const
   const onTimelock = { address: timelock, abi: railTimelockAbi } as const
@@ -157,7 +157,7 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
 export type RailView = Awaited<ReturnType<typeof readRail>>
 
 /** The effects of a set of calls on a rail before or after it is proposed. */
-export async function readContent({ client, manifest }: Network, rail: Rail, content: Content) {
+export async function readContent({ client, manifest }: GovernedNetwork, rail: Rail, content: Content) {
   const { calls } = content
   const rails = railsOf(manifest)
   const timelock = { address: rail.timelock, abi: railTimelockAbi } as const
@@ -183,7 +183,7 @@ export async function readContent({ client, manifest }: Network, rail: Rail, con
 }
 
 export const evidenceOf = (
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   aepIds: readonly Hex[],
 ): Promise<{ aepId: Hex; state: EvidenceState }[]> =>
   Promise.all(
@@ -196,7 +196,7 @@ export const evidenceOf = (
   )
 
 /** @throws NexusError `no-such-proposal` */
-export async function findProposal(network: Network, rail: Rail, proposalId: bigint): Promise<Created> {
+export async function findProposal(network: GovernedNetwork, rail: Rail, proposalId: bigint): Promise<Created> {
   const [found] = await createdProposals(network, rail, proposalId)
   if (found) return found
   throw inputError('no-such-proposal', `rail ${rail.id} has no proposal ${proposalId}`, {
@@ -204,11 +204,11 @@ export async function findProposal(network: Network, rail: Rail, proposalId: big
   })
 }
 
-export const readProposal = async (network: Network, rail: Rail, created: Created) =>
+export const readProposal = async (network: GovernedNetwork, rail: Rail, created: Created) =>
   (await readProposalAndTime(network, rail, created)).view
 
 /** @returns the proposal, and the time of the block for which its `waits` hold */
-export async function readProposalAndTime(network: Network, rail: Rail, created: Created) {
+export async function readProposalAndTime(network: GovernedNetwork, rail: Rail, created: Created) {
   const { client, manifest } = network
   const { proposalId: id, proposer, description } = created
   const governor = { address: rail.governor, abi: railGovernorAbi } as const
@@ -260,7 +260,7 @@ export const isGuardianReplacement = (
 
 /** null if the proposal does anything else, if there is no guardian, or if the rail is older than this rule: then the NVM must consent. */
 export async function readGuardianReplacement(
-  { client }: Network,
+  { client }: GovernedNetwork,
   { governor, timelock }: Rail,
   content: Content,
   eta: number,

@@ -6,7 +6,7 @@ import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, zeroHash } from 'viem'
-import { type Network, type Rail, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, type Rail, railsOf } from '../contracts.ts'
 import { listRails } from './list.ts'
 import { type Voting, votesText } from './votes-text.ts'
 
@@ -24,16 +24,16 @@ export interface RecoveryView {
 
 type OfRail = Pick<Rail, 'id' | 'governor'>
 
-const bookOf = ({ manifest }: Network) => ({ address: railsOf(manifest).book, abi: railBookAbi }) as const
+const bookOf = ({ manifest }: GovernedNetwork) => ({ address: railsOf(manifest).book, abi: railBookAbi }) as const
 
 /** Rails of the first four releases have none. */
-export const hasRecoveries = (network: Network): Promise<boolean> =>
+export const hasRecoveries = (network: GovernedNetwork): Promise<boolean> =>
   hasFunction(network, bookOf(network).address, 'recoveriesOf(address)')
 
 export const isOpenRecovery = ({ state }: RecoveryView): boolean => state === 'requested' || state === 'running'
 
 /** @param now unix seconds */
-export async function readStoredRecovery(network: Network, recoveryId: Hex, now: number) {
+export async function readStoredRecovery(network: GovernedNetwork, recoveryId: Hex, now: number) {
   const call = { ...bookOf(network), functionName: 'recoveryOf', args: [recoveryId] } as const
   const { state: index, ...recovery } = await network.client.readContract(call)
   const stored = STATES[index] ?? 'none'
@@ -41,14 +41,14 @@ export async function readStoredRecovery(network: Network, recoveryId: Hex, now:
   return { ...recovery, state }
 }
 
-async function readById(network: Network, recoveryId: Hex): Promise<RecoveryView & { governor: Address }> {
+async function readById(network: GovernedNetwork, recoveryId: Hex): Promise<RecoveryView & { governor: Address }> {
   const now = Number((await network.client.getBlock()).timestamp)
   const { governor, state, deadline, presentVotes, silentVotes } = await readStoredRecovery(network, recoveryId, now)
   return { recoveryId, governor, state, deadline, presentVotes, silentVotes }
 }
 
 /** The open recovery of a rail, or else the one in force, or else the last. Null if it never had one. */
-export async function readRecovery(network: Network, { governor }: OfRail): Promise<RecoveryView | null> {
+export async function readRecovery(network: GovernedNetwork, { governor }: OfRail): Promise<RecoveryView | null> {
   if (!(await hasRecoveries(network))) return null
   const call = { ...bookOf(network), functionName: 'recoveriesOf', args: [governor] } as const
   const [latestId, inForceId] = await network.client.readContract(call)
@@ -58,7 +58,7 @@ export async function readRecovery(network: Network, { governor }: OfRail): Prom
 }
 
 /** The recovery that a consent names, or null if the operation is none of this rail's. */
-export async function findRecovery(network: Network, timelock: Address, operationId: Hex) {
+export async function findRecovery(network: GovernedNetwork, timelock: Address, operationId: Hex) {
   if (!(await hasRecoveries(network))) return null
   const recovery = await readById(network, operationId)
   if (recovery.state === 'none') return null
@@ -93,7 +93,11 @@ export type RecoveryStep =
   | { kind: 'completeRecovery' }
 
 /** @throws NexusError `earlier-rail` */
-export async function planRecoveryStep(network: Network, rail: OfRail, step: RecoveryStep): Promise<PlannedCall> {
+export async function planRecoveryStep(
+  network: GovernedNetwork,
+  rail: OfRail,
+  step: RecoveryStep,
+): Promise<PlannedCall> {
   if (!(await hasRecoveries(network)))
     throw inputError(
       'earlier-rail',
@@ -105,7 +109,7 @@ export async function planRecoveryStep(network: Network, rail: OfRail, step: Rec
 
 /** @throws NexusError `no-consent`, `no-consent-needed` */
 export async function planRecoveryConsent(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { reasonHash, withdraw }: { reasonHash: Hex; withdraw: boolean },
 ): Promise<PlannedCall> {

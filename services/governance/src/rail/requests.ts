@@ -5,9 +5,9 @@
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, stringToHex } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { accountsIn } from './actions/members.ts'
 import { type LoggedProposal, type Membership, railsBy } from './activity.ts'
 
@@ -41,7 +41,7 @@ interface RailFacts {
 
 /** The open requests, oldest first: at most one for each account and rail. It takes one request to the chain. */
 export async function readJoinRequests(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   rails: readonly Rail[],
   { memberships, proposals, now }: RailFacts,
 ): Promise<JoinRequest[]> {

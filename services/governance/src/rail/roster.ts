@@ -1,7 +1,7 @@
 /** Who belongs to a rail, who votes for whom, and who asks to join. */
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { type Address, isAddressEqual, zeroAddress } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { readUnit } from '../money.ts'
 import { readLoggedProposals, readMemberships } from './activity.ts'
 import { type JoinRequest, readJoinRequests } from './requests.ts'
@@ -19,7 +19,7 @@ export function roundUpToMembers(rail: Pick<Rail, 'votes' | 'membership'>, neede
 
 /** The other account that holds all of an account's votes now, if one does. */
 export async function readDelegate(
-  { client }: Network,
+  { client }: GovernedNetwork,
   { votes }: Pick<Rail, 'votes'>,
   account: Address,
 ): Promise<Address | null> {
@@ -33,15 +33,24 @@ export async function readDelegate(
 }
 
 /** The decimals with which people read a rail's votes. */
-export const readVoteDecimals = async (network: Network, rail: Pick<Rail, 'votes' | 'membership'>): Promise<number> =>
-  hasVoteToken(rail) ? (await readUnit(network, rail.votes)).decimals : MEMBER_DECIMALS
+export const readVoteDecimals = async (
+  network: GovernedNetwork,
+  rail: Pick<Rail, 'votes' | 'membership'>,
+): Promise<number> => (hasVoteToken(rail) ? (await readUnit(network, rail.votes)).decimals : MEMBER_DECIMALS)
 
 /** An account's own votes that it has kept, and those that others have delegated to it. Vote tokens answer as memberships do. */
-export const readVotes = ({ client }: Network, { votes }: Pick<Rail, 'votes'>, account: Address): Promise<bigint> =>
+export const readVotes = (
+  { client }: GovernedNetwork,
+  { votes }: Pick<Rail, 'votes'>,
+  account: Address,
+): Promise<bigint> =>
   client.readContract({ address: votes, abi: railMembershipAbi, functionName: 'getVotes', args: [account] })
 
 /** The open requests to join one rail, oldest first. */
-export async function readRequestsOf(network: Network, rail: Rail): Promise<{ requests: JoinRequest[]; now: number }> {
+export async function readRequestsOf(
+  network: GovernedNetwork,
+  rail: Rail,
+): Promise<{ requests: JoinRequest[]; now: number }> {
   const [memberships, proposals, { timestamp }] = await Promise.all([
     readMemberships(network, [rail]),
     readLoggedProposals(network, [rail]),

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { Call } from '../call.ts'
-import { type Network, railsOf } from '../contracts.ts'
+import { type GovernedNetwork, railsOf } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import { type OpenFork, type SimulationNetwork, simulatingOn, withFork } from '../fork.ts'
@@ -56,7 +56,7 @@ export async function simulateProposal(
   const decoded = await explainCalls(network, await decodeCalls(asRailReads(manifest, rail), calls), { rail })
   const money = await readMoney(network, decoded)
   const { number: blockNumber, timestamp } = await client.getBlock()
-  async function readFacts(on: Network) {
+  async function readFacts(on: GovernedNetwork) {
     const effects = await readProposalEffects(on, rail, { calls: decoded, money }, readyAt || null)
     return { railId: rail.id, blockNumber, calls: decoded, money, effects }
   }

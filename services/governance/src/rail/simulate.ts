@@ -1,5 +1,6 @@
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { DAY } from '@nexus/kit/time'
 import { bondErrorsAbi } from '@nexus/staking/operator-bonds/errors'
 import {
   type Address,
@@ -25,19 +26,18 @@ import {
   type declaredBy,
   type Effects,
   effectsHashOf,
-  MOST_DECLARED,
+  MAX_DECLARED,
   type SlotValue,
 } from './effects.ts'
 import { governorQueue } from './governor-queue.ts'
 import { batchArgs, operationIdOf } from './proposal.ts'
-import { lastRead, type Step, touchedBy } from './trace.ts'
+import { lastRead, type TraceInstruction, touchedBy } from './trace.ts'
 
 /** A chain of one's own with the state of another, on which gas costs nothing. */
 export type Request = (method: string, ...params: unknown[]) => Promise<unknown>
 
-const DAY = 86_400
 /** The highest gas of a transaction (EIP-7825). */
-const MOST_GAS = toHex(2 ** 24)
+const MAX_GAS = toHex(2 ** 24)
 const TRANSFER = '0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef'
 /** Whatever says who may do what. */
 const ROLE_EVENTS = new Set([
@@ -140,8 +140,8 @@ export async function simulateCalls(
   })
   const steadyBalances = balances.filter(({ steady }) => steady)
   const steadySlots = balancesOnly ? [] : slots.filter(slot => slot.exposed && slot.steady)
-  const declaredBalances = steadyBalances.slice(0, MOST_DECLARED)
-  const declaredSlots = steadySlots.slice(0, MOST_DECLARED - declaredBalances.length)
+  const declaredBalances = steadyBalances.slice(0, MAX_DECLARED)
+  const declaredSlots = steadySlots.slice(0, MAX_DECLARED - declaredBalances.length)
   const effects: Effects = {
     balances: declaredBalances.map(({ token, account, change }) => ({ token, account, change })),
     slots: declaredSlots.map(({ target, slot, after: value }): SlotValue => ({ target, slot, value })),
@@ -249,7 +249,9 @@ async function expected(request: Request, calls: readonly Call[], governor: Addr
 
 /** Makes a getter answer a value, by writing where it reads. */
 async function write(request: Request, to: Address, data: Hex, value: bigint): Promise<Hex> {
-  const { structLogs } = (await request('debug_traceCall', { to, data }, 'latest')) as { structLogs: Step[] }
+  const { structLogs } = (await request('debug_traceCall', { to, data }, 'latest')) as {
+    structLogs: TraceInstruction[]
+  }
   const slot = lastRead(structLogs)
   if (!slot) throw new Error(`${to} reads nothing to answer ${data}`)
   await request('hardhat_setStorageAt', to, toHex(hexToBigInt(slot)), toHex(value, { size: 32 }))
@@ -284,11 +286,11 @@ async function run(request: Request, { from, call, notes }: Operation, at: numbe
   const { to, value, data } = call
   await request('evm_setNextBlockTimestamp', at)
   await request('hardhat_setNextBlockBaseFeePerGas', '0x0')
-  const transaction = { from, to, value: toHex(value), data, gas: MOST_GAS, gasPrice: '0x0' }
+  const transaction = { from, to, value: toHex(value), data, gas: MAX_GAS, gasPrice: '0x0' }
   const hash = (await request('eth_sendTransaction', transaction)) as Hex
   const receipt = (await request('eth_getTransactionReceipt', hash)) as { status: Hex; gasUsed: Hex; logs: RpcLog[] }
   const trace = (await request('debug_traceTransaction', hash, { disableStorage: true })) as {
-    structLogs: Step[]
+    structLogs: TraceInstruction[]
     returnValue: string
   }
   const gasUsed = Number(receipt.gasUsed)

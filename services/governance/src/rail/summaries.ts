@@ -1,5 +1,5 @@
 import type { Address } from 'viem'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { readLoggedProposals, readMemberships } from './activity.ts'
 import { listRails } from './list.ts'
 
@@ -11,11 +11,11 @@ export interface RailSummary extends Rail {
 }
 
 /** All rails, oldest first, in four requests. */
-export const readRailSummaries = async (network: Network): Promise<RailSummary[]> =>
+export const readRailSummaries = async (network: GovernedNetwork): Promise<RailSummary[]> =>
   summarizeRails(network, await listRails(network))
 
 /** Adds their members and proposals to some rails, in three requests. */
-export async function summarizeRails(network: Network, rails: readonly Rail[]): Promise<RailSummary[]> {
+export async function summarizeRails(network: GovernedNetwork, rails: readonly Rail[]): Promise<RailSummary[]> {
   if (rails.length === 0) return []
   const [memberships, proposals, { timestamp }] = await Promise.all([
     readMemberships(network, rails),

@@ -1,6 +1,7 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { DAY, HOUR } from '@nexus/kit/time'
 import {
   type Address,
   encodeFunctionData,
@@ -13,9 +14,6 @@ import {
 } from 'viem'
 import { z } from 'zod'
 import type { Call } from '../class-table.ts'
-
-const HOUR = 3_600
-const DAY = 24 * HOUR
 
 const address = z.string().refine(text => isAddress(text), 'an address')
 const word = z.string().regex(/^0x[0-9a-fA-F]{64}$/, '32 bytes in hexadecimal')

@@ -1,6 +1,6 @@
 /** A rail's calls are made by its timelock, but its money is in the treasury. These warnings say where a proposal confuses the two. */
 import { isAddressEqual } from 'viem'
-import type { Network, RailAddresses } from '../contracts.ts'
+import type { GovernedNetwork, RailAddresses } from '../contracts.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { CallEffects, Warning } from '../effects/effect.ts'
 import { listPayers } from '../money.ts'
@@ -21,7 +21,12 @@ const warnOfPayments = (rail: RailAddresses, calls: readonly DecodedCall[]): War
     return pays ? [{ kind: 'timelock-pays', call: index + 1 }] : []
   })
 
-function parksMoney({ manifest }: Network, rail: RailAddresses, calls: readonly DecodedCall[], effects: CallEffects) {
+function parksMoney(
+  { manifest }: GovernedNetwork,
+  rail: RailAddresses,
+  calls: readonly DecodedCall[],
+  effects: CallEffects,
+) {
   const last = calls.findLastIndex(call => fundsTimelock(rail, call))
   const canPassOn = ({ to, contract, sentence }: DecodedCall) =>
     !isAddressEqual(to, rail.treasury) && contract !== 'EffectsGuard' && sentence?.key !== 'approve'
@@ -37,7 +42,7 @@ function parksMoney({ manifest }: Network, rail: RailAddresses, calls: readonly 
 
 /** The warnings come first, because they explain a failure in the simulation. */
 export function warnOfTimelockMoney(
-  network: Network,
+  network: GovernedNetwork,
   rail: RailAddresses,
   calls: readonly DecodedCall[],
   effects: CallEffects,

@@ -1,7 +1,7 @@
 import { type Address, getAddress, type Hex, toHex } from 'viem'
 
 /** One instruction of a trace; the top of the stack is last. */
-export interface Step {
+export interface TraceInstruction {
   op: string
   depth: number
   stack?: readonly string[] | null
@@ -20,7 +20,7 @@ const addressOf = (text: string | undefined): Address =>
   getAddress(toHex(word(text) & ((1n << 160n) - 1n), { size: 20 }))
 
 /** Which slots a transaction wrote, and whose coins it moved; what was undone within it is among them. */
-export function touchedBy(steps: readonly Step[], to: Address) {
+export function touchedBy(steps: readonly TraceInstruction[], to: Address) {
   const slots = new Map<string, { target: Address; slot: Hex }>()
   const coins = new Set<Address>()
   const frames: Frame[] = [{ self: getAddress(to), slots: new Set() }]
@@ -57,7 +57,7 @@ export function touchedBy(steps: readonly Step[], to: Address) {
 }
 
 /** The slot that was read last: what a getter of a mapping looks at. */
-export function lastRead(steps: readonly Step[]): Hex | null {
+export function lastRead(steps: readonly TraceInstruction[]): Hex | null {
   const read = steps.findLast(({ op }) => op === 'SLOAD')
   return read ? toHex(word(read.stack?.at(-1)), { size: 32 }) : null
 }

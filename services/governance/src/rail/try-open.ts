@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { decodeFunctionData } from 'viem'
@@ -20,5 +20,5 @@ export async function tryOpenRail(network: Sender['network'], call: Call): Promi
     { network, account: toAccount(safe), abi: eventsAndErrorsAbi },
     { label: 'openRail', address: call.to, abi: railFactoryAbi, functionName, args },
   )
-  return reading(() => classOf(network, [call]))
+  return withChainErrors(() => classOf(network, [call]))
 }

@@ -1,7 +1,7 @@
 /** How the vote on a proposal stands against its quorum. Amounts are in the rail's own unit of votes. */
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 
 export interface Turnout {
   for: bigint
@@ -18,7 +18,7 @@ export interface Turnout {
 
 /** It reverts until voting has begun. */
 export async function readTurnout(
-  { client }: Network,
+  { client }: GovernedNetwork,
   rail: Pick<Rail, 'governor' | 'votes'>,
   proposalId: bigint,
   votingStartsAt: number,

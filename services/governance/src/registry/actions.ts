@@ -5,7 +5,7 @@ import { refusal } from '@nexus/actions/message'
 import { hashReason, planReason } from '@nexus/actions/reasons'
 import { DAY } from '@nexus/kit/time'
 import type { Hex } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { componentRegistry } from '../nips/read.ts'
 import { planDecisionAction } from '../nvm/actions.ts'
 import { say } from '../nvm/messages.ts'
@@ -15,10 +15,10 @@ const MAX_CERTIFICATE_SECONDS = 730 * DAY
 
 const component = hashField(say('component'))
 
-const readComponent = (network: Network, componentId: Hex) =>
+const readComponent = (network: GovernedNetwork, componentId: Hex) =>
   network.client.readContract({ ...componentRegistry(network), functionName: 'componentOf', args: [componentId] })
 
-const answerCall = (network: Network, componentId: Hex, answerHash: Hex) =>
+const answerCall = (network: GovernedNetwork, componentId: Hex, answerHash: Hex) =>
   actionCall(say('answerCall', { component: componentId }), {
     ...componentRegistry(network),
     functionName: 'answer',

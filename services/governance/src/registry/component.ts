@@ -3,10 +3,10 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { capsRegistryOf } from '@nexus/chain/generations'
 import { componentStatuses } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
-import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes, type ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeAbiParameters, type Hex, isHash, keccak256, stringToBytes } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { registryAt } from './contracts.ts'
 import { versionText } from './version.ts'
 
@@ -65,7 +65,7 @@ export interface Listed extends Proposed {
 }
 
 /** Everything that was ever proposed, oldest first, as it was proposed. */
-export async function proposedComponents({ client, manifest }: Network): Promise<Proposed[]> {
+export async function proposedComponents({ client, manifest }: GovernedNetwork): Promise<Proposed[]> {
   const logs = await readEvents(client, {
     ...{ address: registryAt(manifest, 'component'), abi: componentRegistryAbi, eventName: 'ComponentProposed' },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
@@ -77,12 +77,12 @@ export async function proposedComponents({ client, manifest }: Network): Promise
   }))
 }
 
-export async function listComponents(chain: Network): Promise<Listed[]> {
+export async function listComponents(chain: GovernedNetwork): Promise<Listed[]> {
   const proposed = await proposedComponents(chain)
   return Promise.all(proposed.map(one => withStanding(chain, one)))
 }
 
-async function withStanding({ client, manifest }: Network, proposed: Proposed): Promise<Listed> {
+async function withStanding({ client, manifest }: GovernedNetwork, proposed: Proposed): Promise<Listed> {
   const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
   const args = [proposed.componentId] as const
   const [component, status] = await Promise.all([
@@ -130,7 +130,7 @@ export async function findComponent(
   })
 }
 
-async function keepEverCertified({ client, manifest }: Network, components: Proposed[]): Promise<Proposed[]> {
+async function keepEverCertified({ client, manifest }: GovernedNetwork, components: Proposed[]): Promise<Proposed[]> {
   const logs = await readEvents(client, {
     address: registryAt(manifest, 'component'),
     abi: componentRegistryAbi,

@@ -4,8 +4,8 @@ import { canonicalBytes, type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 
 /** Packs are words, templates and small tables. */
-const MOST_FILES = 1_000
-const MOST_BYTES = 64 * 1024 * 1024
+const MAX_FILES = 1_000
+const MAX_BYTES = 64 * 1024 * 1024
 
 /**
  * The hash of a folder's files: SHA-256 over the RFC 8785 text of `[["path","0x" + SHA-256 of the file],…]`, sorted by path, as of
@@ -25,10 +25,10 @@ export async function folderHash(folder: string): Promise<{ hash: Hex; files: nu
         path: name,
       })
     bytes += stats.size
-    if (files.length === MOST_FILES || bytes > MOST_BYTES)
+    if (files.length === MAX_FILES || bytes > MAX_BYTES)
       throw inputError(
         'bad-content',
-        `${folder} is too large: at most ${MOST_FILES} files and ${MOST_BYTES} bytes are possible`,
+        `${folder} is too large: at most ${MAX_FILES} files and ${MAX_BYTES} bytes are possible`,
         {
           folder,
         },

@@ -1,11 +1,11 @@
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 
 /** The words of a feed, as they were published. @throws NexusError `unknown-feed` */
-export async function publishedFeed({ client, manifest }: Network, feedId: Hex): Promise<Hex> {
+export async function publishedFeed({ client, manifest }: GovernedNetwork, feedId: Hex): Promise<Hex> {
   const [found] = await readEvents(client, {
     ...{ address: manifest.termsStore, abi: termsStoreAbi, eventName: 'FeedPublished', args: { feedId } },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },

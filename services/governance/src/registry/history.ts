@@ -1,7 +1,7 @@
 import type { Message } from '@nexus/actions/message'
 import { type HistoryEntry, withReasons } from '@nexus/actions/reasons'
 import { textIn } from '@nexus/kit/published-text'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { readOpened } from '../decisions.ts'
 import { say } from '../nvm/messages.ts'
 import type { ComponentView } from './component.ts'
@@ -17,7 +17,10 @@ const STEPS: Readonly<Record<string, Message>> = {
 }
 
 /** The steps of a component. The reason of a step of the seats is the rationale of their decision. */
-export async function readComponentHistory(network: Network, { history }: ComponentView): Promise<HistoryEntry[]> {
+export async function readComponentHistory(
+  network: GovernedNetwork,
+  { history }: ComponentView,
+): Promise<HistoryEntry[]> {
   const opened = network.manifest.governance ? await readOpened(network) : []
   const texts = opened.flatMap(({ proposal: { rationaleURI, rationaleHash } }) => {
     const text = textIn(rationaleURI, rationaleHash)

@@ -1,6 +1,6 @@
 /** A call removes conditions by their numbers. Voters need to read them. */
 import { constitutionAbi } from '@nexus/chain/abi/Constitution'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { zeroAddress } from 'viem'
 import { type Condition, conditionText } from '../condition-text.ts'
 import { conditionTopic } from '../effects/caution.ts'

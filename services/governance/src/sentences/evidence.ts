@@ -4,11 +4,11 @@ import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { unpackHeader } from '@nexus/kit/report'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 
-const registryEvents = ({ manifest }: Network) =>
+const registryEvents = ({ manifest }: GovernedNetwork) =>
   ({
     address: manifest.registry,
     abi: evidenceRegistryAbi,
@@ -16,7 +16,7 @@ const registryEvents = ({ manifest }: Network) =>
     strict: true,
   }) as const
 
-async function findAnchor(network: Network, aepId: Hex) {
+async function findAnchor(network: GovernedNetwork, aepId: Hex) {
   const [event] = await readEvents(network.client, {
     ...registryEvents(network),
     eventName: 'AepAnchored',
@@ -26,7 +26,7 @@ async function findAnchor(network: Network, aepId: Hex) {
 }
 
 /** In the feed's own unit. Null if nobody has published how many decimals it has. */
-export async function feedValueText(network: Network, feedId: Hex, value: bigint): Promise<string | null> {
+export async function feedValueText(network: GovernedNetwork, feedId: Hex, value: bigint): Promise<string | null> {
   const feed = await publishedFeed(network, feedId).catch(unlessUnreadable)
   return feed && unscaleDecimal(value, feed.spec.decimals)
 }
@@ -35,14 +35,14 @@ export const periodText = (from: number, to: number): string =>
   [...new Set([from, to - 1].map(time => formatUtcSeconds(time).slice(0, 10)))].join(' – ')
 
 /** Such as `0.4 (2026-03-01 – 2026-03-30)`. The pack's ID stands for a value that is unknown. */
-export async function readingText(network: Network, aepId: Hex): Promise<string> {
+export async function readingText(network: GovernedNetwork, aepId: Hex): Promise<string> {
   const anchor = await findAnchor(network, aepId)
   if (!anchor) return aepId
   return `${(await feedValueText(network, anchor.feedId, anchor.value)) ?? aepId} (${periodText(anchor.from, anchor.to)})`
 }
 
 /** Null if the pack is not anchored. */
-export async function findSigners(network: Network, aepId: Hex): Promise<Address[] | null> {
+export async function findSigners(network: GovernedNetwork, aepId: Hex): Promise<Address[] | null> {
   const anchor = await findAnchor(network, aepId)
   if (!anchor) return null
   const { configVersion, signers } = anchor

@@ -6,7 +6,14 @@ import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { type Address, type Hex, parseAbi, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
 import { functionCalled } from '../call-data.ts'
-import { contractsOf, type Named, type Network, type Rail, type RailAddresses, railContracts } from '../contracts.ts'
+import {
+  contractsOf,
+  type GovernedNetwork,
+  type Named,
+  type Rail,
+  type RailAddresses,
+  railContracts,
+} from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
 import { withCarried } from '../effects/from-arguments.ts'
 import { namesOf } from '../effects/names.ts'
@@ -33,7 +40,7 @@ const councilAbi = parseAbi(['function setClerk(address clerk_)'])
 const MAX_OTHER_PROPOSALS = 16
 
 export async function explainCalls(
-  network: Network,
+  network: GovernedNetwork,
   calls: readonly DecodedCall[],
   proposer: Proposer,
   budget = { proposals: MAX_OTHER_PROPOSALS },
@@ -81,7 +88,7 @@ export async function explainCalls(
 }
 
 /** Rounds and rails are not in the manifest: their factories know them. Another rail's contracts go by its number, as `RailGovernor:3`. */
-export async function findUnlisted(network: Network, listed: readonly Named[], calls: readonly DecodedCall[]) {
+export async function findUnlisted(network: GovernedNetwork, listed: readonly Named[], calls: readonly DecodedCall[]) {
   const targets = calls
     .flatMap(withCarried)
     .flatMap(call => [call.to, (findArgument(call, 'target') as Address | undefined) ?? call.to])

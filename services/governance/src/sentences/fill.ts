@@ -3,7 +3,7 @@ import { amountText, type Unit } from '@nexus/actions/asset'
 import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddress, isHex } from 'viem'
-import type { Network, RailAddresses } from '../contracts.ts'
+import type { GovernedNetwork, RailAddresses } from '../contracts.ts'
 import { fieldName } from '../credentials.ts'
 import type { DecodedCall } from '../decode.ts'
 import { type Names, roleText } from '../effects/names.ts'
@@ -21,7 +21,7 @@ export interface Proposer {
 }
 
 export interface CallContext extends Proposer {
-  network: Network
+  network: GovernedNetwork
   names: Names
   call: DecodedCall
   /** The account that makes the call. */

@@ -4,14 +4,14 @@ import { hasFunction } from '@nexus/actions/has-function'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { FORFEITS_TO_FUNDERS } from '@nexus/chain/states'
 import type { Address } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { callSentences } from './texts.ts'
 
 /** @param capBps of the terms in a call that opens a round */
 export const forfeitsText = (capBps: number): string =>
   callSentences[capBps & FORFEITS_TO_FUNDERS ? 'forfeits.funders' : 'forfeits.commons']
 
-export async function readForfeitsText(network: Network, round: Address): Promise<string> {
+export async function readForfeitsText(network: GovernedNetwork, round: Address): Promise<string> {
   const address = network.manifest.funding?.factory
   const toFunders =
     address &&

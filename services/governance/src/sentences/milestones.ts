@@ -1,13 +1,17 @@
 import { amountText } from '@nexus/actions/asset'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import type { Address } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { readUnit } from '../money.ts'
 import { readRoundTerms } from '../rail/actions/rounds.ts'
 
 /** A project's match by milestone, as `60 nxUSD + 40 nxUSD`. Null before the match is final, or if its result is posted. */
-export async function readMilestonesText(network: Network, round: Address, projectId: number): Promise<string | null> {
+export async function readMilestonesText(
+  network: GovernedNetwork,
+  round: Address,
+  projectId: number,
+): Promise<string | null> {
   const matchedAssets = await network.client
     .readContract({ address: round, abi: quadraticRoundAbi, functionName: 'matchedOf', args: [projectId] })
     .catch(error => {

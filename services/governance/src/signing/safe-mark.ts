@@ -7,7 +7,7 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, concat, type Hex, keccak256, stringToHex } from 'viem'
 import { encodeCall } from '../call.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { batchOf } from '../safe.ts'
 import { approvalsAbi } from '../safe-abi.ts'
 import { listApprovers, type OwnedSafe } from './safe-step.ts'
@@ -26,7 +26,7 @@ function hashMark(calls: readonly PlannedCall[]): Hex {
  * @throws NexusError `repeated-safe-transaction`
  */
 export async function planMark(
-  network: Network,
+  network: GovernedNetwork,
   safe: OwnedSafe,
   { calls, sender, mayRepeat }: { calls: readonly PlannedCall[]; sender: Address | undefined; mayRepeat: boolean },
 ): Promise<PlannedCall[]> {

@@ -1,11 +1,11 @@
 /** One owner's step towards a transaction of a plain Safe. Approvals are on chain, so the owners share no file and need no service. */
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { inputError } from '@nexus/kit/errors'
-import { ensureDeployed, ensureSingletonFactory, placed, safeArtifact, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, ensureSingletonFactory, placed, safeArtifact, type Wiring } from '@nexus/runtime/chain/create2'
 import { type Address, concat, type Hex, hashTypedData, zeroAddress } from 'viem'
 import { safeTxTypedData } from '../break-glass.ts'
 import type { Call } from '../call.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { safeContracts } from '../establish.ts'
 import { batchOf, chooseMultiSend, hasDelegateCall, safeAbi } from '../safe.ts'
 import { approvalOf, approvalsAbi } from '../safe-abi.ts'
@@ -19,7 +19,7 @@ export interface OwnedSafe {
 }
 
 /** Read it before the calls are planned, so that calls which were just sent get no later nonce. @throws NexusError `not-a-safe` */
-export async function requireSafe(network: Network, address: Address): Promise<OwnedSafe> {
+export async function requireSafe(network: GovernedNetwork, address: Address): Promise<OwnedSafe> {
   const found = await readSafe(network, address)
   if (!found)
     throw inputError(
@@ -89,7 +89,7 @@ function toTransaction(calls: readonly Call[]) {
 }
 
 export async function listApprovers(
-  { client }: Network,
+  { client }: GovernedNetwork,
   { address, owners }: OwnedSafe,
   hash: Hex,
 ): Promise<Address[]> {
@@ -106,7 +106,7 @@ export async function listApprovers(
  * two owners who repeat a finished command would pay a second time.
  * @throws NexusError `not-a-safe`, `not-an-owner`, `other-safe-transaction`
  */
-export async function planSafeStep(network: Network, safe: OwnedSafe, request: StepRequest): Promise<SafeStep> {
+export async function planSafeStep(network: GovernedNetwork, safe: OwnedSafe, request: StepRequest): Promise<SafeStep> {
   const { address, owners, threshold, nonce } = safe
   const { sender, expected } = request
   const transaction = toTransaction(request.calls)

@@ -1,5 +1,5 @@
 /** Turns what wallets and devices return into the signature that the contracts take: of an account, or of a Safe. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import {
@@ -18,7 +18,7 @@ import {
   type TypedDataDefinition,
   toHex,
 } from 'viem'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { isOddToken } from '../money.ts'
 import { safeAbi } from '../safe-abi.ts'
 
@@ -57,7 +57,7 @@ async function recover(hash: Hex, given: Hex): Promise<{ signer: Address; signat
 }
 
 /** Null if the address is no Safe. */
-export async function readSafe({ client }: Network, address: Address) {
+export async function readSafe({ client }: GovernedNetwork, address: Address) {
   if (!(await client.getCode({ address }))) return null
   const safe = { address, abi: safeAbi } as const
   return unlessOtherContract(async () => ({
@@ -68,13 +68,13 @@ export async function readSafe({ client }: Network, address: Address) {
 
 /** Null if the contract reverts, or answers in another form. A failed request throws. */
 const unlessOtherContract = <T>(read: () => Promise<T>): Promise<T | null> =>
-  reading(read).catch(error => {
+  withChainErrors(read).catch(error => {
     if (isOddToken(error)) return null
     throw error
   })
 
 /** What the owners of a Safe (1.3 or later) sign, so that it accepts a digest by ERC-1271. */
-export const safeMessage = ({ manifest }: Network, safe: Address, digest: Hex): TypedData => ({
+export const safeMessage = ({ manifest }: GovernedNetwork, safe: Address, digest: Hex): TypedData => ({
   domain: { chainId: manifest.chainId, verifyingContract: safe },
   types: { SafeMessage: [{ name: 'message', type: 'bytes' }] },
   primaryType: 'SafeMessage',
@@ -82,7 +82,7 @@ export const safeMessage = ({ manifest }: Network, safe: Address, digest: Hex): 
 })
 
 /** In the order that the Safe wants. Null unless each part is a plain signature of an owner. @throws NexusError `too-few-signatures` */
-async function joinOwners(network: Network, address: Address, digest: Hex, given: Hex): Promise<Hex | null> {
+async function joinOwners(network: GovernedNetwork, address: Address, digest: Hex, given: Hex): Promise<Hex | null> {
   const safe = size(given) % ECDSA_BYTES === 0 ? await readSafe(network, address) : null
   if (!safe) return null
   const hash = hashTypedData(safeMessage(network, address, digest))
@@ -102,7 +102,12 @@ async function joinOwners(network: Network, address: Address, digest: Hex, given
 }
 
 /** Rewrites only what is provably the account's signature. Anything else is left for the contract to judge. */
-export async function normalizeSignature(network: Network, account: Address, digest: Hex, given: Hex): Promise<Hex> {
+export async function normalizeSignature(
+  network: GovernedNetwork,
+  account: Address,
+  digest: Hex,
+  given: Hex,
+): Promise<Hex> {
   const own = await recover(digest, given)
   if (own?.signer === account) return own.signature
   return (await joinOwners(network, account, digest, given)) ?? given
@@ -112,7 +117,12 @@ const erc1271Abi = parseAbi(['function isValidSignature(bytes32 hash, bytes sign
 const ERC1271_VALID = '0x1626ba7e'
 
 /** Checks a signature at once, where it would else fail after everybody has signed. @throws NexusError `bad-signature`, `too-few-signatures` */
-export async function requireSignature(network: Network, account: Address, digest: Hex, given: Hex): Promise<Hex> {
+export async function requireSignature(
+  network: GovernedNetwork,
+  account: Address,
+  digest: Hex,
+  given: Hex,
+): Promise<Hex> {
   const signature = await normalizeSignature(network, account, digest, given)
   if ((await recover(digest, signature))?.signer === account) return signature
   const answer = await unlessOtherContract(() =>

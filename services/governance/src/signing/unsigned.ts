@@ -2,7 +2,7 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Address, getTypesForEIP712Domain, hashTypedData } from 'viem'
 import { encodeCall } from '../call.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import { safeBatch } from '../safe-batch.ts'
 import { readSafe, safeMessage, type TypedData } from './signature.ts'
 
@@ -24,7 +24,7 @@ function walletForm({ domain, types, primaryType, message }: TypedData) {
   return JSON.parse(JSON.stringify(all, (_, value) => (typeof value === 'bigint' ? `${value}` : value)))
 }
 
-async function toSign(network: Network, signer: Address, typedData: TypedData) {
+async function toSign(network: GovernedNetwork, signer: Address, typedData: TypedData) {
   const digest = hashTypedData(typedData)
   const isSafe = (await readSafe(network, signer)) !== null
   return {
@@ -35,7 +35,7 @@ async function toSign(network: Network, signer: Address, typedData: TypedData) {
 }
 
 /** A batch for Safe's Transaction Builder, with more fields for other wallets. */
-export async function unsignedDocument(network: Network, unsigned: Unsigned, createdAtMs: number) {
+export async function unsignedDocument(network: GovernedNetwork, unsigned: Unsigned, createdAtMs: number) {
   const { from, calls, typedData, signer = from, text } = unsigned
   const more = {
     from,

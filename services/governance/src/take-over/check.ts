@@ -1,6 +1,6 @@
 /** Which existing Safe the NVM can take over. docs/how-to/safe.md lists the attacks that each condition stops. */
 import { inputError } from '@nexus/kit/errors'
-import { ownArtifact, placed, safeArtifact } from '@nexus/runtime/create2'
+import { ownArtifact, placed, safeArtifact } from '@nexus/runtime/chain/create2'
 import { type Address, getAddress, keccak256, type PublicClient, stringToHex, toHex, zeroAddress } from 'viem'
 import { SENTINEL } from '../create-safe.ts'
 import { type EstablishOptions, safeContracts, termOf } from '../establish.ts'

@@ -1,5 +1,5 @@
 /** Moves a Safe of version 1.3.0 or 1.4.1 to 1.5.0, by Safe's own `SafeMigration`. Earlier versions cannot guard their modules. */
-import { ensureDeployed, safeArtifact, type Wiring } from '@nexus/runtime/create2'
+import { ensureDeployed, safeArtifact, type Wiring } from '@nexus/runtime/chain/create2'
 import { type Address, encodeFunctionData } from 'viem'
 import { FULL_MULTI_SEND, type SafeCall } from '../safe.ts'
 

@@ -1,4 +1,4 @@
-import { isDeployed, mined, SINGLETON_FACTORY, type Wiring } from '@nexus/runtime/create2'
+import { isDeployed, mined, SINGLETON_FACTORY, type Wiring } from '@nexus/runtime/chain/create2'
 import { encodeFunctionData } from 'viem'
 import { type Call, targetCall } from '../class-table.ts'
 import { type Established, type EstablishOptions, installation, layGround } from '../establish.ts'

@@ -3,11 +3,11 @@ import { actionClassesAbi } from '@nexus/chain/abi/ActionClasses'
 import { constitutionAbi } from '@nexus/chain/abi/Constitution'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { verificationError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { decodeFunctionData } from 'viem'
 import type { Call } from '../call.ts'
 import { addConditions } from '../conditions.ts'
-import type { Network } from '../contracts.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { Established } from '../establish.ts'
 
 /** One line for each event that a call of the class table emits. */
@@ -19,7 +19,7 @@ function listEntries({ data }: Call): string[] {
 
 /** @param made the calls that the Safe should have made so far @throws NexusError `altered-nvm` */
 export async function requireUnaltered(
-  { client, manifest }: Network,
+  { client, manifest }: GovernedNetwork,
   { safe, nvm, actionClasses, constitution }: Established,
   seatCount: number,
   made: readonly Call[],

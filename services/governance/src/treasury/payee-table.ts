@@ -1,5 +1,6 @@
 /** Reads a table of payees from CSV or a workbook. Only accounts and amounts leave it, so names stay off the chain. */
 import { type Asset, amountText } from '@nexus/actions/asset'
+import { sumAssets } from '@nexus/kit/bigint'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { accountOf } from '@nexus/kit/tables/account'
@@ -119,8 +120,6 @@ function hasSplitAmount({ line, fields }: Row, { delimiter, places, names }: Hea
   return !others.some(hasNumber)
 }
 
-const sumOf = (payments: readonly Payment[]): bigint => payments.reduce((sum, { assets }) => sum + assets, 0n)
-
 function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (message: string) => void): Payment[] {
   const onWarning = ({ message }: { message: string }) => warn(message)
   const listOptions = { sheet: options.sheet, asksForSheet: true, onWarning }
@@ -185,7 +184,7 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
       warn(`line ${row.line} is a total, and is neither paid nor checked`)
       continue
     }
-    const [all, part] = [sumOf(payments), sumOf(payments.slice(totals[n - 1]?.count, count))]
+    const [all, part] = [sumAssets(payments), sumAssets(payments.slice(totals[n - 1]?.count, count))]
     if (![all, part].includes(readAssets(row, token)))
       throw refuse(row.line, `the total differs from the sum of the rows, which is ${amountText(part || all, token)}`)
   }

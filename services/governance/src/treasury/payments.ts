@@ -2,8 +2,8 @@
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
-import { MOST_CALLS } from '../calls-file.ts'
-import type { Network } from '../contracts.ts'
+import { MAX_CALLS } from '../calls-file.ts'
+import type { GovernedNetwork } from '../contracts.ts'
 import type { CallEffects, Party, TableNote, Warning } from '../effects/effect.ts'
 import { statementText } from '../effects/text.ts'
 import { readUnit } from '../money.ts'
@@ -29,10 +29,10 @@ const MAX_COMPARED = 50
 /** @throws NexusError `bad-amount`, `too-many-payees` */
 export function requirePayable(payments: readonly Pick<Payment, 'assets'>[]): void {
   const { length } = payments
-  if (length > MOST_CALLS)
+  if (length > MAX_CALLS)
     throw inputError(
       'too-many-payees',
-      `the table has ${length} payments, but one vote can make at most ${MOST_CALLS}. Split it into ${Math.ceil(length / MOST_CALLS)} tables of up to ${MOST_CALLS} rows, each with the header, and propose each of them`,
+      `the table has ${length} payments, but one vote can make at most ${MAX_CALLS}. Split it into ${Math.ceil(length / MAX_CALLS)} tables of up to ${MAX_CALLS} rows, each with the header, and propose each of them`,
       { count: length },
     )
   if (length === 0 || payments.some(({ assets }) => assets <= 0n))
@@ -58,7 +58,11 @@ async function readRelated(payments: readonly Payment[], history: readonly Earli
 type Related = Awaited<ReturnType<typeof readRelated>>
 
 /** Rows count one by one, so that a table with one corrected row does not pay the others twice. */
-async function findRepeats({ client }: Network, payments: readonly Payment[], related: Related): Promise<Warning[]> {
+async function findRepeats(
+  { client }: GovernedNetwork,
+  payments: readonly Payment[],
+  related: Related,
+): Promise<Warning[]> {
   if (related.length === 0) return []
   const month = monthOf(Number((await client.getBlock()).timestamp))
   return related.flatMap(({ id: earlier, state, payments: theirs }): Warning[] => {
@@ -73,7 +77,7 @@ async function findRepeats({ client }: Network, payments: readonly Payment[], re
 
 /** @throws NexusError `repeated-payment` if a payment is also in an open table, or in one that was paid in this calendar month (UTC) */
 export async function requireNoRepeat(
-  network: Network,
+  network: GovernedNetwork,
   payments: readonly Payment[],
   history: readonly EarlierTable[],
 ): Promise<void> {
@@ -92,7 +96,11 @@ export async function findTable(history: readonly EarlierTable[], id: string): P
 }
 
 /** Compares with the newest paid table that has at least half as many common payees as any. A small one in between is passed over. */
-async function listDifferences(network: Network, payments: readonly Payment[], related: Related): Promise<TableNote[]> {
+async function listDifferences(
+  network: GovernedNetwork,
+  payments: readonly Payment[],
+  related: Related,
+): Promise<TableNote[]> {
   const now = sumBy(payments, keyOf)
   const paid = related.filter(({ state, payments: theirs }) => typeof state === 'number' && theirs.length > 1)
   const countCommon = (table: Related[number]) =>
@@ -117,7 +125,7 @@ async function listDifferences(network: Network, payments: readonly Payment[], r
 
 /** Adds a table's totals, its differences and its repetitions. All of it follows from the chain, and nothing from the proposer's words. */
 export async function withTableNotes(
-  network: Network,
+  network: GovernedNetwork,
   { payments, payer, history }: { payments: readonly Payment[]; payer: Party; history: readonly EarlierTable[] },
   effects: CallEffects,
 ): Promise<CallEffects> {

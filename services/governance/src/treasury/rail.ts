@@ -4,12 +4,12 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { approveCall, nextApproval, tokenAbi } from '@nexus/chain/token'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeFunctionData, type Hex, isAddressEqual } from 'viem'
 import { type Call, encodeCall } from '../call.ts'
 import { functionCalled } from '../call-data.ts'
 import { encodeCalls } from '../calls-file.ts'
-import { contractsOf, type Network, type Rail, railsOf } from '../contracts.ts'
+import { contractsOf, type GovernedNetwork, type Rail, railsOf } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import type { ActionOf } from '../rail/actions/action.ts'
 import { requireBudget } from '../rail/actions/limits.ts'
@@ -25,7 +25,7 @@ export const spendCall = ({ treasury }: Rail, to: Address, assets: bigint, reaso
 })
 
 /** Empty unless each call spends from the budget. The calls of the guards only check, and are passed over. */
-function spendingIn({ manifest }: Network, rail: Rail, calls: readonly Call[]): Omit<Payment, 'asset'>[] {
+function spendingIn({ manifest }: GovernedNetwork, rail: Rail, calls: readonly Call[]): Omit<Payment, 'asset'>[] {
   const { evidenceGuard, effectsGuard } = railsOf(manifest)
   const acting = calls.filter(({ to }) => !isAddressEqual(to, evidenceGuard) && !isAddressEqual(to, effectsGuard))
   const rows = acting.flatMap(call => {
@@ -37,7 +37,7 @@ function spendingIn({ manifest }: Network, rail: Rail, calls: readonly Call[]): 
   return rows.length === acting.length ? rows : []
 }
 
-export const readExecutedProposals = ({ client, manifest }: Network, { governor }: Pick<Rail, 'governor'>) =>
+export const readExecutedProposals = ({ client, manifest }: GovernedNetwork, { governor }: Pick<Rail, 'governor'>) =>
   readEvents(client, {
     address: governor,
     abi: railGovernorAbi,
@@ -47,7 +47,7 @@ export const readExecutedProposals = ({ client, manifest }: Network, { governor 
   })
 
 /** The proposals that consist of payments, oldest first. @param asset of the present budget, for those that are not paid: a call of `spend` names none */
-export async function readRailTables(network: Network, rail: Rail, asset: Address): Promise<EarlierTable[]> {
+export async function readRailTables(network: GovernedNetwork, rail: Rail, asset: Address): Promise<EarlierTable[]> {
   const { client } = network
   const [created, executed] = await Promise.all([createdProposals(network, rail), readExecutedProposals(network, rail)])
   const paid = await readEvents(client, {
@@ -81,7 +81,7 @@ export async function readRailTables(network: Network, rail: Rail, asset: Addres
 
 /** @throws NexusError those of `requirePayable`, `requireBudget` and `requireNoRepeat` */
 export async function planRailTable(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { payments, again }: ActionOf<'spendTable'>,
   reasonHash: Hex,
@@ -97,7 +97,7 @@ export async function planRailTable(
 
 /** The treasury makes no calls. So the money goes to the timelock, which lets the contract take it, and calls the contract. */
 export async function planSpendAndCall(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { to, assets, function: signature, args }: ActionOf<'spendAndCall'>,
   reasonHash: Hex,
@@ -118,7 +118,7 @@ export async function planSpendAndCall(
 
 /** Adds the notes of a table, if the proposal is one. */
 export async function withRailTable(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   own: { proposalId: bigint; calls: readonly Call[] },
   effects: CallEffects,

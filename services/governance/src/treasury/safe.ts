@@ -2,11 +2,11 @@
 
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { transferCall } from '@nexus/chain/token'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, type Hex, parseAbi } from 'viem'
 import { type Call, encodeCall } from '../call.ts'
 import { functionCalled } from '../call-data.ts'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { stateNames } from '../decision.ts'
 import { classOf, type Rule, readOpened, ruleOf } from '../decisions.ts'
 import type { CallEffects } from '../effects/effect.ts'
@@ -28,10 +28,10 @@ function paymentsIn(calls: readonly Call[]): Payment[] {
   return payments.length === calls.length ? payments : []
 }
 
-const moduleOf = ({ manifest }: Network) =>
+const moduleOf = ({ manifest }: GovernedNetwork) =>
   ({ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi }) as const
 
-export const readExecutedDecisions = (network: Network) =>
+export const readExecutedDecisions = (network: GovernedNetwork) =>
   readEvents(network.client, {
     ...moduleOf(network),
     eventName: 'DecisionExecuted',
@@ -40,7 +40,7 @@ export const readExecutedDecisions = (network: Network) =>
   })
 
 /** The decisions that consist of payments, oldest first. */
-export async function readSafeTables(network: Network): Promise<EarlierTable[]> {
+export async function readSafeTables(network: GovernedNetwork): Promise<EarlierTable[]> {
   const { client } = network
   const [opened, executed] = await Promise.all([readOpened(network), readExecutedDecisions(network)])
   async function readState(id: Hex) {
@@ -55,21 +55,25 @@ export async function readSafeTables(network: Network): Promise<EarlierTable[]> 
 }
 
 /** @throws NexusError `bad-amount`, `too-many-payees`, `repeated-payment` */
-export async function planSafePayments(network: Network, payments: readonly Payment[], again = false): Promise<Call[]> {
+export async function planSafePayments(
+  network: GovernedNetwork,
+  payments: readonly Payment[],
+  again = false,
+): Promise<Call[]> {
   requirePayable(payments)
   if (!again) await requireNoRepeat(network, payments, await readSafeTables(network))
   return payments.map(toCall)
 }
 
 /** The votes and the delay that a transfer of this token takes. They depend on neither payee nor amount. */
-export async function readPaymentRule(network: Network, asset: Address): Promise<Rule> {
+export async function readPaymentRule(network: GovernedNetwork, asset: Address): Promise<Rule> {
   const sample = toCall({ asset, to: governanceOf(network.manifest).nvm, assets: 1n })
   return ruleOf(network, await classOf(network, [sample]))
 }
 
 /** Adds the notes of a table, if the decision is one. A decision that is over keeps only its total. */
 export async function withSafeTable(
-  network: Network,
+  network: GovernedNetwork,
   { id, calls, isOpen }: { id?: Hex; calls: readonly Call[]; isOpen: boolean },
   effects: CallEffects,
 ): Promise<CallEffects> {

@@ -3,10 +3,10 @@ import { type Asset, assetAt, readBalance, type Unit } from '@nexus/actions/asse
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, getAddress, type Hex, isAddressEqual } from 'viem'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { nativeUnit } from '../money.ts'
 import { readExecutedDecisions } from './safe.ts'
 
@@ -43,12 +43,17 @@ export interface MovementQuery {
 }
 
 /** The network's tokens and these, each once. */
-export const listTokens = ({ manifest }: Pick<Network, 'manifest'>, more: readonly Address[] = []): Address[] => [
-  ...new Set([...Object.values(manifest.assets), ...more].map(token => getAddress(token))),
-]
+export const listTokens = (
+  { manifest }: Pick<GovernedNetwork, 'manifest'>,
+  more: readonly Address[] = [],
+): Address[] => [...new Set([...Object.values(manifest.assets), ...more].map(token => getAddress(token)))]
 
 /** The chain's own currency comes last, if the client can read it. */
-export async function readBalances(network: Network, account: Address, tokens: readonly Address[]): Promise<Balance[]> {
+export async function readBalances(
+  network: GovernedNetwork,
+  account: Address,
+  tokens: readonly Address[],
+): Promise<Balance[]> {
   const ofTokens = tokens.map(async token => {
     const [asset, assets] = await Promise.all([assetAt(network, token), readBalance(network, token, account)])
     return { asset, assets }
@@ -58,7 +63,7 @@ export async function readBalances(network: Network, account: Address, tokens: r
 }
 
 /** The transfers of an account, newest first. Those of nothing are left out: anybody can make one to plant an address. */
-export async function readTransfers(network: Network, account: Address, query: MovementQuery) {
+export async function readTransfers(network: GovernedNetwork, account: Address, query: MovementQuery) {
   const { client, manifest } = network
   const { tokens, limit, fromBlock = BigInt(manifest.deployedAtBlock) } = query
   const toBlock = await client.getBlockNumber()
@@ -90,7 +95,7 @@ export async function readTransfers(network: Network, account: Address, query: M
 }
 
 /** The balances and movements of the NVM's Safe. @throws NexusError `no-governance` */
-export async function readSafeStatement(network: Network, query: MovementQuery) {
+export async function readSafeStatement(network: GovernedNetwork, query: MovementQuery) {
   const { safe } = governanceOf(network.manifest)
   const [balances, transfers] = await Promise.all([
     readBalances(network, safe, query.tokens),

@@ -1,8 +1,8 @@
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import { heartbeatHoursSchema } from '@nexus/runtime/alerts/watcher'
-import { address, readConfig, resolveFrom, url } from '@nexus/runtime/config'
+import { address, readConfig, resolveFrom, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
-import { MOST_SEATS } from '../seats.ts'
+import { MAX_SEATS } from '../seats.ts'
 
 export const watchSchema = z
   .strictObject({
@@ -12,7 +12,7 @@ export const watchSchema = z
     seat: z
       .int()
       .min(0)
-      .max(MOST_SEATS - 1)
+      .max(MAX_SEATS - 1)
       .optional(),
     /** `alerts` is told of this account's duties, complaints and hearings. */
     account: address.optional(),

@@ -8,7 +8,7 @@ import { decodeText } from '@nexus/kit/tables/text'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
 import { type Address, getAddress, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
-import { MOST_SEATS } from '../seats.ts'
+import { MAX_SEATS } from '../seats.ts'
 
 /** One seat or one account, with one e-mail address or one webhook. */
 export interface Contact {
@@ -55,9 +55,9 @@ function parseSeat(text: string, { seats }: ContactNames): Contact[] {
   if (text === '') return []
   const [, digits] = /^(?:seat\s*)?(\d+)(?:[.,]0+)?$/i.exec(text) ?? []
   const seat = digits ? Number(digits) : seats.findIndex(name => name.toLowerCase() === text.toLowerCase())
-  if (seat >= 0 && seat < MOST_SEATS) return [{ seat }]
+  if (seat >= 0 && seat < MAX_SEATS) return [{ seat }]
   const byName = seats.length > 0 ? ', or its name in the network file' : ''
-  throw refuse(`invalid seat "${excerpt(text)}": expected a number from 0 to ${MOST_SEATS - 1}${byName}`)
+  throw refuse(`invalid seat "${excerpt(text)}": expected a number from 0 to ${MAX_SEATS - 1}${byName}`)
 }
 
 function parseAccount(text: string, { accounts }: ContactNames): Contact[] {

@@ -1,8 +1,8 @@
 /** Tells the seats of every hearing: a panel can take honest operators' bonds, and only the seats can stop it. */
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding as Notice } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
 import { shortId } from '../decision.ts'
 import type { DecisionView } from '../decisions.ts'
 import type { FindingView } from '../grievance/finding.ts'
@@ -11,7 +11,6 @@ import { isOverruling } from '../nvm/constraints.ts'
 import { indented } from './lines.ts'
 import type { Reader } from './news.ts'
 
-const DAY = 86_400
 /** Four seats need time to read and to vote. */
 const REMINDER_SECONDS = 2 * DAY
 /** A hearing that has ended is reported until this long after it opened, so a watcher that was down still tells of it. */

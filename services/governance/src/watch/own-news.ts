@@ -2,8 +2,8 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import type { Network } from '../contracts.ts'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import type { GovernedNetwork } from '../contracts.ts'
 import { shortId } from '../decision.ts'
 import { listOpenHearings, viewHearing } from '../grievance/hearing.ts'
 import type { DecisionDescription } from '../nvm/describe.ts'
@@ -12,7 +12,7 @@ import { contentLines, type Reader } from './news.ts'
 import { findRecoveryNotices } from './rail.ts'
 import { decisionNews, type News, readRecentDecisions } from './read-news.ts'
 
-type Chain = Network & SmallChainReader
+type Chain = GovernedNetwork & SmallChainReader
 
 /** The reminder comes when this part of a decision's delay is left. */
 const LAST_PART = 1 / 4

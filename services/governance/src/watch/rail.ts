@@ -3,7 +3,7 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
-import type { Network, Rail } from '../contracts.ts'
+import type { GovernedNetwork, Rail } from '../contracts.ts'
 import { type RailProposalDescription, readProposalDescription } from '../rail/describe.ts'
 import { createdProposals } from '../rail/list.ts'
 import { isOpenState, proposalStates } from '../rail/proposal.ts'
@@ -13,7 +13,7 @@ import { changeLines, indented } from './lines.ts'
 
 /** One notice for each state of a proposal that members can still decide or stop. */
 export async function findRailNotices(
-  network: Network,
+  network: GovernedNetwork,
   reference: number | string,
   readItem: ReadItem,
 ): Promise<Finding[]> {
@@ -36,7 +36,11 @@ export async function findRailNotices(
 }
 
 /** One notice when a recovery is requested, and one when its 90 days begin. */
-export async function findRecoveryNotices(network: Network, rail: Rail, readItem: ReadItem): Promise<Finding[]> {
+export async function findRecoveryNotices(
+  network: GovernedNetwork,
+  rail: Rail,
+  readItem: ReadItem,
+): Promise<Finding[]> {
   const recovery = await readItem(`the recovery of rail ${rail.id}`, () => readRecovery(network, rail))
   if (!recovery || !isOpenRecovery(recovery)) return []
   const { recoveryId, state } = recovery

@@ -2,10 +2,10 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import type { Finding } from '@nexus/runtime/alerts/journal'
 import type { ReadItem } from '@nexus/runtime/alerts/watcher'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
-import { governanceOf, type Network } from '../contracts.ts'
+import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { type DecisionView, listAnnouncements, listDecisions } from '../decisions.ts'
 import { readReplacement } from '../lost-seats.ts'
 import { type DecisionDescription, describeDecision, readDecisionDescription } from '../nvm/describe.ts'
@@ -13,7 +13,7 @@ import { readQueue, readStanding } from '../nvm/standing.ts'
 import { findHearingNotices } from './hearings.ts'
 import { announcementNotices, answerNotice, executedNotice, type Reader, replacementNotice } from './news.ts'
 
-type Chain = Network & SmallChainReader
+type Chain = GovernedNetwork & SmallChainReader
 
 export interface News extends Finding {
   /** The message with the simulated effects. They are costly, so they are read only for a notice that is sent. */

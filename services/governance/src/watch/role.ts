@@ -1,4 +1,4 @@
-import { good, unknown, warning } from '@nexus/runtime/finding'
+import { good, unknown, warning } from '@nexus/runtime/doctor/finding'
 import type { Role } from '@nexus/runtime/node/role'
 
 /** Its configuration names the network, or its command does with `--rpc` and `--manifest`. */

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type LoanAgreement, parseAgreement } from '@nexus/payout/notice/agreement'
 import { type CheckedNotice, verifyNotice } from '@nexus/payout/notice/notice'
@@ -51,5 +51,5 @@ export async function checkTriggerNotice(
     throw inputError('usage', 'expected the text of the notice in `notice`, and the bytes of its proof file in `proof`')
   const agreement = parseAgreement(parameters.agreement, 'agreement')
   const deps = { ...(await connect(client, manifest, agreement)), chain: await connectReader(client, manifest) }
-  return reading(() => verifyNotice(deps, agreement, notice, proof))
+  return withChainErrors(() => verifyNotice(deps, agreement, notice, proof))
 }

@@ -1,7 +1,7 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { createWiring, sendCalls } from '@nexus/actions/send-calls'
 import { planGate } from '@nexus/funding/chain/new-gate'
-import { ensureDeployed, ownArtifact } from '@nexus/runtime/create2'
+import { ensureDeployed, ownArtifact } from '@nexus/runtime/chain/create2'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
@@ -29,5 +29,5 @@ export async function deployGate(client: Client, parameters: DeployGateParameter
   const { calls, args } = await planGate(sender.network, { attester, threshold })
   await sendCalls(sender, calls)
   const wiring = { ...createWiring(sender), timeoutMs }
-  return { gate: await reading(() => ensureDeployed(wiring, 'the gate', ownArtifact('AttestationGate'), args)) }
+  return { gate: await withChainErrors(() => ensureDeployed(wiring, 'the gate', ownArtifact('AttestationGate'), args)) }
 }

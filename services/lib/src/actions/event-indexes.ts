@@ -1,4 +1,4 @@
-import type { ReaderTransport } from '@nexus/runtime/event-reader'
+import type { ReaderTransport } from '@nexus/runtime/events/reader'
 import { type Client, createClient, type Transport } from 'viem'
 import { listEventTransports } from '../event-transport.ts'
 import { requireClient } from '../usage.ts'

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { createParquetExport, type ParquetExport } from '@nexus/payout/exports/parquet'
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -27,5 +27,5 @@ export async function exportParquet(
 ): Promise<ExportParquetReturnType> {
   requireNetwork(client, parameters, '{ manifest }')
   const network = await connect(withFullScan(client), parameters.manifest)
-  return reading(() => createParquetExport(network, parameters.to))
+  return withChainErrors(() => createParquetExport(network, parameters.to))
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { createStixExport, type StixBundle } from '@nexus/payout/exports/stix'
 import type { Client, Hex } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -24,5 +24,5 @@ export async function exportStix(client: Client, parameters: ExportStixParameter
   requireNetwork(client, parameters, '{ manifest }')
   const { manifest, feedIds } = parameters
   const network = await connect(withFullScan(client), manifest)
-  return reading(() => createStixExport(network, feedIds && [feedIds].flat()))
+  return withChainErrors(() => createStixExport(network, feedIds && [feedIds].flat()))
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { listApplicants, readRoundSteps } from '@nexus/funding/chain/applicants'
 import { type Dossier, dossierOf, visibleDossier } from '@nexus/funding/chain/dossier'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'
@@ -35,7 +35,7 @@ export async function getApplications(
   requireNetwork(client, parameters, '{ manifest, round }')
   const network = await connect(client, parameters.manifest)
   const { address } = await readRoundTokens(network, parameters.round)
-  const applicants = listApplicants(await reading(() => readRoundSteps(network, [address])))
+  const applicants = listApplicants(await withChainErrors(() => readRoundSteps(network, [address])))
   return applicants.map(({ applicant, dossierHash, status, projectId, uri }) => ({
     applicant,
     dossier: dossierHash,

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type AnnouncedCommittee, type LedgerBond, readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { listSlashings, type Slashing } from '@nexus/staking/operator-bonds/slashings'
 import { type BondTerms, readBondTerms } from '@nexus/staking/operator-bonds/terms'
@@ -24,7 +24,7 @@ export type GetBondsErrorCode = ChainErrorCode | 'no-bonds'
 export async function getBonds(client: Client, parameters: GetBondsParameters): Promise<GetBondsReturnType> {
   requireNetwork(client, parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
-  const [terms, ledger] = await reading(() => Promise.all([readBondTerms(network), readBondLedger(network)]))
+  const [terms, ledger] = await withChainErrors(() => Promise.all([readBondTerms(network), readBondLedger(network)]))
   const { bonds, committees } = ledger
   return { ...terms, bonds, committees, slashings: await listSlashings(network, ledger) }
 }

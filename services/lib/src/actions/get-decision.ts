@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type DecisionDescription, readDecisionDescription } from '@nexus/governance/nvm/describe'
 import { withPublishedReasons } from '@nexus/governance/nvm/history'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
@@ -26,7 +26,7 @@ export async function getDecision(client: Client, parameters: GetDecisionParamet
   requireNetwork(client, parameters, '{ manifest, decisionId }')
   const decisionId = parseDecisionId(parameters.decisionId)
   const network = await connect(client, parameters.manifest)
-  const decision = await reading(() => readDecisionDescription(network, decisionId))
+  const decision = await withChainErrors(() => readDecisionDescription(network, decisionId))
   const [withReasons] = await withPublishedReasons(network, [decision])
   return withReasons ?? decision
 }

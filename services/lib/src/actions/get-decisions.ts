@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type DecisionDescription, readDecisionDescriptions } from '@nexus/governance/nvm/describe'
 import { withPublishedReasons } from '@nexus/governance/nvm/history'
 import type { Client, Hex } from 'viem'
@@ -33,6 +33,6 @@ export async function getDecisions(
   requireParameters(parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
   const aepId = parameters.aepId?.toLowerCase() as Hex | undefined // still hex
-  const { decisions, unreadable } = await reading(() => readDecisionDescriptions(network, aepId))
+  const { decisions, unreadable } = await withChainErrors(() => readDecisionDescriptions(network, aepId))
   return { decisions: await withPublishedReasons(network, decisions), unreadable }
 }

@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { systemClock } from '@nexus/runtime/clock'
-import { PATIENT, paced } from '@nexus/runtime/rate-limit'
+import { PATIENT, paced } from '@nexus/runtime/rpc/rate-limit'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { type Client, createClient, type EIP1193RequestFn } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import { createDirectory } from '../directory/create.ts'

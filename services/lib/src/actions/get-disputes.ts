@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type ListedDispute, listDisputes } from '@nexus/governance/disputes/list'
 import type { Client } from 'viem'
 import { connect, eachRegistry, type NetworkParameters } from '../connect.ts'
@@ -18,5 +18,5 @@ export type GetDisputesErrorCode = ChainErrorCode
 export async function getDisputes(client: Client, parameters: GetDisputesParameters): Promise<GetDisputesReturnType> {
   requireNetwork(client, parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
-  return (await reading(() => Promise.all(eachRegistry(network).map(listDisputes)))).flat()
+  return (await withChainErrors(() => Promise.all(eachRegistry(network).map(listDisputes)))).flat()
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type RailProposalDescription, readProposalDescription } from '@nexus/governance/rail/describe'
 import { findProposal, type RailReference, resolveRail } from '@nexus/governance/rail/read'
 import type { Client } from 'viem'
@@ -32,7 +32,7 @@ export async function getRailProposal(
 ): Promise<GetRailProposalReturnType> {
   requireNetwork(client, parameters, '{ manifest, proposalId }')
   const network = await connect(client, parameters.manifest)
-  return reading(async () => {
+  return withChainErrors(async () => {
     const rail = await resolveRail(network, parameters.rail)
     return readProposalDescription(network, rail, await findProposal(network, rail, parameters.proposalId))
   })

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type RailProposalDescription, readProposalDescriptions } from '@nexus/governance/rail/describe'
 import { resolveRail } from '@nexus/governance/rail/read'
 import type { Client } from 'viem'
@@ -36,5 +36,5 @@ export async function getRailProposals(
   requireNetwork(client, parameters, '{ manifest }')
   const { manifest, rail, limit } = parameters
   const network = await connect(client, manifest)
-  return reading(async () => readProposalDescriptions(network, await resolveRail(network, rail), limit))
+  return withChainErrors(async () => readProposalDescriptions(network, await resolveRail(network, rail), limit))
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { readRail, resolveRail } from '@nexus/governance/rail/read'
 import { visibleText } from '@nexus/kit/printable'
 import { dataText } from '@nexus/kit/published-text'
@@ -24,7 +24,7 @@ export type GetRailErrorCode = RailErrorCode
 export async function getRail(client: Client, parameters: GetRailParameters): Promise<GetRailReturnType> {
   requireNetwork(client, parameters, '{ manifest, rail }')
   const network = await connect(client, parameters.manifest)
-  const rail = await reading(async () => readRail(network, await resolveRail(network, parameters.rail)))
+  const rail = await withChainErrors(async () => readRail(network, await resolveRail(network, parameters.rail)))
   const description = visibleText(dataText(rail.settings.metadataURI))
   return { ...rail, untrusted: { name: visibleText(rail.name), description } }
 }

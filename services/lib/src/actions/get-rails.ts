@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type RailSummary, readRailSummaries } from '@nexus/governance/rail/summaries'
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -19,6 +19,6 @@ export type GetRailsErrorCode = ChainErrorCode | 'no-rails'
 export async function getRails(client: Client, parameters: GetRailsParameters): Promise<GetRailsReturnType> {
   requireNetwork(client, parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
-  const rails = await reading(() => readRailSummaries(network))
+  const rails = await withChainErrors(() => readRailSummaries(network))
   return rails.map(withRailName)
 }

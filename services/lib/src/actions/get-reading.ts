@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { findSlashing, type Slashing } from '@nexus/governance/disputes/report'
 import { type DisputeView, viewDispute } from '@nexus/governance/disputes/view'
 import { inputError } from '@nexus/kit/errors'
@@ -26,7 +26,7 @@ export async function getReading(client: Client, parameters: GetReadingParameter
   const network = await connect(client, parameters.manifest, parameters)
   const { aepId } = parameters
   if (!isHash(aepId)) throw inputError('bad-aep-id', `invalid aepId "${aepId}": expected 0x and 64 hex digits`)
-  const view = await reading(() => viewDispute(network, aepId))
-  const slashing = await reading(() => findSlashing(network, view))
+  const view = await withChainErrors(() => viewDispute(network, aepId))
+  const slashing = await withChainErrors(() => findSlashing(network, view))
   return { ...view, ...(slashing && { slashing }) }
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -18,5 +18,5 @@ export type GetSeatsErrorCode = ChainErrorCode | 'no-governance'
 export async function getSeats(client: Client, parameters: GetSeatsParameters): Promise<GetSeatsReturnType> {
   requireNetwork(client, parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
-  return reading(() => readSeats(network))
+  return withChainErrors(() => readSeats(network))
 }

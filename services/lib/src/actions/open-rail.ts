@@ -1,5 +1,5 @@
 import { planDocument } from '@nexus/actions/documents'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { findClauses, findModels } from '@nexus/governance/rail/models'
 import { assembleCharter, openingCall, readOpeningTerms, toOpeningFile } from '@nexus/governance/rail/rail-file'
@@ -48,7 +48,7 @@ export async function prepareOpenRail(client: Client, parameters: OpenRailParame
   const json = toOpeningFile(parameters.terms)
   const network = await connect(client, parameters.manifest)
   const deps = { readText: async () => charter, findClauses, findModels: (name: string) => findModels(network, name) }
-  const { terms, budget } = await reading(() => readOpeningTerms(network, json, deps))
+  const { terms, budget } = await withChainErrors(() => readOpeningTerms(network, json, deps))
   const { bytes } = await assembleCharter(json, deps)
   return { calls: [openingCall(network, terms, budget), ...(await planDocument(network, 'the charter', bytes))] }
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
@@ -61,9 +61,9 @@ export async function prepareProposeDecision<const Call extends CallInput>(
   const citedAeps = parseCitations(parameters.citedAeps)
   const rationale = encodeRationale(parameters, calls)
   const sender = await connectSender(client, parameters)
-  const seat = await reading(() => findSeat(sender.network, seatId, sender.account.address))
+  const seat = await withChainErrors(() => findSeat(sender.network, seatId, sender.account.address))
   const proposal = { seatId: seat.seatId, nonce, calls, ...rationale, citedAeps }
-  const plan = await reading(() => planOpening(sender.network, seat, proposal, holder))
+  const plan = await withChainErrors(() => planOpening(sender.network, seat, proposal, holder))
   await simulateCall(sender, plan.calls[0])
   return plan
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
@@ -62,13 +62,13 @@ export async function prepareProposeToRail<const Call extends CallInput>(
   const aepIds = parseCitations(parameters.citedAeps)
   const sender = await connectSender(client, parameters)
   const { network } = sender
-  const rail = await reading(() => resolveRail(network, parameters.rail))
+  const rail = await withChainErrors(() => resolveRail(network, parameters.rail))
   const { action } = parameters
   if (action && parameters.calls) throw inputError('usage', 'give either `calls` or `action`')
   const calls = action
-    ? await reading(() => planAction(network, rail, action, description))
+    ? await withChainErrors(() => planAction(network, rail, action, description))
     : encodeCalls(parameters.calls ?? [], contractsOf(manifest, rail))
-  return reading(() => planProposing(sender, rail, { calls, description, aepIds, effects }))
+  return withChainErrors(() => planProposing(sender, rail, { calls, description, aepIds, effects }))
 }
 
 /**

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type LoanAgreement, parseAgreement } from '@nexus/payout/notice/agreement'
 import { type CheckedNotice, draftNotice } from '@nexus/payout/notice/notice'
@@ -62,6 +62,8 @@ export async function signTriggerNotice(
       `the agreement names ${agreement.signer} as its signer, but the key is that of ${address}`,
     )
   const deps = { ...(await connect(client, manifest, agreement)), chain: await connectReader(client, manifest) }
-  const { text, ...draft } = await reading(() => draftNotice(deps, agreement, firstOf([packs].flat().map(packSource))))
+  const { text, ...draft } = await withChainErrors(() =>
+    draftNotice(deps, agreement, firstOf([packs].flat().map(packSource))),
+  )
   return { ...draft, notice: appendSignature(text, await signMessage(client, { account, message: text })) }
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { OpenFork } from '@nexus/governance/fork'
@@ -48,5 +48,5 @@ export async function simulateDecision<const Call extends CallInput>(
   const decision = decisionId === undefined ? null : await getDecision(client, { manifest, decisionId })
   const encoded = decision?.calls ?? encodeCalls(calls ?? [], contractsOf(manifest))
   const network = await connect(client, manifest)
-  return reading(() => simulateAsSafe(network, encoded, decision?.readyAt ?? 0, openFork))
+  return withChainErrors(() => simulateAsSafe(network, encoded, decision?.readyAt ?? 0, openFork))
 }

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { OpenFork } from '@nexus/governance/fork'
@@ -49,10 +49,10 @@ export async function simulateRailProposal<const Call extends CallInput>(
   if ((proposalId === undefined) === (calls === undefined))
     throw inputError('usage', 'nothing to simulate: give either `proposalId` or `calls`')
   const network = await connect(client, manifest)
-  const rail = await reading(() => resolveRail(network, parameters.rail))
+  const rail = await withChainErrors(() => resolveRail(network, parameters.rail))
   const proposal =
     proposalId === undefined ? null : await getRailProposal(client, { manifest, rail: rail.id, proposalId })
   const encoded = proposal?.calls ?? encodeCalls(calls ?? [], contractsOf(manifest, rail))
   const settings = { readyAt: proposal?.readyAt ?? 0, balancesOnly, openFork }
-  return reading(() => simulateProposal(network, rail, encoded, settings))
+  return withChainErrors(() => simulateProposal(network, rail, encoded, settings))
 }

@@ -1,6 +1,6 @@
 import { messageText } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import type { BallotFile } from '@nexus/governance/ballot-file'
 import type { ChoiceName } from '@nexus/governance/decision'
@@ -78,7 +78,7 @@ export async function prepareVoteOnDecision(
     throw inputError('usage', 'the vote of an owner counts as soon as it is sent: leave out the deadline')
   const sender = await connectSender(client, parameters)
   const { network, account } = sender
-  const prepared = await reading(async () => {
+  const prepared = await withChainErrors(async () => {
     const seat = await findSeat(network, seatId, account.address)
     const decision = await readDecisionDescription(network, decisionId)
     const options = { publishesReason: parameters.publishReason === true, deadlineAt }

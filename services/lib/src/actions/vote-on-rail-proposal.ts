@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { SentCall } from '@nexus/actions/send-calls'
 import type { Support } from '@nexus/governance/rail/calls'
 import { planBallot } from '@nexus/governance/rail/declared/proposal-steps'
@@ -42,7 +42,9 @@ export async function prepareVoteOnRailProposal(
 ): Promise<PrepareVoteOnRailProposalReturnType> {
   const sender = await connectSender(client, parameters)
   const proposal = await getRailProposal(client, parameters)
-  const { calls, votes } = await reading(() => planBallot(sender, proposal, parameters.support, parameters.reason))
+  const { calls, votes } = await withChainErrors(() =>
+    planBallot(sender, proposal, parameters.support, parameters.reason),
+  )
   return { calls, proposal, votes }
 }
 

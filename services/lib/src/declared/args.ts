@@ -2,10 +2,10 @@
 import type { DeclaredAction } from '@nexus/actions/action'
 import { amountText } from '@nexus/actions/asset'
 import type { ActionField, FieldTexts } from '@nexus/actions/fields'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { parseTime } from '../time.ts'
 
 const EXPECTED: Record<ActionField['type'], string> = {
@@ -59,7 +59,7 @@ export async function warnOfBaseUnits(chain: ChainReader, action: DeclaredAction
     const field = action.fields[name]
     if (field?.type !== 'amount' || typeof value !== 'string' || !/^\d+$/.test(value.trim())) continue
     const assets = BigInt(value)
-    const asset = await reading(() => field.findAsset(chain, toFieldTexts(action, args)))
+    const asset = await withChainErrors(() => field.findAsset(chain, toFieldTexts(action, args)))
     warnings.push(
       `"${name}" has no token, so it counts base units: ${amountText(assets, asset)}. Write '${assets} ${asset.symbol}' for whole tokens, or ${assets}n for base units.`,
     )

@@ -1,12 +1,12 @@
 /** The directory's access to the chain. */
 
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import type { Network } from '@nexus/governance/contracts'
-import { askForLogs } from '@nexus/runtime/ask-for-logs'
-import { isAbsentBlock, isTimeOut, isTooFast } from '@nexus/runtime/failures'
-import type { Blocks } from '@nexus/runtime/logs'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
+import { askForLogs } from '@nexus/runtime/events/ask-for-logs'
+import type { Blocks } from '@nexus/runtime/events/logs'
+import { isAbsentBlock, isTimeOut, isTooFast } from '@nexus/runtime/rpc/failures'
 import { type Address, type Client, createClient, type Hash, type Hex, type PublicClient, stringify } from 'viem'
 import { getBlock, getBlockNumber, getCode, getContractEvents, getTransaction, readContract } from 'viem/actions'
 
@@ -25,8 +25,8 @@ export interface RawEvent {
   transactionHash: Hash
 }
 
-export interface Reader extends Network {
-  client: Network['client'] & Pick<PublicClient, 'getTransaction'>
+export interface Reader extends GovernedNetwork {
+  client: GovernedNetwork['client'] & Pick<PublicClient, 'getTransaction'>
 }
 
 export interface DirectoryChain extends Reader {
@@ -64,7 +64,7 @@ export function openChain(base: Client, manifest: Manifest, splitsRanges: boolea
   const productsAddress = async () =>
     manifest.contracts?.['CoverProducts'] ??
     addresses('products', () =>
-      reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' })),
+      withChainErrors(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' })),
     )
 
   return {

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Client } from 'viem'
@@ -46,7 +46,7 @@ function openGeneration(client: Client, { manifest, subgraph, splitsRanges }: Di
     query: Query,
     read: (context: ListContext, query: Query) => Promise<Page<Row>>,
   ): Promise<DirectoryPage<Row>> {
-    return reading(async () => {
+    return withChainErrors(async () => {
       checkQuery(query, directoryOrders[name])
       let subgraphProblem: string | null = null
       if (!contract) return { rows: [], unreadable: [], total: 0, nextOffset: null, source: 'chain', subgraphProblem }

@@ -1,5 +1,5 @@
 /** The list of decisions. Their state and votes are read from the chain. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Opened, viewOf } from '@nexus/governance/decisions'
 import type { DecodedCall } from '@nexus/governance/decode'
 import { isOpenDecision } from '@nexus/governance/nvm/effects'
@@ -21,7 +21,7 @@ export async function listDecisions({ chain, source }: ListContext, query: Decis
   const rows = memoized<DecisionRow>()
   const readRow = (opened: Opened) =>
     rows(opened.id, async () => {
-      const { ballots: _, ...row } = await reading(() => viewOf(live, opened, []))
+      const { ballots: _, ...row } = await withChainErrors(() => viewOf(live, opened, []))
       return row
     })
   function isWanted({ id, state, class: className, calls, proposal }: DecisionRow): boolean {

@@ -1,10 +1,11 @@
 /** The lists of offers, pools, holdings and payouts. */
 import { isListedAsset } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { awaitsConsent, poolStateAt } from '@nexus/cover/onchain/pools/describe-pool'
 import { capitalIdsOf, isCoverId, poolHoldings, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { saleEndOf } from '@nexus/cover/onchain/pools/sale'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import { sumBy } from '@nexus/kit/bigint'
 import type { Hex } from 'viem'
 import { capitalOf, type ListContext, type MarketView, type OfferRecord, viewMarket } from './market.ts'
 import { createScale, type MarketItem, parseAccount, searchItems, selectPools, titleOf } from './market-search.ts'
@@ -20,9 +21,6 @@ import type {
   PoolQuery,
   PoolRow,
 } from './types.ts'
-
-const sum = <Item>(items: readonly Item[], assetsOf: (item: Item) => bigint): bigint =>
-  items.reduce((total, item) => total + assetsOf(item), 0n)
 
 /** Each row shows its first offer. */
 const loadShown = (view: MarketView) => (items: readonly MarketItem[]) =>
@@ -62,9 +60,9 @@ export async function listPools(context: ListContext, query: PoolQuery): Promise
     .map(pool => {
       const offers = view.offersOf(pool)
       const totals = {
-        sumInsuredAssets: sum(offers, offer => offer.soldAssets),
-        premiumAssets: sum(offers, offer => offer.premiumAssets),
-        payoutAssets: sum(offers, offer => payoutOf(offer.soldAssets, offer.payoutWad ?? 0n)),
+        sumInsuredAssets: sumBy(offers, offer => offer.soldAssets),
+        premiumAssets: sumBy(offers, offer => offer.premiumAssets),
+        payoutAssets: sumBy(offers, offer => payoutOf(offer.soldAssets, offer.payoutWad ?? 0n)),
       }
       return { id: pool.poolId, pool, offers, totals }
     })
@@ -124,8 +122,8 @@ export async function listHoldings(context: ListContext, query: HoldingQuery): P
       kind,
       pool,
       offers: view.offersOf(pool).filter(offer => kind !== 'cover' || offer.id === id),
-      paidInAssets: sum(own, ({ paidInAssets = 0n }) => paidInAssets),
-      collectedAssets: sum(payments, ({ assets }) => assets),
+      paidInAssets: sumBy(own, ({ paidInAssets = 0n }) => paidInAssets),
+      collectedAssets: sumBy(payments, ({ assets }) => assets),
       payments,
     }))
   })
@@ -169,7 +167,7 @@ export async function listPayouts(context: ListContext, query: PayoutQuery): Pro
   const timeOf = ({ at, blockNumber }: Item) =>
     at ??
     memory.blockTimes(`${blockNumber}`, async () =>
-      Number((await reading(() => chain.client.getBlock({ blockNumber }))).timestamp),
+      Number((await withChainErrors(() => chain.client.getBlock({ blockNumber }))).timestamp),
     )
   const readRow = async (item: Item): Promise<PayoutRow> => ({
     tx: item.id,

@@ -1,6 +1,6 @@
 /** Turns a source's records into the rows of pools and offers. Capacity and suspensions are read from the chain. */
 import { type Asset, assetAt, isListedAsset, nameAsset } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { describeParts } from '@nexus/cover/onchain/pools/describe-parts'
 import { awaitsConsent, poolStateAt } from '@nexus/cover/onchain/pools/describe-pool'
@@ -101,7 +101,7 @@ export async function viewMarket({ chain, head, source, memory }: ListContext) {
 
   const aboutPool = (poolId: Hex) => ({ ...coverPoolsOf(manifest), args: [BigInt(poolId)] }) as const
   const readFreeAssets = async (poolId: Hex) =>
-    (await reading(() => live.client.readContract({ ...aboutPool(poolId), functionName: 'poolOf' }))).freeAssets
+    (await withChainErrors(() => live.client.readContract({ ...aboutPool(poolId), functionName: 'poolOf' }))).freeAssets
 
   /** The earliest contracts have no limit, and no `leftOf`. */
   async function readCapacity({ poolId, state }: PoolSummary): Promise<bigint> {

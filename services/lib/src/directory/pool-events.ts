@@ -21,7 +21,7 @@ import {
   emptyMarket,
   type Market,
   type Movement,
-  type Reading,
+  type SettlementEvent,
   UNFUNDED,
   UNSOLD,
 } from './source.ts'
@@ -163,7 +163,7 @@ export function findMovements(events: readonly PoolEvent[], holder: Address): Mo
   })
 }
 
-export const findReadings = (events: readonly PoolEvent[]): Reading[] =>
+export const findReadings = (events: readonly PoolEvent[]): SettlementEvent[] =>
   events.flatMap(({ eventName, args, raw }) =>
     eventName === 'ReadingCounted' && args.payoutWad > 0n
       ? {

@@ -1,6 +1,6 @@
 /** The list of funding rounds. Their terms and phase are read from the chain. */
 
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundsOn } from '@nexus/funding/chain/network'
 import { phases } from '@nexus/funding/chain/round'
@@ -36,5 +36,5 @@ export async function listRounds({ chain, head, source }: ListContext, query: Ro
     return { address, terms, phase, hasLapsed, timestamp: Number(head.timestamp) }
   }
   const sorted = sortItems(items, query.orderBy ?? 'newest', query.direction, { name: ({ name }) => name })
-  return readPage(sorted, query, ({ id }) => reading(() => readRow(id)))
+  return readPage(sorted, query, ({ id }) => withChainErrors(() => readRow(id)))
 }

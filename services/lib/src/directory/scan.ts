@@ -1,10 +1,10 @@
 /** The directory's facts from the chain's events: one scan for all lists, then only the new blocks. */
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
-import { decodeFormula } from '@nexus/cover/terms/formula'
 import { MAX_DOCUMENT_BYTES } from '@nexus/cover/terms/offer-document'
-import { queues } from '@nexus/runtime/queues'
+import { max } from '@nexus/kit/bigint'
+import { decodeFormula } from '@nexus/kit/formula'
+import { queues } from '@nexus/runtime/service/queues'
 import { type Hex, hexToBytes, size, zeroHash } from 'viem'
 import type { DirectoryChain, Head, RawEvent } from './chain.ts'
 import { decodeBasket, decodeFeed, decodeProduct, decodeTitle, hasProduct } from './library.ts'
@@ -27,7 +27,7 @@ export function createScan(chain: DirectoryChain): (head: Head) => Promise<Sourc
       // Otherwise the chain was reorganised.
       const kept = last && (await chain.hasBlock(last.head)) ? last : undefined
       if (kept && kept.head.number >= head.number) return kept.source
-      const from = kept ? maxOf(firstBlock, kept.head.number - LATE_BLOCKS) : firstBlock
+      const from = kept ? max(firstBlock, kept.head.number - LATE_BLOCKS) : firstBlock
       const earlier = kept?.events.filter(event => Number(event.blockNumber) < from) ?? []
       const events = earlier.concat(await chain.events({ from, to: head.number }))
       last = { head, events, source: toSource(chain, events) }

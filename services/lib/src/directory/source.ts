@@ -4,9 +4,9 @@ import type { Combine } from '@nexus/cover/onchain/pools/basket'
 import type { Subsidy } from '@nexus/cover/onchain/pools/ledger'
 import type { OfferedProduct, PartProduct } from '@nexus/cover/onchain/pools/parts'
 import type { PoolTerms } from '@nexus/cover/onchain/pools/pool-terms'
-import type { Formula } from '@nexus/cover/terms/formula'
 import type { Opened } from '@nexus/governance/decisions'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import type { Address, Hash, Hex } from 'viem'
 import type { OfferSummary } from './types.ts'
 
@@ -17,7 +17,7 @@ export interface Source {
   load(library: Library, wanted: Wanted): Promise<void>
   movements(account: Address): Promise<Movement[]>
   /** Counted readings with a payout above 0. */
-  readings(): Promise<Reading[]>
+  readings(): Promise<SettlementEvent[]>
   decisions(): Promise<Opened[]>
   rounds(): Promise<{ address: Address; metadataURI: string }[]>
 }
@@ -71,7 +71,7 @@ export interface Movement {
   payment?: { tx: Hash; assets: bigint }
 }
 
-export interface Reading {
+export interface SettlementEvent {
   coverId: Hex
   payoutWad: bigint
   tx: Hash

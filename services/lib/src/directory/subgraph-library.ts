@@ -1,5 +1,5 @@
 /** Products and documents from the subgraph. Each is checked against its hash, so a subgraph cannot change what an offer insures. */
-import { decodeFormula, formulaId } from '@nexus/cover/terms/formula'
+import { decodeFormula, formulaId } from '@nexus/kit/formula'
 import { type Hex, hexToBytes, keccak256, stringToBytes, zeroHash } from 'viem'
 import { z } from 'zod'
 import type { Head } from './chain.ts'

@@ -4,8 +4,8 @@ import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { createRoundArea } from '@nexus/funding/duties/area'
 import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { readSeats } from '@nexus/governance/seats'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, isAddressEqual } from 'viem'
 
 /** Endpoints limit the topics of one request. */

@@ -2,7 +2,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Template } from '@nexus/payments/formats/template'
 import { hasLedger, openLedger } from '@nexus/payments/store/ledger'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export interface LedgerParameters {
   /** The programme's ledger: a folder, or the URL of a PostgreSQL database. One action at a time can use a folder. */

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
 import { type Address, parseEther, toHex } from 'viem'
 import { createCheatRequest } from './local-chain.ts'
@@ -6,7 +6,7 @@ import { createCheatRequest } from './local-chain.ts'
 const GAS_WEI = parseEther('1')
 
 async function fundGas({ network: { client } }: Sender, address: Address): Promise<void> {
-  if ((await reading(() => client.getBalance({ address }))) < GAS_WEI)
+  if ((await withChainErrors(() => client.getBalance({ address }))) < GAS_WEI)
     await createCheatRequest(client)('hardhat_setBalance', address, toHex(10n * GAS_WEI))
 }
 

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { sendCalls } from '@nexus/actions/send-calls'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { scaleDecimal } from '@nexus/kit/decimal'
@@ -6,7 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { type Report, ReportFlag, unpackHeader } from '@nexus/kit/report'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Client, type Hex, keccak256, stringToHex, zeroHash } from 'viem'
 import type { GetCoverErrorCode } from '../actions/get-cover.ts'
 import type { Network } from '../connect.ts'
@@ -100,7 +100,7 @@ async function createReport(
   const sequence = (anchors.at(-1)?.sequence ?? 0) + 1
   const revises = anchors.findLast(anchor => anchor.from === from && anchor.to === to)?.aepId ?? null
   if (parameters.data !== undefined) {
-    const { timestamp } = await reading(() => network.client.getBlock())
+    const { timestamp } = await withChainErrors(() => network.client.getBlock())
     return sealPack({
       data: parameters.data,
       feed: requirePublished(feed),
@@ -135,7 +135,7 @@ function requirePublished(feed: FeedSpec | null): FeedSpec {
 }
 
 async function readAnchors({ client, manifest }: Network, feedId: Hex) {
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(client, {
       address: manifest.registry,
       abi: evidenceRegistryAbi,

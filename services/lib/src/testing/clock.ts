@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -46,7 +46,7 @@ export async function skipTo(client: Client, parameters: { time: Time }): Promis
 export async function skipToFinality(client: Client, parameters: NetworkParameters & { aepId: Hex }): Promise<void> {
   requireNetwork(client, parameters, '{ manifest, aepId }')
   const network = await connect(client, parameters.manifest)
-  const [, { finalAt }] = await reading(() =>
+  const [, { finalAt }] = await withChainErrors(() =>
     network.client.readContract({
       address: network.manifest.registry,
       abi: evidenceRegistryAbi,

@@ -1,7 +1,7 @@
 /** Four bonded operators. Their keys are public, so they belong on local chains only. */
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Sender, sendCalls } from '@nexus/actions/send-calls'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
@@ -56,9 +56,11 @@ export async function appointCommittee(sender: Sender, bondsAddress: Address): P
 /** @throws NexusError `other-committee` */
 export async function readCommitteeVersion({ client, manifest }: Network): Promise<number> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi }
-  const version = await reading(() => client.readContract({ ...registry, functionName: 'currentConfigVersion' }))
+  const version = await withChainErrors(() =>
+    client.readContract({ ...registry, functionName: 'currentConfigVersion' }),
+  )
   const readMembers = () => client.readContract({ ...registry, functionName: 'configuration', args: [version] })
-  if (version > 0 && (await reading(readMembers))[0].join() === addresses.join()) return version
+  if (version > 0 && (await withChainErrors(readMembers))[0].join() === addresses.join()) return version
   throw inputError('other-committee', 'this network has other operators: anchorReading needs one from deployNexus')
 }
 

@@ -1,5 +1,5 @@
 import { hasMulticall3 } from '@nexus/actions/multicall3'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { createWallet } from '@nexus/actions/send-calls'
 import type { Manifest } from '@nexus/chain/manifest'
 import { hasSystem, type System } from '@nexus/chain/systems'
@@ -11,10 +11,10 @@ import { FACTORY_CODE } from '@nexus/deploy/network/rehearse'
 import { wiringOf } from '@nexus/deploy/network/wiring'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { identifyChain } from '@nexus/runtime/chain-identity'
-import { ensureSingletonFactory, mined, SINGLETON_FACTORY } from '@nexus/runtime/create2'
-import { explainFailure, isAnswer } from '@nexus/runtime/failures'
+import { ensureSingletonFactory, mined, SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
+import { identifyChain } from '@nexus/runtime/chain/identity'
 import { MULTICALL3_ACCOUNT } from '@nexus/runtime/localchain/multicall3-code'
+import { explainFailure, isAnswer } from '@nexus/runtime/rpc/failures'
 import { type Account, type Address, type Chain, type Client, createClient, custom, type Transport, toHex } from 'viem'
 import { getAddresses, getChainId } from 'viem/actions'
 import { createChainClient } from '../connect.ts'
@@ -116,8 +116,8 @@ async function connectDeployer(chain: Client | Provider): Promise<DeployNexusRet
   const config = { transport: custom(chain, { retryCount: 0 }), pollingInterval: 20, cacheTime: 0 }
   const bare = createClient(config)
   const given = 'account' in chain ? chain.account : undefined
-  const account = given ?? (await reading(() => getAddresses(bare)))[0]
+  const account = given ?? (await withChainErrors(() => getAddresses(bare)))[0]
   if (!account) throw inputError('no-account', 'the chain has no unlocked account: pass a client with a funded one')
-  const chainId = await reading(() => getChainId(bare))
+  const chainId = await withChainErrors(() => getChainId(bare))
   return createClient({ ...config, account, chain: createChainClient(bare, chainId).chain })
 }

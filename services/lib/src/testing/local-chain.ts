@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { explainFailure, isAnswer, wordsOf } from '@nexus/runtime/failures'
+import { explainFailure, isAnswer, wordsOf } from '@nexus/runtime/rpc/failures'
 import { type Client, createClient } from 'viem'
 import { transportFrom } from '../transport.ts'
 

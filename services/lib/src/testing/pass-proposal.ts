@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
 import { type Sender, type SentCall, sendCalls } from '@nexus/actions/send-calls'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
@@ -77,7 +77,7 @@ export async function passProposal<const Call extends CallInput>(
 async function propose(sender: Sender, parameters: PassProposalParameters, [proposer]: readonly Address[]) {
   if (!proposer) throw inputError('usage', 'nobody could propose: name accounts with votes in `voters`')
   const { client } = sender.network
-  const { number, timestamp } = await reading(() => client.getBlock())
+  const { number, timestamp } = await withChainErrors(() => client.getBlock())
   // Votes count from the second after an admission.
   await advanceClock(client, Number(timestamp) + 1)
   // The same calls can be proposed again only with another description.
@@ -87,7 +87,7 @@ async function propose(sender: Sender, parameters: PassProposalParameters, [prop
 }
 
 const hasVoted = ({ network }: Sender, { rail, proposalId }: RailProposalDescription, voter: Address) =>
-  reading(() =>
+  withChainErrors(() =>
     network.client.readContract({
       address: rail.governor,
       abi: railGovernorAbi,

@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
@@ -48,5 +48,5 @@ export async function getTokenBalance(
   const network = await connect(client, parameters.manifest)
   const token = getTestToken(network.manifest)
   const owner = parseRecipient(parameters.owner, 'owner')
-  return reading(() => network.client.readContract({ ...token, functionName: 'balanceOf', args: [owner] }))
+  return withChainErrors(() => network.client.readContract({ ...token, functionName: 'balanceOf', args: [owner] }))
 }

@@ -1,6 +1,6 @@
 import { type NexusError, tryAgainError } from '@nexus/kit/errors'
 import { type Account, type Ask, unclear } from '@nexus/payments/provider'
-import { type Answer, jsonOf } from '@nexus/runtime/transport'
+import { type Answer, jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import { failureText } from './failures.ts'
 import { requestSigner, signingSchema } from './signing.ts'

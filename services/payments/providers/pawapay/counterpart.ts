@@ -15,7 +15,7 @@ import {
   type Outcome,
   statusReport,
 } from '@nexus/payments/provider'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import type { PawapaySettings } from './client.ts'
 import { type Row, rowsOf, wallets } from './messages.ts'
 import { createAccountCheck } from './own-account.ts'

@@ -1,6 +1,6 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { type Ask, currencyDecimals, type Deposits, type Limits, type Report, unclear } from '@nexus/payments/provider'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import { answerError, failureOf, jsonBody } from './client.ts'
 import { payoutIdOf } from './payout-id.ts'

@@ -1,7 +1,7 @@
 import { trimDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import { type Ask, inTurns, unclear } from '@nexus/payments/provider'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { answerError, failureOf, jsonBody } from './client.ts'
 import { checked, initiated, type Row } from './messages.ts'
 import { payoutIdOf } from './payout-id.ts'

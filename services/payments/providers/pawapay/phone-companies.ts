@@ -1,7 +1,7 @@
 import { scaleDecimal, trimDecimal } from '@nexus/kit/decimal'
 import { plainName } from '@nexus/kit/tables/dialect'
 import type { Ask } from '@nexus/payments/provider'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import { answerError, jsonBody } from './client.ts'
 import { predicted } from './messages.ts'

@@ -1,5 +1,5 @@
 import type { Provider } from '@nexus/payments/provider'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { type PawapaySettings, pawaPayAsker, pawapaySchema } from './client.ts'
 import { pawaPay } from './counterpart.ts'
 import { pawaPayDeposits } from './deposits.ts'

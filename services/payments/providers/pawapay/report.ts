@@ -2,7 +2,7 @@ import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { currencyDecimals, type Heard, hear, type Payment, sentRows, sourceOf } from '@nexus/payments/provider'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { failureText } from './failures.ts'
 
 type Cell = (column: string) => string

@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { type Account, type Statement, type StatementQuery, unclear } from '@nexus/payments/provider'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import { answerError, jsonBody, type PawapaySettings } from './client.ts'
 import { wallets } from './messages.ts'

@@ -1,7 +1,7 @@
 /** The requests that find, make, fill and start disbursements on the platform. */
 import { tryAgainError } from '@nexus/kit/errors'
 import { type Ask, fileIdOf, unclear } from '@nexus/payments/provider'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import { type Fault, type Row, readRefusal } from './instructions.ts'
 import { PAGE } from './payments.ts'

@@ -2,7 +2,7 @@ import { NexusError } from '@nexus/kit/errors'
 import { readRecords } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { type Ask, unclear } from '@nexus/payments/provider'
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 
 /** The largest page that the platform gives. */

@@ -12,17 +12,17 @@ import {
   statusReport,
   unclear,
 } from '@nexus/payments/provider'
-import { chainProfile } from '@nexus/runtime/chain-profiles'
-import { address } from '@nexus/runtime/config'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
-import { isFinalAtOnce, readFinalized } from '@nexus/runtime/finalized'
-import { withGasMargin } from '@nexus/runtime/gas-margin'
-import { type OpenKey, openKey } from '@nexus/runtime/keystore'
-import { pollChain } from '@nexus/runtime/receipt'
+import { isFinalAtOnce, readFinalized } from '@nexus/runtime/chain/finalized'
+import { chainProfile } from '@nexus/runtime/chain/profiles'
+import { readEvents } from '@nexus/runtime/events/read'
+import { withGasMargin } from '@nexus/runtime/gas/margin'
+import { jsonOf } from '@nexus/runtime/http/transport'
+import { type OpenKey, openKey } from '@nexus/runtime/keys/keystore'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
+import { address } from '@nexus/runtime/service/config'
 import { broadcast } from '@nexus/runtime/transactions/broadcast'
+import { pollChain } from '@nexus/runtime/transactions/receipt'
 import { signRequest } from '@nexus/runtime/transactions/sign'
-import { jsonOf } from '@nexus/runtime/transport'
 import {
   BaseError,
   type ContractFunctionParameters,
@@ -77,7 +77,7 @@ interface Row {
 const SAID = ['AuthorizationUsed', 'AuthorizationCanceled'] as const
 
 /** Payments sent before the first of them is awaited. A node's pool guarantees an account only so many places. */
-const MOST_AT_ONCE = 16
+const MAX_AT_ONCE = 16
 
 /**
  * Pays in tokens on another chain. The token itself takes each signed payment once, and says so in an event with the payment's number. So a payment can be
@@ -209,9 +209,9 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
     const wallet = createWalletClient({ account, chain, transport: withGasMargin(transport) })
     const open: Row[] = []
     for (const row of rows) if (!(await isUsed(row.id))) open.push(row)
-    for (let at = 0; at < open.length; at += MOST_AT_ONCE) {
+    for (let at = 0; at < open.length; at += MAX_AT_ONCE) {
       let nonce = await client.getTransactionCount({ address: payer, blockTag: 'latest' })
-      for (const row of open.slice(at, at + MOST_AT_ONCE)) {
+      for (const row of open.slice(at, at + MAX_AT_ONCE)) {
         const call = await callFor(account, row)
         if (!call) continue
         const data = encodeFunctionData(call as ContractFunctionParameters) // either of two functions

@@ -2,7 +2,8 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals } from '../formats/currency.ts'
 import { UNKNOWN } from './report/lines.ts'
 
-export const sum = (rows: readonly { amount: bigint }[]): bigint => rows.reduce((total, row) => total + row.amount, 0n)
+export const sumAmounts = (rows: readonly { amount: bigint }[]): bigint =>
+  rows.reduce((total, row) => total + row.amount, 0n)
 
 export const abs = (amount: bigint): bigint => (amount < 0n ? -amount : amount)
 

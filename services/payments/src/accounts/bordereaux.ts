@@ -1,7 +1,7 @@
 /** The rows of both bordereaux. Their amounts are those of the entries, so they add up to the accounts. */
 
-import { minOf } from '@nexus/cover/onchain/pools/shares'
-import type { Store } from '@nexus/runtime/sqlite'
+import { min } from '@nexus/kit/bigint'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { knownName, ownEntries } from '../people/register/identity.ts'
 import { listOffers, type OfferRecord, type PhaseTerms } from '../policies/offers/records.ts'
@@ -12,7 +12,7 @@ import { readStatement } from '../policies/statement/from-book.ts'
 import { toDay } from '../store/calendar.ts'
 import { heardOf } from '../store/heard.ts'
 import { listLastingDoubts } from '../store/holds.ts'
-import { sum } from './amounts.ts'
+import { sumAmounts } from './amounts.ts'
 import type { AccountsDeps } from './deps.ts'
 import { balanceOf, type Entry, findEntries } from './entries.ts'
 import { phaseItem, policyPages } from './post-claims.ts'
@@ -179,12 +179,12 @@ function claimRows(
   if (claims.length === 0 && paid !== paidBefore) claims.push([UNKNOWN, []])
   let to = 0n
   return claims.flatMap(([item, own], n) => {
-    const [from, dueAmount, isLast] = [to, sum(own), n === claims.length - 1]
+    const [from, dueAmount, isLast] = [to, sumAmounts(own), n === claims.length - 1]
     to += dueAmount
     // The last one shows an overpayment.
-    const share = (total: bigint) => (total < from ? 0n : (isLast ? total : minOf(total, to)) - from)
+    const share = (total: bigint) => (total < from ? 0n : (isLast ? total : min(total, to)) - from)
     const [paidAmount, monthAmount] = [share(paid), share(paid) - share(paidBefore)]
-    if (paidAmount === dueAmount && monthAmount === 0n && sum(own.filter(entry => entry.month === month)) === 0n)
+    if (paidAmount === dueAmount && monthAmount === 0n && sumAmounts(own.filter(entry => entry.month === month)) === 0n)
       return []
     const paying = payments.filter(payment => payment.to > from && (isLast || payment.from < to))
     const later = listPayments(transfers).find(payment => payment.to >= to)

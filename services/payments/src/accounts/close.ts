@@ -1,5 +1,5 @@
 import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import { addMonths, monthText, requireMonth, toDay, toMonth } from '../store/calendar.ts'
 import { abs } from './amounts.ts'

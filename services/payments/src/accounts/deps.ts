@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { OpenVault } from '../people/vault/types.ts'
 
 export interface AccountsDeps {

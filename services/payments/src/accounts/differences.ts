@@ -1,6 +1,6 @@
 /** Matches the book with the provider's statements by the ID of each transfer, never by its amount. */
 import { hash } from 'node:crypto'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { addDays } from '../formats/day.ts'
 import { addMonths, monthEndMs, monthStartMs, toDay, toMonth } from '../store/calendar.ts'
 import { listStatements, type StatementRecord } from './post-statement.ts'

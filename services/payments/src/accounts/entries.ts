@@ -1,4 +1,4 @@
-import type { Store, Value } from '@nexus/runtime/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import { addMonths, toMonth } from '../store/calendar.ts'
 import { personal } from '../store/encryption/personal.ts'
 import type { Account, EntryKind } from './chart.ts'

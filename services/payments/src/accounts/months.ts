@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { listMonths, monthText, requireMonth, toDay, toMonth } from '../store/calendar.ts'
 import { lastClosedMonth } from './entries.ts'
 

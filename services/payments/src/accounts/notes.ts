@@ -1,6 +1,6 @@
 /** What officers say of differences. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { monthText } from '../store/calendar.ts'
 import { personal } from '../store/encryption/personal.ts'
 import { fromJson, toJson } from './amounts.ts'

@@ -1,7 +1,7 @@
 /** The provider's side. Only its statements post to the wallet's account. */
 import { createHash } from 'node:crypto'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { readLinks } from '../people/other-books/links.ts'
 import { openOtherBooks } from '../people/other-books/open.ts'
 import { addMonths, monthEndMs, monthText, toDay } from '../store/calendar.ts'

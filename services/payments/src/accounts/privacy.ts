@@ -1,5 +1,5 @@
 /** Only an officer's note can name a person. Documents take her name from the vault each time. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { plainWords } from '../formats/letters.ts'
 import { knownName } from '../people/register/identity.ts'
 import type { KeptEntry } from '../people/vault/types.ts'

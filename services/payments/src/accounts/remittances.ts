@@ -1,9 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { requireDay } from '../formats/day.ts'
 import { plainText } from '../formats/same-person.ts'
 import { addMonths, toDay, toMonth } from '../store/calendar.ts'
-import { sum } from './amounts.ts'
+import { sumAmounts } from './amounts.ts'
 import type { AccountsDeps } from './deps.ts'
 import { findEntries, post } from './entries.ts'
 
@@ -69,8 +69,8 @@ export function listRemittances(store: Store, month: string): Remittance[] {
   )
   return [...Map.groupBy(entries, ({ subject, day }) => `${subject} ${day}`).values()].flatMap(all => {
     const [first] = all
-    return first && sum(all) !== 0n
-      ? { cooperative: first.party, day: first.day, amount: sum(all), reference: first.reference }
+    return first && sumAmounts(all) !== 0n
+      ? { cooperative: first.party, day: first.day, amount: sumAmounts(all), reference: first.reference }
       : []
   })
 }

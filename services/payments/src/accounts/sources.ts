@@ -1,8 +1,8 @@
-import { addressIn } from '@nexus/runtime/keystore'
+import { addressIn } from '@nexus/runtime/keys/keystore'
 import { getAddress } from 'viem'
 import type { BridgeConfig } from '../formats/config/bridge.ts'
 import { readTemplate } from '../formats/template.ts'
-import type { Network } from '../store/onchain/known-orders.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
 import { fetchStatement, readStatement } from '../transfers/connections/capabilities.ts'
 import { connectionName, readConnection } from '../transfers/connections/connection.ts'
 import type { Statement, StatementQuery } from '../transfers/connections/statement.ts'
@@ -19,7 +19,7 @@ export interface Sources {
 
 export function bridgeSources(
   { payments, account, formerAccounts = [], accepts }: BridgeConfig,
-  connect: () => Promise<Network>,
+  connect: () => Promise<SenderNetwork>,
 ): Sources {
   const connection = payments.connection === undefined ? undefined : readConnection(payments.connection)
   const assets = accepts.map(({ asset }) => getAddress(asset))

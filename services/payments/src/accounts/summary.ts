@@ -3,7 +3,7 @@ import { moneyText } from '../formats/currency.ts'
 import { plainText } from '../formats/same-person.ts'
 import { monthEndMs, monthStartMs } from '../store/calendar.ts'
 import { listLastingDoubts } from '../store/holds.ts'
-import { abs, fromJson, sum } from './amounts.ts'
+import { abs, fromJson, sumAmounts } from './amounts.ts'
 import { ACCOUNTS, type Account, accountName, type EntryKind } from './chart.ts'
 import type { AccountsDeps } from './deps.ts'
 import type { Difference } from './differences.ts'
@@ -64,7 +64,7 @@ const cash = (totals: readonly Total[]) => balanceOf(totals, 'wallet') + balance
 /** With signs. The fields before `bookAmount` add up to it, and with those after it, to `closingAmount`. */
 function sumWallet({ all, own }: Totals, differences: readonly Difference[], statement: StatementRecord | undefined) {
   const moved = (kind: EntryKind) => cash(ofKind(own, kind))
-  const open = (status: Difference['status']) => sum(differences.filter(one => one.status === status))
+  const open = (status: Difference['status']) => sumAmounts(differences.filter(one => one.status === status))
   const ifRead = (amount: bigint) => (statement ? amount : null)
   const ifBalance = (amount: bigint) => (closingAmount(statement) === null ? null : amount)
   const before = (account: Account) => balanceOf(all, account) - balanceOf(own, account)
@@ -113,7 +113,7 @@ function sumBusiness({ all, own }: Totals, gaps: ReturnType<typeof findGaps>) {
     grossAmount: gaps.subsidy ? null : premiumAmount + subsidyAmount,
     premiumAmount,
     subsidyAmount: gaps.subsidy ? null : subsidyAmount,
-    claimAmount: gaps.offer ? null : sum(ofKind(own, 'claim')),
+    claimAmount: gaps.offer ? null : sumAmounts(ofKind(own, 'claim')),
     /** A loss is negative. */
     rateGainAmount: gaps.rate ? null : -balanceOf(own, 'exchange'),
     owedAmount: gaps.offer ? null : -balanceOf(all, 'owed'),
@@ -130,8 +130,8 @@ const sumDebts = ({ all }: Totals): Debt[] =>
     ).values(),
   ].map(totals => ({
     cooperative: totals[0]?.party ?? '',
-    premiumAmount: sum(ofKind(totals, 'premium')),
-    paidAmount: sum(ofKind(totals, 'remittance')),
+    premiumAmount: sumAmounts(ofKind(totals, 'premium')),
+    paidAmount: sumAmounts(ofKind(totals, 'remittance')),
     owedAmount: balanceOf(totals, 'cooperatives'),
   }))
 

@@ -1,16 +1,16 @@
 /** The chain's side of a month's end. */
 
 import { assetAt } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import { minOf } from '@nexus/cover/onchain/pools/shares'
 import { foldRuns } from '@nexus/cover/runs/history'
 import { claimedAssets } from '@nexus/cover/runs/rule'
+import { min } from '@nexus/kit/bigint'
 import { NexusError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
 import { ordersAt } from '../store/onchain/contract.ts'
-import type { Network } from '../store/onchain/known-orders.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
 
 export interface Holding {
   symbol: string
@@ -38,7 +38,7 @@ export interface TokenBalances {
 }
 
 /** The last block before a time, or else that of the deployment. */
-async function findBlock({ client, manifest }: Network, beforeMs: number, head: bigint): Promise<bigint> {
+async function findBlock({ client, manifest }: SenderNetwork, beforeMs: number, head: bigint): Promise<bigint> {
   let [low, high] = [BigInt(manifest.deployedAtBlock), head]
   while (low < high) {
     const blockNumber = (low + high + 1n) / 2n
@@ -49,7 +49,7 @@ async function findBlock({ client, manifest }: Network, beforeMs: number, head: 
   return low
 }
 
-async function readLocked({ client, manifest }: Network, bridge: Address, toBlock: bigint) {
+async function readLocked({ client, manifest }: SenderNetwork, bridge: Address, toBlock: bigint) {
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const orders = new Map<Hex, { asset: Address; assets: bigint; isOpen: boolean; hasBond: boolean; lost: bigint }>()
   for (const event of await readEvents(client, { ...ordersAt(manifest), fromBlock, toBlock, strict: true })) {
@@ -68,7 +68,12 @@ async function readLocked({ client, manifest }: Network, bridge: Address, toBloc
 }
 
 /** A run holds the escrow of its open lines, and the rest as bond. */
-async function readRunHolding({ client, manifest }: Network, bridge: Address, asset: Address, blockNumber: bigint) {
+async function readRunHolding(
+  { client, manifest }: SenderNetwork,
+  bridge: Address,
+  asset: Address,
+  blockNumber: bigint,
+) {
   const held = { depositAssets: 0n, escrowAssets: 0n, bondAssets: 0n, lostAssets: 0n, claimedAssets: 0n }
   const address = manifest.payoutRuns
   // A network can get the contract after the month's end.
@@ -87,7 +92,7 @@ async function readRunHolding({ client, manifest }: Network, bridge: Address, as
     const { runId, run } = record
     if (!isAddressEqual(run.provider, bridge) || !isAddressEqual(run.asset, asset)) continue
     const progress = await client.readContract({ ...runs, functionName: 'progressOf', args: [runId], blockNumber })
-    const escrowAssets = minOf(progress.heldAssets, run.assets - progress.paidAssets - progress.returnedAssets)
+    const escrowAssets = min(progress.heldAssets, run.assets - progress.paidAssets - progress.returnedAssets)
     held.escrowAssets += escrowAssets
     held.bondAssets += progress.heldAssets - escrowAssets
     held.claimedAssets += claimedAssets(record)
@@ -98,7 +103,7 @@ async function readRunHolding({ client, manifest }: Network, bridge: Address, as
 
 /** What a bridge held at the end of a month, or else holds now. @throws NexusError if the chain cannot be read */
 export async function readTokenBalances(
-  network: Network,
+  network: SenderNetwork,
   bridge: Address,
   assets: readonly Address[],
   endMs: number,
@@ -138,10 +143,10 @@ export async function readTokenBalances(
     const { timestamp } = await client.getBlock({ blockNumber })
     return { block: Number(blockNumber), isMonthEnd, atMs: Number(timestamp) * 1_000, holdings }
   }
-  const head = await reading(() => client.getBlock())
-  const readNow = () => reading(() => readAt(head.number, false))
+  const head = await withChainErrors(() => client.getBlock())
+  const readNow = () => withChainErrors(() => readAt(head.number, false))
   if (Number(head.timestamp) * 1_000 < endMs) return readNow()
-  return reading(async () => readAt(await findBlock(network, endMs, head.number), true)).catch(error => {
+  return withChainErrors(async () => readAt(await findBlock(network, endMs, head.number), true)).catch(error => {
     if (!(error instanceof NexusError)) throw error
     return readNow()
   })

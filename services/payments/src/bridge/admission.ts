@@ -1,13 +1,13 @@
 /** What a bridge checks of each person's payment, be it a single order or a line of a run. */
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyCode, type Order, railName } from '../formats/orders/order.ts'
 import type { PayeeVerdict } from '../people/payees/guard.ts'
 import type { Screened } from '../people/sanctions/check-result.ts'
 import type { Vault, VaultEntry } from '../people/vault/types.ts'
-import { findOrderRate } from '../policies/shillings/offer-rates.ts'
-import type { PublishedRates } from '../policies/shillings/publish.ts'
-import { type Accepted, isPayable, restIn } from '../policies/shillings/rate-rule.ts'
+import { findOrderRate } from '../policies/local-currency/offer-rates.ts'
+import type { PublishedRates } from '../policies/local-currency/publish.ts'
+import { type Accepted, isPayable, restIn } from '../policies/local-currency/rate-rule.ts'
 import type { OpenedOrder } from '../store/orders.ts'
 import type { Rail } from '../transfers/rail/rail.ts'
 

@@ -1,10 +1,10 @@
 /** The payments of a bridge that need a person. */
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { setAlarm } from '@nexus/runtime/alarms'
-import type { Store } from '@nexus/runtime/sqlite'
+import { setAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { zeroHash } from 'viem'
-import type { Accepted } from '../policies/shillings/rate-rule.ts'
+import type { Accepted } from '../policies/local-currency/rate-rule.ts'
 import { contradictionsIn } from '../store/heard.ts'
 import { type HoldReason, holdOrders, holdReasons, releaseOrders } from '../store/holds.ts'
 import { findOrders, orderOf, orderOfPayment } from '../store/orders.ts'

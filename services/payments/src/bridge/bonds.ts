@@ -1,5 +1,5 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import { type Chain, readChain } from '@nexus/runtime/chain'
+import { type Chain, readChain } from '@nexus/runtime/chain/chain'
 import type { Address } from 'viem'
 import type { OpenedOrder } from '../store/orders.ts'
 

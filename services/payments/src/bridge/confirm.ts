@@ -1,8 +1,8 @@
 /** What a member of the payment committee sees of one provider, and what it confirms by that. */
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import type { MemberConfig } from '../formats/config/bridge.ts'
 import { currencyDecimals } from '../formats/currency.ts'
 import { inTurns } from '../formats/in-turns.ts'

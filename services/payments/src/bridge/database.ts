@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { ExitCode, inputError } from '@nexus/kit/errors'
-import type { Log } from '@nexus/runtime/log'
-import { openPostgres, placeText } from '@nexus/runtime/postgres'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openPostgres, placeText } from '@nexus/runtime/database/postgres'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
+import type { Log } from '@nexus/runtime/service/log'
 
 /**
  * The database of a service, which it has alone: a second process with one account would use its numbers of transactions again. In PostgreSQL, another

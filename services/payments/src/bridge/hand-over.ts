@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Log } from '@nexus/runtime/log'
+import type { Log } from '@nexus/runtime/service/log'
 import type { Payee } from '../people/vault/types.ts'
 import type { KnownOrder } from '../store/orders.ts'
 import type { Transfer } from '../transfers/rail/rail.ts'

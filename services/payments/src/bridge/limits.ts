@@ -1,5 +1,5 @@
-import type { Frame } from '@nexus/runtime/frame'
-import { recordLimits, toLimits } from '../policies/shillings/minimum.ts'
+import type { Frame } from '@nexus/runtime/service/frame'
+import { recordLimits, toLimits } from '../policies/local-currency/minimum.ts'
 import { readConnection } from '../transfers/connections/connection.ts'
 import { readStatedLimits } from '../transfers/limits.ts'
 import type { Parts } from './parts.ts'

@@ -1,9 +1,9 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Calls } from '@nexus/runtime/calls'
-import { type Chain, readChain } from '@nexus/runtime/chain'
-import type { Log } from '@nexus/runtime/log'
-import type { Blocks } from '@nexus/runtime/logs'
-import type { Store } from '@nexus/runtime/sqlite'
+import { type Chain, readChain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Blocks } from '@nexus/runtime/events/logs'
+import type { Calls } from '@nexus/runtime/sender/calls'
+import type { Log } from '@nexus/runtime/service/log'
 
 interface LostCallsDeps {
   chain: Pick<Chain, 'client'>

@@ -1,7 +1,7 @@
 /** How often a bridge looks at the chain. A look takes up to four requests. */
-import { isDevelopmentChain } from '@nexus/runtime/chain'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Store } from '@nexus/runtime/sqlite'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { BridgeConfig } from '../formats/config/bridge.ts'
 import { hasWork } from '../store/orders.ts'
 

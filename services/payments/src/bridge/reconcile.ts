@@ -1,5 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY_MS } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyCode, type Order } from '../formats/orders/order.ts'
 import { contradictionsIn } from '../store/heard.ts'
 import { type HoldReason, holdReasons } from '../store/holds.ts'
@@ -31,7 +32,6 @@ export interface OrderReport {
   differences: { problem: string; count: number; orders: Hex[]; payments?: string[] }[]
 }
 
-const DAY_MS = 86_400_000
 const AGES: readonly (readonly [number, string])[] = [
   [2, 'up to 2 days'],
   [7, '3 to 7 days'],

@@ -1,15 +1,15 @@
 /** Gets back the money of payments whose provider is late or silent, or whose "paid" was false. */
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { parseConfig } from '@nexus/runtime/parse-config'
+import { parseConfig } from '@nexus/runtime/service/parse-config'
 import { isHash } from 'viem'
 import { answersSchema } from '../formats/orders/answers.ts'
 import { findLines } from '../payouts/runs/find-lines.ts'
 import { readRuns, requireRuns } from '../payouts/runs/view.ts'
 import { readEach } from '../store/onchain/contract.ts'
-import type { Network } from '../store/onchain/known-orders.ts'
-import { planAnswers, planUnpaid } from './legacy/unpaid.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
 import { verdictPackSchema } from './runs/protocol.ts'
 import { planUnpaidLines, planVerdict } from './runs/unpaid.ts'
+import { planAnswers, planUnpaid } from './single-orders/unpaid.ts'
 
 /**
  * Asks the payment committee to sign that payments were not made, and plans the call that anchors this.
@@ -17,7 +17,7 @@ import { planUnpaidLines, planVerdict } from './runs/unpaid.ts'
  * @returns `pack` for `planPack` @throws NexusError `wrong-order`, `no-committee`, `not-confirmed`
  */
 export async function planDenial(
-  network: Network,
+  network: SenderNetwork,
   ids: readonly string[],
   members: readonly string[],
 ): Promise<{ call: PlannedCall; pack: object; orders: number; signatures: number }> {
@@ -34,7 +34,7 @@ export async function planDenial(
 
 /** Plans the call that applies such a pack once it is final. @throws NexusError `bad-config`, `outdated` */
 export async function planPack(
-  network: Network,
+  network: SenderNetwork,
   json: unknown,
   file: string,
 ): Promise<{ calls: PlannedCall[]; orders: number }> {

@@ -1,5 +1,5 @@
 /** The clock by which a provider's refusal waits for its confirmation. On a development chain, whose time can jump, it follows the chain. */
-import { isDevelopmentChain } from '@nexus/runtime/chain'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
 
 export interface ReportClock {
   /** Takes the time of the chain's newest block. */

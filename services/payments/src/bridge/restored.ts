@@ -1,9 +1,9 @@
 /** A restored payment service goes on only with a database that has been in use: an empty one would pay or sign everything again. */
 
 import { inputError } from '@nexus/kit/errors'
-import { addressIn } from '@nexus/runtime/keystore'
-import { silentLog } from '@nexus/runtime/log'
-import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
+import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
+import { addressIn } from '@nexus/runtime/keys/keystore'
+import { silentLog } from '@nexus/runtime/service/log'
 import { type BridgeConfig, readBridgeConfig, readMemberConfig } from '../formats/config/bridge.ts'
 import { isFenced } from '../store/fence.ts'
 import { requireFirstAccount } from '../store/onchain/former-accounts.ts'

@@ -1,8 +1,8 @@
 import { type FileRule, type FileRules, payingServiceFiles } from '@nexus/runtime/backup/named-files'
 import { requireRestored } from '@nexus/runtime/backup/restored'
+import { isPostgresUrl } from '@nexus/runtime/database/postgres'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
-import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { findLinkedFolder, ledgerFile } from '../store/place.ts'
 
 /** Tokens and keys that open a bank account are secrets. */

@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Screened } from '../people/sanctions/check-result.ts'
 import { findAnswer, isFresh } from '../people/sanctions/decision.ts'
 import { withoutNames } from '../people/sanctions/records.ts'

@@ -1,11 +1,11 @@
-import type { Agenda } from '@nexus/runtime/agenda'
-import type { Frame } from '@nexus/runtime/frame'
+import type { Agenda } from '@nexus/runtime/service/agenda'
+import type { Frame } from '@nexus/runtime/service/frame'
 import { openBridgeLists } from '../payouts/list-store/client.ts'
 import { createRateSender } from '../payouts/list-store/send-rates.ts'
+import { openRateCopies } from '../policies/local-currency/copies.ts'
+import { createPublisher, type PublishedRates, serveRates } from '../policies/local-currency/publish.ts'
 import type { BridgeParts } from '../policies/premiums/seller.ts'
 import { startSeller } from '../policies/premiums/seller.ts'
-import { openRateCopies } from '../policies/shillings/copies.ts'
-import { createPublisher, type PublishedRates, serveRates } from '../policies/shillings/publish.ts'
 import type { Parts } from './parts.ts'
 
 /** Starts the sale of covers, if this bridge sells. @returns the rates that it promises its buyers, and its agenda */

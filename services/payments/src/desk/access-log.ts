@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 /** `team`: a change of who has access. */
 export const KINDS = ['saw', 'downloaded', 'changed', 'team', 'denied'] as const

@@ -2,8 +2,8 @@
 
 import type { Duty } from '@nexus/actions/duty'
 import { NexusError } from '@nexus/kit/errors'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { httpGateway } from '@nexus/runtime/notify/sms'
-import type { Store } from '@nexus/runtime/sqlite'
 import type { Hex } from 'viem'
 import type { Balance } from '../formats/counterpart.ts'
 import { findOrdered } from '../payouts/prepare.ts'

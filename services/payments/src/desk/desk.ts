@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { FastifyInstance } from '@nexus/runtime/server'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
 import type { WithLedger } from '../store/shared-ledger.ts'
 import { type Background, createBackground } from './background.ts'
 import { readStylesheet } from './layout.ts'

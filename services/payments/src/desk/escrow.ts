@@ -1,12 +1,12 @@
 /** How far the orders are on chain. A farmer has her money days before the bridge gets its tokens. */
 import { stateOf } from '@nexus/cover/onchain/evidence'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
-import type { Network } from '../store/onchain/known-orders.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
 import { AWAITS_RETURN } from '../store/orders.ts'
 
 /** The number of the committee's last answer that is on chain, while any is open. Only the newest can lack its anchor. */
-export async function readConfirmedSequence(store: Store, network: Network): Promise<number> {
+export async function readConfirmedSequence(store: Store, network: SenderNetwork): Promise<number> {
   const last = store.get<{ aep_id: Hex; sequence: number }>(
     "SELECT aep_id, sequence FROM answer_packs WHERE state = 'asking' ORDER BY sequence DESC LIMIT 1",
   )

@@ -2,7 +2,7 @@
 
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Column } from '../people/lists/columns.ts'
 import { findBatch } from '../store/batches.ts'
 import { personal } from '../store/encryption/personal.ts'

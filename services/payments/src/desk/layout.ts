@@ -33,13 +33,13 @@ const SECTIONS = [
 ] as const
 
 const STEPS = ['List', 'Approve', 'Send', 'Follow', 'Report'] as const
-export type Step = (typeof STEPS)[number]
+export type DeskStage = (typeof STEPS)[number]
 
 export interface Stepper {
-  current: Step
+  current: DeskStage
   /** The first step that is not done. */
-  reached: Step
-  links: Partial<Record<Step, string>>
+  reached: DeskStage
+  links: Partial<Record<DeskStage, string>>
 }
 
 export interface Page {
@@ -69,7 +69,7 @@ export interface Frame {
 }
 
 function stepper({ current, reached, links }: Stepper): Markup {
-  const item = (step: Step, n: number) => {
+  const item = (step: DeskStage, n: number) => {
     const isDone = n < STEPS.indexOf(reached)
     const href = links[step]
     const label = html`<span class="mark" aria-hidden="true">${isDone ? '✓' : n + 1}</span>${step}${when(isDone, () => html`<span class="unseen"> (done)</span>`)}`

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { personKey } from '../formats/same-person.ts'
 import type { Problem } from '../people/lists/people.ts'
@@ -141,7 +141,7 @@ export function requireProvider({ providers }: Settings, name: string): Provider
   throw inputError('unknown-provider', `the server has no provider "${name}" any more: upload the list again`)
 }
 
-export interface Reading {
+export interface UploadContext {
   settings: Settings
   by: string
   at: string
@@ -149,7 +149,7 @@ export interface Reading {
 
 function toRequest(
   { number, bytes, file, purpose, provider, answers }: List,
-  { settings, by, at }: Reading,
+  { settings, by, at }: UploadContext,
 ): ListRequest {
   return {
     ...answers,
@@ -164,11 +164,15 @@ function toRequest(
 }
 
 /** What submitting would do. */
-export const tryList = (store: Store, list: List, reading: Reading): ListOutcome =>
+export const tryList = (store: Store, list: List, reading: UploadContext): ListOutcome =>
   importList(store, { ...toRequest(list, reading), isTrial: true })
 
 /** As `tryList`, with the other imports that have the same payments. */
-export const previewList = (store: Store, list: List, reading: Reading): { outcome: ListOutcome; repeats: Repeat[] } =>
+export const previewList = (
+  store: Store,
+  list: List,
+  reading: UploadContext,
+): { outcome: ListOutcome; repeats: Repeat[] } =>
   attempt(store, true, () => {
     const outcome = importList(store, toRequest(list, reading))
     const number = outcome.kind === 'imported' ? outcome.number : null
@@ -176,7 +180,7 @@ export const previewList = (store: Store, list: List, reading: Reading): { outco
   })
 
 /** Whether the file has a person in this row: leaving it out makes one row fewer. */
-export function hasRow(store: Store, list: List, row: number, reading: Reading): boolean {
+export function hasRow(store: Store, list: List, row: number, reading: UploadContext): boolean {
   const [all, fewer] = [[], [row]].map(leftOut => {
     const outcome = tryList(store, { ...list, answers: { ...list.answers, leftOut } }, reading)
     return outcome.kind === 'imported' ? outcome.people + outcome.known + outcome.problems.length : 0
@@ -185,7 +189,7 @@ export function hasRow(store: Store, list: List, row: number, reading: Reading):
 }
 
 /** The question about columns, also where they are settled: a header that no file has makes the import ask. */
-export function askColumns(store: Store, list: List, reading: Reading): ListQuestion {
+export function askColumns(store: Store, list: List, reading: UploadContext): ListQuestion {
   const first = tryList(store, list, reading)
   if (first.kind === 'question') return first.question
   const columns = { ...list.answers.columns, person: ABSENT_HEADER }
@@ -245,7 +249,7 @@ function keepExclusions(store: Store, { number, answers }: List, request: ListRe
 }
 
 /** Imports a list, which then waits for an approver. @returns the import's number */
-export function submitList(store: Store, list: List, reading: Reading): number {
+export function submitList(store: Store, list: List, reading: UploadContext): number {
   return store.atomically(() => {
     const request = toRequest(list, reading)
     const outcome = importList(store, request)

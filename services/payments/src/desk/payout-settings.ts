@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs'
 import { findAsset } from '@nexus/actions/asset'
 import { readManifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
-import { address, resolveFrom, url } from '@nexus/runtime/config'
-import { addressIn, openKey } from '@nexus/runtime/keystore'
+import { addressIn, openKey } from '@nexus/runtime/keys/keystore'
+import { address, resolveFrom, url } from '@nexus/runtime/service/config'
 import { type Account, getAddress } from 'viem'
 import { z } from 'zod'
 import { readBridgeConfig } from '../formats/config/bridge.ts'
@@ -12,8 +12,8 @@ import { memberPath } from '../payouts/list-store/protocol.ts'
 import type { PayoutTerms } from '../payouts/prepare.ts'
 import type { OpenVault } from '../people/vault/types.ts'
 import { createVaultKey, openVault } from '../people/vault/vault.ts'
-import type { Accepted } from '../policies/shillings/rate-rule.ts'
-import type { Network } from '../store/onchain/known-orders.ts'
+import type { Accepted } from '../policies/local-currency/rate-rule.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
 import type { VaultFiles } from '../store/place.ts'
 
 const vault = z.strictObject({ folder: z.string(), keyFile: z.string() })
@@ -38,7 +38,7 @@ export const payoutsSchema = z
 
 export interface PayoutSettings {
   /** `account` only pays gas. Without one, the approver's wallet sends the orders. */
-  connect(): Promise<{ network: Network; terms: PayoutTerms; account?: Account | undefined }>
+  connect(): Promise<{ network: SenderNetwork; terms: PayoutTerms; account?: Account | undefined }>
   openVault(): OpenVault
   openProviderVault?: (() => OpenVault) | undefined
   /** The programme's vault, if no bridge reads it: the provider gets one of its own. */
@@ -48,7 +48,7 @@ export interface PayoutSettings {
   readAccepts?(): readonly Accepted[] | undefined
 }
 
-export type OpenNetwork = (options: { rpc: string; manifest: string }) => Promise<Network>
+export type OpenNetwork = (options: { rpc: string; manifest: string }) => Promise<SenderNetwork>
 
 interface Context {
   file: string

@@ -1,7 +1,7 @@
 /** What the pages of an insurer need beside the book: its bridge and its people. */
 import { inputError } from '@nexus/kit/errors'
-import { localUrl } from '@nexus/runtime/listen-address'
-import { httpTransport } from '@nexus/runtime/transport'
+import { localUrl } from '@nexus/runtime/http/listen-address'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import type { OpenVault } from '../people/vault/types.ts'
 import { connectSales, type PolicyClient } from '../policies/premiums/client.ts'
 import { type Programme, sellsNothing } from './programme-settings.ts'

@@ -1,6 +1,6 @@
 /** Decisions about unclear payments: one login proposes, and another agrees. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { personal } from '../store/encryption/personal.ts'
 import { heardOf } from '../store/heard.ts'
 import { decide } from '../transfers/replies/decisions.ts'

@@ -1,7 +1,7 @@
 /** A cooperative's uploaded list. It is kept as other uploads are, with the cooperative for its purpose, and no provider. */
 import { inputError } from '@nexus/kit/errors'
 import { SheetQuestion } from '@nexus/kit/tables/sheets'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type ListQuestion, Question } from '../people/lists/question.ts'
 import { suggestIdHeader } from '../policies/premiums/members.ts'
 import { type ListResult, readSaleList, type SaleList, sellList } from '../policies/sell-list.ts'

@@ -1,10 +1,10 @@
 /** What all policies of an offer are paid and owed. It takes a pass over them, so the first page keeps the result. */
 import { setImmediate } from 'node:timers/promises'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
-import { sumOf } from '../policies/shillings/amounts.ts'
-import type { PolicyKey } from '../policies/shillings/offer-rates.ts'
-import { policyMoney } from '../policies/shillings/policy-money.ts'
+import { sumOf } from '../policies/local-currency/amounts.ts'
+import type { PolicyKey } from '../policies/local-currency/offer-rates.ts'
+import { policyMoney } from '../policies/local-currency/policy-money.ts'
 import { listLastingDoubts } from '../store/holds.ts'
 
 export interface OfferMoney {

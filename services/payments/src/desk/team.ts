@@ -1,6 +1,6 @@
 /** Who gets access. INV-PAY-30: an administrator alone cannot give one person a second login. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { plainText } from '../formats/same-person.ts'
 import {
   endAccess,

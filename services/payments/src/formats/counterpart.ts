@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { type NexusError, tryAgainError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import type { Answer, Outgoing, Transport } from '@nexus/runtime/transport'
+import type { Answer, Outgoing, Transport } from '@nexus/runtime/http/transport'
 
 export interface AnswerFile {
   name: string

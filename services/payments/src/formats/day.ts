@@ -1,6 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-
-const DAY_MS = 86_400_000
+import { DAY_MS } from '@nexus/kit/time'
 
 /** Whether a text such as 2026-05-04 is a day of the calendar. */
 export const isDay = (text: string): boolean =>

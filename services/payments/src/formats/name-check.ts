@@ -1,4 +1,4 @@
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import type { Ask } from './counterpart.ts'
 import { inTurns } from './in-turns.ts'

@@ -1,5 +1,5 @@
 /** Where each payment stands on chain, for those who tell people. It needs no ledger. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { readClaims } from '@nexus/cover/runs/claims'
 import { LINES } from '@nexus/cover/runs/formats'
 import { isSameOfficers } from '@nexus/cover/runs/groups'
@@ -12,7 +12,7 @@ import type { Hex } from 'viem'
 import { receiptCodeOf } from '../formats/orders/receipt-code.ts'
 import type { Vault } from '../people/vault/types.ts'
 import type { DraftOrder } from '../store/batches.ts'
-import { type KnownOrder, knownOrders, type Network } from '../store/onchain/known-orders.ts'
+import { type KnownOrder, knownOrders, type SenderNetwork } from '../store/onchain/known-orders.ts'
 import { toDraftOrder } from './runs/lines.ts'
 import { readRuns } from './runs/view.ts'
 
@@ -61,13 +61,13 @@ async function selectRuns(view: RunsView, vault: Vault | undefined) {
  * Each single order and line that no other has replaced. It warns of runs whose lists cannot be read.
  * @param vault with it, the runs of officers who pay nobody of it are left out
  */
-export async function* eachCurrentPayment(network: Network, vault?: Vault): AsyncGenerator<CurrentPayment> {
+export async function* eachCurrentPayment(network: SenderNetwork, vault?: Vault): AsyncGenerator<CurrentPayment> {
   const orders = await knownOrders(network)
   const replacedOrders = new Set(orders.map(({ order }) => order.replaces))
   yield* orders.filter(({ orderId }) => !replacedOrders.has(orderId))
   const view = await readRuns(network)
   if (!view?.runs.size) return
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   const { runs, replaced } = await selectRuns(view, vault)
   for (const record of runs) {
     const draft = { ...record, chainId: view.chainId, contract: view.payoutRuns }

@@ -1,18 +1,18 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Address } from 'viem'
 import { findPayees } from '../people/register/payees.ts'
 import type { DraftOrder } from '../store/batches.ts'
 import type { LeftOutRow } from '../store/left-out.ts'
 import type { PayoutDeps } from './deps.ts'
 import { listLeftOut } from './left-out.ts'
-import { priceAccounts } from './legacy/draft.ts'
-import { listAccountOwners } from './legacy/owners.ts'
 import { createPricer } from './price.ts'
 import { isDueByRun, type LeftOut, requireOwn } from './request.ts'
 import { draftRun, type RunRequest } from './runs/draft.ts'
 import type { ListedRun } from './runs/lines.ts'
 import { openOtherPayments } from './runs/other-payments.ts'
 import { readRuns } from './runs/view.ts'
+import { priceAccounts } from './single-orders/draft.ts'
+import { listAccountOwners } from './single-orders/owners.ts'
 
 export interface Draft extends LeftOut {
   /** For the money in people's own accounts. */
@@ -36,7 +36,7 @@ export async function draftPayouts(deps: PayoutDeps, given: PayoutRequest): Prom
   const { initiator, approver, asset, due, runWaits } = request
   requireOwn(network, initiator, request)
   const payer = { initiator, approver, asset: asset.address }
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   const view = await readRuns(network)
   const pricer = createPricer(
     request,

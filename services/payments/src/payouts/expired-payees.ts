@@ -1,7 +1,7 @@
 /** Whom age may erase. An erased person cannot be paid, so the chain must show that nothing can come to her. */
 
 import { assetAt } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { coverAt, coverPoolsOf, isCoverId, poolHoldings, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
@@ -11,16 +11,16 @@ import { unreadList } from '@nexus/cover/runs/list'
 import { readOwed as readShares } from '@nexus/cover/runs/owed'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { DAY } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { recipientIdOf } from '../formats/orders/order.ts'
 import { listMemberLists, readRuns } from '../payouts/runs/view.ts'
 import type { KeptEntry, Vault } from '../people/vault/types.ts'
 import { dustAssets, readOrders } from '../store/onchain/chain.ts'
 import { readInbox, readOwed } from '../store/onchain/contract.ts'
-import type { Network } from '../store/onchain/known-orders.ts'
-import { listAccountOwners } from './legacy/owners.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
+import { listAccountOwners } from './single-orders/owners.ts'
 
 /** `untraced`: the chain has never seen her account under these officers, so it may be another. */
 export type Retention = 'recent' | 'covered' | 'owed' | 'untraced'
@@ -41,11 +41,11 @@ export interface ExpiryRequest {
 const CORRECTION_SECONDS = 90 * DAY
 
 /** The covers that each account has ever got. */
-async function readReceived({ client, manifest }: Network): Promise<Map<Address, Set<Hex>>> {
+async function readReceived({ client, manifest }: SenderNetwork): Promise<Map<Address, Set<Hex>>> {
   const received = new Map<Address, Set<Hex>>()
   if (!manifest.contracts?.['CoverPools']) return received
   const range = { ...coverPoolsOf(manifest), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  const transfers = await reading(() =>
+  const transfers = await withChainErrors(() =>
     Promise.all([
       readEvents(client, { ...range, eventName: 'TransferSingle' }),
       readEvents(client, { ...range, eventName: 'TransferBatch' }),
@@ -68,7 +68,7 @@ function memoize<T>(read: (id: Hex) => Promise<T>): (id: Hex) => Promise<T> {
 
 /** Why each member of the officers' groups must stay; null if her groups are done with her. @throws NexusError `list-unread` */
 async function examineGroups(
-  network: Network,
+  network: SenderNetwork,
   vault: Vault,
   view: RunsView,
   { initiator, approver, listed }: ExpiryRequest,
@@ -103,9 +103,9 @@ async function examineGroups(
 }
 
 /** @returns the entries that may go, and how many people stay for each reason */
-export async function findExpired(network: Network, vault: Vault, request: ExpiryRequest) {
+export async function findExpired(network: SenderNetwork, vault: Vault, request: ExpiryRequest) {
   const { before, initiator, approver, listed, owed, store } = request
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   const endedBy = Math.min(Date.parse(before) / 1_000, Number(timestamp) - CORRECTION_SECONDS)
   const byPayee = Map.groupBy((await readOrders(network)).values(), ({ order }) => order.payee)
   const received = await readReceived(network)

@@ -1,10 +1,10 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Template } from '../formats/template.ts'
 import { takeInChecks } from '../people/register/checks.ts'
 import { holdsVault } from '../people/register/entries.ts'
 import type { PayoutDeps } from './deps.ts'
-import { readOrderChanges } from './legacy/follow-ledger.ts'
 import { readRunChanges } from './runs/follow.ts'
+import { readOrderChanges } from './single-orders/follow-ledger.ts'
 
 export type { PayoutDeps }
 
@@ -21,7 +21,7 @@ export async function followOrders(deps: PayoutDeps, at: string, template?: Temp
 
 /** Reads the chain for `followOrders`. @returns the function that changes the ledger, to call in a transaction */
 export async function readChanges(deps: PayoutDeps, at: string, template?: Template): Promise<() => string[]> {
-  const nowSeconds = Number((await reading(() => deps.network.client.getBlock())).timestamp)
+  const nowSeconds = Number((await withChainErrors(() => deps.network.client.getBlock())).timestamp)
   const changeOrders = await readOrderChanges(deps, at, nowSeconds, template)
   const { changes, problems } = await readRunChanges(deps, { at, nowSeconds, template })
   return () => {

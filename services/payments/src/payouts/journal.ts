@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { DraftOrder } from '../store/batches.ts'
 import { type Departure, recordDepartures } from '../store/journal/journal.ts'
 

@@ -1,16 +1,16 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { encodeFunctionData } from 'viem'
 import { type LateRuns, planLateRuns } from '../payouts/runs/late.ts'
 import { ordersAt, readProviderDeposit, toMulticalls } from '../store/onchain/contract.ts'
-import { type KnownOrder, knownOrders, type Network } from '../store/onchain/known-orders.ts'
+import { type KnownOrder, knownOrders, type SenderNetwork } from '../store/onchain/known-orders.ts'
 
 /** Ends orders and runs that no provider took in time or whose provider vanished, takes the bonds of silent providers, and collects debts. */
 export async function planRecovery(
-  network: Network,
+  network: SenderNetwork,
 ): Promise<{ calls: PlannedCall[]; returned: number; bonds: number; debts: number; runs: LateRuns }> {
   const { abi } = ordersAt(network.manifest)
-  const orders = await reading(() => knownOrders(network))
+  const orders = await withChainErrors(() => knownOrders(network))
   const left = orders.filter(({ isLeft }) => isLeft)
   const silent = orders.filter(({ isSilent }) => isSilent)
   const debts = await findPayableDebts(network, orders)
@@ -31,7 +31,7 @@ export async function planRecovery(
 }
 
 /** The debts that the balances of their providers reach, oldest order first. */
-async function findPayableDebts(network: Network, orders: readonly KnownOrder[]): Promise<KnownOrder[]> {
+async function findPayableDebts(network: SenderNetwork, orders: readonly KnownOrder[]): Promise<KnownOrder[]> {
   const balances = new Map<string, bigint>()
   const payable: KnownOrder[] = []
   for (const known of orders.filter(({ unpaidAssets }) => unpaidAssets > 0n)) {

@@ -2,7 +2,7 @@
 import { type Asset, amountText } from '@nexus/actions/asset'
 import { moneyText } from '../formats/currency.ts'
 import { findPayees, OPEN_HIT, type RegisteredPayee } from '../people/register/payees.ts'
-import { sumOf } from '../policies/shillings/amounts.ts'
+import { sumOf } from '../policies/local-currency/amounts.ts'
 import type { LeftOutRow } from '../store/left-out.ts'
 import type { PayoutDeps } from './deps.ts'
 import { dayAssetsOf, type Ordered, type OwedPayout, type OwedSum, type PayoutTerms, readOwedPayouts } from './owed.ts'

@@ -1,6 +1,6 @@
 import { hashSources, runIdOf } from '@nexus/cover/runs/run'
 import { inputError } from '@nexus/kit/errors'
-import { parseConfig } from '@nexus/runtime/parse-config'
+import { parseConfig } from '@nexus/runtime/service/parse-config'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { type Order, orderIdOf, type Recipient } from '../formats/orders/order.ts'

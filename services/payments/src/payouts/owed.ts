@@ -1,31 +1,31 @@
 /** Who waits for an order. */
 import type { Asset } from '@nexus/actions/asset'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import type { Line } from '@nexus/cover/runs/formats'
 import type { Payer } from '@nexus/cover/runs/groups'
 import { toOrder } from '@nexus/cover/runs/run'
 import type { RunsView } from '@nexus/cover/runs/view'
+import { max } from '@nexus/kit/bigint'
 import type { Address, Hex } from 'viem'
 import { currencyDecimals } from '../formats/currency.ts'
 import { type Order, recipientIdOf } from '../formats/orders/order.ts'
 import type { Template } from '../formats/template.ts'
 import { eachPayee, type RegisteredPayee } from '../people/register/payees.ts'
-import { ROUNDING_ASSETS, sumOf } from '../policies/shillings/amounts.ts'
-import { type Claim, type PastOrder, RATE_ALTERED } from '../policies/shillings/claims.ts'
-import { findLimits } from '../policies/shillings/minimum.ts'
-import { findRoundUpAmount } from '../policies/shillings/rate-rule.ts'
-import { spend } from '../policies/shillings/spend.ts'
+import { ROUNDING_ASSETS, sumOf } from '../policies/local-currency/amounts.ts'
+import { type Claim, type PastOrder, RATE_ALTERED } from '../policies/local-currency/claims.ts'
+import { findLimits } from '../policies/local-currency/minimum.ts'
+import { findRoundUpAmount } from '../policies/local-currency/rate-rule.ts'
+import { spend } from '../policies/local-currency/spend.ts'
 import type { DraftOrder } from '../store/batches.ts'
 import { dustAssets, readAllOwed } from '../store/onchain/chain.ts'
 import type { PayoutDeps } from './deps.ts'
-import { openClaims, readHistories } from './legacy/claims.ts'
-import { listAccountOwners } from './legacy/owners.ts'
 import { belowMinimumText, type Funds } from './price.ts'
 import { describeBlocking, findBlocking, listLastReturned } from './refusals.ts'
 import { eachOriginLines, type ListedRun } from './runs/lines.ts'
 import { openOtherPayments } from './runs/other-payments.ts'
 import { listFundedGroups, readShares } from './runs/shares.ts'
 import { readRuns } from './runs/view.ts'
+import { openClaims, readHistories } from './single-orders/claims.ts'
+import { listAccountOwners } from './single-orders/owners.ts'
 
 /** Who acts for a programme's people, and who pays them. */
 export interface PayoutTerms {
@@ -154,7 +154,7 @@ export async function readOwedPayouts(
     if (due.length === 0 && (dayAssets <= dustAssets(asset) || isRounding)) return
     const sum = sums.get(id) ?? { assets: 0n, isRest: true }
     const parts = [
-      ...own.map(claim => ({ ...claim, amount: maxOf(0n, claim.amount) })),
+      ...own.map(claim => ({ ...claim, amount: max(0n, claim.amount) })),
       ...(sum.promised ? [sum.promised] : []),
     ]
     sum.assets += assets

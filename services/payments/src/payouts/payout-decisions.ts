@@ -1,7 +1,7 @@
 /** Two officers decide a payout of the book's bridge: one proposes, both sign, and the bridge checks the signatures. */
 import { inputError } from '@nexus/kit/errors'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { type Hex, hashTypedData } from 'viem'
 import { type Recipient, recipientIdOf } from '../formats/orders/order.ts'
 import { plainText } from '../formats/same-person.ts'

@@ -6,13 +6,13 @@ import { runsOf } from '@nexus/cover/runs/reader'
 import { publicLists } from '@nexus/cover/runs/stores'
 import { tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type ReceiptCode, receiptCodeOf } from '../formats/orders/receipt-code.ts'
 import { ordersAt } from '../store/onchain/contract.ts'
-import { type Network, STATES } from '../store/onchain/known-orders.ts'
+import { type SenderNetwork, STATES } from '../store/onchain/known-orders.ts'
 import { findLine } from './line-receipt.ts'
 
-async function findOrder(network: Network, { code, blockNumber }: ReceiptCode) {
+async function findOrder(network: SenderNetwork, { code, blockNumber }: ReceiptCode) {
   const { client } = network
   const at = ordersAt(network.manifest)
   const isOfChain = blockNumber >= network.manifest.deployedAtBlock && blockNumber <= (await client.getBlockNumber())
@@ -38,7 +38,7 @@ async function findOrder(network: Network, { code, blockNumber }: ReceiptCode) {
   } as const
 }
 
-async function findInRun(network: Network, wanted: ReceiptCode) {
+async function findInRun(network: SenderNetwork, wanted: ReceiptCode) {
   if (!network.manifest.payoutRuns) return undefined
   const view = await runsOf(network, publicLists(network)).read()
   const found = await findLine(view, wanted)
@@ -67,7 +67,7 @@ async function findInRun(network: Network, wanted: ReceiptCode) {
  * Finds the payment of a receipt. The code names its block and line, so the cost does not grow with the number of payments.
  * @throws NexusError `no-such-payment`, `list-unread`
  */
-export async function findReceipt(network: Network, wanted: ReceiptCode) {
+export async function findReceipt(network: SenderNetwork, wanted: ReceiptCode) {
   const { code, blockNumber, line } = wanted
   const found = await (line === undefined ? findOrder(network, wanted) : findInRun(network, wanted))
   if (!found)

@@ -1,6 +1,6 @@
 import { readReference } from '@nexus/cover/runs/order'
 import { canonicalJson } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { zeroAddress, zeroHash } from 'viem'
 import { currencyCode } from '../formats/orders/order.ts'
 import { readTemplate, type Template } from '../formats/template.ts'

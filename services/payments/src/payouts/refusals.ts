@@ -1,9 +1,9 @@
 /** Which returned payments keep a person out of later payouts, until an officer corrects her number or asks for a retry. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { isReason, reasonText } from '../formats/iso20022/reasons.ts'
-import { findRefusal } from '../policies/shillings/account-orders.ts'
-import type { AccountClaims, PastOrder } from '../policies/shillings/claims.ts'
+import { findRefusal } from '../policies/local-currency/account-orders.ts'
+import type { AccountClaims, PastOrder } from '../policies/local-currency/claims.ts'
 import { heardOf } from '../store/heard.ts'
 import { orderOf } from '../store/orders.ts'
 import { stateOf, verdictOf, type Word } from '../store/verdict.ts'

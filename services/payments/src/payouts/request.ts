@@ -2,11 +2,11 @@
 import type { Asset } from '@nexus/actions/asset'
 import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Address, Hex } from 'viem'
 import type { Template } from '../formats/template.ts'
 import { ordersAt } from '../store/onchain/contract.ts'
-import type { Network } from '../store/onchain/known-orders.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
 
 /** A person's newest payee, with her `recipientKey` and the payee of a cash voucher that may be paid. */
 export interface DraftPayee {
@@ -54,11 +54,11 @@ export interface LeftOut {
   leftOwed?: string[]
 }
 
-export const isDueByRun = ({ manifest }: Network, due: DueOrders): boolean =>
+export const isDueByRun = ({ manifest }: SenderNetwork, due: DueOrders): boolean =>
   due.contract === manifest.payoutRuns?.toLowerCase()
 
 /** @throws NexusError `same-person`; `other-orders` if a keeper's list is for another network, token or officer */
-export function requireOwn(network: Network, initiator: Address, { approver, asset, due }: DraftRequest): void {
+export function requireOwn(network: SenderNetwork, initiator: Address, { approver, asset, due }: DraftRequest): void {
   if (approver === initiator)
     throw inputError('same-person', 'the approver must be another account than the one that signs the orders', {
       approver,

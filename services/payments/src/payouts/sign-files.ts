@@ -2,9 +2,9 @@ import { runTypedData } from '@nexus/cover/runs/run'
 import type { LocalAccount } from 'viem'
 import type { PayoutDeps } from './deps.ts'
 import type { Draft } from './draft.ts'
-import { signDrafts } from './legacy/draft.ts'
 import { openLists } from './list-store/client.ts'
 import type { OrderFile } from './order-file.ts'
+import { signDrafts } from './single-orders/draft.ts'
 
 /** The file for the approver. A run is signed only once a quorum of operators has its lines. @throws NexusError `list-not-stored` */
 export async function signDraft(

@@ -1,6 +1,6 @@
 /** The two signatures of a batch. They come from the officers' own wallets, and are only checked and kept here. */
 
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { List } from '@nexus/cover/runs/list'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, hashTypedData, isAddressEqual } from 'viem'
@@ -16,13 +16,13 @@ import { type Answer, approveImport, checkApproval, requireApprovable, requirePa
 import { countScreened, screenImport } from '../transfers/screening/screen-import.ts'
 import type { PayoutDeps } from './follow.ts'
 import { journalOrders } from './journal.ts'
-import { checkOrders } from './legacy/check.ts'
 import { openLists } from './list-store/client.ts'
 import { listMessages, type Officer } from './messages.ts'
 import { requireRight } from './runs/approve.ts'
 import { checkPromises } from './runs/promises.ts'
 import { findRun, rebuildList } from './runs/record.ts'
 import { requireRuns } from './runs/view.ts'
+import { checkOrders } from './single-orders/check.ts'
 
 /** Others can write the book, and another provider would not check the payee. @returns the list of its run @throws NexusError `outdated` */
 function requireUnaltered({ store, terms }: PayoutDeps, number: number): List | undefined {
@@ -71,7 +71,7 @@ async function checkLines(deps: PayoutDeps, number: number): Promise<Map<number,
 /** The register, the chain and the lists of sanctions can all change while a batch waits. */
 async function requireCurrent(deps: PayoutDeps, number: number, at: string): Promise<void> {
   const { store, vault, network } = deps
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   const orderProblems = await checkOrders(store, network, [...eachOrder(store, number, 'single')])
   const lineProblems = await checkLines(deps, number)
   let count = 0

@@ -1,10 +1,10 @@
 /** The texts about orders, for the desk and for `nexus fiat sms`. */
 
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { languageOf, type SmsLanguage } from '@nexus/kit/sms-languages'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'
 import { moneyText } from '../formats/currency.ts'
@@ -23,7 +23,7 @@ import { readWorkings, type Workings } from '../policies/sms/workings.ts'
 import { parseOrder } from '../store/batches.ts'
 import { readOrders } from '../store/onchain/chain.ts'
 import { readInboxes } from '../store/onchain/contract.ts'
-import type { Network } from '../store/onchain/known-orders.ts'
+import type { SenderNetwork } from '../store/onchain/known-orders.ts'
 import { previewTexts, TEXT_SUFFIX, type TextRequest, textPaid } from '../transfers/paid-texts.ts'
 import { type CurrentPayment, eachCurrentPayment } from './current.ts'
 import type { PayoutDeps } from './follow.ts'
@@ -33,7 +33,7 @@ type ExplainedCover = CoverDescription & { workings: Workings }
 
 /** @returns a function that finds the covers behind an order: her group's, or those that paid into her account since her last order that did not come back */
 async function coverFinder(
-  network: Network,
+  network: SenderNetwork,
   news: readonly OrderNews[],
 ): Promise<(orderId: Hex, origin?: Hex) => Promise<ExplainedCover[]>> {
   const { client, manifest } = network
@@ -41,7 +41,7 @@ async function coverFinder(
   const orders = await readOrders(network)
   const byRecipient = Map.groupBy(orders.values(), ({ order }) => order.recipientId)
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(client, { ...coverPoolsOf(manifest), eventName: 'Collected', fromBlock, strict: true } as const),
   )
   const byInbox = Map.groupBy(
@@ -97,7 +97,7 @@ export interface OrderNews extends Pick<CurrentPayment, 'orderId' | 'order' | 'l
 }
 
 /** What people can be told now of each order that no other has replaced. */
-export async function readOrderNews(network: Network, vault?: Vault): Promise<OrderNews[]> {
+export async function readOrderNews(network: SenderNetwork, vault?: Vault): Promise<OrderNews[]> {
   const news: OrderNews[] = []
   for await (const payment of eachCurrentPayment(network, vault)) {
     const { orderId, order, line, code, state, isLate } = payment
@@ -111,7 +111,7 @@ export async function readOrderNews(network: Network, vault?: Vault): Promise<Or
  * @returns also the errors of covers that cannot be read. Their people get no text yet
  */
 export async function writeOrderTexts(
-  network: Network,
+  network: SenderNetwork,
   vault: Vault,
   news: readonly OrderNews[],
   { language, sender, pages, book }: OrderWording,

@@ -1,7 +1,7 @@
 /** What an officer does with one policy or application. Each is safe to repeat, runs in the bridge, and must not overlap with a sale. */
 import { poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { insuredName, ownEntries } from '../people/register/identity.ts'
 import { bookNowMs } from '../store/calendar.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { readScope } from '../people/register/identity.ts'
 import type { Vault } from '../people/vault/types.ts'
 import { bookNowMs } from '../store/calendar.ts'

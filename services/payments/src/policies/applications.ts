@@ -1,4 +1,4 @@
-import type { Store, Value } from '@nexus/runtime/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { isOtherName } from '../people/register/identity.ts'
 import { addToSearch, removeFromSearch } from '../people/register/search-index.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { SaleState } from './premiums/sale-types.ts'
 import type { Reason } from './reasons.ts'
 

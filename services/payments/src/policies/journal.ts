@@ -1,8 +1,8 @@
 /** What the journal means for a provider's orders and a seller's sales. */
 
 import path from 'node:path'
-import type { Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Log } from '@nexus/runtime/service/log'
 import type { BridgeConfig } from '../formats/config/bridge.ts'
 import { policyEvents } from '../policies/events.ts'
 import { isBought } from '../policies/status.ts'

@@ -1,5 +1,5 @@
 /** A bought sum cannot be lowered, so one with a digit too many must be found before the sale. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { currencyDecimals, moneyText, readUnits } from '../formats/currency.ts'
 import { findUsualAmount, isFarAbove } from '../formats/usual-amount.ts'

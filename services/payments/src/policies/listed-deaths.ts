@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { isBank, type Template } from '../formats/template.ts'
 import type { ProblemRow } from '../people/lists/people.ts'
 import type { IndexedVault } from '../people/vault/vault.ts'

@@ -1,4 +1,4 @@
-import type { Store, Value } from '@nexus/runtime/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import type { Address, Hex } from 'viem'
 import type { Vault } from '../people/vault/types.ts'
 import { personal } from '../store/encryption/personal.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { applicationsOf, removeApplication } from './applications.ts'
 import { policyEvents } from './events.ts'
 import { changePolicy, policiesOf } from './policies.ts'

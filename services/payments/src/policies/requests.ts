@@ -1,6 +1,6 @@
 /** What callers send to a seller. */
 import { inputError } from '@nexus/kit/errors'
-import { hash } from '@nexus/runtime/config'
+import { hash } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 /** Each buyer takes two requests to the provider, and the caller waits for all of them. */

@@ -1,4 +1,4 @@
-import type { FastifyInstance } from '@nexus/runtime/server'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
 import type { z } from 'zod'
 import { cancelPolicy, confirmApplication, correctPolicy, identifyApplication } from './actions.ts'
 import { removeApplication } from './applications.ts'

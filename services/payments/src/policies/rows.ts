@@ -1,4 +1,4 @@
-import type { Store, Value } from '@nexus/runtime/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import { personal } from '../store/encryption/personal.ts'
 import { personalColumns } from '../store/encryption/personal-columns.ts'
 

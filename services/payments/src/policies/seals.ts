@@ -3,8 +3,8 @@
  * An old seal can be put back, so that store also has which sales were bought, and which have ended.
  */
 import { createHmac, randomBytes } from 'node:crypto'
-import type { Calls } from '@nexus/runtime/calls'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Calls } from '@nexus/runtime/sender/calls'
 import { type Order, recipientIdOf } from '../formats/orders/order.ts'
 import type { Officers } from '../people/payees/waiting.ts'
 import type { Vault } from '../people/vault/types.ts'

@@ -1,10 +1,10 @@
 /** Sells one offer to some buyers. Each row is judged twice: before the provider is asked about it, and in the transaction that keeps it. */
 
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { requireNoRefusal } from '@nexus/cover/sale/findings'
+import { max } from '@nexus/kit/bigint'
 import { readPhone } from '@nexus/kit/destination'
 import { NexusError } from '@nexus/kit/errors'
-import { errorFields } from '@nexus/runtime/log'
+import { errorFields } from '@nexus/runtime/service/log'
 import type { Address, Hex } from 'viem'
 import { inTurns } from '../formats/name-check.ts'
 import { readInboxes } from '../store/onchain/contract.ts'
@@ -101,7 +101,7 @@ async function requireSellable(deps: SellerDeps, cover: Hex, rows: readonly Prep
       cover,
     )
     .reduce((sum, { sumAssets, count }) => sum + BigInt(sumAssets) * BigInt(count), 0n)
-  const promisedAssets = maxOf(0n, waitingAssets + sumOf(findUnminedSales(deps)) - sumOf(replaced))
+  const promisedAssets = max(0n, waitingAssets + sumOf(findUnminedSales(deps)) - sumOf(replaced))
   const findings = await deps.offers.check(cover, promisedAssets + sumOf(rows.flatMap(({ draft }) => draft ?? [])))
   requireNoRefusal(findings)
   for (const { code, message } of findings) deps.log.warn({ cover, code }, message)

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { changePolicy, getPolicy, type Policy } from './policies.ts'
 import type { Sale, SaleState } from './premiums/sale-types.ts'
 import type { Reason } from './reasons.ts'

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 /** Imports that AI agents prepared, and what people said to them. */
 export const agentsMigration = `

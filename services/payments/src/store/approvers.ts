@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { plainText } from '../formats/same-person.ts'
 
 /** Who may approve, and since when. The ledger has only hashes of secrets, and keeps rows that ended. */

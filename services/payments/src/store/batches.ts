@@ -1,7 +1,7 @@
 /** Payouts on chain in the ledger. A batch of orders is an import, and each order is a payment that is in no file. */
 import type { Asset } from '@nexus/actions/asset'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import type { Order, Recipient } from '../formats/orders/order.ts'
 

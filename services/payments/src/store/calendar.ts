@@ -1,6 +1,6 @@
 /** The book's one calendar, in UTC. It is the machine's, but follows a development chain, whose clock jumps by months. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const calendarMigration = 'CREATE TABLE book_clock (id INTEGER PRIMARY KEY, offsetMs INTEGER NOT NULL) STRICT'
 

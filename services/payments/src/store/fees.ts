@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { listReadings } from '../formats/currency.ts'
 
 /** What a provider or bank said that it charged for a payment. Without a row, the fee is unknown. */

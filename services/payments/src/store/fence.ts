@@ -1,5 +1,5 @@
-import { isPostgresUrl } from '@nexus/runtime/postgres'
-import { FENCE, fenceIn, type Store } from '@nexus/runtime/sqlite'
+import { isPostgresUrl } from '@nexus/runtime/database/postgres'
+import { FENCE, fenceIn, type Store } from '@nexus/runtime/database/sqlite'
 
 /** The releases before the book know one fence at most. */
 const BOOK_FENCE = 2 * FENCE

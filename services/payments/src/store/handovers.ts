@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { CLOSED_FILE, isClosedFile, ledgerHistory } from './history.ts'
 import { recordHandover } from './journal/payments.ts'
 import type { Notes } from './notes.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { personal } from './encryption/personal.ts'
 import { CAUSES, type PaymentState, type Said, stateOf, verdictOf, WORDS } from './verdict.ts'
 

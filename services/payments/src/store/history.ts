@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { paymentId } from '../formats/payment-id.ts'
 import { heardOf } from './heard.ts'
 import { SENT_ELSEWHERE } from './tables/journal.ts'

@@ -1,7 +1,7 @@
 /** Orders that cannot be confirmed yet. They wait apart, so that they hold up no others. */
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { bookNowMs } from './calendar.ts'
 
 export const holdReasons = {

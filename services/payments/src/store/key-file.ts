@@ -4,7 +4,7 @@ import path from 'node:path'
 import { makeFolder, orFull, syncNames, temporaryName } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
 
 export const KEY_BYTES = 32
 

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Identity, newIdentity } from '../formats/sealed.ts'
 import { personal, requireEncrypted } from './encryption/personal.ts'
 

@@ -1,4 +1,4 @@
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { migrations } from './ledger.ts'
 
 /** A table with one of these columns belongs to payouts. The first that it has counts: a row can outlive its payment, but not its purpose. */

@@ -1,5 +1,5 @@
 /** The people whom a batch left out when it was prepared. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { personal } from './encryption/personal.ts'
 
 export interface LeftOutRow {

@@ -1,9 +1,9 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Order } from '../formats/orders/order.ts'
 import { heardOf } from './heard.ts'
 import type { History } from './history.ts'
-import { ORDER_RECIPIENT } from './tables/shillings.ts'
+import { ORDER_RECIPIENT } from './tables/local-currency.ts'
 
 export type OrderState = 'open' | 'sent' | 'paid' | 'returned'
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Outbox, type Sent, sendInOrder } from '@nexus/runtime/notify/outbox'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
-import type { Store } from '@nexus/runtime/sqlite'
 
 export type { Sent } from '@nexus/runtime/notify/outbox'
 

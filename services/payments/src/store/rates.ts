@@ -1,6 +1,6 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../formats/currency.ts'
 import { isDay } from '../formats/day.ts'
 import { type Fraction, whole } from '../formats/fraction.ts'

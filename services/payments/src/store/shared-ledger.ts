@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export type WithLedger = <T>(work: (store: Store) => T) => T
 

@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs'
-import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
-import type { Store } from '@nexus/runtime/sqlite'
+import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 const running = new Map<string, Store>()
 const placeKey = (place: string): string => (isPostgresUrl(place) ? placeText(place) : realpathSync(place))

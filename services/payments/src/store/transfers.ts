@@ -2,7 +2,7 @@
  * On the book, a payout is one row of `payments`, in its batch. That row is in no list's file, so no command or desk can send it. Its place in the
  * bridge's files is in `transfers`. From the handover on, it has the ID that the provider knows, and the state that the provider says.
  */
-import type { Store, Value } from '@nexus/runtime/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 
 const VIEWS: Record<string, string> = {
   payments: `SELECT transfers.id, layout AS import, transfers.row, transfers.part, transfers.destination, amount, state, reason, answer,

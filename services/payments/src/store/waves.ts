@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY_MS } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { businessDays, executionDate, weekendOf } from '../formats/iso20022/business-days.ts'
 import { isBank, type Template } from '../formats/template.ts'
 import { personal } from './encryption/personal.ts'
@@ -14,8 +15,6 @@ export interface Wave {
 
 export const wavesMigration = `
   CREATE TABLE waves (payment TEXT PRIMARY KEY, place TEXT NOT NULL, day TEXT NOT NULL) STRICT`
-
-const DAY_MS = 86_400_000
 
 /**
  * Gives each place a day, in the order of the spreadsheet: if everybody is paid at once, agents run out of cash.

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Change, hear } from './heard.ts'
 
 const FILE_CODES = ['FF01', 'DT01']

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Finding, findingText } from '../formats/finding.ts'
 import { plainText } from '../formats/same-person.ts'
 import { reviewRate } from '../payouts/review/rate.ts'

@@ -1,6 +1,6 @@
 import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { Row, Store } from '@nexus/runtime/sqlite'
+import type { Row, Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../formats/currency.ts'
 import { personKey } from '../formats/same-person.ts'
 import { personal } from '../store/encryption/personal.ts'

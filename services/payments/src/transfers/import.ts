@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { ibanProblem, looksLikeIban, usesIban } from '../formats/iso20022/iban.ts'
 import { latinText } from '../formats/iso20022/latin.ts'
 import { paymentId } from '../formats/payment-id.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Finding } from '../formats/finding.ts'
 import type { Template } from '../formats/template.ts'
 import { templateProvider } from './connections/provider-kind.ts'

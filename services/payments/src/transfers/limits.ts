@@ -1,6 +1,6 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
-import { httpTransport } from '@nexus/runtime/transport'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { currencyDecimals } from '../formats/currency.ts'
 import { type Finding, MAX_FINDING_ROWS } from '../formats/finding.ts'
 import { eachPayment, importOf } from '../store/ledger.ts'

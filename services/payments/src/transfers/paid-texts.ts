@@ -1,7 +1,7 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { languageOf, type SmsLanguage, smsLanguages } from '@nexus/kit/sms-languages'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
-import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import { type Sender, smsText } from '../formats/sms/text.ts'
 import { isBank, paysPhones } from '../formats/template.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import { personKey, plainText, retypedKey, targetKey } from '../formats/same-person.ts'
 import { indexByKey } from '../people/lists/key-index.ts'

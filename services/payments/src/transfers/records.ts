@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import { plainText } from '../formats/same-person.ts'
 import { WITHOUT_PERSON } from '../payouts/record.ts'

@@ -1,6 +1,6 @@
 /** The ledger pays a person once for a purpose. The same list under another purpose is a question for people. */
 
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { targetKey } from '../formats/same-person.ts'
 import { findBatch, toBookTime } from '../store/batches.ts'
 import { bookNowMs } from '../store/calendar.ts'

@@ -1,7 +1,7 @@
 import { csvLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../formats/currency.ts'
 import { type ColumnValue, isBank, paysCash, type TableTemplate } from '../formats/template.ts'
 import { refuseBatch } from '../store/batches.ts'

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { fileIdOf } from '../formats/counterpart.ts'
 import { connectionUsed, keepHandover } from '../store/handovers.ts'
 import { importOf } from '../store/ledger.ts'

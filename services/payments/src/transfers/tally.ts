@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { listHeld } from '../store/owed/held.ts'
 import { countRest, findParts } from '../store/owed/parts.ts'
 import type { PaymentState } from '../store/verdict.ts'

@@ -2,7 +2,7 @@
 
 import type { Readable } from '@nexus/actions/reading'
 import { listGenerations } from '@nexus/chain/generations'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Card, selectCards } from '@nexus/runtime/network/card'
 import { type Address, parseAbi } from 'viem'
 import { describeOperators, foldName, type Statement } from './operators.ts'

@@ -1,12 +1,12 @@
 /** Covers, readings and payouts as Parquet tables. They name no account. */
 import type { Asset } from '@nexus/actions/asset'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
-import { blockTimes } from '@nexus/runtime/chain-reader'
+import { blockTimes } from '@nexus/runtime/chain/reader'
 import { factsOfEarlier } from '../legacy/report.ts'
 import type { Chain, CoverFact, MoneyFact } from '../report/facts.ts'
 import { factsOfOffers } from '../report/offers.ts'
 import { type Columns, INDEX_DECIMALS, writeParquetTable } from './parquet-table.ts'
-import { findBlocksBefore, listReadings, type Reading } from './readings.ts'
+import { type ExportedReport, findBlocksBefore, listReadings } from './readings.ts'
 
 export interface ParquetExport {
   /** The last block that was read. */
@@ -35,7 +35,7 @@ const coverColumns: Columns<CoverFact & { premiumAssets: bigint }> = {
   ...tokenColumns,
 }
 
-const readingColumns: Columns<Reading> = {
+const readingColumns: Columns<ExportedReport> = {
   aep_id: ['text', row => row.aepId],
   feed_id: ['text', row => row.feedId],
   model: ['text', row => row.feed?.model],

@@ -5,15 +5,15 @@ import { readFeed } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import { readPastAnchors } from '../report/anchors.ts'
 import { blocksOf } from '../report/blocks.ts'
 import type { Blocks, Chain } from '../report/facts.ts'
 
 /** An anchored report, as it stood at one block. Times are unix seconds. */
-export interface Reading {
+export interface ExportedReport {
   aepId: Hex
   feedId: Hex
   /** Null if it is not published, or unreadable. A stranger may have written it. */
@@ -37,12 +37,12 @@ export const findBlocksBefore = (chain: Chain, to: string | undefined): Promise<
   blocksOf(chain, 0, to === undefined ? Number.POSITIVE_INFINITY : parseUtcSeconds(to))
 
 /** Replays the registry's events, so that a past block needs no archive node. */
-export async function listReadings(chain: Chain, blocks: Blocks): Promise<Reading[]> {
+export async function listReadings(chain: Chain, blocks: Blocks): Promise<ExportedReport[]> {
   const { client, manifest } = chain
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: blocks.last.number, strict: true } as const
   const blockTime = blockTimes(chain)
   const feeds = new Map<Hex, FeedSpec | null>()
-  const readings = new Map<Hex, Reading>()
+  const readings = new Map<Hex, ExportedReport>()
   const { events, anchors } = await readPastAnchors(chain, blocks)
   for (const log of events) {
     if (log.eventName !== 'AepAnchored') continue

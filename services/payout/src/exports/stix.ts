@@ -7,7 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { type Hex, isHash } from 'viem'
 import type { Chain } from '../report/facts.ts'
-import { findBlocksBefore, listReadings, type Reading } from './readings.ts'
+import { type ExportedReport, findBlocksBefore, listReadings } from './readings.ts'
 import { deriveUuid } from './uuid.ts'
 
 export interface StixObject {
@@ -52,7 +52,7 @@ export async function createStixExport(chain: Chain, feedIds: readonly Hex[] | u
       )
   }
   const readings = await listReadings(chain, await findBlocksBefore(chain, undefined))
-  const isChosen = ({ feedId, feed }: Reading) =>
+  const isChosen = ({ feedId, feed }: ExportedReport) =>
     feedIds ? feedIds.some(one => one.toLowerCase() === feedId) : feed !== null && measuresDowntime(feed)
   return toStixBundle(chain.manifest, readings.filter(isChosen))
 }
@@ -60,7 +60,7 @@ export async function createStixExport(chain: Chain, feedIds: readonly Hex[] | u
 /** One incident for each final reading above 0. Evidence that is proved false later revokes its incident. */
 export function toStixBundle(
   { chainId, registry }: Pick<Manifest, 'chainId' | 'registry'>,
-  readings: readonly Reading[],
+  readings: readonly ExportedReport[],
 ): StixBundle {
   const createId = (type: string, key: string) => `${type}--${deriveUuid(chainId, registry.toLowerCase(), type, key)}`
   const common = (type: StixObject['type'], key: string, createdAt: number, revokedAt: number | null) => ({

@@ -1,8 +1,15 @@
 import path from 'node:path'
 import { networkSchema, resolveNetwork } from '@nexus/evidence/network/settings'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
-import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom, url } from '@nexus/runtime/config'
-import { replicaSchema } from '@nexus/runtime/replica'
+import {
+  address,
+  chainSchema,
+  payingServiceSchema,
+  readPayingConfig,
+  resolveFrom,
+  url,
+} from '@nexus/runtime/service/config'
+import { replicaSchema } from '@nexus/runtime/service/replica'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import { resolveSubscriptions, subscriptionsSchema } from '../subscriptions/config.ts'

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { examineCommon, payingNeeds } from '@nexus/runtime/doctor/examine'
+import { bad, type Finding, good, unknown } from '@nexus/runtime/doctor/finding'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
-import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
 import { readSubscriptions } from '../subscriptions/files.ts'
 import { readOwnManifest } from '../subscriptions/start.ts'
 import type { KeeperConfig } from './config.ts'

@@ -2,16 +2,16 @@ import { type SignedReport, signedReport } from '@nexus/evidence/onchain/anchor-
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { unpackHeader } from '@nexus/kit/report'
-import { type Head, readChain } from '@nexus/runtime/chain'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
-import type { Transport } from '@nexus/runtime/transport'
+import { type Head, readChain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Transport } from '@nexus/runtime/http/transport'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { askContradictions } from '@nexus/staking/proofs/contradictions'
 import { signedBoth } from '@nexus/staking/proofs/signed-both'
 import { type AccuseDeps, accuse } from './accuse.ts'
 
 const ASK_SECONDS = 600
-const MOST_REMEMBERED = 10_000
+const MAX_REMEMBERED = 10_000
 
 /** The same report can be shown with the signatures of others. */
 const idOf = ({ aepId, header, signatures }: SignedReport) => `${aepId}${header}${signatures}`
@@ -75,7 +75,7 @@ export function createEquivocations(
   return async head => {
     if (head.timestamp < askedAt + ASK_SECONDS) return 0
     askedAt = head.timestamp
-    if (done.size > MOST_REMEMBERED) done.clear()
+    if (done.size > MAX_REMEMBERED) done.clear()
     let queued = 0
     for (const shown of (await Promise.all(relayers.map(shownBy))).flat())
       if (!done.has(idOf(shown)) && (await compare(head, shown))) queued++

@@ -1,8 +1,8 @@
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { tryMulticall } from '@nexus/runtime/multicall'
-import type { Submit } from '@nexus/runtime/submit'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { tryMulticall } from '@nexus/runtime/rpc/multicall'
+import type { Submit } from '@nexus/runtime/sender/submit'
 import { encodeFunctionData } from 'viem'
 import type { Packs } from './covers/packs.ts'
 

@@ -1,8 +1,8 @@
-import { type Chain, headOf } from '@nexus/runtime/chain'
-import type { Clock } from '@nexus/runtime/clock'
-import type { ChainConfig } from '@nexus/runtime/config'
+import { type Chain, headOf } from '@nexus/runtime/chain/chain'
+import { createPoller } from '@nexus/runtime/chain/polling'
 import { scheduleRoutine } from '@nexus/runtime/node/shared-reads'
-import { createPoller } from '@nexus/runtime/polling'
+import type { Clock } from '@nexus/runtime/service/clock'
+import type { ChainConfig } from '@nexus/runtime/service/config'
 
 /** At rest, a keeper asks for the head so often between two passes, to notice an endpoint that fails. */
 const HEADS_A_PASS = 5

@@ -5,7 +5,7 @@ import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import { findSold } from '@nexus/cover/legacy/sold'
 import { subjects } from '@nexus/cover/onchain/subjects'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, type Hex, isAddressEqual, toHex } from 'viem'
 import {
   type Blocks,

@@ -3,7 +3,7 @@
  * names on chain. What cannot be checked here is `not-checked`. The pack's schemas and receipts are left to Node: no amount depends on them.
  */
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
-import { fetchPack, openPack, type Pack, readBody } from '@nexus/evidence/aep/open-pack'
+import { type FetchedPack, fetchPack, openPack, readBody } from '@nexus/evidence/aep/open-pack'
 import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
@@ -75,7 +75,7 @@ export function openEvidence(stores: readonly Store[]): EvidenceChecker {
 }
 
 /** Opening a pack computes its root, and refuses any other than `aepId`. A store that fails is skipped. */
-async function findPack(stores: readonly Store[], aepId: Hex): Promise<Pack> {
+async function findPack(stores: readonly Store[], aepId: Hex): Promise<FetchedPack> {
   let why = `no store has the pack ${aepId}`
   for (const store of stores) {
     try {
@@ -89,7 +89,7 @@ async function findPack(stores: readonly Store[], aepId: Hex): Promise<Pack> {
   throw verificationError('no-pack', why, { aepId })
 }
 
-async function recompute(facts: ChainFacts, pack: Pack): ReturnType<EvidenceFacts['recomputed']> {
+async function recompute(facts: ChainFacts, pack: FetchedPack): ReturnType<EvidenceFacts['recomputed']> {
   const [{ spec }, { feedId, from, to }] = [await facts.feed(), await facts.anchor()]
   const refuse = (error: unknown): never => {
     throw verificationError('recompute-refused', `the feed's code stopped: ${(error as Error).message}`)

@@ -1,6 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { ReportFlag } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import type { PolicyChainFacts } from './chain-facts.ts'
 import { inChunks, isBefore, type Position } from './reader.ts'

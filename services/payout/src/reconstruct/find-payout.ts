@@ -1,7 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { inputError, type NexusError, tryAgainError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, toHex } from 'viem'
 import { type ChainReader, isBefore } from './reader.ts'
 

@@ -1,5 +1,5 @@
 import { NexusError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import type { ChainReader } from './reader.ts'
 import { settlementsOf } from './settlement.ts'

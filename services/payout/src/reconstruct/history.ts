@@ -1,7 +1,13 @@
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { historyHash, type ListedPack, type Reading, readWindow, type Window } from '@nexus/cover/terms/covers/counted'
+import {
+  type CountedResult,
+  historyHash,
+  type ListedPack,
+  readWindow,
+  type Window,
+} from '@nexus/cover/terms/covers/counted'
 import type { Terms } from '@nexus/cover/terms/terms'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import type { BookFacts } from './book.ts'
 import { lifeOf } from './evidence.ts'
@@ -13,7 +19,7 @@ export interface WindowHistory {
   kept: Hex
   listed: Hex
   packs: readonly ListedPack[]
-  reading: Reading
+  reading: CountedResult
   /** Why, in words. */
   why: string
 }
@@ -120,7 +126,7 @@ export async function historyOf(
   }
 }
 
-function explain({ accepts, deadline }: Window, packs: readonly ListedPack[], reading: Reading): string {
+function explain({ accepts, deadline }: Window, packs: readonly ListedPack[], reading: CountedResult): string {
   const decided = 'pack' in reading ? packs.indexOf(reading.pack) : -1
   const whyOf = (pack: ListedPack, n: number): string => {
     if (pack.state === 'void') return 'is void'

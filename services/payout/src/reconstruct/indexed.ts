@@ -1,5 +1,5 @@
 import { hasIndex } from '@nexus/runtime/event-index/available'
-import type { ReaderTransport } from '@nexus/runtime/event-reader'
+import type { ReaderTransport } from '@nexus/runtime/events/reader'
 import type { ChainReader } from './reader.ts'
 
 /** Makes `ChainReader.indexed` from a client that may use the operators' indexes. */

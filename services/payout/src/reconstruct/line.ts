@@ -8,7 +8,7 @@ import { accountOf, type Origin } from '@nexus/cover/runs/groups'
 import type { RunLine } from '@nexus/cover/runs/one-line'
 import { readLedger } from '@nexus/cover/runs/owed'
 import { type RunsView, viewBefore } from '@nexus/cover/runs/view'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { followMoney, type Reason } from './follow-money.ts'
 import { type ChainReader, isBefore } from './reader.ts'
 

@@ -1,8 +1,8 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { firstToLead, unpackHeader } from '@nexus/kit/report'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 
 /** An operator's record in the chain's events. It is no score. */

@@ -56,7 +56,7 @@ function objectionTo(bytes: Uint8Array, operator: Address, pqKeyHash: Hex | unde
 }
 
 /** More would be tried only for a large committee whose store holds far more receipts than a quorum. */
-const MOST_SETS = 10_000
+const MAX_SETS = 10_000
 
 /**
  * Those receipts that a report commits to: the root says which they are. They are a quorum's, but not always the signers', for
@@ -70,7 +70,7 @@ export function committedSet(
 ): readonly HeldReceipt[] | null {
   let tried = 0
   for (const set of candidates(valid, quorum, signers)) {
-    if (tried++ >= MOST_SETS) return null
+    if (tried++ >= MAX_SETS) return null
     if (set.length >= quorum && receiptsRoot(set) === root) return set
   }
   return null

@@ -1,7 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import type { ProofFile } from '@nexus/kit/proof-file'
-import type { IndexOptions } from '@nexus/runtime/command-endpoint'
+import type { IndexOptions } from '@nexus/runtime/rpc/command-endpoint'
 import type { Address, Hex } from 'viem'
 import { openChain } from './chain.ts'
 import { type CheckedPayout, checkSettlements, checkTransaction, trustedBooks } from './check.ts'

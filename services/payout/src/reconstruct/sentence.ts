@@ -1,11 +1,9 @@
 import { amountText, type Unit } from '@nexus/actions/asset'
 import type { BasketLimits } from '@nexus/cover/onchain/pools/basket'
-import { type Formula, paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
+import { WAD } from '@nexus/kit/bigint'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-
-/** All holders of a pool's cover are paid the same part of their sums, which is computed for a sum of 1. */
-const WAD = 10n ** 18n
+import { type Formula, paidAssetsOf, payoutAt } from '@nexus/kit/formula'
 
 /** One part of a basket, counted from 0. */
 export interface BasketPart {

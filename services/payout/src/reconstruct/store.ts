@@ -7,7 +7,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { MAX_PUBLISHED_PROOF_BYTES, proofName } from '@nexus/kit/proof-file'
 
-const MOST_BYTES = 256 * 2 ** 20
+const MAX_BYTES = 256 * 2 ** 20
 const PROOF_TIMEOUT_MS = 10_000
 
 /** Where packs come from: a folder of `<aepId>.zip`, or a web host that serves `/packs/<aepId>.zip`. */
@@ -29,7 +29,7 @@ export const directStore = (url: string): PackSource => ({
   zip: aepId => fetchFile(`${url}/packs/${aepId}.zip`, { followsRedirects: false }),
 })
 
-const tooLarge = (where: string, bytes: number, maxBytes = MOST_BYTES) =>
+const tooLarge = (where: string, bytes: number, maxBytes = MAX_BYTES) =>
   verificationError('pack-too-large', `${where} has ${bytes} bytes, and may have ${maxBytes}`, { where, bytes })
 
 function folderStore(folder: string): PackSource {
@@ -41,7 +41,7 @@ function folderStore(folder: string): PackSource {
       for (const file of [path.join(folder, `${aepId}.zip`), path.join(folder, 'packs', `${aepId}.zip`)]) {
         const size = await sizeOf(file)
         if (size === null) continue
-        if (size > MOST_BYTES) throw tooLarge(file, size)
+        if (size > MAX_BYTES) throw tooLarge(file, size)
         return readFile(file)
       }
       return null
@@ -67,7 +67,7 @@ const operatorStore = (url: string): PackSource => ({
 /** A file that a server publishes; null if it has none of this name. @throws NexusError `store-unreachable` (75), `pack-too-large` */
 export async function fetchFile(
   file: string,
-  { maxBytes = MOST_BYTES, timeoutMs = 60_000, followsRedirects = true } = {},
+  { maxBytes = MAX_BYTES, timeoutMs = 60_000, followsRedirects = true } = {},
 ): Promise<Uint8Array | null> {
   try {
     const response = await fetch(file, {

@@ -4,7 +4,7 @@ import type { CoverSettlement, PaidCover, PaidReading, PayoutDescription } from 
 import type { Reconstruction, StepResult } from './types.ts'
 import { stepVerdict } from './verdict.ts'
 
-const MOST_CHARACTERS = 400
+const MAX_CHARACTERS = 400
 
 /** Ends of a window, which the chain has in unix seconds. */
 const TIMES: ReadonlySet<string> = new Set(['from', 'to'])
@@ -21,7 +21,7 @@ const fields = (value: object, separator: string): string =>
     .map(([name, part]) => `${name} ${words(name, part)}`)
     .join(separator)
 
-const cut = (text: string): string => (text.length > MOST_CHARACTERS ? `${text.slice(0, MOST_CHARACTERS)}…` : text)
+const cut = (text: string): string => (text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text)
 
 /** Long hashes are told by their ends. */
 const shorten = (text: string): string => text.replace(/0x([0-9a-fA-F]{8})[0-9a-fA-F]{24,}([0-9a-fA-F]{6})/g, '0x$1…$2')

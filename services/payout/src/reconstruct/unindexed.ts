@@ -5,7 +5,7 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { NexusError } from '@nexus/kit/errors'
 import { parseProof } from '@nexus/kit/proof-file'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Abi, erc20Abi, type Hex, type Log } from 'viem'
 import type { ChainReader } from './reader.ts'
 

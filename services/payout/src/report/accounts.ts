@@ -3,11 +3,11 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
 import { listGenerationsOf } from '@nexus/chain/generations'
 import { capitalIdsOf, coverPoolsOf, poolIdOf, premiumSharesId, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { type Dividend, readDividends, readRoundMoney } from '@nexus/cover/resilience/dividends'
 import { shareOfLoss } from '@nexus/cover/resilience/layer'
 import { readBoughtLayers } from '@nexus/cover/resilience/layer-offers'
-import { readEvents } from '@nexus/runtime/events'
+import { sumAssets, WAD } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import { erc20Abi, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { findLongestFinishedWait, findLongestWait, readEventRows } from './events.ts'
 import type { Blocks, Chain, Facts, MoneyFact } from './facts.ts'
@@ -16,7 +16,6 @@ import { decimalOf, type Row } from './tables.ts'
 
 const PPM_PER_PERCENT = 10_000
 
-const sum = (all: readonly { assets: bigint }[]) => all.reduce((total, { assets }) => total + assets, 0n)
 const ever = ({ manifest }: Chain, { last }: Blocks) =>
   ({ fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number, strict: true }) as const
 
@@ -47,9 +46,11 @@ export async function readRailAccounts(
       const days = findWait(events.filter(row => row['unit'] === asset.symbol))
       const amounts = Object.entries({
         ...treasury,
-        rounds: sum(rounds.filter(({ token, block }) => block >= blocks.first && isAddressEqual(token, asset.address))),
+        rounds: sumAssets(
+          rounds.filter(({ token, block }) => block >= blocks.first && isAddressEqual(token, asset.address)),
+        ),
         ...(await readCoverAccounts(chain, blocks, rail, { covers: facts.covers, money })),
-        dividend: sum(dividends.filter(one => isAddressEqual(one.asset.address, asset.address))),
+        dividend: sumAssets(dividends.filter(one => isAddressEqual(one.asset.address, asset.address))),
       })
       if (days === null && amounts.every(([, assets]) => assets === 0n)) continue
       sheets.accounts.push({
@@ -104,7 +105,7 @@ export function shareOfRefund(
   covers: readonly Pick<Facts['covers'][number], 'id' | 'sumInsuredAssets'>[],
   money: readonly Pick<MoneyFact, 'cover' | 'kind' | 'assets'>[],
 ): bigint {
-  const refundAssets = sum(money.filter(({ cover, kind }) => cover === coverId && kind === 'premium due back'))
+  const refundAssets = sumAssets(money.filter(({ cover, kind }) => cover === coverId && kind === 'premium due back'))
   if (refundAssets === 0n) return 0n
   const soldAssets = covers.find(({ id }) => id === coverId)?.sumInsuredAssets
   if (!soldAssets) throw new Error(`the layer ${coverId} has a refund, but no sum insured`)
@@ -138,7 +139,7 @@ async function readCoverAccounts(
 
   const sponsored = new Set(covers.flatMap(({ id, sponsor }) => (sponsor === treasury ? [id] : [])))
   const subsidies = (what: MoneyFact['kind']) =>
-    sum(money.filter(one => one.kind === what && isInPeriod(one) && one.cover && sponsored.has(one.cover)))
+    sumAssets(money.filter(one => one.kind === what && isInPeriod(one) && one.cover && sponsored.has(one.cover)))
   accounts.subsidy = subsidies('subsidy') - subsidies('subsidy due back')
 
   for (const { args, blockNumber } of collected) {
@@ -157,7 +158,7 @@ async function readCoverAccounts(
   const own = units.filter(({ to }) => to === treasury)
   for (const poolId of new Set(own.map(({ id }) => poolIdOf(id)).filter(id => moneyOf.has(id)))) {
     const { junior, senior } = capitalIdsOf(poolId)
-    const held = (all: typeof units, id: Hex) => sum(all.filter(one => one.id === id))
+    const held = (all: typeof units, id: Hex) => sumAssets(all.filter(one => one.id === id))
     const stake = {
       juniorAssets: held(units, junior),
       seniorAssets: held(units, senior),
@@ -166,7 +167,8 @@ async function readCoverAccounts(
     }
     const due = moneyOf.get(poolId)?.filter(({ kind }) => kind === 'payout due') ?? []
     accounts.capital += held(own.filter(isInPeriod), junior) + held(own.filter(isInPeriod), senior)
-    accounts.gross += shareOfLoss(stake, sum(due)) - shareOfLoss(stake, sum(due.filter(one => !isInPeriod(one))))
+    accounts.gross +=
+      shareOfLoss(stake, sumAssets(due)) - shareOfLoss(stake, sumAssets(due.filter(one => !isInPeriod(one))))
   }
 
   for (const layer of layers.flat().filter(({ coverId }) => moneyOf.has(poolIdOf(coverId)))) {

@@ -1,7 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { replayAnchors } from '@nexus/runtime/anchor-replay'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
+import { replayAnchors } from '@nexus/runtime/evidence-registry/anchor-replay'
 import type { Blocks, Chain } from './facts.ts'
 
 /** The registry's events up to the last block, and the state of each pack then. */

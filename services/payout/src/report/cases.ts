@@ -1,7 +1,7 @@
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { listGenerations } from '@nexus/chain/generations'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import { readPastAnchors } from './anchors.ts'
 import type { Blocks, Chain, Place } from './facts.ts'

@@ -2,14 +2,14 @@
 
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { listGenerationsOf } from '@nexus/chain/generations'
-import { minOf } from '@nexus/cover/onchain/pools/shares'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
-import { fetchPack, type Pack } from '@nexus/evidence/aep/open-pack'
+import { type FetchedPack, fetchPack } from '@nexus/evidence/aep/open-pack'
 import { tracePack } from '@nexus/evidence/aep/trace'
+import { min } from '@nexus/kit/bigint'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import { type Blocks, type Chain, type CoverFact, type MoneyFact, UNKNOWN } from './facts.ts'
 import { householdsOf, listsOf } from './people.ts'
@@ -22,7 +22,7 @@ const TIMEOUT_MS = 20_000
  * The start of the last day that made the index, such as a river's peak or the end of a dry spell; or the instant, if the data have one.
  * Unix seconds. Null if this version lacks the pack's code.
  */
-export async function findEventTime(pack: Pack): Promise<number | null> {
+export async function findEventTime(pack: FetchedPack): Promise<number | null> {
   const { feed } = pack.claims
   const counted = (await tracePack(pack, feed))?.main.counted.at(-1)
   if (counted) return Math.max(counted.from, counted.to - DAY)
@@ -95,7 +95,7 @@ export function matchReceipts(payouts: readonly { block: bigint; assets: bigint 
     let block: bigint | null = null
     for (const receipt of left) {
       if (receipt.assets === 0n || receipt.block < payout.block || open <= payout.assets / DUST_DIVISOR) continue
-      const taken = minOf(receipt.assets, open)
+      const taken = min(receipt.assets, open)
       receipt.assets -= taken
       open -= taken
       block = receipt.block

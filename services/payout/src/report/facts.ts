@@ -4,7 +4,7 @@ import { listGenerations } from '@nexus/chain/generations'
 import type { Combine } from '@nexus/cover/onchain/pools/basket'
 import type { Subject } from '@nexus/cover/onchain/subjects'
 import type { ResultUnit } from '@nexus/cover/plan/results/pays'
-import type { Formula } from '@nexus/cover/terms/formula'
+import type { Formula } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
 
 /** Stands for a number that needs a list which no store gives. */

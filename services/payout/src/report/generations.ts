@@ -1,5 +1,5 @@
 import { listGenerations } from '@nexus/chain/generations'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { parseAbi } from 'viem'
 import type { Blocks, Chain } from './facts.ts'
 

@@ -10,14 +10,14 @@ import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import { subjects } from '@nexus/cover/onchain/subjects'
 import { mostPayoutWad } from '@nexus/cover/terms/most'
 import { checkOfferDocument } from '@nexus/cover/terms/offer-document'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { max } from '@nexus/kit/bigint'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { type Blocks, type Chain, type CoverFact, changeOf, type Facts, type MoneyFact } from './facts.ts'
 
 const REFUNDED = 2
-const max = (a: bigint, b: bigint) => (a > b ? a : b)
 const isCapital = (id: bigint) => (id & 0xffffn) < 2n
 
 /** Events that state one amount, and change nothing else that a report shows. */

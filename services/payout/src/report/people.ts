@@ -2,7 +2,7 @@ import { type Asset, assetAt } from '@nexus/actions/asset'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
 import { type Blocks, type Chain, type MoneyFact, type Place, readGenerations } from './facts.ts'
 

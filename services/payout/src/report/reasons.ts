@@ -1,4 +1,4 @@
-import { payoutAt } from '@nexus/cover/terms/formula'
+import { payoutAt } from '@nexus/kit/formula'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import type { Measurement } from './cases.ts'

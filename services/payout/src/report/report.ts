@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { leavesOut, type System, systemNames } from '@nexus/chain/systems'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -100,7 +100,7 @@ export const makeReport = (
     absent = systemNames.filter(system => leavesOut(network.manifest, system)),
   }: ReportRequest,
 ): Promise<Report> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const [from, to] = [parseUtcSeconds(period.from), parseUtcSeconds(period.to)]
     if (from >= to) throw inputError('bad-period', `the period ends before it begins: ${period.from} to ${period.to}`)
     const blocks = await blocksOf(network, from, to, lastBlock)

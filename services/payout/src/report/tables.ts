@@ -1,7 +1,7 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { blockTimes } from '@nexus/runtime/chain-reader'
+import { blockTimes } from '@nexus/runtime/chain/reader'
 import type { Address } from 'viem'
 import { complaintsIn, disputesIn, readMeasurements } from './cases.ts'
 import {

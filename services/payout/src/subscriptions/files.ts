@@ -3,7 +3,7 @@ import path from 'node:path'
 import { NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { readJsonFile } from '@nexus/kit/read-file'
-import type { Alarm } from '@nexus/runtime/alarms'
+import type { Alarm } from '@nexus/runtime/alarms/alarms'
 import type { SubscriptionsConfig } from './config.ts'
 import { parseSubscription, type Subscription } from './subscription.ts'
 

@@ -1,14 +1,13 @@
-import { DAY_MS } from '@nexus/kit/time'
-import type { Alarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Log } from '@nexus/runtime/log'
+import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
+import type { Alarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { INTERRUPTED, type MessageState, type Outbox, sendBatch } from '@nexus/runtime/notify/outbox'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
+import type { Log } from '@nexus/runtime/service/log'
 import type { Channels } from './channels.ts'
 import type { NexusEvent } from './event.ts'
 import { type ChannelName, channelNames, type Subscription, selectEvent } from './subscription.ts'
 
-const HOUR_MS = 3_600_000
 const MAX_EVENTS = 1_000
 
 export interface OutboxDeps {

@@ -1,13 +1,13 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Alarm } from '@nexus/runtime/alarms'
-import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { permanentBlock } from '@nexus/runtime/finality'
-import { errorFields } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Alarm } from '@nexus/runtime/alarms/alarms'
+import { type Chain, type Head, readChain } from '@nexus/runtime/chain/chain'
+import { permanentBlock } from '@nexus/runtime/chain/finality'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { errorFields } from '@nexus/runtime/service/log'
 import { keccak256, toBytes } from 'viem'
 import { describeLog } from './describe.ts'
 import type { NexusEvent } from './event.ts'
@@ -49,7 +49,7 @@ export async function publishEvents(
       )
     try {
       const log = decodeLog(row)
-      const { events, dueAt = null } = await reading(() => describeLog(deps, log))
+      const { events, dueAt = null } = await withChainErrors(() => describeLog(deps, log))
       const loggedAt = await readChain(() => blockTime(BigInt(log.block)))
       store.atomically(() => {
         for (const { type, key, data, at = loggedAt } of events) {

@@ -2,7 +2,7 @@
 import { isCoverId, isPoolId } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
-import { hash, parseConfig } from '@nexus/runtime/config'
+import { hash, parseConfig } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import type { SubscriptionsConfig } from './config.ts'
 import { type EventType, headlines, type NexusEvent } from './event.ts'

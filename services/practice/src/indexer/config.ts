@@ -1,8 +1,15 @@
 import { chmodSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
-import { chainSchema, listenSchema, logLevelSchema, parseConfig, readConfig, resolveFrom } from '@nexus/runtime/config'
-import { newFolder } from '@nexus/runtime/new-folder'
+import { newFolder } from '@nexus/runtime/files/new-folder'
+import {
+  chainSchema,
+  listenSchema,
+  logLevelSchema,
+  parseConfig,
+  readConfig,
+  resolveFrom,
+} from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 const port = z.int().min(1).max(65_535)

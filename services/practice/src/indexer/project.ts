@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { newFolder } from '@nexus/runtime/new-folder'
+import { newFolder } from '@nexus/runtime/files/new-folder'
 import type { Deployment } from '@nexus/subgraph/addresses'
 import { createProject } from '@nexus/subgraph/project'
 

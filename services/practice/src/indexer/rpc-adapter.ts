@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage } from 'node:http'
-import { withoutLogin } from '@nexus/runtime/endpoints'
-import { rpcHeaders } from '@nexus/runtime/rpc-headers'
+import { withoutLogin } from '@nexus/runtime/rpc/endpoints'
+import { rpcHeaders } from '@nexus/runtime/rpc/headers'
 
 export interface RpcAdapter {
   url: string

@@ -1,11 +1,11 @@
 import { auditPools } from '@nexus/cover/onchain/pools/audit'
-import { readEvents } from '@nexus/runtime/events'
+import { sum } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Conservation } from './outcome.ts'
 import type { CoverPools } from './pools.ts'
 import type { LocalRpc } from './rpc.ts'
 
 const OPEN = 0
-const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n)
 
 /** The same as `readConservation`, for several pools together. */
 export async function readTotalConservation(

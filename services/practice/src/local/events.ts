@@ -4,7 +4,7 @@ import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { unpackHeader } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { until } from './poll.ts'
 import type { LocalRpc } from './rpc.ts'
 

@@ -8,7 +8,7 @@ import type { ChainEvents } from './events.ts'
 import type { AepOutcome, PolicyOutcome } from './outcome.ts'
 import type { CoverPools } from './pools.ts'
 import type { LocalRpc } from './rpc.ts'
-import { type Reading, withUnit } from './scenario.ts'
+import { type ScenarioFeed, withUnit } from './scenario.ts'
 import { signersOf } from './story.ts'
 import type { CoverRow } from './summary.ts'
 import type { BoundCover } from './teller.ts'
@@ -19,7 +19,7 @@ const ASSET_DECIMALS = 6
 export async function gatherAeps(
   { client }: LocalRpc,
   events: ChainEvents,
-  readings: readonly Reading[],
+  readings: readonly ScenarioFeed[],
 ): Promise<AepOutcome[]> {
   const anchors = await events.anchors()
   return Promise.all(
@@ -84,7 +84,7 @@ export async function gatherPolicies(
 /** The rows of the table for people, in the order of the scenario. */
 export function coverRows(
   aeps: readonly AepOutcome[],
-  readings: readonly Reading[],
+  readings: readonly ScenarioFeed[],
   bound: readonly BoundCover[],
   observationsOf: (aepId: Hex) => number,
 ): CoverRow[] {

@@ -1,4 +1,4 @@
-import { localFetch } from '@nexus/runtime/local-fetch'
+import { localFetch } from '@nexus/runtime/http/local-fetch'
 
 const TIMEOUT_MS = 5_000
 

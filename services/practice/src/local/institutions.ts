@@ -1,6 +1,6 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { readManifest } from '@nexus/chain/manifest'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import type { Hex } from 'viem'
 import { type Account, accounts } from './accounts.ts'
@@ -10,7 +10,6 @@ import { BOND } from './governance/hand-over.ts'
 import { slug } from './layout.ts'
 import type { NetworkDeps } from './network.ts'
 import type { Seats } from './nvm.ts'
-import { DAY } from './scenario.ts'
 import { openShell, type Sent } from './shell.ts'
 
 export const SEAT_NAMES = [

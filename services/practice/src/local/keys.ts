@@ -2,7 +2,7 @@ import { createHash, generateKeyPairSync, randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { encryptKey } from '@nexus/runtime/keystore'
+import { encryptKey } from '@nexus/runtime/keys/keystore'
 import type { Account } from './accounts.ts'
 
 /** Readable by its owner only, as the services insist. */

@@ -1,1 +1,1 @@
-import '@nexus/runtime/exit-with-parent'
+import '@nexus/runtime/process/exit-with-parent'

@@ -1,1 +1,1 @@
-export { lockFolder } from '@nexus/runtime/lock'
+export { lockFolder } from '@nexus/runtime/files/lock'

@@ -6,7 +6,7 @@ import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { chainEvents } from './events.ts'
 import { slug } from './layout.ts'
 import type { NetworkDeps } from './network.ts'
-import type { Reading } from './scenario.ts'
+import type { ScenarioFeed } from './scenario.ts'
 import { openShell } from './shell.ts'
 import { suite } from './suite.ts'
 
@@ -20,7 +20,7 @@ const RETRY_MS = 250
  */
 export async function submitReading(
   deps: NetworkDeps,
-  reading: Reading,
+  reading: ScenarioFeed,
   [relayerUrl = '']: readonly string[],
 ): Promise<Hex> {
   const { name, feed, feedId, from, to } = reading

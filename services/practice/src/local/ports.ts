@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { freePorts, isFree } from '@nexus/runtime/ports'
+import { freePorts, isFree } from '@nexus/runtime/http/ports'
 import { accounts } from './accounts.ts'
 import type { RunLayout } from './layout.ts'
 import { until } from './poll.ts'

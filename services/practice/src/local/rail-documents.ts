@@ -1,27 +1,27 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import type { Network } from '@nexus/governance/contracts'
+import type { GovernedNetwork } from '@nexus/governance/contracts'
 import { type Document, type Documents, railDocuments } from '@nexus/governance/rail/documents'
 import { findRail } from '@nexus/governance/rail/read'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
-import { readChain } from '@nexus/runtime/chain'
-import type { Log } from '@nexus/runtime/log'
-import { createMetrics } from '@nexus/runtime/metrics'
-import { admission, createServer, type FastifyInstance, listen } from '@nexus/runtime/server'
+import { readChain } from '@nexus/runtime/chain/chain'
+import { admission, createServer, type FastifyInstance, listen } from '@nexus/runtime/http/server'
+import type { Log } from '@nexus/runtime/service/log'
+import { createMetrics } from '@nexus/runtime/service/metrics'
 
 export interface RailDocumentsDeps {
   log: Log
-  network: Network
+  network: GovernedNetwork
   /** Where every version that was ever served is kept, by its hash. */
   folder: string
   listen: { host: string; port: number }
 }
 
 /** Readings of the chain at a time: a page of one is hundreds of calls. */
-const MOST_READINGS = 4
-const MOST_TRIES = 5
+const MAX_READINGS = 4
+const MAX_TRIES = 5
 
 const bytesOf = ({ text }: Document) => new TextEncoder().encode(text)
 const nameOf = (bytes: Uint8Array): string => sha256Hex(bytes).replace(/^0x/, '')
@@ -45,7 +45,7 @@ export async function serveRailDocuments(deps: RailDocumentsDeps): Promise<{ url
 }
 
 function addRoutes(server: FastifyInstance, { network, folder }: RailDocumentsDeps, origin: () => string): void {
-  const admitted = admission(MOST_READINGS)
+  const admitted = admission(MAX_READINGS)
   const fileOf = (name: string) => path.join(folder, name)
   /** Of the last block that each rail was read at; a reading that goes on is waited for. */
   const known = new Map<string, { block: bigint; documents: Promise<Documents> }>()
@@ -94,10 +94,10 @@ const orNone = (documents: Promise<Documents>): Promise<Documents | undefined> =
   })
 
 /** Read again when a block came in between: the documents name each other. */
-async function readAtOneBlock(network: Network, railId: string, base: string): Promise<Documents> {
+async function readAtOneBlock(network: GovernedNetwork, railId: string, base: string): Promise<Documents> {
   const blockNow = () => network.client.getBlockNumber({ cacheTime: 0 })
   const rail = await findRail(network, railId)
-  for (let tries = 0; tries < MOST_TRIES; tries++) {
+  for (let tries = 0; tries < MAX_TRIES; tries++) {
     const before = await blockNow()
     const documents = await railDocuments(network, rail, base)
     if ((await blockNow()) === before) return documents

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { MIN_MARGIN_GAS, withGasMargin } from '@nexus/runtime/gas-margin'
-import { localFetch } from '@nexus/runtime/local-fetch'
+import { MIN_MARGIN_GAS, withGasMargin } from '@nexus/runtime/gas/margin'
+import { localFetch } from '@nexus/runtime/http/local-fetch'
 import { type Abi, createPublicClient, createWalletClient, defineChain, http } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import type { Account } from './accounts.ts'

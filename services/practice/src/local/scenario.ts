@@ -1,21 +1,21 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecOfDataset } from '@nexus/evidence/packs/feed-spec'
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
+import { DAY } from '@nexus/kit/time'
 
 /** Base units of one nxUSD. */
 export const USD = 1_000_000n
-const WAD = '1000000000000000000'
+const FULL_PAYOUT = '1000000000000000000'
 const HALF = '500000000000000000'
 
 export const seconds = (date: string): number => Date.parse(`${date}T00:00:00Z`) / 1000
-export const DAY = 86_400
 /** Two days: long enough for people to look, short enough for households to wait. */
 export const CHALLENGE_SECONDS = 2 * DAY
 
 /** `17.4 mm`, and `M 6.40` for a magnitude. */
 export const withUnit = (value: string, unit = ''): string => (unit === 'M' ? `M ${value}` : `${value} ${unit}`.trim())
 
-export interface Reading {
+export interface ScenarioFeed {
   name: string
   /** For the table: what was read, from how many readings. */
   sourceName: string
@@ -27,7 +27,7 @@ export interface Reading {
   expected: { value: string; eql: number }
 }
 
-export interface Cover extends Reading {
+export interface Cover extends ScenarioFeed {
   /** For the offer's document. */
   place?: string
   coverAssets: bigint
@@ -47,8 +47,8 @@ function reading(
   dataset: string,
   model: string,
   params: Record<string, string | number>,
-  rest: Omit<Reading, 'feed' | 'feedId'>,
-): Reading {
+  rest: Omit<ScenarioFeed, 'feed' | 'feedId'>,
+): ScenarioFeed {
   const feed = feedSpecOfDataset(catalogue, dataset, model, params)
   return { ...rest, feed, feedId: feedIdOf(feed) }
 }
@@ -68,7 +68,7 @@ export function scenario(catalogue: Catalogue) {
     model: string,
     params: Record<string, string | number>,
     window: { from: string; to: string },
-    expected: Reading['expected'],
+    expected: ScenarioFeed['expected'],
   ) => reading(catalogue, 'vega-seattle-weather', model, params, { name, sourceName: 'NOAA', ...window, expected })
 
   const dry: Cover = {
@@ -87,7 +87,7 @@ export function scenario(catalogue: Catalogue) {
     trigger: 'under 60 mm: part; 0 mm: all',
     unit: 'mm',
     knots: [
-      { x: '0', below: WAD, at: WAD, above: WAD },
+      { x: '0', below: FULL_PAYOUT, at: FULL_PAYOUT, above: FULL_PAYOUT },
       { x: '600', below: '0', at: '0', above: '0' },
     ],
     expectedPaid: 142_000n * USD, // (60 − 17.4) / 60 of it
@@ -107,10 +107,10 @@ export function scenario(catalogue: Catalogue) {
     waitingDays: 14,
     trigger: '55.9 mm: half; more: all',
     unit: 'mm',
-    knots: [{ x: '559', below: '0', at: HALF, above: WAD }],
+    knots: [{ x: '559', below: '0', at: HALF, above: FULL_PAYOUT }],
     expectedPaid: 75_000n * USD, // at the knot itself
   }
-  const step = (x: string) => [{ x, below: '0', at: WAD, above: WAD }]
+  const step = (x: string) => [{ x, below: '0', at: FULL_PAYOUT, above: FULL_PAYOUT }]
   const hualien: Cover = {
     ...quake('Hualien earthquake', '23.9769', '121.6044', '50', '640'),
     place: 'Hualien',
@@ -149,7 +149,7 @@ export function scenario(catalogue: Catalogue) {
     { value: '-165', eql: 1 },
   )
   /** Of a part of Tokyo's window, for a proposal of a rail to stand on. */
-  const late: Reading = { ...tokyo, name: 'Tokyo, three days', from: '2018-02-02', to: '2018-02-05' }
+  const late: ScenarioFeed = { ...tokyo, name: 'Tokyo, three days', from: '2018-02-02', to: '2018-02-05' }
   /** Of the 21,000 that their cover pays for Hualien, by the number of people in each household. */
   const householdShares = [2_000n, 4_000n, 3_000n, 5_000n, 1_000n, 6_000n].map(share => share * USD)
   return {

@@ -1,10 +1,11 @@
+import { DAY } from '@nexus/kit/time'
 import type { ChainClock } from '@nexus/runtime/localchain/clock'
 import { toHex } from 'viem'
 import { type Account, accounts } from './accounts.ts'
 import type { NetworkDeps } from './network.ts'
 import type { Pool } from './pools.ts'
 import { offerCovers } from './sales.ts'
-import { type Cover, DAY, seconds } from './scenario.ts'
+import { type Cover, seconds } from './scenario.ts'
 import { openShell } from './shell.ts'
 import { sellCover } from './teller.ts'
 

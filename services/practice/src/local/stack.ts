@@ -8,8 +8,8 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { inputError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'
-import { createLog } from '@nexus/runtime/log'
 import { locate } from '@nexus/runtime/on-demand'
+import { createLog } from '@nexus/runtime/service/log'
 import { collude } from '../sandbox/collusion.ts'
 import { forgeOnce, STRONGER_QUAKE } from '../sandbox/forging-observatory.ts'
 import { isReady } from './http.ts'
@@ -17,7 +17,7 @@ import type { RunLayout } from './layout.ts'
 import { configureRelayers, fastObservatory, localChain, localTransactions, ownCopies } from './operators.ts'
 import type { RunPorts } from './ports.ts'
 import { localRpc } from './rpc.ts'
-import type { Reading } from './scenario.ts'
+import type { ScenarioFeed } from './scenario.ts'
 import { inThisProcess, type Supervised, supervise } from './supervisor.ts'
 
 /** Entry of the command `nexus`. */
@@ -25,7 +25,7 @@ export const NEXUS = fileURLToPath(import.meta.resolve('../../../cli/src/main.ts
 const CHAIN = fileURLToPath(import.meta.resolve('@nexus/runtime/localchain/main'))
 const FORGING_RELAYER = fileURLToPath(import.meta.resolve('@nexus/practice/sandbox/run-forging-relayer'))
 
-type Job = Pick<Reading, 'name' | 'feed' | 'from' | 'to'>
+type Job = Pick<ScenarioFeed, 'name' | 'feed' | 'from' | 'to'>
 
 /** Everything that runs: the chain, a relayer for each operator, the observatory, the keeper. */
 export interface Stack {
@@ -44,19 +44,19 @@ export interface Stack {
     /** The last operator's relayer, with that operator's own keys. */
     relayer: Supervised
     /** An observatory that forges one reading, once. */
-    forge(reading: Reading): Promise<void>
+    forge(reading: ScenarioFeed): Promise<void>
     /** A quorum of operators puts a value on chain that is wrong by so much. */
     collude(reading: Job, by: string): Promise<void>
   }
   /** @deprecated The observatory measures every sold cover. */
-  lateObservatory(reading: Reading): Supervised
+  lateObservatory(reading: ScenarioFeed): Supervised
   stop(): Promise<void>
 }
 
 export interface StackOptions {
   layout: RunLayout
   catalogue: Catalogue
-  readings: readonly Reading[]
+  readings: readonly ScenarioFeed[]
   /** Data sets that no operator has a copy of, by name, as configurations have them. */
   sources?: Readonly<Record<string, object>>
 }
@@ -164,7 +164,7 @@ export function configureStack(
       '--config',
       layout.operator(last).config,
     ]),
-    async forge(reading: Reading) {
+    async forge(reading: ScenarioFeed) {
       await forgeOnce(observatoryOf(reading, layout.forgingObservatory), STRONGER_QUAKE, logOf('forging-observatory'))
     },
     async collude(reading: Job, by: string) {
@@ -180,7 +180,7 @@ export function configureStack(
     },
   }
   const late: Supervised[] = []
-  const lateObservatory = (reading: Reading) => {
+  const lateObservatory = (reading: ScenarioFeed) => {
     const name = 'late-observatory'
     const config = observatoryOf(reading, layout.lateObservatory, ports.lateObservatory)
     const started = inThisProcess(name, () => startObservatory(config, { log: logOf(name) }))

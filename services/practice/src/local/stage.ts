@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import module from 'node:module'
 import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { DAY } from '@nexus/kit/time'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { startCommandWorker, stopCommandWorker } from './command-worker.ts'
 import { chainEvents } from './events.ts'
@@ -14,7 +15,7 @@ import { rainSource, rainUntil } from './play/weather.ts'
 import { choosePorts } from './ports.ts'
 import type { Progress } from './progress.ts'
 import { localRpc } from './rpc.ts'
-import { CHALLENGE_SECONDS, DAY } from './scenario.ts'
+import { CHALLENGE_SECONDS } from './scenario.ts'
 import { chainProcess, clearRun, configureStack, previousRunOf, type Stack, type StackOptions } from './stack.ts'
 
 /** The defaults of a public network, but for the draw of arbiters: the random beacon did not exist in the years of the story. */
@@ -70,7 +71,7 @@ export async function startNetwork({ layout, progress, onStop }: OpenRun) {
   const events = chainEvents(rpc, manifest)
   return { layout, catalogue: loadCatalogue(), ports, chain, rpcUrl, rpc, clock, manifest, events }
 }
-export type Network = Awaited<ReturnType<typeof startNetwork>>
+export type LocalNetwork = Awaited<ReturnType<typeof startNetwork>>
 
 /** Loads the code of the services into Node's cache of compiled modules. Otherwise, on a fresh machine, nine processes compile it at once. */
 async function compileServices(): Promise<void> {
@@ -90,7 +91,7 @@ export interface CommitteeOptions extends Pick<StackOptions, 'readings' | 'sourc
 /** Bonds the operators and configures all services. None has started yet. All read the rain of the playable season too. */
 export async function setUpCommittee(
   { progress, onStop }: OpenRun,
-  network: Network,
+  network: LocalNetwork,
   { readings, sources, ownSources }: CommitteeOptions,
 ): Promise<Stack> {
   const { layout, catalogue, ports, clock } = network

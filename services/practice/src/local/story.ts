@@ -2,6 +2,7 @@ import { rankOf } from '@nexus/evidence/relayer/committee'
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { verificationError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
 import { accounts } from './accounts.ts'
 import type { Anchored } from './events.ts'
 import { type FloodDeps, type FloodTold, tellFlood } from './flood/story.ts'
@@ -10,7 +11,7 @@ import type { NetworkDeps } from './network.ts'
 import type { Fault, HouseholdsOutcome } from './outcome.ts'
 import { submitReading } from './own-reading.ts'
 import { until } from './poll.ts'
-import { DAY, seconds } from './scenario.ts'
+import { seconds } from './scenario.ts'
 import {
   ANCHORED_WITHIN_MS,
   type BoundCover,

@@ -2,14 +2,15 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
-import { encodeFormula } from '@nexus/cover/terms/formula'
 import { parseTerms, type TermsDocument, type TermsJson } from '@nexus/cover/terms/terms'
 import { type Hex, toHex } from '@nexus/kit/canonical'
 import { feedSpecBytes } from '@nexus/kit/feed'
+import { encodeFormula } from '@nexus/kit/formula'
 import { leastQuorum } from '@nexus/kit/report'
+import { DAY } from '@nexus/kit/time'
 import { accounts } from './accounts.ts'
 import type { LocalRpc } from './rpc.ts'
-import { type Cover, DAY, type Reading, seconds } from './scenario.ts'
+import { type Cover, type ScenarioFeed, seconds } from './scenario.ts'
 
 export const ASSET = 'nxUSD'
 
@@ -39,7 +40,7 @@ export function suite({ send, client }: LocalRpc, manifest: Manifest) {
   const terms = { address: manifest.termsStore, abi: termsStoreAbi }
   const token = { address: asset, abi: testStablecoinAbi }
 
-  const publishFeed = ({ feed }: Reading) =>
+  const publishFeed = ({ feed }: ScenarioFeed) =>
     send(accounts.underwriter, { ...terms, functionName: 'publishFeed', args: [toHex(feedSpecBytes(feed))] })
 
   return {

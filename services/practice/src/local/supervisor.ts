@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { tryAgainError } from '@nexus/kit/errors'
-import { type Kept, keepRunning, launch } from '@nexus/runtime/keep-running'
+import { type Kept, keepRunning, launch } from '@nexus/runtime/process/keep-running'
 import { until } from './poll.ts'
 
 export interface ProcessSpec {
@@ -28,7 +28,7 @@ const READY_EVERY_MS = 150
 /** Nine processes on two cores. Only a longer wait is worth a line. */
 const USUAL_START_MS = 30_000
 /** A process that dies this often in a row will not come back by trying again. */
-const MOST_RESTARTS = 5
+const MAX_RESTARTS = 5
 
 /** Runs a process to its end. @throws NexusError `process-failed` (75) with the end of its log, when it does not end well */
 export async function runToEnd({ name, args, logFile }: Omit<ProcessSpec, 'isReady'>): Promise<void> {
@@ -65,12 +65,12 @@ export function supervise(spec: ProcessSpec): Supervised {
   const kept = keepRunning({
     ...spec,
     pauseMs(restarts) {
-      if (restarts <= MOST_RESTARTS) return 0
+      if (restarts <= MAX_RESTARTS) return 0
       process.stderr.write(`${notReady(`died ${restarts} times in a row`).message}\n`)
       return undefined
     },
   })
-  const hasGivenUp = () => kept.restarts > MOST_RESTARTS
+  const hasGivenUp = () => kept.restarts > MAX_RESTARTS
   const notReady = (what: string, cause?: unknown) =>
     tryAgainError('not-ready', `${spec.name} ${what}; the end of its log:\n${endOf(spec.logFile)}`, {}, cause)
   const ready = () =>

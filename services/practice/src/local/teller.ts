@@ -9,7 +9,7 @@ import type { Fault } from './outcome.ts'
 import { until } from './poll.ts'
 import type { CoverPools, Pool } from './pools.ts'
 import type { Progress } from './progress.ts'
-import { CHALLENGE_SECONDS, type Cover, type Reading, type Scenario, seconds } from './scenario.ts'
+import { CHALLENGE_SECONDS, type Cover, type Scenario, type ScenarioFeed, seconds } from './scenario.ts'
 import type { Stack } from './stack.ts'
 import type { Suite } from './suite.ts'
 
@@ -97,7 +97,7 @@ export function tellerOf(deps: StoryDeps) {
         ),
       ),
     )
-  const anchorOf = async (reading: Reading, began: number) => {
+  const anchorOf = async (reading: ScenarioFeed, began: number) => {
     const anchor = await events.anchorOf(reading.feedId, ANCHORED_WITHIN_MS)
     timings.readingToAnchoredMs = Math.max(timings.readingToAnchoredMs, performance.now() - began)
     return anchor
@@ -118,4 +118,5 @@ export function tellerOf(deps: StoryDeps) {
   return { ...deps, ...stack, bound, faults, timings, last, operator, step, buy, bind, refusalsOf, anchorOf, settle }
 }
 
-export const indexOf = ({ value }: Pick<Anchored, 'value'>, { feed }: Reading) => unscaleDecimal(value, feed.decimals)
+export const indexOf = ({ value }: Pick<Anchored, 'value'>, { feed }: ScenarioFeed) =>
+  unscaleDecimal(value, feed.decimals)

@@ -7,9 +7,9 @@ import { gzipSync } from 'node:zlib'
 import type { Manifest } from '@nexus/chain/manifest'
 import { PAGE_TYPES, pageHeaders } from '@nexus/deploy/site/serve'
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Log } from '@nexus/runtime/log'
-import { createMetrics } from '@nexus/runtime/metrics'
-import { createServer, type FastifyInstance, listen } from '@nexus/runtime/server'
+import { createServer, type FastifyInstance, listen } from '@nexus/runtime/http/server'
+import type { Log } from '@nexus/runtime/service/log'
+import { createMetrics } from '@nexus/runtime/service/metrics'
 
 /** `nexus.json`: see docs/how-to/web-app.md. */
 export interface WebConfig {

@@ -1,6 +1,6 @@
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { localFetch } from '@nexus/runtime/local-fetch'
+import { localFetch } from '@nexus/runtime/http/local-fetch'
 import { type Hex, keccak256 } from 'viem'
 
 /** A fault that hosted endpoints and nodes have. */

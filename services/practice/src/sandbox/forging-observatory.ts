@@ -2,7 +2,7 @@ import type { ObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { type JobReport, observeOnce } from '@nexus/evidence/observatory/observatory'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
-import type { Log } from '@nexus/runtime/log'
+import type { Log } from '@nexus/runtime/service/log'
 import { forgeBytes } from './forge.ts'
 
 export interface Forgery {

@@ -9,8 +9,8 @@ import { disputesSchema, type RelayerConfig } from '@nexus/evidence/relayer/conf
 import { type RunningRelayer, startRelayer } from '@nexus/evidence/relayer/relayer'
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY_MS, parseUtcSeconds } from '@nexus/kit/time'
-import { systemClock } from '@nexus/runtime/clock'
-import { httpTransport } from '@nexus/runtime/transport'
+import { httpTransport } from '@nexus/runtime/http/transport'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { forgeResult } from './forge.ts'
 
 /** The difference that the forger adds to every index, in the index's own units. */

@@ -1,12 +1,12 @@
 /** After https://docs.pawapay.io/v2/api-reference/finances/initiate-statement and /dashboard/finances/statements. It posts no callback. */
 import { randomUUID } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
+import { DAY_MS } from '@nexus/kit/time'
 import { z } from 'zod'
 import { failure, failureReason, type PawaPayRoute } from './pawapay-payouts.ts'
 import { centsOf, type SandboxWallet } from './pawapay-wallet.ts'
 
 const HEADER = 'Creation Date,MSISDN,Transaction ID,Amount,Currency,Country,MNO,Type,Balance,Reason,Metadata'
-const DAY_MS = 86_400_000
 
 const statementRequest = z.strictObject({
   wallet: z.strictObject({ country: z.string(), currency: z.string(), provider: z.string().optional() }),

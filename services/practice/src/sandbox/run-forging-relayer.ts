@@ -1,7 +1,7 @@
 /** A process of a lying operator: `node run-forging-relayer.ts --config FILE`, as `nexus relayer` but for the lie. */
 import { parseArgs } from 'node:util'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
-import { terminationSignal } from '@nexus/runtime/lifecycle'
+import { terminationSignal } from '@nexus/runtime/service/lifecycle'
 import { startForgingRelayer } from './forging-relayer.ts'
 
 const { values } = parseArgs({ options: { config: { type: 'string' } } })

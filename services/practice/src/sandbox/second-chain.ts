@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { accounts } from '../local/accounts.ts'
 import { writeKeystore } from '../local/keys.ts'

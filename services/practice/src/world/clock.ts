@@ -1,7 +1,7 @@
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { isDevelopmentChain } from '@nexus/runtime/chain'
-import { type Clock, systemClock } from '@nexus/runtime/clock'
+import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
 import { chainClock } from '@nexus/runtime/localchain/clock'
+import { type Clock, systemClock } from '@nexus/runtime/service/clock'
 import { localRpc } from '../local/rpc.ts'
 
 const POLL_MS = 500

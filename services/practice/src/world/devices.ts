@@ -8,9 +8,9 @@ import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
 import { type Head, MAX_READINGS, START, signBatch } from '@nexus/evidence/stations/signed/batch'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
-import { systemClock } from '@nexus/runtime/clock'
-import { silentLog } from '@nexus/runtime/log'
-import { newFolder } from '@nexus/runtime/new-folder'
+import { newFolder } from '@nexus/runtime/files/new-folder'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { silentLog } from '@nexus/runtime/service/log'
 
 export const FIRST_READING_AT = Date.parse('2027-01-01') / 1_000
 

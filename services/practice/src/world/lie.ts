@@ -5,8 +5,8 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
-import { NODE_FILE } from '@nexus/runtime/config'
 import type { NodeConfig } from '@nexus/runtime/node/config'
+import { NODE_FILE } from '@nexus/runtime/service/config'
 
 interface Settings {
   sources?: Record<string, { baseUrl?: string | null }>

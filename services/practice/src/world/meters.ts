@@ -2,10 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
-import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { DAY, formatUtcSeconds, HOUR } from '@nexus/kit/time'
 import { FIRST_READING_AT, openDevices } from './devices.ts'
 
-const HOUR = 3_600
 const RATED_KW = new Map([
   ['school', 10],
   ['clinic', 6],

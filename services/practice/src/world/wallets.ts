@@ -1,6 +1,6 @@
 /** The stablecoin of the practice world, and the people who hold it. */
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { type Address, getContractAddress, keccak256, parseEther, toHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { accounts } from '../local/accounts.ts'

@@ -1,6 +1,6 @@
 /** One cause is one message: which alarms have the same cause, and which only follow from another. */
-import type { Cause } from '../finding.ts'
-import { hostOf } from '../secrets.ts'
+import type { Cause } from '../doctor/finding.ts'
+import { hostOf } from '../service/secrets.ts'
 import type { Finding } from './journal.ts'
 
 /** Their subjects mean the same in every service. Two gateways can each have a device of one name, so theirs are not here. */

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { hash, url } from '../config.ts'
+import { hash, url } from '../service/config.ts'
 
 const mailSchema = z.strictObject({
   host: z.string().min(1),

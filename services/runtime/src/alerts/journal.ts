@@ -1,4 +1,4 @@
-import type { Store } from '../sqlite.ts'
+import type { Store } from '../database/sqlite.ts'
 
 /** Something that is wrong now. While it lasts, the same kind and subject are one alert. */
 export interface Finding {

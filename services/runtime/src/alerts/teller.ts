@@ -1,4 +1,4 @@
-import { clearAlarm, raiseAlarm } from '../alarms.ts'
+import { clearAlarm, raiseAlarm } from '../alarms/alarms.ts'
 import { type Outbox, sendBatch } from '../notify/outbox.ts'
 import type { Reply } from '../notify/transport.ts'
 import type { Channel } from './channels.ts'

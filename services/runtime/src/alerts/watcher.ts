@@ -2,7 +2,7 @@
 import { NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
-import { explainFailure } from '../failures.ts'
+import { explainFailure } from '../rpc/failures.ts'
 import type { Channel } from './channels.ts'
 import type { Finding } from './journal.ts'
 import { openTelling } from './telling.ts'

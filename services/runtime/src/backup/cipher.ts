@@ -2,7 +2,7 @@ import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes } f
 import { existsSync } from 'node:fs'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { requirePrivate } from '../private-file.ts'
+import { requirePrivate } from '../files/private-file.ts'
 
 const NONCE_BYTES = 12
 const TAG_BYTES = 16

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { bucketSchema, resolveBucket } from '../bucket.ts'
+import { bucketSchema, resolveBucket } from './bucket.ts'
 
 /** A node sends its own backups to one bucket, and its trustee's exports to another. Each has a section with this name. */
 export const backupKinds = ['backup', 'trustee'] as const

@@ -2,16 +2,16 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { temporaryName } from '@nexus/kit/durable'
+import { HOUR_MS } from '@nexus/kit/time'
 import { z } from 'zod'
-import { type Clock, systemClock } from '../clock.ts'
 import type { Check } from '../doctor/check.ts'
 import { fault } from '../doctor/fault.ts'
-import { good, warning } from '../finding.ts'
-import { errorFields } from '../log.ts'
+import { good, warning } from '../doctor/finding.ts'
+import { type Clock, systemClock } from '../service/clock.ts'
+import { errorFields } from '../service/log.ts'
 import type { BackupConfig, BackupKind } from './config.ts'
 import { WORK_FOLDER } from './manifest.ts'
 
-const HOUR_MS = 3_600_000
 const LOOK_MS = 60_000
 const RETRY_MS = 600_000
 /** A backup may be this late before it is an alarm. */

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { createMailer, postWebhook, webhookBody } from '../alerts/channels.ts'
 import type { ChannelsConfig } from '../alerts/config.ts'
-import { bad, type Finding, good } from '../finding.ts'
-import { errorFields } from '../log.ts'
-import { hostOf } from '../secrets.ts'
+import { errorFields } from '../service/log.ts'
+import { hostOf } from '../service/secrets.ts'
+import { bad, type Finding, good } from './finding.ts'
 
 /** Sends a message by each channel. Its list of alerts is empty, so a program that reads that list pages nobody. */
 export function sendTestAlert({ mail, webhook }: Partial<ChannelsConfig>, about: string): Promise<Finding[]> {

@@ -1,12 +1,12 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { decodeFunctionResult, encodeFunctionData, toHex } from 'viem'
-import { chainProfile } from '../chain-profiles.ts'
-import type { ChainConfig } from '../config.ts'
-import { isOverQuota } from '../failures.ts'
-import { bad, type Finding, good, warning } from '../finding.ts'
+import { chainProfile } from '../chain/profiles.ts'
+import { isOverQuota } from '../rpc/failures.ts'
+import type { ChainConfig } from '../service/config.ts'
 import type { Probe } from './endpoint.ts'
 import { fault } from './fault.ts'
+import { bad, type Finding, good, warning } from './finding.ts'
 import { type Cost, judgeBalance, priceTransaction } from './gas.ts'
 
 export type { Cost }

@@ -1,8 +1,8 @@
 /** The doctor runs a check once. A node or a service repeats it, and raises an alarm for each fault that it finds. */
-import { clearAlarm, raiseAlarm } from '../alarms.ts'
-import { type Clock, systemClock } from '../clock.ts'
-import { bad, type Cause, type Finding } from '../finding.ts'
-import { errorFields } from '../log.ts'
+import { clearAlarm, raiseAlarm } from '../alarms/alarms.ts'
+import { type Clock, systemClock } from '../service/clock.ts'
+import { errorFields } from '../service/log.ts'
+import { bad, type Cause, type Finding } from './finding.ts'
 
 export interface Check {
   /** Unique in its process. */

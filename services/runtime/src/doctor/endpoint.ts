@@ -1,5 +1,5 @@
-import { rpcHeaders } from '../rpc-headers.ts'
-import { hostOf, keepSecret, withoutSecrets } from '../secrets.ts'
+import { rpcHeaders } from '../rpc/headers.ts'
+import { hostOf, keepSecret, withoutSecrets } from '../service/secrets.ts'
 
 /** One JSON-RPC endpoint, asked directly: unlike a service, the doctor must not go on to another one or ask in smaller pieces. */
 export interface Probe {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { allNamedFiles, type FileRules } from '../backup/named-files.ts'
 import { missingFiles } from '../backup/restored.ts'
-import { bad, type Finding, warning } from '../finding.ts'
-import { requirePrivate } from '../private-file.ts'
+import { requirePrivate } from '../files/private-file.ts'
+import { bad, type Finding, warning } from './finding.ts'
 
 /** Only problems: files that a configuration names and that are missing, and secrets that everybody may read. */
 export function checkNamedFiles(configFile: string, files: FileRules = {}): (Finding & { file: string })[] {

@@ -1,14 +1,14 @@
 /** Whether an account has gas money in hand. */
 
 import { type Hex, parseGwei } from 'viem'
-import { UNLESS_STOLEN } from '../alarm-catalogue.ts'
-import { type Chain, readChain } from '../chain.ts'
-import { chainProfile, currencyName, formatNative } from '../chain-profiles.ts'
-import { type Finding, good } from '../finding.ts'
-import { readL1Fee } from '../l1-fee.ts'
-import { idleMsOf } from '../polling.ts'
+import { UNLESS_STOLEN } from '../alarms/catalogue.ts'
+import { type Chain, readChain } from '../chain/chain.ts'
+import { idleMsOf } from '../chain/polling.ts'
+import { chainProfile, currencyName, formatNative } from '../chain/profiles.ts'
+import { readL1Fee } from '../gas/l1-fee.ts'
 import type { Check } from './check.ts'
 import { fault } from './fault.ts'
+import { type Finding, good } from './finding.ts'
 
 /** A typical transaction of a service. */
 export interface Cost {

@@ -2,16 +2,16 @@
 
 import { durationText } from '@nexus/kit/time'
 import { z } from 'zod'
-import { maxStillMsOf } from '../chain.ts'
-import { chainProfile } from '../chain-profiles.ts'
-import { type Clock, systemClock } from '../clock.ts'
-import type { ChainConfig } from '../config.ts'
-import { isRecent, MAX_LAG_SECONDS } from '../endpoint-health.ts'
-import type { Finding } from '../finding.ts'
+import { maxStillMsOf } from '../chain/chain.ts'
+import { chainProfile } from '../chain/profiles.ts'
+import { isRecent, MAX_LAG_SECONDS } from '../rpc/endpoint-health.ts'
+import { type Clock, systemClock } from '../service/clock.ts'
+import type { ChainConfig } from '../service/config.ts'
 import { checkChain, describeFailure, endpointFault } from './chain.ts'
 import type { Check } from './check.ts'
 import { isOnThisMachine, type Probe, probe } from './endpoint.ts'
 import { fault } from './fault.ts'
+import type { Finding } from './finding.ts'
 
 const quantity = z
   .string()

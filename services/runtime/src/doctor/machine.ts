@@ -1,7 +1,7 @@
 import { existsSync, statfsSync } from 'node:fs'
-import { bad, type Finding, good, unknown } from '../finding.ts'
 import type { Probe } from './endpoint.ts'
 import { fault } from './fault.ts'
+import { bad, type Finding, good, unknown } from './finding.ts'
 
 /** Some months of packs, and room for a copy of the database. */
 const MIN_FREE_BYTES = 1024 ** 3

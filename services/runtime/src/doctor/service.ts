@@ -1,7 +1,7 @@
-import { type Alarm, remedyOf } from '../alarms.ts'
-import { bad, type Finding, good, unknown, warning } from '../finding.ts'
-import { type Listens, localUrl } from '../listen-address.ts'
-import { httpTransport, jsonOf } from '../transport.ts'
+import { type Alarm, remedyOf } from '../alarms/alarms.ts'
+import { type Listens, localUrl } from '../http/listen-address.ts'
+import { httpTransport, jsonOf } from '../http/transport.ts'
+import { bad, type Finding, good, unknown, warning } from './finding.ts'
 
 /** A service's answer to `/ready`. */
 export interface Report {

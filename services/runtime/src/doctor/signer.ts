@@ -1,9 +1,9 @@
 import type { LocalAccount } from 'viem'
-import { type Finding, good } from '../finding.ts'
-import { errorFields } from '../log.ts'
+import { errorFields } from '../service/log.ts'
 import { testSignature } from '../signer/open.ts'
 import type { Check } from './check.ts'
 import { fault } from './fault.ts'
+import { type Finding, good } from './finding.ts'
 
 type Signing = Pick<LocalAccount, 'address' | 'signMessage'>
 

@@ -1,4 +1,4 @@
-import type { ReaderTransport } from '../event-reader.ts'
+import type { ReaderTransport } from '../events/reader.ts'
 
 /** Most endpoints give the events of fewer blocks in four requests. */
 const MIN_BLOCKS = 40_000n

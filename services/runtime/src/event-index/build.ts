@@ -1,7 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
-import type { ReadCached } from '../event-cache.ts'
-import { type Anchor, inOrder } from '../event-ranges.ts'
-import type { RpcEvent } from '../late-events.ts'
+import type { ReadCached } from '../events/cache.ts'
+import type { RpcEvent } from '../events/late-events.ts'
+import { type Anchor, inOrder } from '../events/ranges.ts'
 import { listMade } from './factories.ts'
 import {
   EVENT_INDEX_FORMAT,

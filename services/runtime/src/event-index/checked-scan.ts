@@ -1,10 +1,10 @@
 import { tryAgainError } from '@nexus/kit/errors'
-import type { ReadCached } from '../event-cache.ts'
-import { inOrder } from '../event-ranges.ts'
-import { isLogsRefused } from '../event-scans.ts'
-import type { Scanner } from '../event-source.ts'
-import { causeOf } from '../failures.ts'
-import type { EventFilter } from '../late-events.ts'
+import type { ReadCached } from '../events/cache.ts'
+import type { EventFilter } from '../events/late-events.ts'
+import { inOrder } from '../events/ranges.ts'
+import { isLogsRefused } from '../events/scans.ts'
+import type { Scanner } from '../events/source.ts'
+import { causeOf } from '../rpc/failures.ts'
 import { alternatives, type EventIndex } from './format.ts'
 
 /**

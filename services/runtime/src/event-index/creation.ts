@@ -1,5 +1,5 @@
-import type { EventSource } from '../event-cache-types.ts'
-import { isRefusal, isTooFast, statusOf } from '../failures.ts'
+import type { EventSource } from '../events/cache-types.ts'
+import { isRefusal, isTooFast, statusOf } from '../rpc/failures.ts'
 import type { EventIndex } from './format.ts'
 
 const FIRST_STEP_BLOCKS = 10_000

@@ -2,7 +2,7 @@ import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { getAbiItem, parseEventLogs, type RpcLog, toEventSelector } from 'viem'
-import type { RpcEvent } from '../late-events.ts'
+import type { RpcEvent } from '../events/late-events.ts'
 
 const OPENINGS = [
   getAbiItem({ abi: railFactoryAbi, name: 'RailOpened' }),

@@ -1,7 +1,7 @@
 /** The event index, as standards/event-index.md defines it. Pages load this file, so it parses without a schema library. */
 import { inputError } from '@nexus/kit/errors'
-import type { Anchor } from '../event-ranges.ts'
-import type { EventFilter } from '../late-events.ts'
+import type { EventFilter } from '../events/late-events.ts'
+import type { Anchor } from '../events/ranges.ts'
 
 export const EVENT_INDEX_FORMAT = 'nexus-event-index/1'
 /** Where the index lies below an operator's public URL, or below a site. */

@@ -1,7 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { readBody } from '@nexus/kit/read-body'
-import type { EventFilter } from '../late-events.ts'
-import type { Blocks } from '../logs.ts'
+import type { EventFilter } from '../events/late-events.ts'
+import type { Blocks } from '../events/logs.ts'
 import { EVENT_INDEX_PATH, type EventIndex, MAX_INDEX_BYTES, parseEventIndex } from './format.ts'
 import { scopeOf } from './scope.ts'
 

@@ -1,8 +1,8 @@
-import type { EventSource } from '../event-cache-types.ts'
-import { readAnchor } from '../event-source.ts'
-import { isRefusal } from '../failures.ts'
-import type { EventFilter } from '../late-events.ts'
-import { askForLogs } from '../logs.ts'
+import type { EventSource } from '../events/cache-types.ts'
+import type { EventFilter } from '../events/late-events.ts'
+import { askForLogs } from '../events/logs.ts'
+import { readAnchor } from '../events/source.ts'
+import { isRefusal } from '../rpc/failures.ts'
 import { ascending, type EventIndex, type Listing, lookUp } from './format.ts'
 
 /** Compares an index with the reader's own endpoint. @returns why it cannot be used, or undefined if it can */

@@ -2,11 +2,11 @@
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { tryAgainError } from '@nexus/kit/errors'
 import { type Address, createClient, custom, parseAbi, parseEventLogs, type RpcLog, toEventSelector } from 'viem'
-import type { EventSource, ReadCached } from '../event-cache.ts'
-import type { EventFilter, RpcEvent } from '../late-events.ts'
-import type { Blocks } from '../logs.ts'
-import type { Call } from '../multicall-batches.ts'
-import { readCalls } from '../read-calls.ts'
+import type { EventSource, ReadCached } from '../events/cache.ts'
+import type { EventFilter, RpcEvent } from '../events/late-events.ts'
+import type { Blocks } from '../events/logs.ts'
+import type { Call } from '../rpc/multicall-batches.ts'
+import { readCalls } from '../rpc/read-calls.ts'
 import { alternatives } from './format.ts'
 
 export const RUN_STEPS = ['RunOpened', 'RunTaken', 'LinesReturned', 'RunAnswered', 'RunAbandoned', 'RunChanged']

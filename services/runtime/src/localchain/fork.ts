@@ -1,4 +1,4 @@
-import { rpcHeaders } from '../rpc-headers.ts'
+import { rpcHeaders } from '../rpc/headers.ts'
 import { openSimulated, type SimulatedChain } from './simulated.ts'
 
 export type Fork = SimulatedChain

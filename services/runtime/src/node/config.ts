@@ -3,8 +3,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { type ChannelsConfig, channelsSchema, resolveAlerts } from '../alerts/config.ts'
 import { backupSchema, resolveBackup } from '../backup/config.ts'
-import { listenSchema, logLevelSchema, milliseconds, NODE_FILE, readConfig, url } from '../config.ts'
-import { type Finding, warning } from '../finding.ts'
+import { type Finding, warning } from '../doctor/finding.ts'
+import { listenSchema, logLevelSchema, milliseconds, NODE_FILE, readConfig, url } from '../service/config.ts'
 import { nodeFolder } from './environment.ts'
 
 export const heartbeatSchema = z.strictObject({ url, everySeconds: z.int().min(1).max(86_400).default(60) })

@@ -1,8 +1,8 @@
-import { listAlarms } from '../alarms.ts'
+import { listAlarms } from '../alarms/alarms.ts'
 import type { Check } from '../doctor/check.ts'
 import { fault } from '../doctor/fault.ts'
-import { hostOf } from '../secrets.ts'
-import { watchdog } from '../watchdog.ts'
+import { hostOf } from '../service/secrets.ts'
+import { watchdog } from '../service/watchdog.ts'
 import type { NodeConfig } from './config.ts'
 
 const TIMEOUT_MS = 20_000

@@ -1,4 +1,4 @@
-import type { Alarm } from '../alarms.ts'
+import type { Alarm } from '../alarms/alarms.ts'
 import { sharedSubjectOf } from '../alerts/causes.ts'
 import type { ServiceState } from './service.ts'
 

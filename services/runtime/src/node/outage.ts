@@ -1,5 +1,5 @@
 import type { Finding } from '../alerts/journal.ts'
-import { hostOf } from '../secrets.ts'
+import { hostOf } from '../service/secrets.ts'
 import { readShared } from './checks.ts'
 import { isAlarmOf } from './merge-alarms.ts'
 import type { ServiceSpec, ServiceState } from './service.ts'

@@ -1,6 +1,6 @@
 import { escapeHtml, Markup } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
-import { type Alarm, remedyOf } from '../alarms.ts'
+import { type Alarm, remedyOf } from '../alarms/alarms.ts'
 import type { ServiceState } from './service.ts'
 
 const STYLE = `

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs'
 import path from 'node:path'
 import type { DatabaseSync } from 'node:sqlite'
-import { openSqliteFile } from '../sqlite-file.ts'
+import { openSqliteFile } from '../database/sqlite-file.ts'
 
 const FILE = 'rate-limits.db'
 const LOCK_TIMEOUT_MS = 2_000

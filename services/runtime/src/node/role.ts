@@ -1,6 +1,6 @@
 import type { FileRules } from '../backup/named-files.ts'
+import type { Finding } from '../doctor/finding.ts'
 import type { SharedChecks } from '../doctor/shared.ts'
-import type { Finding } from '../finding.ts'
 
 /**
  * All that a node knows of a service. Each service declares it in a `role.ts` of its own folder, which imports the service only when

@@ -5,7 +5,7 @@
 
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { createHash } from 'node:crypto'
-import type { Clock } from '../clock.ts'
+import type { Clock } from '../service/clock.ts'
 import { nodeFolder } from './environment.ts'
 import { type ReadMessage, type ReadReply, ROUND_MS } from './read-cache.ts'
 

@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { z } from 'zod'
-import { parseConfig } from '../config.ts'
+import { parseConfig } from '../service/config.ts'
 import { readReply } from './sms-replies.ts'
 import type { Delivery, Reply, Transport } from './transport.ts'
 

@@ -2,7 +2,7 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { Hex } from '@nexus/kit/canonical'
 import { zeroHash } from 'viem'
-import type { BatchReader } from '../batch-reader.ts'
+import type { BatchReader } from '../rpc/batch-reader.ts'
 import { historyHash, type ListedPack } from '../unpaid/cover.ts'
 import type { Outcome } from './evidence.ts'
 import { type Query, readRulesVersion } from './terms.ts'

@@ -3,6 +3,7 @@
  * test/contracts/cover/rules.test.ts compares it with the contract.
  */
 import type { AnchorState } from '@nexus/chain/states'
+import { WAD } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
 import { ReportFlag } from '@nexus/kit/report'
 import { DAY } from '@nexus/kit/time'
@@ -10,8 +11,6 @@ import { isCumulative, type Windows } from './windows.ts'
 
 /** 3 is today's. docs/released/pools.md says how 2 differs. */
 export type RulesVersion = 2 | 3
-
-const WAD = 10n ** 18n
 
 /** From the due date to the cutoff. */
 export const MAX_DELAY_SECONDS = 180 * DAY

@@ -4,7 +4,7 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { type ContractFunctionReturnType, zeroHash } from 'viem'
-import type { BatchReader } from '../batch-reader.ts'
+import type { BatchReader } from '../rpc/batch-reader.ts'
 import type { RulesVersion } from './rules.ts'
 import type { Period, Windows } from './windows.ts'
 

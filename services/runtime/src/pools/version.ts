@@ -3,7 +3,7 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, PublicClient } from 'viem'
-import { explainFailure, revertDataOf } from '../failures.ts'
+import { explainFailure, revertDataOf } from '../rpc/failures.ts'
 import { coverPoolsOf } from './contract.ts'
 
 /** docs/released/pools.md lists the differences. */

@@ -3,7 +3,7 @@
  * chains built with its software, it is the parent chain's. It runs in browsers too.
  */
 import type { PublicClient } from 'viem'
-import { chainProfile, isDevelopmentChain } from '../chain-profiles.ts'
+import { chainProfile, isDevelopmentChain } from '../chain/profiles.ts'
 
 /** What contracts saw as `block.number` in a block, if its header says so. */
 export function parentNumberOf(header: object): bigint | undefined {

@@ -1,6 +1,6 @@
 /** Repeats a read while the endpoint answers with a passing fault. An endpoint that gives no answer at all is never waited for. */
-import { type Clock, systemClock } from '../clock.ts'
-import { type PassingFault, passingFaultOf } from '../failures.ts'
+import { type Clock, systemClock } from '../service/clock.ts'
+import { type PassingFault, passingFaultOf } from './failures.ts'
 
 /** The pauses before each further attempt. After them the caller gets the error. */
 export const RETRY_PAUSES_MS: Readonly<Record<PassingFault, readonly number[]>> = {

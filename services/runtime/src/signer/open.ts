@@ -5,9 +5,9 @@ import { readLimited } from '@nexus/kit/read-file'
 import type { Hex, LocalAccount } from 'viem'
 import { publicKeyToAddress } from 'viem/accounts'
 import { z } from 'zod'
-import { parseConfig, readConfig, resolveFrom } from '../config.ts'
-import { addressIn, type KeystoreFiles, type OpenKey, openExternal, openKey, readPassphrase } from '../keystore.ts'
-import { requirePrivate } from '../private-file.ts'
+import { requirePrivate } from '../files/private-file.ts'
+import { addressIn, type KeystoreFiles, type OpenKey, openExternal, openKey, readPassphrase } from '../keys/keystore.ts'
+import { parseConfig, readConfig, resolveFrom } from '../service/config.ts'
 import { chooseSignerForm, resolveSigner, type Signer } from './schema.ts'
 
 /** Its paths are relative to the file. @throws NexusError `bad-config` */

@@ -1,7 +1,7 @@
 /** What an endpoint's answer to a transaction means. Everything that sends asks here. */
 import type { Hex, PublicClient } from 'viem'
-import { isAnswer, lacksEther, passingFaultOf, revertDataOf, saysNoAnswer, wordsOf } from '../failures.ts'
-import { finalRefusal, isOverInFlightLimit, isTooCheap } from '../refusals.ts'
+import { isAnswer, lacksEther, passingFaultOf, revertDataOf, saysNoAnswer, wordsOf } from '../rpc/failures.ts'
+import { finalRefusal, isOverInFlightLimit, isTooCheap } from '../sender/refusals.ts'
 
 export type Delivery =
   | { kind: 'accepted' }

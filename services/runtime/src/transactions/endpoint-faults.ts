@@ -1,9 +1,9 @@
 /** Watches the transactions of a service that no endpoint takes because of a passing fault. */
-import { setAlarm } from '../alarms.ts'
-import { passingFaultOf, wordsOf } from '../failures.ts'
-import { isOverInFlightLimit } from '../refusals.ts'
-import { hostOf } from '../secrets.ts'
-import type { SenderDeps } from '../sender-types.ts'
+import { setAlarm } from '../alarms/alarms.ts'
+import { passingFaultOf, wordsOf } from '../rpc/failures.ts'
+import { isOverInFlightLimit } from '../sender/refusals.ts'
+import type { SenderDeps } from '../sender/types.ts'
+import { hostOf } from '../service/secrets.ts'
 import type { Delivery } from './broadcast.ts'
 
 export function watchEndpointFaults({ chain, account, calls, clock, config }: SenderDeps) {

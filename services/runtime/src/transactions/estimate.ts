@@ -1,6 +1,6 @@
 /** Estimates a transaction's gas, and throws if it would revert. Some clients, such as EthereumJS, estimate a revert like a success. */
 import type { Address, Hex, PublicClient } from 'viem'
-import { explainFailure } from '../failures.ts'
+import { explainFailure } from '../rpc/failures.ts'
 
 type Client = Pick<PublicClient, 'estimateGas' | 'call'>
 

@@ -1,11 +1,11 @@
 /** Follows a transaction that has left, until the chain shows what became of it. */
 import { tryAgainError } from '@nexus/kit/errors'
 import { isAddressEqual, type PublicClient } from 'viem'
-import { systemClock } from '../clock.ts'
-import { type Patience, pollChain } from '../receipt.ts'
+import { systemClock } from '../service/clock.ts'
 import { broadcast } from './broadcast.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 import { findOutcome, type Outcome, type OutcomeReader, readReceipt } from './outcome.ts'
+import { type Patience, pollChain } from './receipt.ts'
 
 export interface FollowDeps extends Patience {
   client: OutcomeReader & Pick<PublicClient, 'getTransaction' | 'sendRawTransaction' | 'pollingInterval'>

@@ -1,7 +1,7 @@
 /** Sends one transaction for a user who waits, in Node or in a browser. Services queue theirs in `sender.ts`. */
 import { inputError } from '@nexus/kit/errors'
 import { formatTransactionRequest, type Hex, keccak256, type LocalAccount, type TransactionReceipt, toHex } from 'viem'
-import { causeOf, explainFailure, isRefusal, lacksEther } from '../failures.ts'
+import { causeOf, explainFailure, isRefusal, lacksEther } from '../rpc/failures.ts'
 import { broadcast, classifyDelivery, type Delivery } from './broadcast.ts'
 import { awaitBlock, checkEntry, type FinalOutcome, type FollowDeps, followEntry, readTransaction } from './follow.ts'
 import type { JournalEntry } from './journal.ts'

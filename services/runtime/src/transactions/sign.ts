@@ -1,3 +1,4 @@
+import { max } from '@nexus/kit/bigint'
 import {
   type Account,
   type Address,
@@ -41,7 +42,6 @@ export async function signRequest(
 export async function reprice(wallet: Wallet, account: LocalAccount, raw: Hex): Promise<Hex | undefined> {
   const { r: _r, s: _s, v: _v, yParity: _yParity, ...old } = parseTransaction(raw)
   const bump = (wei = 0n) => wei + wei / 8n + 1n
-  const max = (a: bigint, b: bigint) => (a > b ? a : b)
   const { chain } = wallet
   if (old.type === 'legacy') {
     const { gasPrice } = await estimateFeesPerGas(wallet, { chain, type: 'legacy' })

@@ -6,7 +6,7 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { policyStatusOf } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, toHex } from 'viem'
-import { type CoverReader, type OpenCover, type Part, sum } from './cover.ts'
+import { type CoverReader, type OpenCover, type Part, sumStored } from './cover.ts'
 import type { CoverEvents } from './events.ts'
 
 type Policy = ContractFunctionReturnType<typeof policyBookAbi, 'view', 'policyOf'>
@@ -68,7 +68,8 @@ function bookReader<T>(
       const found = await readAll<T>(unread.map(index => ({ ...termsCall, address: store, args: [index] })))
       for (const [n, one] of found.entries()) terms.set(unread[n] ?? 0, one)
       const covers = active.map(({ id, termsIndex }) => coverOf(id, terms.get(termsIndex) as T)) // read just above
-      const lockedAssets = sum(covers.map(cover => cover.maxAssets)) - sum(active.map(policy => policy.paidAssets))
+      const lockedAssets =
+        sumStored(covers.map(cover => cover.maxAssets)) - sumStored(active.map(policy => policy.paidAssets))
       return { covers, lockedAssets }
     }
 

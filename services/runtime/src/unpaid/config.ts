@@ -2,7 +2,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { toHex } from 'viem'
 import { z } from 'zod'
-import { address } from '../config.ts'
+import { address } from '../service/config.ts'
 
 /** The fields of `chain` that name the contracts of covers. Their evidence is that of `chain.registry`. */
 export const coverContractsSchema = z.strictObject({

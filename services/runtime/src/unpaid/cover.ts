@@ -1,8 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { encodeAbiParameters, keccak256, parseAbiParameters, zeroHash } from 'viem'
-import type { BatchReader } from '../batch-reader.ts'
 import type { CoverTerms } from '../pools/terms.ts'
 import type { Period, Windows } from '../pools/windows.ts'
+import type { BatchReader } from '../rpc/batch-reader.ts'
 
 /** A window of a feed, with the evidence that a cover accepts for it. */
 export interface Part {
@@ -129,5 +129,5 @@ export interface Holdings {
  */
 export type CoverReader = (readAll: ReadAll, reader?: BatchReader) => Promise<Holdings>
 
-export const sum = (amounts: readonly (bigint | string)[]): bigint =>
+export const sumStored = (amounts: readonly (bigint | string)[]): bigint =>
   amounts.reduce<bigint>((all, one) => all + BigInt(one), 0n)

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { durationText } from '@nexus/kit/time'
-import { createAlarmGroup } from '../alarm-group.ts'
-import type { Log } from '../log.ts'
+import { createAlarmGroup } from '../alarms/group.ts'
+import type { Log } from '../service/log.ts'
 import type { SoldWindow } from './cover.ts'
 
 /** Field stations report within three days. The shortest reporting deadline is 30. */

@@ -1,12 +1,13 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { WAD } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, erc20Abi, toHex } from 'viem'
-import { type BatchReader, isChainDown } from '../batch-reader.ts'
-import { errorFields } from '../log.ts'
+import { createRotation } from '../chain/rotation.ts'
 import { openPoolsContract } from '../pools/terms.ts'
-import { createRotation } from '../rotation.ts'
-import { type CoverReader, type Holdings, type OpenCover, type ReadAll, type SellingPool, sum } from './cover.ts'
+import { type BatchReader, isChainDown } from '../rpc/batch-reader.ts'
+import { errorFields } from '../service/log.ts'
+import { type CoverReader, type Holdings, type OpenCover, type ReadAll, type SellingPool, sumStored } from './cover.ts'
 import type { CoverEvents } from './events.ts'
 
 type Pool = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'poolOf'>
@@ -21,7 +22,6 @@ type PoolHoldings = Required<Pick<Holdings, 'covers' | 'withTerms' | 'closed' | 
 
 const [OPEN, PAID] = [0, 1]
 const FIRST_COVER = 2n
-const WAD = 10n ** 18n
 /** Besides those that events have named. */
 const POOLS_A_CHECK = 40
 /** More would flood the endpoint: a pool can have 50 covers and more. */
@@ -106,7 +106,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
     )
     for (const [n, product] of found.entries()) products.set(unread[n] ?? '0x', product)
     const covers = all.flatMap((cover, n) => (isOpen(cover) ? openCover(coverIdOf(pool, n), cover, at, pool) : []))
-    return { covers, withTerms: [], closed: [], unread: [], assets: sum(all.map(assetsOf)) }
+    return { covers, withTerms: [], closed: [], unread: [], assets: sumStored(all.map(assetsOf)) }
   }
 
   async function readSecondVersion(reader: BatchReader, pool: SellingPool, all: readonly Cover[]) {
@@ -137,7 +137,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
       Promise.all(all.map(readCover)),
     ])
     found.withTerms.sort((a, b) => Number(a.id - b.id))
-    return { ...found, assets: sharedAssets + sum(held) }
+    return { ...found, assets: sharedAssets + sumStored(held) }
   }
 
   /** Reads the state of these pools, and the covers of those whose state has changed. */
@@ -174,7 +174,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
     for (const id of ids) {
       const pool = known.get(id)
       if (!pool) continue
-      const collected = sum(events.values(address, 'collected', id))
+      const collected = sumStored(events.values(address, 'collected', id))
       explained.set(pool.token, (explained.get(pool.token) ?? 0n) + pool.freeAssets + pool.assets - collected)
     }
     const tokens = assets ?? [...explained.keys()]
@@ -197,7 +197,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
     }
     const unexplained = tokens
       .map((token, n) => {
-        const expected = (explained.get(token) ?? 0n) + sum(events.gifts(token, address))
+        const expected = (explained.get(token) ?? 0n) + sumStored(events.gifts(token, address))
         return { token, expected, actual: balances[n] ?? 0n }
       })
       .filter(({ expected, actual }) => expected !== actual)

@@ -1,10 +1,10 @@
 /** What a check reads again although no event asks for it. Each has a fixed budget, so that its cost does not grow with the covers. */
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Hex } from '@nexus/kit/canonical'
-import type { BatchReader } from '../batch-reader.ts'
+import { createRotation } from '../chain/rotation.ts'
+import type { Registry } from '../evidence-registry/registry.ts'
 import type { Period } from '../pools/windows.ts'
-import type { Registry } from '../registry.ts'
-import { createRotation } from '../rotation.ts'
+import type { BatchReader } from '../rpc/batch-reader.ts'
 import { historyHash, type ListedPack, otherPacksText } from './cover.ts'
 import { type CoverEvents, windowKey } from './events.ts'
 

@@ -1,14 +1,15 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import { clearAlarm, raiseAlarm } from '../alarms.ts'
-import type { Chain, Head } from '../chain.ts'
-import type { Clock } from '../clock.ts'
-import { errorFields, type Log } from '../log.ts'
-import type { Metrics } from '../metrics.ts'
+import { DAY_MS, HOUR } from '@nexus/kit/time'
+import { clearAlarm, raiseAlarm } from '../alarms/alarms.ts'
+import type { Chain, Head } from '../chain/chain.ts'
+import { idleMsOf, type Poller } from '../chain/polling.ts'
+import type { Store } from '../database/sqlite.ts'
+import type { Registry } from '../evidence-registry/registry.ts'
 import { scheduleRoutine } from '../node/shared-reads.ts'
-import { idleMsOf, type Poller } from '../polling.ts'
-import type { Registry } from '../registry.ts'
-import type { Store } from '../sqlite.ts'
+import type { Clock } from '../service/clock.ts'
+import { errorFields, type Log } from '../service/log.ts'
+import type { Metrics } from '../service/metrics.ts'
 import { coverIdText, poolContractsOf } from './config.ts'
 import type { SoldWindow } from './cover.ts'
 import { type EventsOptions, openCoverEvents, RECENT_BLOCKS } from './events.ts'
@@ -55,8 +56,6 @@ export interface UnpaidWatch {
 
 const UNPAID = 'covers-not-paid'
 const UNCHECKED = 'covers-not-checked'
-const HOUR = 3_600
-const DAY_MS = 86_400_000
 /** Looks of a service at rest between two checks. */
 const LOOKS_A_CHECK = 4.5
 const MIN_PAUSE_MS = 5_000

@@ -3,8 +3,8 @@ import { actionCall, defineAction } from '@nexus/actions/action'
 import { findDocumentLog, planDocument } from '@nexus/actions/documents'
 import { textField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
-import { type Readable, reading } from '@nexus/actions/reading'
-import { readEvents } from '@nexus/runtime/events'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Card, verifyCard } from '@nexus/runtime/network/card'
 import { type Address, getAddress, hexToString, sha256, stringToBytes, stringToHex } from 'viem'
 import { sinceDeployment } from '../operator-bonds/ledger.ts'
@@ -33,7 +33,7 @@ async function checkCard({ manifest }: Readable, json: unknown): Promise<Card | 
 export async function readCards(network: Readable, given: readonly unknown[] = []): Promise<Map<Address, Card>> {
   const log = await findDocumentLog(network)
   const documents = log
-    ? await reading(() =>
+    ? await withChainErrors(() =>
         readEvents(network.client, { ...log, ...sinceDeployment(network), eventName: 'DocumentPublished' }),
       )
     : []

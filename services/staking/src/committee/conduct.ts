@@ -1,9 +1,9 @@
 /** What an operator's signatures say about it. A count of signatures alone would flatter those who sign anything. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { unpackHeader } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeAbiParameters, type Hex, keccak256 } from 'viem'
 import { type AnnouncedCommittee, type BondLedger, type LedgerBond, sinceDeployment } from '../operator-bonds/ledger.ts'
 import { readLies, readSignedAnchors, type SignedAnchor } from '../operator-bonds/signers.ts'
@@ -41,7 +41,9 @@ const inRegistry = (network: Readable) =>
 /** The anchored halves of these equivocations. An offence is only a hash, so each anchor has to be tried. */
 async function readEquivocal(network: Readable, offences: ReadonlySet<Hex>): Promise<Hex[]> {
   if (offences.size === 0) return []
-  const anchors = await reading(() => readEvents(network.client, { ...inRegistry(network), eventName: 'AepAnchored' }))
+  const anchors = await withChainErrors(() =>
+    readEvents(network.client, { ...inRegistry(network), eventName: 'AepAnchored' }),
+  )
   return anchors.flatMap(({ args: { aepId, feedId, header } }) => {
     const slot = encodeAbiParameters([{ type: 'bytes32' }, { type: 'uint32' }], [feedId, unpackHeader(header).sequence])
     return offences.has(keccak256(slot)) ? aepId : []
@@ -50,7 +52,7 @@ async function readEquivocal(network: Readable, offences: ReadonlySet<Hex>): Pro
 
 export async function readFalseReadings(network: Readable, ledger: BondLedger): Promise<SignedAnchor[]> {
   const [voided, lies] = await Promise.all([
-    reading(() => readEvents(network.client, { ...inRegistry(network), eventName: 'AepVoided' })),
+    withChainErrors(() => readEvents(network.client, { ...inRegistry(network), eventName: 'AepVoided' })),
     readLies(network, ledger),
   ])
   const known = new Set([...lies, ...voided.map(({ args }) => args)].map(({ aepId }) => aepId))

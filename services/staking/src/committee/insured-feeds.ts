@@ -1,18 +1,17 @@
 /** What rests on the operators' evidence: in each token, and on each feed. */
 
 import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { coverAssetsOf } from '@nexus/cover/onchain/insured'
 import { type CoverParts, readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses, type PoolCover } from '@nexus/cover/onchain/pools/settle'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { WAD } from '@nexus/kit/bigint'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, getAddress, type Hex } from 'viem'
-
-const WAD = 10n ** 18n
 
 export interface FeedExposure {
   feedId: Hex
@@ -43,7 +42,7 @@ interface OpenCover {
 /** Every token in which something is insured. */
 export async function readTokenExposures(chain: ChainReader): Promise<TokenExposure[]> {
   const { client, manifest } = chain
-  const [covers, ofEarlierPools] = await reading(() =>
+  const [covers, ofEarlierPools] = await withChainErrors(() =>
     Promise.all([
       readOpenCovers(chain),
       Promise.all(

@@ -1,7 +1,7 @@
 /** What rests on a network's repeating feeds. The chain does not know who reads a feed, so only its owner can say. */
 import { type Asset, parseAmount } from '@nexus/actions/asset'
 import type { StatedFeed } from '@nexus/evidence/scope/feeds/stated'
-import { larger } from '@nexus/kit/decimal'
+import { max } from '@nexus/kit/bigint'
 import { NexusError } from '@nexus/kit/errors'
 
 export interface SecuredFeed extends Pick<StatedFeed, 'feedId' | 'name'> {
@@ -20,7 +20,7 @@ export const listSecuredFeeds = (feeds: readonly StatedFeed[], asset: Asset): Se
         throw error
       }
     })
-    return { feedId, name, securedAssets: amounts.length > 0 ? amounts.reduce(larger) : null }
+    return { feedId, name, securedAssets: amounts.length > 0 ? amounts.reduce(max) : null }
   })
 
 export const sumSecured = (feeds: readonly SecuredFeed[]): bigint =>

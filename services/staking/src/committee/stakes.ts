@@ -1,7 +1,7 @@
 /** What operators could win by colluding on false evidence, against the bonds and fees that they would lose. */
 
 import { coverAssetsOf } from '@nexus/cover/onchain/insured'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { readYearlyFees } from '../fees/payments.ts'
 import type { BondTerms } from '../operator-bonds/terms.ts'
 import { currentCommittees } from './committees.ts'

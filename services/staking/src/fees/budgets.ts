@@ -1,11 +1,11 @@
 /** Budgets, from which sponsors pay the operators who sign a feed. */
 
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 
 export interface Budget {
@@ -33,7 +33,7 @@ export function requireFees({ manifest }: Pick<Readable, 'manifest'>) {
 
 /** @throws NexusError `no-fees`, `unknown-budget` */
 export async function readBudget(network: Readable, id: bigint): Promise<Budget> {
-  const found = await reading(() =>
+  const found = await withChainErrors(() =>
     network.client.readContract({ ...requireFees(network), functionName: 'budgetOf', args: [id] }),
   )
   if (found.startsAt === 0)
@@ -44,7 +44,7 @@ export async function readBudget(network: Readable, id: bigint): Promise<Budget>
 
 /** The budgets of one feed, or of all feeds, oldest first. */
 export async function listBudgets(network: Readable, feedId?: Hex): Promise<Budget[]> {
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(network.client, {
       ...requireFees(network),
       eventName: 'BudgetOpened',
@@ -63,7 +63,7 @@ export type BudgetEndStep = { kind: 'give-notice'; freeAt: number } | { kind: 't
 export async function readBudgetEndStep(network: Readable, budget: Budget): Promise<BudgetEndStep> {
   const { client } = network
   const { id, endsAt, assets, periodSeconds } = budget
-  const [settleSeconds, { timestamp }] = await reading(() =>
+  const [settleSeconds, { timestamp }] = await withChainErrors(() =>
     Promise.all([client.readContract({ ...requireFees(network), functionName: 'settleSeconds' }), client.getBlock()]),
   )
   const now = Number(timestamp)

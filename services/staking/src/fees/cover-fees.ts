@@ -2,7 +2,7 @@
 
 import { createClientReader } from '@nexus/actions/client-reader'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { readHistories } from '@nexus/cover/onchain/pools/packs'
@@ -13,7 +13,7 @@ import type { SignedReport } from '@nexus/evidence/onchain/anchor-call'
 import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type ProductHistory, shortenHistory } from '@nexus/runtime/pools/checkpoints'
 import type { Hex, PublicClient } from 'viem'
 
@@ -72,7 +72,7 @@ export async function readCoverFeeCall(
     deployedAtBlock: manifest.deployedAtBlock,
     readHistories: parts => readHistories(network, parts),
   }
-  const next = await reading(async () =>
+  const next = await withChainErrors(async () =>
     planCoverFees(deps, BigInt(coverId), Number((await client.getBlock()).timestamp)),
   )
   if (next.kind === 'call') return next.call

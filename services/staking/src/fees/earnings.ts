@@ -1,10 +1,10 @@
 /** What an operator has earned: fees that are credited, and signed readings for which a budget has not paid yet. */
 
 import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { type BondLedger, NO_END, sinceDeployment } from '../operator-bonds/ledger.ts'
 import { readSignedAnchors, type SignedAnchor } from '../operator-bonds/signers.ts'
@@ -15,7 +15,7 @@ const MAX_UNCREDITED = 20
 
 export const readFeeEvents = async (network: Readable) =>
   network.manifest.feedFees
-    ? reading(() => readEvents(network.client, { ...requireFees(network), ...sinceDeployment(network) }))
+    ? withChainErrors(() => readEvents(network.client, { ...requireFees(network), ...sinceDeployment(network) }))
     : []
 
 export type FeeEvents = Awaited<ReturnType<typeof readFeeEvents>>
@@ -96,7 +96,7 @@ export async function listUncreditedFees(
       'aepId',
       budgets.flatMap(({ counted }) => counted ?? []),
     ),
-    reading(() => client.readContract({ ...fees, functionName: 'settleSeconds' })),
+    withChainErrors(() => client.readContract({ ...fees, functionName: 'settleSeconds' })),
   ])
   async function counts({ aepId }: SignedAnchor): Promise<boolean> {
     const call = {
@@ -124,5 +124,5 @@ export async function listUncreditedFees(
     const freeAt = endsAt < NO_END ? endsAt + settleSeconds : null
     return aepIds.length > 0 ? [{ budgetId, coverId, aepIds, freeAt }] : []
   })
-  return (await reading(() => Promise.all(found))).flat()
+  return (await withChainErrors(() => Promise.all(found))).flat()
 }

@@ -1,11 +1,11 @@
 /** The fees that budgets pay to operators. */
 import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import { blockTimes, type ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { type Budget, listBudgets, requireFees } from './budgets.ts'
 
@@ -46,7 +46,7 @@ async function readOpenings(network: Readable) {
 
 /** The fees that an operator has earned and not collected, for each token in which there are any. */
 export function readDueFees(network: Readable, operator: Address): Promise<{ asset: Asset; assets: bigint }[]> {
-  return reading(async () => {
+  return withChainErrors(async () => {
     const tokens = new Set((await readOpenings(network)).map(({ args }) => args.asset))
     // Anybody can open a budget in a false token. It must not keep real fees from their operator, so it comes last.
     const isListed = (token: Address) => isListedAsset(network.manifest, token)
@@ -73,7 +73,7 @@ export async function readYearlyFees(network: Readable, token: Address): Promise
   const { client, manifest } = network
   if (!manifest.feedFees) return 0n
   const fees = { ...requireFees(network), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  return reading(async () => {
+  return withChainErrors(async () => {
     const [opened, paid, { timestamp }] = await Promise.all([
       readOpenings(network),
       readEvents(client, { ...fees, eventName: 'FeePaid' }),

@@ -1,6 +1,6 @@
 /** Clients of the frozen OperatorBonds and PolicyCompensation: claims for what PolicyBook and CoverBook sold. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { findSold } from '@nexus/cover/legacy/sold'
@@ -27,7 +27,7 @@ export const requireOperatorBonds = (network: Pick<Readable, 'manifest'>) =>
 
 /** What OperatorBonds knows about the signers of a pack. */
 export const readOffence = (network: Readable, aepId: Hex) =>
-  reading(() =>
+  withChainErrors(() =>
     network.client.readContract({ ...requireOperatorBonds(network), functionName: 'offenceOf', args: [aepId] }),
   )
 
@@ -60,7 +60,9 @@ async function readLossStep(
 ): Promise<ClaimStep> {
   const { client } = network
   const bonds = requireOperatorBonds(network)
-  const loss = await reading(() => client.readContract({ ...bonds, functionName: 'lossOf', args: [book, policyId] }))
+  const loss = await withChainErrors(() =>
+    client.readContract({ ...bonds, functionName: 'lossOf', args: [book, policyId] }),
+  )
   if (loss.isPaid) throw inputError('already-paid', `policy ${policyId} was compensated already`, { policyId })
   if (loss.assets === 0n) {
     const corrections = await Promise.all(windows.map(packs => findCorrection(network, packs)))
@@ -73,7 +75,7 @@ async function readLossStep(
     const histories = book === network.manifest.policyBook ? [] : windows.map(toListedPacks)
     return { kind: 'report', calls: [{ function: 'reportLoss', args: [book, policyId, corrections, histories] }] }
   }
-  const [pot, block] = await reading(() =>
+  const [pot, block] = await withChainErrors(() =>
     Promise.all([client.readContract({ ...bonds, functionName: 'potOf', args: [loss.potId] }), client.getBlock()]),
   )
   if (Number(block.timestamp) < pot.closesAt) throw notDividedError(policyId, pot.closesAt, loss.assets)

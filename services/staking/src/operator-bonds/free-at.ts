@@ -1,5 +1,5 @@
 import { type Message, messageText } from '@nexus/actions/message'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
@@ -30,7 +30,7 @@ export async function readBondsFree(
   const bonds = { address, abi: evidenceBondsAbi } as const
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const args = [configVersion] as const
-  const [free, { closedAt }, liabilitySeconds, [, , , activeUntil], liable] = await reading(() =>
+  const [free, { closedAt }, liabilitySeconds, [, , , activeUntil], liable] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...bonds, functionName: 'freeAt', args }),
       client.readContract({ ...bonds, functionName: 'accountOf', args }),

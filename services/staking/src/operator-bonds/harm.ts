@@ -2,7 +2,7 @@
 
 import { createClientReader } from '@nexus/actions/client-reader'
 import { refusal, tooEarly } from '@nexus/actions/message'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
@@ -89,13 +89,15 @@ export async function findHarmedCover(network: Readable, id: bigint): Promise<Ha
   const book = addressAt(manifest, 'contracts.PoolCompensation')
   if (!book) return null
   const pools = coverPoolsOf(manifest)
-  const { offer } = await reading(() => client.readContract({ ...pools, functionName: 'coverOf', args: [id] }))
+  const { offer } = await withChainErrors(() => client.readContract({ ...pools, functionName: 'coverOf', args: [id] }))
   if (offer.to === 0) return null
   const parts = await readCoverParts(network, offer)
   if (parts.version === 1) return { id, book, ...(await findFirstVersionEvidence(network, parts.parts[0])) }
   const histories = await readHistories(network, parts)
   // The lie can be about a product that its fallback has replaced since.
-  const productId = await reading(() => client.readContract({ ...pools, functionName: 'offeredProductOf', args: [id] }))
+  const productId = await withChainErrors(() =>
+    client.readContract({ ...pools, functionName: 'offeredProductOf', args: [id] }),
+  )
   const offered = productId === offer.productId ? null : await readCoverParts(network, { ...offer, productId }, parts)
   const all = offered ? await readFullHistory(network, offered) : histories.flatMap(({ windows }) => windows.flat())
   const shorten = (falseAep: Hex) =>
@@ -139,7 +141,7 @@ export async function readHarmStep(
   cover: Harmed,
 ): Promise<ClaimStep> {
   const { id, book } = cover
-  const harm = await reading(() => client.readContract({ ...bonds, functionName: 'harmOf', args: [book, id] }))
+  const harm = await withChainErrors(() => client.readContract({ ...bonds, functionName: 'harmOf', args: [book, id] }))
   if (harm.isPaid) throw refusal('already-paid', say('alreadyCompensated'), { policyId: id })
   const { configVersion, assets } = harm
   const report = ({ falseAep, evidence }: Lie): ClaimStep => ({
@@ -155,7 +157,7 @@ export async function readHarmStep(
     if (lie) return report(lie)
     throw refusal('no-loss', say('noLie'), { policyId: id })
   }
-  const [account, closesAt, freeAt, block] = await reading(() =>
+  const [account, closesAt, freeAt, block] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...bonds, functionName: 'accountOf', args: [configVersion] }),
       client.readContract({ ...bonds, functionName: 'closesAt', args: [configVersion] }),
@@ -181,7 +183,7 @@ export async function readHarmStep(
 /** The report that would change a cover's record, or null. `isUnknown`: its evidence needs a checkpoint before a loss can be computed. */
 export async function findLossToReport({ client }: Pick<Readable, 'client'>, bonds: Bonds, cover: Harmed) {
   const [harm, lies] = await Promise.all([
-    reading(() => client.readContract({ ...bonds, functionName: 'harmOf', args: [cover.book, cover.id] })),
+    withChainErrors(() => client.readContract({ ...bonds, functionName: 'harmOf', args: [cover.book, cover.id] })),
     readLies(client, bonds, cover),
   ])
   const [first] = lies
@@ -206,12 +208,12 @@ async function readLies(client: Readable['client'], bonds: Bonds, { aepIds, evid
     const configVersion = await client.readContract({ ...bonds, functionName: 'falseBy', args: [falseAep] })
     return configVersion === 0 ? [] : [{ falseAep, configVersion, evidence: await evidenceFor(falseAep) }]
   })
-  return (await reading(() => Promise.all(lies))).flat()
+  return (await withChainErrors(() => Promise.all(lies))).flat()
 }
 
 /** Leaves out lies whose time for reports is over, and those whose loss the book cannot tell yet. */
 async function readLosses(client: Readable['client'], bonds: Bonds, { id, book }: Harmed, lies: readonly Lie[]) {
-  const { timestamp } = await reading(() => client.getBlock())
+  const { timestamp } = await withChainErrors(() => client.getBlock())
   const losses = lies.map(async lie => {
     const closesAt = await client.readContract({ ...bonds, functionName: 'closesAt', args: [lie.configVersion] })
     if (timestamp >= closesAt) return []
@@ -222,7 +224,7 @@ async function readLosses(client: Readable['client'], bonds: Bonds, { id, book }
     )
     return 'value' in answer ? [{ ...lie, dueAssets: answer.value[2], paidAssets: answer.value[3] }] : []
   })
-  return (await reading(() => Promise.all(losses))).flat()
+  return (await withChainErrors(() => Promise.all(losses))).flat()
 }
 
 export function notDividedError(policyId: bigint, closesAtSeconds: number, lossAssets: bigint) {

@@ -1,5 +1,5 @@
-import { type Readable, reading } from '@nexus/actions/reading'
-import { readEvents } from '@nexus/runtime/events'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { requireBonds } from './terms.ts'
 
@@ -22,7 +22,7 @@ export interface HeldBond {
 /** The versions of the announced committees, by their ID. */
 export async function readCommitteeVersions(network: Readable): Promise<ReadonlyMap<Hex, number>> {
   const range = { ...requireBonds(network), fromBlock: BigInt(network.manifest.deployedAtBlock), strict: true } as const
-  const events = await reading(() => readEvents(network.client, { ...range, eventName: 'CommitteeBonded' }))
+  const events = await withChainErrors(() => readEvents(network.client, { ...range, eventName: 'CommitteeBonded' }))
   return new Map(events.map(({ args }) => [args.committeeId, args.configVersion]))
 }
 
@@ -36,13 +36,13 @@ export async function listHeldBonds(
   const bonds = requireBonds(network)
   const range = { ...bonds, fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const [posted, versions] = await Promise.all([
-    reading(() => readEvents(client, { ...range, eventName: 'BondPosted' })),
+    withChainErrors(() => readEvents(client, { ...range, eventName: 'BondPosted' })),
     readCommitteeVersions(network),
   ])
   const posts = posted.map(({ args }) => args).filter(post => isAddressEqual(post[role], account))
   const distinct = new Map(posts.map(post => [`${post.committeeId} ${post.operator}`, post]))
   const held = [...distinct.values()].map(async ({ committeeId, operator }): Promise<HeldBond[]> => {
-    const { state, payer, seat, freeAt } = await reading(() =>
+    const { state, payer, seat, freeAt } = await withChainErrors(() =>
       client.readContract({ ...bonds, functionName: 'bondOf', args: [committeeId, operator] }),
     )
     const bond = { committeeId, version: versions.get(committeeId), operator, payer, isSeated: seat !== 0, freeAt }

@@ -1,9 +1,9 @@
 /** All bonds and committees, from two requests for events. Both releases of the bonds emit those that make a bond's state. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { requireBonds } from './terms.ts'
 
@@ -47,7 +47,7 @@ export interface BondLedger {
 /** A network without bonds has only committees. */
 export async function readBondLedger(network: Readable): Promise<BondLedger> {
   const registry = { address: network.manifest.registry, abi: evidenceRegistryAbi } as const
-  const [events, announced] = await reading(() =>
+  const [events, announced] = await withChainErrors(() =>
     Promise.all([
       readBondEvents(network),
       readEvents(network.client, { ...registry, ...sinceDeployment(network), eventName: 'ConfigurationAnnounced' }),
@@ -88,7 +88,7 @@ export function findCommittees({ committees }: BondLedger, now: number, currentV
 }
 
 export const readCurrentVersion = ({ client, manifest }: Readable): Promise<number> =>
-  reading(() =>
+  withChainErrors(() =>
     client.readContract({ address: manifest.registry, abi: evidenceRegistryAbi, functionName: 'currentConfigVersion' }),
   )
 

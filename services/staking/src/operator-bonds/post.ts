@@ -2,7 +2,7 @@
 
 import { type ActionContext, type ActionPlan, actionCall, inOrder, planApprovalOf } from '@nexus/actions/action'
 import { amountValue } from '@nexus/actions/message'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -34,7 +34,7 @@ export async function checkBondPost(network: Readable, post: BondPost): Promise<
   if (activeFrom === undefined) return null
   const { client, manifest } = network
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const [current, noticeSeconds, { timestamp }] = await reading(() =>
+  const [current, noticeSeconds, { timestamp }] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...registry, functionName: 'currentConfigVersion' }),
       client.readContract({ ...registry, functionName: 'challengeSeconds' }),

@@ -1,5 +1,5 @@
 import { type Message, messageText, refusal } from '@nexus/actions/message'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { DAY } from '@nexus/kit/time'
@@ -35,7 +35,7 @@ export type BondRelease =
 export async function readBondRelease(network: Readable, operator: Address, version?: number): Promise<BondRelease> {
   const terms = await readBondTerms(network)
   const { liabilitySeconds } = terms
-  const { committeeId, configVersion, bond, free, now } = await reading(() =>
+  const { committeeId, configVersion, bond, free, now } = await withChainErrors(() =>
     readBond(network, operator, liabilitySeconds, version),
   )
   const { endsAt, kept } = free
@@ -75,14 +75,14 @@ export async function readUnusedRelease(
   const bond = unused.find(({ payer }) => isAddressEqual(payer, sender))
   if (!bond) throw refusal('not-payer', say('notPayer', { payer: { account: first.payer } }), { payer: first.payer })
   const { committeeId, payer, freeAt } = bond
-  const now = Number((await reading(() => network.client.getBlock())).timestamp)
+  const now = Number((await withChainErrors(() => network.client.getBlock())).timestamp)
   if (now < freeAt) return { kind: 'wait', freeAt }
   return { kind: 'withdraw', committeeId, freeAt: now, payer, terms: await readBondTerms(network) }
 }
 
 async function readEndsBy(network: Readable, version: number): Promise<number> {
   const call = { ...requireBonds(network), functionName: 'accountOf', args: [version] } as const
-  return (await reading(() => network.client.readContract(call))).endsBy
+  return (await withChainErrors(() => network.client.readContract(call))).endsBy
 }
 
 async function findBondedCommittee(network: Readable, operator: Address): Promise<number> {

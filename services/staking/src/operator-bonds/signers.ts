@@ -1,9 +1,9 @@
 /** Who signed anchored evidence. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { unpackHeader } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { type BondLedger, sinceDeployment } from './ledger.ts'
 
@@ -38,7 +38,7 @@ export async function readSignedAnchors(
       args: { [by]: wanted.slice(n * IDS_PER_REQUEST, (n + 1) * IDS_PER_REQUEST) },
     }),
   )
-  return (await reading(() => Promise.all(requests))).flat().map(({ args: { aepId, feedId, header } }) => {
+  return (await withChainErrors(() => Promise.all(requests))).flat().map(({ args: { aepId, feedId, header } }) => {
     const { configVersion, sequence, from, to, signers: bits } = unpackHeader(header)
     const operators = committees.find(({ version }) => version === configVersion)?.operators ?? []
     const signers = operators.filter((_, n) => (bits >>> n) & 1)

@@ -5,7 +5,7 @@ import { amountText } from '@nexus/actions/asset'
 import { findDocumentLog } from '@nexus/actions/documents'
 import { idField, numberField } from '@nexus/actions/fields'
 import { amountValue, refusal, tooEarly } from '@nexus/actions/message'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { toHex } from 'viem'
@@ -66,7 +66,7 @@ export const claimLoss = defineAction({
   fields: { cover: idField(say('coverField')) },
   async plan({ chain }, { cover: id }) {
     const { asset } = await readBondTerms(chain)
-    const step = await reading(() => readClaimStep(chain, id))
+    const step = await withChainErrors(() => readClaimStep(chain, id))
     const bonds = hasEvidenceBonds(chain.manifest) ? requireBonds(chain) : requireOperatorBonds(chain)
     const contract = (step.kind === 'checkpoint' && (await findDocumentLog(chain))) || bonds
     const cover = toHex(id, { size: 32 })

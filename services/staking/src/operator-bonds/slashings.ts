@@ -1,6 +1,6 @@
 /** What becomes of the bonds that a committee has lost, in EvidenceBonds. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { type BondLedger, NO_END } from './ledger.ts'
 import { requireBonds } from './terms.ts'
@@ -25,7 +25,7 @@ export const listSlashedVersions = ({ manifest }: Pick<Readable, 'manifest'>, { 
 
 export async function readSlashing(network: Readable, { events }: BondLedger, version: number): Promise<Slashing> {
   const contract = { ...requireBonds(network), args: [version] } as const
-  const [account, closesAt, freeAt] = await reading(() =>
+  const [account, closesAt, freeAt] = await withChainErrors(() =>
     Promise.all([
       network.client.readContract({ ...contract, functionName: 'accountOf' }),
       network.client.readContract({ ...contract, functionName: 'closesAt' }),

@@ -1,7 +1,7 @@
 /** The bonds of one operator or payer, and what can be done with each. */
 
 import type { Message } from '@nexus/actions/message'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { Address } from 'viem'
@@ -43,7 +43,7 @@ async function readFree(network: Readable, version: number) {
   if (hasEvidenceBonds(network.manifest)) return readBondsFree(network, requireBonds(network).address, version)
   const [{ liabilitySeconds }, [, , , activeUntil]] = await Promise.all([
     readBondTerms(network),
-    reading(() =>
+    withChainErrors(() =>
       network.client.readContract({
         address: network.manifest.registry,
         abi: evidenceRegistryAbi,
@@ -58,7 +58,7 @@ async function readFree(network: Readable, version: number) {
 /** Of a bond without a committee, or after notice in the frozen OperatorBonds. */
 async function readOwnFreeAt(network: Readable, { committeeId, operator }: LedgerBond): Promise<number> {
   const call = { ...requireBonds(network), functionName: 'bondOf', args: [committeeId, operator] } as const
-  return (await reading(() => network.client.readContract(call))).freeAt
+  return (await withChainErrors(() => network.client.readContract(call))).freeAt
 }
 
 /** The fields of `staking.leave` that name this bond. */

@@ -1,5 +1,5 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { inputError } from '@nexus/kit/errors'
 import type { ContractFunctionArgs, Hex } from 'viem'
@@ -33,7 +33,7 @@ export interface BondTerms {
 export async function readBondTerms(network: Readable): Promise<BondTerms> {
   const bonds = requireBonds(network)
   const { client } = network
-  const [token, bondAssets, liabilitySeconds] = await reading(() =>
+  const [token, bondAssets, liabilitySeconds] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...bonds, functionName: 'asset' }),
       client.readContract({ ...bonds, functionName: 'bondAssets' }),
@@ -45,12 +45,12 @@ export async function readBondTerms(network: Readable): Promise<BondTerms> {
 
 /** What an accuser gets from each bond that is slashed. */
 export const readAccusationReward = (network: Readable): Promise<bigint> =>
-  reading(() => network.client.readContract({ ...requireBonds(network), functionName: 'rewardAssets' }))
+  withChainErrors(() => network.client.readContract({ ...requireBonds(network), functionName: 'rewardAssets' }))
 
 type CommitteeArgs = ContractFunctionArgs<typeof evidenceBondsAbi, 'pure' | 'view', 'committeeIdOf'>
 
 /** The ID under which the members of a committee post their bonds, before it is announced. */
 export const readCommitteeId = (network: Readable, committee: CommitteeArgs): Promise<Hex> =>
-  reading(() =>
+  withChainErrors(() =>
     network.client.readContract({ ...requireBonds(network), functionName: 'committeeIdOf', args: committee }),
   )

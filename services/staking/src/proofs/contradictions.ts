@@ -1,9 +1,9 @@
 import type { SignedReport } from '@nexus/evidence/onchain/anchor-call'
 import { tryAgainError } from '@nexus/kit/errors'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import { parseContradictions } from './conflicts.ts'
 
-const MOST_BYTES = 256_000
+const MAX_BYTES = 256_000
 
 /**
  * Reports that an operator has gathered signatures for, while another pack was anchored for their feed and sequence.
@@ -11,7 +11,7 @@ const MOST_BYTES = 256_000
  */
 export async function askContradictions(transport: Transport, relayer: string): Promise<SignedReport[]> {
   const url = `${relayer.replace(/\/+$/, '')}/contradictions`
-  const answer = await transport.request({ method: 'GET', url, timeoutMs: 10_000, mostBytes: MOST_BYTES })
+  const answer = await transport.request({ method: 'GET', url, timeoutMs: 10_000, mostBytes: MAX_BYTES })
   if (answer.status === 404) return [] // a release without them
   const reports = parseContradictions(jsonOf(answer))
   if (answer.status === 200 && reports) return reports

@@ -1,13 +1,13 @@
 /** Proofs that operators signed false evidence. They cost the signers their bonds. Browsers make them too. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { SignedReport } from '@nexus/evidence/onchain/anchor-call'
 import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import { unpackHeader } from '@nexus/kit/report'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, size } from 'viem'
 import { readOffence } from '../legacy/operator-bonds.ts'
 import { type BondLedger, NO_END, sinceDeployment } from '../operator-bonds/ledger.ts'
@@ -38,7 +38,9 @@ const toAccusation = (name: string, args: readonly [SignedReport, ...unknown[]])
 
 export async function isDeclaredCulpable(chain: ChainReader, aepId: Hex): Promise<boolean> {
   if (!hasEvidenceBonds(chain.manifest)) return (await readOffence(chain, aepId)).isCulpable
-  return reading(() => chain.client.readContract({ ...requireBonds(chain), functionName: 'isCulpable', args: [aepId] }))
+  return withChainErrors(() =>
+    chain.client.readContract({ ...requireBonds(chain), functionName: 'isCulpable', args: [aepId] }),
+  )
 }
 
 /**
@@ -51,7 +53,7 @@ export async function chooseAccusation(
   aepId: Hex,
   { claim, others = [] }: Proof,
 ): Promise<Accusation | null> {
-  const [report, isCulpable] = await reading(() =>
+  const [report, isCulpable] = await withChainErrors(() =>
     Promise.all([anchoredReport(chain.client, chain.manifest, aepId), isDeclaredCulpable(chain, aepId)]),
   )
   if (isCulpable) return toAccusation('accuseCulpable', [report])
@@ -67,7 +69,7 @@ export async function chooseAccusation(
 export async function listConflicts(chain: ChainReader, given: readonly SignedReport[]) {
   const { client, manifest } = chain
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi, ...sinceDeployment(chain) } as const
-  const anchors = await reading(() => readEvents(client, { ...registry, eventName: 'AepAnchored' }))
+  const anchors = await withChainErrors(() => readEvents(client, { ...registry, eventName: 'AepAnchored' }))
   function placeOf({ feedId, header }: { feedId: Hex; header: Hex }): string {
     const { sequence, configVersion } = unpackHeader(header)
     return `${feedId} ${sequence} ${configVersion}`
@@ -79,7 +81,7 @@ export async function listConflicts(chain: ChainReader, given: readonly SignedRe
     const others = [...anchored, ...given.filter(one => placeOf(one) === place && one.aepId !== aepId)]
     return others.length > 0 ? [{ aepId, others }] : []
   })
-  return (await reading(() => Promise.all(found))).flat()
+  return (await withChainErrors(() => Promise.all(found))).flat()
 }
 
 /** Packs whose signing was declared a fault, and whose signers still have bonds to lose. `freeAt` is in unix seconds. */
@@ -102,5 +104,5 @@ export async function listUnpunished(
     const freeAt = Number(await chain.client.readContract(call))
     return now < freeAt ? [{ ...lie, freeAt: freeAt < NO_END ? freeAt : null }] : []
   })
-  return (await reading(() => Promise.all(found))).flat()
+  return (await withChainErrors(() => Promise.all(found))).flat()
 }

@@ -12,8 +12,8 @@ import {
   coverStruct,
   parseCover,
 } from '@nexus/cover/terms/covers/terms'
-import { decodeFormula } from '@nexus/cover/terms/formula'
 import { evidenceGrades, type TermsStruct, termsOfStruct } from '@nexus/cover/terms/terms'
+import { decodeFormula } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import type { Address, Hex } from 'viem'
 import { coverTemplate } from '../../../support/frozen/cover-template.ts'

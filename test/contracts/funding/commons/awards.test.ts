@@ -17,7 +17,7 @@ import {
   hashOf,
   idOf,
   Kind,
-  MOST_AHEAD,
+  MAX_AHEAD,
   milestone,
   networkHelpers,
   now,
@@ -195,14 +195,14 @@ describe('Commons: streams', () => {
     await at(time)
     await expect(made(start, start, time))
       .to.be.revertedWithCustomError(w.commons, 'Commons_EndOutOfRange')
-      .withArgs(time, time + 1, time + MOST_AHEAD)
+      .withArgs(time, time + 1, time + MAX_AHEAD)
     await at(time + 1)
-    await expect(made(start, start, time + 2 + MOST_AHEAD)).to.be.revertedWithCustomError(
+    await expect(made(start, start, time + 2 + MAX_AHEAD)).to.be.revertedWithCustomError(
       w.commons,
       'Commons_EndOutOfRange',
     )
     await at(time + 2)
-    await made(start, start, time + 2 + MOST_AHEAD)
+    await made(start, start, time + 2 + MAX_AHEAD)
   })
 
   it('is revoked for what has not vested: the rest stays to be collected', async () => {
@@ -331,13 +331,13 @@ describe('Commons: milestones', () => {
     await at(early)
     await expect(w.commons.connect(w.rail).pledge(terms(w), milestone(w), to + EVIDENCE - 1))
       .to.be.revertedWithCustomError(w.commons, 'Commons_EndOutOfRange')
-      .withArgs(to + EVIDENCE - 1, to + EVIDENCE, early + MOST_AHEAD)
+      .withArgs(to + EVIDENCE - 1, to + EVIDENCE, early + MAX_AHEAD)
     // a window long past: its deadline still has to come
     const time = (await now()) + 10
     await at(time)
     await expect(w.commons.connect(w.rail).pledge(terms(w), milestone(w, { from: 0, to: 1 }), time))
       .to.be.revertedWithCustomError(w.commons, 'Commons_EndOutOfRange')
-      .withArgs(time, time + 1, time + MOST_AHEAD)
+      .withArgs(time, time + 1, time + MAX_AHEAD)
   })
 
   it('returns what was not released before its deadline, and releases nothing from then on', async () => {

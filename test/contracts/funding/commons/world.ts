@@ -20,7 +20,7 @@ export const PERIOD = 30 * DAY
 export const NOTICE = 14 * DAY
 export const COLLECT = 3 * 365 * DAY
 export const EVIDENCE = 180 * DAY
-export const MOST_AHEAD = 5 * 365 * DAY
+export const MAX_AHEAD = 5 * 365 * DAY
 export const YEAR = 365 * DAY
 
 export const Source = { fee: 0, leftover: 1, slash: 2, gift: 3 } as const

@@ -13,8 +13,8 @@ import {
   everyKeys,
   everySeats,
   everySystem,
-  LEAST_SEATS,
-  MOST_SEATS,
+  MAX_SEATS,
+  MIN_SEATS,
   page,
   passesAgainst,
   REPLACEMENT,
@@ -44,7 +44,7 @@ import {
 
 const ANY = ['yes', 'no', 'veto', 'abstain'] as const
 const AGAINST = ['no', 'veto', 'abstain'] as const
-const SIZES = Array.from({ length: MOST_SEATS }, (_, i) => i + 1)
+const SIZES = Array.from({ length: MAX_SEATS }, (_, i) => i + 1)
 
 describe('The model of the NVM, in every state there is', () => {
   it('executes nothing below its class’s quorum, nor past its vetoes, whoever the seats are', () => {
@@ -105,7 +105,7 @@ describe('The model of the NVM, in every state there is', () => {
   })
 
   it('locks out no five honest seats: they pass every class, by decision or past the module', () => {
-    for (let n = LEAST_SEATS; n <= MOST_SEATS; n++)
+    for (let n = MIN_SEATS; n <= MAX_SEATS; n++)
       for (const seats of everySeats(n)) {
         if (seats.honest < 5) continue
         for (const name of CLASSES) {
@@ -137,7 +137,7 @@ describe('The model of the NVM, in every state there is', () => {
   it('lets them mend whatever is broken, but two guards at once, whatever the other seats do', () => {
     let longest = 0
     for (const system of everySystem())
-      for (let enemies = 0; enemies <= MOST_SEATS - 5; enemies++) {
+      for (let enemies = 0; enemies <= MAX_SEATS - 5; enemies++) {
         const seconds = secondsToMend(system, enemies)
         const bothGuards = !system.transactionGuard && !system.moduleGuard
         // with the owners' own way closed, what is left is a decision: it takes terms that run, and fewer enemies than a veto
@@ -180,7 +180,7 @@ describe('The contracts', () => {
         [rule.yes, rule.vetoes, rule.delaySeconds, rule.voteSeconds, rule.graceSeconds].map(Number),
         name,
       ).to.deep.equal([yes, vetoes, delay, voting, grace])
-      for (let dissents = 0; dissents <= MOST_SEATS; dissents++) {
+      for (let dissents = 0; dissents <= MAX_SEATS; dissents++) {
         const onChain = Math.min(dissents * Number(rule.dissentSeconds), Number(rule.mostDissentSeconds))
         expect(onChain, `${name}, ${dissents} dissents`).to.equal(dissentSeconds(name, dissents))
       }

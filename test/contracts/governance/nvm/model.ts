@@ -32,8 +32,8 @@ export const BREAK_GLASS = { signatures: 5, announced: 7 * DAY }
 export const BROKEN_CHECK = 21 * DAY
 /** Four others replace a seat whose key is lost; its new holder cannot change the constitution for a year. */
 export const REPLACEMENT = { signatures: 4, wait: 60 * DAY, life: 30 * DAY, noConstitution: 365 * DAY }
-export const LEAST_SEATS = 5
-export const MOST_SEATS = 7
+export const MIN_SEATS = 5
+export const MAX_SEATS = 7
 
 /** Any content in one decision: the highest wins. A ruling is one only by itself. */
 export function classOf(contents: readonly Content[]): ClassName {

@@ -1,4 +1,4 @@
-import { formula, payoutAt } from '@nexus/cover/terms/formula'
+import { formula, payoutAt } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { run as runFirst } from '../../../../oracles/models/expression/index.ts'

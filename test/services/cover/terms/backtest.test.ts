@@ -9,7 +9,7 @@ import { parseSeason, seasonDays, seasonName, seasonsWithin, seasonText } from '
 import { seasonTotals } from '@nexus/cover/backtest/season-total'
 import { tailAt } from '@nexus/cover/backtest/tail'
 import { trendOf } from '@nexus/cover/backtest/trend'
-import { payoutAt } from '@nexus/cover/terms/formula'
+import { payoutAt } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import { dailyDataset, refusalOf, utf8 } from '../../../oracles/support/data.ts'
 

@@ -1,3 +1,5 @@
+import { mostAssets, mostPayoutWad } from '@nexus/cover/terms/most'
+import { WAD } from '@nexus/kit/bigint'
 import {
   decodeFormula,
   decodeHeader,
@@ -10,9 +12,7 @@ import {
   type Knot,
   paidAssetsOf,
   payoutAt,
-  WAD,
-} from '@nexus/cover/terms/formula'
-import { mostAssets, mostPayoutWad } from '@nexus/cover/terms/most'
+} from '@nexus/kit/formula'
 import { expect } from 'chai'
 import { AbiCoder, keccak256, solidityPacked } from 'ethers'
 import fc from 'fast-check'

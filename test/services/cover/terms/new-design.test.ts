@@ -4,9 +4,9 @@ import { readDesign } from '@nexus/cover/design/design'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
 import { suggestPays } from '@nexus/cover/design/templates'
 import { designText } from '@nexus/cover/design/write'
-import { payoutAt } from '@nexus/cover/terms/formula'
 import { phasePayout, readPhases } from '@nexus/cover/terms/phases'
 import { reachOf } from '@nexus/cover/terms/reach'
+import { payoutAt } from '@nexus/kit/formula'
 import { expect } from 'chai'
 
 const mm = { unit: 'mm', decimals: 1 }

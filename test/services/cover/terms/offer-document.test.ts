@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { formula, formulaId } from '@nexus/cover/terms/formula'
 import {
   checkOfferDocument,
   encodeOfferDocument,
@@ -7,6 +6,7 @@ import {
   type OfferFacts,
   offerDocumentSchema,
 } from '@nexus/cover/terms/offer-document'
+import { formula, formulaId } from '@nexus/kit/formula'
 import { expect } from 'chai'
 import { keccak256 } from 'viem'
 import { z } from 'zod'

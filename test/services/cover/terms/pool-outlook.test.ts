@@ -2,8 +2,8 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { poolMaturity } from '@nexus/cover/onchain/pools/maturity'
 import { type PoolWithOffers, replayYears, soldOutPortfolio, spreadEvenly } from '@nexus/cover/onchain/pools/returns'
-import { formula } from '@nexus/cover/terms/formula'
 import { payoutSteps } from '@nexus/cover/terms/payout-steps'
+import { formula } from '@nexus/kit/formula'
 import { expect } from 'chai'
 
 const DAY = 86_400

@@ -1,6 +1,6 @@
-import { formulaId } from '@nexus/cover/terms/formula'
 import { bindableTerms, decodeTerms, encodeTerms, parseTerms, renderTerms, termsHash } from '@nexus/cover/terms/terms'
 import { feedIdOf } from '@nexus/kit/feed'
+import { formulaId } from '@nexus/kit/formula'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { expect } from 'chai'
 import { AbiCoder, keccak256, TypedDataEncoder, toUtf8Bytes } from 'ethers'

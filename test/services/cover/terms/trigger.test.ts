@@ -1,5 +1,6 @@
-import { formula, WAD } from '@nexus/cover/terms/formula'
 import { triggerOf } from '@nexus/cover/terms/trigger'
+import { WAD } from '@nexus/kit/bigint'
+import { formula } from '@nexus/kit/formula'
 import { expect } from 'chai'
 
 const HALF = WAD / 2n

@@ -1,14 +1,6 @@
 import { readFile } from 'node:fs/promises'
-import {
-  decodeFormula,
-  encodeFormula,
-  formula,
-  formulaId,
-  type Knot,
-  paidAssetsOf,
-  payoutAt,
-} from '@nexus/cover/terms/formula'
 import { mostPayoutWad } from '@nexus/cover/terms/most'
+import { decodeFormula, encodeFormula, formula, formulaId, type Knot, paidAssetsOf, payoutAt } from '@nexus/kit/formula'
 import { expect } from 'chai'
 
 interface Vectors {

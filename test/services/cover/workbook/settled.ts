@@ -1,11 +1,12 @@
 import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
 import { offerDesign } from '@nexus/cover/design/offers'
-import { payoutOf, WAD } from '@nexus/cover/onchain/pools/shares'
-import { payoutAt } from '@nexus/cover/terms/formula'
+import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import { parseTerms } from '@nexus/cover/terms/terms'
 import { payoutWorkbook } from '@nexus/cover/workbook/payout'
 import { openPack } from '@nexus/evidence/aep/open-pack'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { WAD } from '@nexus/kit/bigint'
+import { payoutAt } from '@nexus/kit/formula'
 import { sealPack } from '../../../../services/lib/src/testing/seal-pack.ts'
 
 /** Sells a design for 1,000 tokens, seals March 2019 up to a day as operators do, and exports that payout. */

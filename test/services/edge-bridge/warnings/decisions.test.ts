@@ -10,8 +10,8 @@ import { createSmsSender } from '@nexus/edge-bridge/warnings/send-sms'
 import { createWarner, evidenceOf } from '@nexus/edge-bridge/warnings/warner'
 import type { Hex } from '@nexus/kit/canonical'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
-import { listAlarms } from '@nexus/runtime/alarms'
-import { openStore } from '@nexus/runtime/sqlite'
+import { listAlarms } from '@nexus/runtime/alarms/alarms'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 const keyOf = (byte: string): Hex => `0x${byte.repeat(64)}`

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type BridgeStep, startBridge } from '@nexus/edge-bridge/bridge'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
-import { type Clock, systemClock } from '@nexus/runtime/clock'
-import { silentLog } from '@nexus/runtime/log'
+import { type Clock, systemClock } from '@nexus/runtime/service/clock'
+import { silentLog } from '@nexus/runtime/service/log'
 
 /** A clock in a file, which several processes share. Pauses are short, whatever time they are for. */
 export const clockIn = (file: string): Clock => ({

@@ -11,8 +11,8 @@ import { type Head, START, signBatch, verifyBatch } from '@nexus/evidence/statio
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
 import { openRelayModule } from '@nexus/practice/sandbox/station/relay-module'
-import { silentLog } from '@nexus/runtime/log'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
+import { silentLog } from '@nexus/runtime/service/log'
 import { eventually, getJson } from '../../../support/process.ts'
 import { clockIn, runReceiver } from './receiver.ts'
 

@@ -1,7 +1,7 @@
-import { WAD } from '@nexus/cover/terms/formula'
 import { spread } from '@nexus/evidence/aep/chart'
 import { openPack } from '@nexus/evidence/aep/pack'
 import { renderPage, uncertaintyBand } from '@nexus/evidence/aep/page'
+import { WAD } from '@nexus/kit/bigint'
 import { expect } from 'chai'
 import { buildInput, samplePack } from './fixtures.ts'
 

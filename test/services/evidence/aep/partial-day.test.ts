@@ -1,6 +1,6 @@
 import { migrations } from '@nexus/evidence/relayer/state'
 import { DAY } from '@nexus/kit/time'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { zeroHash } from 'viem'
 import { observationClaim } from '../../../../services/evidence/src/aep/leaves.ts'

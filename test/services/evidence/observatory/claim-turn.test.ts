@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { AnchorRecord } from '@nexus/runtime/registry'
-import type { Outgoing } from '@nexus/runtime/transport'
+import type { AnchorRecord } from '@nexus/runtime/evidence-registry/registry'
+import type { Outgoing } from '@nexus/runtime/http/transport'
 import { expect } from 'chai'
 import { createTurnClaims } from '../../../../services/evidence/src/observatory/claim-turn.ts'
 import { createTurnBook, type TurnClaim } from '../../../../services/evidence/src/relayer/turns.ts'

@@ -13,7 +13,7 @@ import { editionWithPublishers, findPublisher } from '@nexus/evidence/packs/publ
 import { planMove } from '@nexus/evidence/relayer/operator/move-source'
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { sourcesCheck } from '../../../../services/evidence/src/observatory/source-check.ts'
 import { listLeftOut } from '../../../../services/evidence/src/scope/left-out.ts'

@@ -7,7 +7,7 @@ import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import type { Sources } from '@nexus/evidence/packs/sources-config'
 import { obtainFrom } from '@nexus/evidence/relayer/own-reading'
 import type { Params } from '@nexus/kit/observation'
-import { systemClock } from '@nexus/runtime/clock'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { expect } from 'chai'
 import { thrownBy } from './support.ts'
 

@@ -1,4 +1,4 @@
-import { systemClock } from '@nexus/runtime/clock'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { expect } from 'chai'
 import { chooseSourceClock } from '../../../../services/evidence/src/packs/source-clock.ts'
 

@@ -5,12 +5,12 @@ import { evaluate, type Verdict } from '@nexus/evidence/relayer/evaluate'
 import { createOwnReadings } from '@nexus/evidence/relayer/own-reading'
 import { ownReceipts } from '@nexus/evidence/relayer/own-receipts'
 import { makeReceipt } from '@nexus/evidence/relayer/receipts'
-import { MOST_SEQUENCES_AHEAD } from '@nexus/evidence/relayer/sequences'
+import { MAX_SEQUENCES_AHEAD } from '@nexus/evidence/relayer/sequences'
 import type { StoredReceipt } from '@nexus/evidence/relayer/state'
 import { tryAgainError } from '@nexus/kit/errors'
 import { forgeBytes, forgeResult } from '@nexus/practice/sandbox/forge'
 import { STRONGER_QUAKE } from '@nexus/practice/sandbox/forging-observatory'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { manualClock } from '../../runtime/support.ts'
 import {
@@ -184,7 +184,7 @@ describe('what an operator finds when it does the work again', () => {
   })
 
   it('refuses a sequence so far ahead that it would use up the feed', async () => {
-    const last = await judge(await sealed({ sequence: 4 + MOST_SEQUENCES_AHEAD }), { registry: { latest: 4 } })
+    const last = await judge(await sealed({ sequence: 4 + MAX_SEQUENCES_AHEAD }), { registry: { latest: 4 } })
     expect(last.kind).to.equal('agrees')
     const verdict = await judge(await sealed({ sequence: 4_294_967_295 }), { registry: { latest: 4 } })
     expect(differencesOf(verdict)[0]).to.include({ check: 'sequence', theirs: '4294967295' })

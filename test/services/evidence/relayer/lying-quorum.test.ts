@@ -25,9 +25,9 @@ import {
   localPolling,
   prepareOperators,
 } from '@nexus/practice/local/operators'
-import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
-import { silentLog as log } from '@nexus/runtime/log'
-import { freePorts } from '@nexus/runtime/ports'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
+import { freePorts } from '@nexus/runtime/http/ports'
+import { silentLog as log } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { type Hex, keccak256, toHex, zeroHash } from 'viem'
 import { until } from '../../../support/process.ts'

@@ -2,8 +2,8 @@ import { beginRecovery, doubtfulUpTo, markFirst, openRecovery, requireFirst } fr
 import { isInReach } from '@nexus/evidence/relayer/sequences'
 import type { Hex } from '@nexus/kit/canonical'
 import { packHeader, type Report } from '@nexus/kit/report'
-import { listAlarms } from '@nexus/runtime/alarms'
-import { silentLog } from '@nexus/runtime/log'
+import { listAlarms } from '@nexus/runtime/alarms/alarms'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { configuration, memoryState, operator } from './support/parts.ts'
 

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { copyDatabase, withDatabaseCopy } from '@nexus/evidence/relayer/operator/snapshot'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 const busy = fileURLToPath(new URL('./support/busy-store.ts', import.meta.url))

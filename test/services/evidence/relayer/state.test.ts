@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { PackReport } from '@nexus/evidence/aep/build'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
 import type { Hex } from '@nexus/kit/canonical'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 const hex = (n: number): Hex => `0x${n.toString(16).padStart(64, '0')}`

@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { type Reading, readLoggerFile } from '@nexus/evidence/stations/logger-file'
+import { type LoggerRecord, readLoggerFile } from '@nexus/evidence/stations/logger-file'
 import { expect } from 'chai'
 import { toa5 } from './logger-text.ts'
 
@@ -15,7 +15,7 @@ describe('a file of a logger', () => {
   async function read(content: string | Uint8Array, { offset = 0, sensor = null as string | null } = {}) {
     const file = path.join(folder, 'file.dat')
     await writeFile(file, content)
-    const readings: Reading[] = []
+    const readings: LoggerRecord[] = []
     const settings = { offset, dates: null, stationOf: () => 'unnamed', sensorOf: () => sensor }
     const summary = await readLoggerFile(file, settings, reading => readings.push(reading))
     return { ...summary, readings }

@@ -1,8 +1,8 @@
 import { noTotals } from '@nexus/funding/collusion-resistant/scale'
 import type { Scene } from '@nexus/funding/legacy/watch/plan'
 import { type WorkDeps, work } from '@nexus/funding/legacy/watch/work'
-import type { Chain } from '@nexus/runtime/chain'
-import { silentLog } from '@nexus/runtime/log'
+import type { Chain } from '@nexus/runtime/chain/chain'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import type { Address } from 'viem'
 

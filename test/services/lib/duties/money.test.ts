@@ -1,6 +1,7 @@
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
 import { createList } from '@nexus/cover/terms/distribution/list'
+import { DAY } from '@nexus/kit/time'
 import { buyCover, collect, openPool, settleCover } from '@nexus/lib/actions'
 import { anchorReading, deployNexus, getTokenBalance, mintTokens } from '@nexus/lib/testing'
 import {
@@ -13,7 +14,7 @@ import {
 } from '@nexus/payments/formats/orders/order'
 import { depositCalls } from '@nexus/payments/store/onchain/contract'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import { type Address, createClient, type Hex, http, keccak256, stringify, toHex, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'

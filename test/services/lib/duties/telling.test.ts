@@ -18,7 +18,7 @@ import {
 } from '@nexus/lib/index'
 import { accounts } from '@nexus/practice/local/accounts'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { type Hex, keccak256 } from 'viem'
 import { post, serve } from '../../../directory/limited-endpoint.ts'

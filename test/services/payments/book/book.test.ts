@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { DatabaseSync } from 'node:sqlite'
 import { promisify } from 'node:util'
-import { silentLog } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { bookRail } from '../../../../services/payments/src/bridge/book/rail.ts'
 import { currencyHex } from '../../../../services/payments/src/formats/orders/order.ts'
@@ -77,7 +77,7 @@ describe('the book', () => {
     const { config, store } = start()
     store.run("INSERT INTO followed VALUES ('count', 0)")
     const script = `
-      const store = (await import('@nexus/runtime/sqlite')).openStore(process.argv[1], [], { sharing: 'keep' })
+      const store = (await import('@nexus/runtime/database/sqlite')).openStore(process.argv[1], [], { sharing: 'keep' })
       for (let n = 0; n < 50; n++)
         store.atomically(() => store.run('UPDATE followed SET block_number = ?', store.get('SELECT * FROM followed').block_number + 1))
       console.log(store.claim('mine'), store.claim(process.argv[2]))`

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { adoptBook, exportBook } from '../../../../services/payments/src/bridge/book/export.ts'
 import { openBridgeJournal, wasJournalLost } from '../../../../services/payments/src/policies/journal.ts'

@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } fr
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { bookRail } from '../../../../services/payments/src/bridge/book/rail.ts'
 import { recordOpened } from '../../../../services/payments/src/payouts/record.ts'

@@ -12,7 +12,7 @@ import { cardSlips, voucherSlips } from '@nexus/payments/transfers/cash/vouchers
 import { importPeople } from '@nexus/payments/transfers/import'
 import { decide } from '@nexus/payments/transfers/replies/decisions'
 import { approve } from '@nexus/payments/transfers/send'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 
 export const AT = '2027-01-15T09:00:00.000Z'

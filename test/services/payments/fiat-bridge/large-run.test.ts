@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { type Service, serviceProcess, until } from '../../../support/process.ts'
 import { seller } from '../premiums/seller.ts'

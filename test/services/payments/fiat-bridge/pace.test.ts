@@ -1,4 +1,4 @@
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { bridgeMigrations } from '../../../../services/payments/src/bridge/migrations.ts'
 import { createPace } from '../../../../services/payments/src/bridge/pace.ts'

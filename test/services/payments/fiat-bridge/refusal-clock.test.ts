@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
-import type { Agenda } from '@nexus/runtime/agenda'
+import type { Agenda } from '@nexus/runtime/service/agenda'
 import { expect } from 'chai'
 import { createReportClock } from '../../../../services/payments/src/bridge/report-clock.ts'
 import { eventually } from '../../../support/process.ts'

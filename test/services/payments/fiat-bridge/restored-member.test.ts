@@ -1,5 +1,5 @@
 import { memberMigrations } from '@nexus/payments/bridge/member'
-import { openPostgres } from '@nexus/runtime/postgres'
+import { openPostgres } from '@nexus/runtime/database/postgres'
 import { expect } from 'chai'
 import { isRetiredSequence, retireForgottenSequences } from '../../../../services/payments/src/bridge/journal/member.ts'
 import { startPostgres } from '../../../support/postgres.ts'

@@ -1,13 +1,13 @@
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { type PayDeps, payOrders, type Step } from '@nexus/payments/bridge/legacy/pay'
 import { bridgeMigrations } from '@nexus/payments/bridge/migrations'
+import { type OrderCallName, type PayDeps, payOrders } from '@nexus/payments/bridge/single-orders/pay'
 import { currencyHex, type Order, railHex } from '@nexus/payments/formats/orders/order'
 import { paysVouchers, type Template } from '@nexus/payments/formats/template'
 import { openVault } from '@nexus/payments/people/vault/vault'
 import { addOrder, applyEvent, orderOfPayment } from '@nexus/payments/store/orders'
-import { silentLog } from '@nexus/runtime/log'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
+import { silentLog } from '@nexus/runtime/service/log'
 import { reportDecisions } from '../../../../services/payments/src/bridge/alarms.ts'
 import { voucherRail } from '../../../../services/payments/src/transfers/cash/rail.ts'
 import { fileRail } from '../../../../services/payments/src/transfers/rail/files.ts'
@@ -67,7 +67,7 @@ export function openWorld(
     add: (n: number, order: Order) =>
       addOrder(store, { orderId: word(n), paymentId: `N${`${n}`.padStart(19, '0')}`, order, since: NOW }),
     async work(): Promise<void> {
-      const made: [Step, Hex][] = []
+      const made: [OrderCallName, Hex][] = []
       await payOrders({
         store,
         vault,

@@ -6,7 +6,7 @@ import { openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import { importPeople } from '@nexus/payments/transfers/import'
 import { approve, send } from '@nexus/payments/transfers/send'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { bankSettings } from '../../../../services/payments/src/formats/iso20022/settings.ts'
 
 export const at = '2026-03-02T08:00:00.000Z'

@@ -8,7 +8,7 @@ import { importPeople } from '@nexus/payments/transfers/import'
 import { reconcile } from '@nexus/payments/transfers/iso20022/reconcile'
 import { approve, send } from '@nexus/payments/transfers/send'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import {
   ibanProblem,

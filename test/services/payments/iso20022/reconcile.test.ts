@@ -1,5 +1,5 @@
 import { reconcile } from '@nexus/payments/transfers/iso20022/reconcile'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { applyBankFile } from '../../../../services/payments/src/transfers/iso20022/results.ts'
 import { at, bankAnswers, iban, newLedger, payByBank } from './bank-world.ts'

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { paymentsOf } from '@nexus/payments/store/ledger'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { applyBankFile } from '../../../../services/payments/src/transfers/iso20022/results.ts'
 import { bankAnswers, iban, newLedger, payByBank, settings } from './bank-world.ts'

@@ -1,7 +1,7 @@
 import { readPeople } from '@nexus/payments/people/lists/people'
 import { importPeople } from '@nexus/payments/transfers/import'
 import { approve, send } from '@nexus/payments/transfers/send'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { latinText } from '../../../../services/payments/src/formats/iso20022/latin.ts'
 import { bankSettings } from '../../../../services/payments/src/formats/iso20022/settings.ts'

@@ -11,9 +11,9 @@ import { chainOf, type Limits, readGasPayerConfig, settingsSchema } from '@nexus
 import { accountsAddress } from '@nexus/payments/payouts/passkeys/deploy'
 import { type RunningGasPayer, startGasPayer } from '@nexus/payments/payouts/passkeys/gas-payer'
 import { addressOf, digestOf, encodeOrder, type Order } from '@nexus/payments/payouts/passkeys/order'
-import { connectChain } from '@nexus/runtime/chain'
-import { systemClock } from '@nexus/runtime/clock'
+import { connectChain } from '@nexus/runtime/chain/chain'
 import { openSimulated, type SimulatedChain } from '@nexus/runtime/localchain/simulated'
+import { systemClock } from '@nexus/runtime/service/clock'
 import { expect } from 'chai'
 import {
   type Address,

@@ -1,5 +1,5 @@
-import { WAD } from '@nexus/cover/onchain/pools/shares'
-import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { WAD } from '@nexus/kit/bigint'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
 import { expect } from 'chai'
 import { toHex, zeroAddress, zeroHash } from 'viem'
 import type { SellerDeps } from '../../../../services/payments/src/policies/premiums/deps.ts'

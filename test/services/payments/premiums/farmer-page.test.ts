@@ -1,4 +1,4 @@
-import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { WAD } from '@nexus/kit/bigint'
 import { expect } from 'chai'
 import { readLog } from '../../../../services/payments/src/desk/access-log.ts'
 import { eraseFromRegister } from '../../../../services/payments/src/people/register/erase.ts'

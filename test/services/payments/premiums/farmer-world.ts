@@ -21,6 +21,7 @@ import {
   queueSaleNews,
 } from '../../../../services/payments/src/policies/farmer/news.ts'
 import { sendQueued } from '../../../../services/payments/src/policies/farmer/text-queue.ts'
+import { findOfferRate, saveOfferRate } from '../../../../services/payments/src/policies/local-currency/offer-rates.ts'
 import { type OfferRecord, saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
 import { addPolicy, derivePolicyNumber, getPolicy } from '../../../../services/payments/src/policies/policies.ts'
 import type { Sale } from '../../../../services/payments/src/policies/premiums/sale-types.ts'
@@ -30,7 +31,6 @@ import {
   changeSale,
   policySales,
 } from '../../../../services/payments/src/policies/premiums/sales.ts'
-import { findOfferRate, saveOfferRate } from '../../../../services/payments/src/policies/shillings/offer-rates.ts'
 import { type MenuDeps, menu } from '../../../../services/payments/src/policies/ussd/menu.ts'
 import { noteChainTime } from '../../../../services/payments/src/store/calendar.ts'
 import { hear } from '../../../../services/payments/src/store/heard.ts'

@@ -1,4 +1,4 @@
-import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { WAD } from '@nexus/kit/bigint'
 import { inEachLanguage } from '../../../../services/payments/src/formats/sms/phrases.ts'
 import type { OfferPhase, OfferRecord } from '../../../../services/payments/src/policies/offers/records.ts'
 

@@ -4,23 +4,27 @@ import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { deposit, openPool, settleCover } from '@nexus/lib/actions'
 import { anchorReading, mintTokens, skipTo, skipToFinality } from '@nexus/lib/testing'
 import { seconds, USD } from '@nexus/practice/local/scenario'
-import { systemClock } from '@nexus/runtime/clock'
-import { silentLog } from '@nexus/runtime/log'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { silentLog } from '@nexus/runtime/service/log'
 import { type Abi, type Address, erc20Abi, type Hex } from 'viem'
 import { mnemonicToAccount } from 'viem/accounts'
 import { writeContract } from 'viem/actions'
 import { readCommitteeVersion, signAnchorCall } from '../../../../services/lib/src/testing/committee.ts'
-import { type PayDeps, payOrders, type Step } from '../../../../services/payments/src/bridge/legacy/pay.ts'
+import {
+  type OrderCallName,
+  type PayDeps,
+  payOrders,
+} from '../../../../services/payments/src/bridge/single-orders/pay.ts'
 import { proverOf, reportOf } from '../../../../services/payments/src/formats/orders/answers.ts'
 import { feedOf, recipientIdOf } from '../../../../services/payments/src/formats/orders/order.ts'
 import { openBook } from '../../../../services/payments/src/people/vault/set-up-book.ts'
+import { createPublisher } from '../../../../services/payments/src/policies/local-currency/publish.ts'
+import { recordAccepts } from '../../../../services/payments/src/policies/local-currency/rate-rule.ts'
 import { toOfferRecord } from '../../../../services/payments/src/policies/offers/describe.ts'
 import { saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
 import { quote } from '../../../../services/payments/src/policies/premiums/price.ts'
 import type { Sale } from '../../../../services/payments/src/policies/premiums/sale-types.ts'
 import { addSale } from '../../../../services/payments/src/policies/premiums/sales.ts'
-import { createPublisher } from '../../../../services/payments/src/policies/shillings/publish.ts'
-import { recordAccepts } from '../../../../services/payments/src/policies/shillings/rate-rule.ts'
 import { openStorage } from '../../../../services/payments/src/store/journal/storage.ts'
 import { openLedger } from '../../../../services/payments/src/store/ledger.ts'
 import { readOrders } from '../../../../services/payments/src/store/onchain/chain.ts'
@@ -155,10 +159,10 @@ export async function startPromises(rows: readonly string[], isOnBook = false) {
     ask: () => ({ kind: 'unknown' }),
   }
 
-  async function askBridge(opened: readonly OpenedOrder[], more: Partial<PayDeps> = {}): Promise<Step[]> {
+  async function askBridge(opened: readonly OpenedOrder[], more: Partial<PayDeps> = {}): Promise<OrderCallName[]> {
     const since = await readNow()
     for (const one of opened) addOrder(store, { ...one, paymentId: one.orderId, since })
-    const steps: Step[] = []
+    const steps: OrderCallName[] = []
     await payOrders({
       ...more,
       store,

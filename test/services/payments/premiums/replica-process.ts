@@ -1,5 +1,5 @@
 /** Starts a book's replica, and may erase a person. A bucket blocks its caller, so the test that serves one runs this as a process. */
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { eraseFromRegister } from '../../../../services/payments/src/people/register/erase.ts'
 import { openReplicaFiles } from '../../../../services/payments/src/people/replica/files.ts'
 import { openReplica } from '../../../../services/payments/src/people/replica/replica.ts'

@@ -18,7 +18,7 @@ import type { RecordsWorld } from '../../cli/records.ts'
 import { servePawaPayRelay } from './relays.ts'
 
 const cli = path.resolve(import.meta.dirname, '../../../../services/cli/src/main.ts')
-const exitWithParent = fileURLToPath(import.meta.resolve('@nexus/runtime/exit-with-parent'))
+const exitWithParent = fileURLToPath(import.meta.resolve('@nexus/runtime/process/exit-with-parent'))
 export const seller = accounts.providers.phones
 /** Buys and cancels covers for itself. */
 export const rival = accounts.sponsor

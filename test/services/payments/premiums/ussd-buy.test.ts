@@ -1,4 +1,4 @@
-import { WAD } from '@nexus/cover/onchain/pools/shares'
+import { WAD } from '@nexus/kit/bigint'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
 import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { readTemplate, type Template } from '@nexus/payments/formats/template'
 import { readPeople } from '@nexus/payments/people/lists/people'
 import { importPeople } from '@nexus/payments/transfers/import'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
 import { nexus } from '../../../support/nexus.ts'
 

@@ -2,8 +2,8 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { OpenCover } from '@nexus/payout/keeper/covers/book'
 import { nextChange, type Part, type RegistryTime } from '@nexus/payout/keeper/covers/when'
 import { type CoverWorkDeps, createCoverWork } from '@nexus/payout/legacy/keeper/covers-work'
-import type { Call } from '@nexus/runtime/calls'
-import type { Chain, Head } from '@nexus/runtime/chain'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { Call } from '@nexus/runtime/sender/calls'
 import { expect } from 'chai'
 
 const DAY = 86_400

@@ -7,8 +7,8 @@ import { type KeeperDeps, type RunningKeeper, startKeeper } from '@nexus/payout/
 import { accounts } from '@nexus/practice/local/accounts'
 import { writeKeystore } from '@nexus/practice/local/keys'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import { parseConfig } from '@nexus/runtime/config'
-import type { SenderStep } from '@nexus/runtime/sender'
+import type { SenderStep } from '@nexus/runtime/sender/sender'
+import { parseConfig } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import type { PolicyBook } from '../../../../types/ethers-contracts/index.ts'
 import {

@@ -1,7 +1,7 @@
 import { postedResultOf } from '@nexus/cli/keeper/posted-results'
 import type { Hex } from '@nexus/kit/canonical'
-import { connectChain } from '@nexus/runtime/chain'
-import { chainSchema } from '@nexus/runtime/config'
+import { connectChain } from '@nexus/runtime/chain/chain'
+import { chainSchema } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import {
   attest,

@@ -1,5 +1,5 @@
 import { createPasses } from '@nexus/payout/keeper/passes'
-import type { Chain } from '@nexus/runtime/chain'
+import type { Chain } from '@nexus/runtime/chain/chain'
 import { expect } from 'chai'
 import { manualClock } from '../../runtime/support.ts'
 

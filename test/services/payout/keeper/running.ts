@@ -7,7 +7,7 @@ import type { Skipped } from '@nexus/payout/keeper/tasks/job'
 import { accounts } from '@nexus/practice/local/accounts'
 import { writeKeystore } from '@nexus/practice/local/keys'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import type { Alarm } from '@nexus/runtime/alarms'
+import type { Alarm } from '@nexus/runtime/alarms/alarms'
 import { connection as usual } from '../../../contracts/evidence/world.ts'
 import { eventually } from '../../../support/process.ts'
 

@@ -23,8 +23,8 @@ import { renderReconstruction } from '@nexus/payout/reconstruct/text'
 import type { Reconstruction } from '@nexus/payout/reconstruct/types'
 import { makeReport } from '@nexus/payout/report/report'
 import { accounts } from '@nexus/practice/local/accounts'
-import { connectChain, headOf } from '@nexus/runtime/chain'
-import { chainSchema } from '@nexus/runtime/config'
+import { connectChain, headOf } from '@nexus/runtime/chain/chain'
+import { chainSchema } from '@nexus/runtime/service/config'
 import { expect } from 'chai'
 import {
   type Abi,

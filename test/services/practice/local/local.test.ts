@@ -17,7 +17,7 @@ import { scenario } from '@nexus/practice/local/scenario'
 import { type CoverRow, money, shortSummary } from '@nexus/practice/local/summary'
 import { runToEnd, supervise } from '@nexus/practice/local/supervisor'
 import { table } from '@nexus/practice/local/table'
-import { freePorts } from '@nexus/runtime/ports'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { WITHIN_MS } from '../../../support/process.ts'
 

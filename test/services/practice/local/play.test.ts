@@ -13,7 +13,7 @@ import { rainFile, rainUntil } from '@nexus/practice/local/play/weather'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { seconds } from '@nexus/practice/local/scenario'
 import { serveWebApplication, type WebExtension } from '@nexus/practice/local/web-application'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0)

@@ -1,6 +1,6 @@
 import type { Duty } from '@nexus/actions/duty'
 import { DAY } from '@nexus/kit/time'
-import type { Agenda } from '@nexus/runtime/agenda'
+import type { Agenda } from '@nexus/runtime/service/agenda'
 import { expect } from 'chai'
 import { describeAgenda, type JobStanding } from '../../../../services/evidence/src/observatory/agenda.ts'
 import { type DisputePass, describeDisputeAgenda } from '../../../../services/evidence/src/relayer/agenda.ts'

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 
 export const ADDRESS = `0x${'11'.repeat(20)}`
 

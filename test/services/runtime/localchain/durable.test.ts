@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { MULTICALL3 } from '@nexus/runtime/chain-profiles'
+import { MULTICALL3 } from '@nexus/runtime/chain/profiles'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { expect } from 'chai'
 

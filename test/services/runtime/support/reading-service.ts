@@ -2,10 +2,10 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { json } from 'node:stream/consumers'
-import { localFetch } from '../../../../services/runtime/src/local-fetch.ts'
-import { silentLog as log } from '../../../../services/runtime/src/log.ts'
-import { startLoop } from '../../../../services/runtime/src/loop.ts'
+import { localFetch } from '../../../../services/runtime/src/http/local-fetch.ts'
 import { joinRound, shareReads } from '../../../../services/runtime/src/node/shared-reads.ts'
+import { silentLog as log } from '../../../../services/runtime/src/service/log.ts'
+import { startLoop } from '../../../../services/runtime/src/service/loop.ts'
 
 export interface Order {
   url: string

@@ -4,7 +4,7 @@ import { DAY } from '@nexus/kit/time'
 import { readBudget, requireFees } from '@nexus/staking/fees/budgets'
 import { type Input, optional, required } from '../../shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../../shared/named-calls.ts'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
 import { feedNamed } from '../specification.ts'
@@ -33,7 +33,7 @@ export const fund = transaction({
       : planNewBudget(network, input.feed, input),
 })
 
-async function planNewBudget(network: Network, named: string, options: FundOptions): Promise<NamedPlan> {
+async function planNewBudget(network: CommandNetwork, named: string, options: FundOptions): Promise<NamedPlan> {
   const { fee, days } = options
   if (fee === undefined || days === undefined)
     throw inputError(
@@ -57,7 +57,7 @@ async function planNewBudget(network: Network, named: string, options: FundOptio
   })
 }
 
-async function planTopUp(network: Network, id: bigint, { amount }: FundOptions): Promise<NamedPlan> {
+async function planTopUp(network: CommandNetwork, id: bigint, { amount }: FundOptions): Promise<NamedPlan> {
   const budget = await readBudget(network, id)
   const assets = parseAmount(amount, budget.asset)
   return withApproval(network, budget.asset, assets, {
@@ -69,7 +69,7 @@ async function planTopUp(network: Network, id: bigint, { amount }: FundOptions):
 }
 
 const withApproval = (
-  network: Network,
+  network: CommandNetwork,
   asset: Asset,
   assets: bigint,
   { title, call, effects, rows }: Pick<NamedPlan, 'title' | 'effects' | 'rows'> & { call: NamedCall },
@@ -84,7 +84,7 @@ const withApproval = (
 })
 
 /** @throws NexusError `no-asset` */
-async function chooseAsset(network: Network, named: string | undefined): Promise<Asset> {
+async function chooseAsset(network: CommandNetwork, named: string | undefined): Promise<Asset> {
   const { assets } = network.manifest
   const known = Object.keys(assets)
   const [only] = known

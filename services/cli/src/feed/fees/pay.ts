@@ -8,7 +8,7 @@ import { findPayingBudgets } from '@nexus/staking/fees/payments'
 import { toCommandPlan } from '../../shared/declared.ts'
 import { flag, optional, required } from '../../shared/fields.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
-import { reading } from '../../shared/network.ts'
+import { withChainErrors } from '../../shared/network.ts'
 import { parseAddress, parseAepId } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
 
@@ -31,7 +31,7 @@ export const pay = transaction({
   options: { cover: flag("pay from the operators' share of a closed cover's premium; repeat until nothing is due") },
   async plan({ aepId, cover }, { network }): Promise<NamedPlan> {
     if (cover) return toCoverPlan(aepId, await readCoverFeeCall(network, aepId))
-    const report = await reading(() => anchoredReport(network.client, network.manifest, aepId))
+    const report = await withChainErrors(() => anchoredReport(network.client, network.manifest, aepId))
     const budgets = await findPayingBudgets(network, report)
     return {
       title: 'Pay the operators who signed this evidence',

@@ -11,13 +11,13 @@ import { printable } from '@nexus/kit/printable'
 import type { Command } from 'commander'
 import { build, group } from '../../shared/define.ts'
 import { optional } from '../../shared/fields.ts'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { query } from '../../shared/query.ts'
 import { charterText, holderText } from './text.ts'
 
 const CHARTER = 'Name or ID of the charter'
 
-const withNames = async (network: Network): Promise<CharterDeps> => ({
+const withNames = async (network: CommandNetwork): Promise<CharterDeps> => ({
   ...network,
   ...(await readNamedContracts(network)),
 })

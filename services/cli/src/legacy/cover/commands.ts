@@ -5,7 +5,7 @@ import { isNexusError } from '@nexus/lib/errors'
 import { action } from '../../shared/define.ts'
 import { optional, required } from '../../shared/fields.ts'
 import { lookOptions } from '../../shared/look.ts'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { query } from '../../shared/query.ts'
 import { parsePolicyId, suiteAbi } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
@@ -65,7 +65,7 @@ export const coverBookCommands = {
 }
 
 /** Users also try this command with the cover of a pool. */
-async function showAnyCover(network: Network, id: bigint): Promise<{ document: object; text: string }> {
+async function showAnyCover(network: CommandNetwork, id: bigint): Promise<{ document: object; text: string }> {
   try {
     const cover = await viewCover(network, id)
     return { document: coverDocument(cover), text: coverText(cover) }

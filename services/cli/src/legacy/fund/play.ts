@@ -4,7 +4,7 @@ import { planAnswer, planChallenge, playChallenge, readPostStatus } from '@nexus
 import { requireNothingUnderWay } from '@nexus/funding/legacy/posts'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { flag } from '../../shared/fields.ts'
-import { reading } from '../../shared/network.ts'
+import { withChainErrors } from '../../shared/network.ts'
 import { type Row, rows } from '../../shared/output.ts'
 import { sentText } from '../../shared/transact.ts'
 import { transaction } from '../../shared/transaction.ts'
@@ -40,7 +40,7 @@ export const challenge = transaction({
       json: { status: post.status },
       unsentText: `nothing was sent\nposted result ${postId} is ${post.status}`,
       async before() {
-        if (isNew) await reading(() => requireNothingUnderWay(network, account.address))
+        if (isNew) await withChainErrors(() => requireNothingUnderWay(network, account.address))
       },
       async execute(opening) {
         const moves =

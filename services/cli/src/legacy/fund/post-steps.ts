@@ -18,7 +18,7 @@ import { lineBars } from '../../fund/text.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from '../../round/fields.ts'
 import { flag, optional, required } from '../../shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../../shared/named-calls.ts'
-import { type Network, reading } from '../../shared/network.ts'
+import { type CommandNetwork, withChainErrors } from '../../shared/network.ts'
 import { type Row, rows } from '../../shared/output.ts'
 import { query } from '../../shared/query.ts'
 import { parseAddress } from '../../shared/suite.ts'
@@ -39,7 +39,7 @@ export const post = transaction({
   options: { uri: optional('uri', 'Web address where others can download the result; for information only') },
   legacy: true,
   plan: ({ round, uri = '', dryRun }, { network, account }) =>
-    reading<NamedPlan>(async () => {
+    withChainErrors<NamedPlan>(async () => {
       if (!dryRun) await requireNothingUnderWay(network, account.address)
       const known = await knownAt(network, round)
       const { posting, results } = known.right
@@ -90,7 +90,7 @@ export const answerer = transaction({
   options: { remove: flag('Take this back') },
   legacy: true,
   plan: ({ address: account, remove }, deps) =>
-    reading<NamedPlan>(async () => {
+    withChainErrors<NamedPlan>(async () => {
       await requireAnswerers(deps.network)
       const canAnswer = remove !== true
       if ((await isAnswerer(deps.network, deps.account.address, account)) === canAnswer)
@@ -158,8 +158,13 @@ export const posts = query({
 export type PostStep = 'conclude' | 'expire' | 'settle' | 'collect' | 'payCommons'
 
 /** Plans a call that anyone can send. @param text its one argument: a number or an address */
-export const planPostStep = (network: Network, name: PostStep, title: string, text: string): Promise<NamedPlan> =>
-  reading(async () => {
+export const planPostStep = (
+  network: CommandNetwork,
+  name: PostStep,
+  title: string,
+  text: string,
+): Promise<NamedPlan> =>
+  withChainErrors(async () => {
     const { asset } = await bondsAt(network)
     const plan = (what: string, value: unknown, more: readonly Row[] = []): NamedPlan => ({
       title,

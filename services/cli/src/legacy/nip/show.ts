@@ -3,7 +3,7 @@ import { listNips, type NipView, nextMover, OLD_PREFIX, versionsOf, viewNip } fr
 import { printable } from '@nexus/kit/printable'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { timeOrNull } from '../../nip/shown.ts'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { type Row, rows } from '../../shared/output.ts'
 
 const nipDocument = <T extends Omit<NipView, 'moves'>>(nip: T) => ({
@@ -14,9 +14,9 @@ const nipDocument = <T extends Omit<NipView, 'moves'>>(nip: T) => ({
   nextBy: nextMover[nip.state] ?? null,
 })
 
-export const list = async (network: Network) => (await listNips(network)).map(nipDocument)
+export const list = async (network: CommandNetwork) => (await listNips(network)).map(nipDocument)
 
-export async function show(network: Network, nipId: bigint) {
+export async function show(network: CommandNetwork, nipId: bigint) {
   const view = await viewNip(network, nipId)
   const nip = { ...nipDocument(view), moves: view.moves.map(one => ({ ...one, at: formatUtcSeconds(one.at) })) }
   const about: Row[] = [
@@ -40,7 +40,7 @@ export async function show(network: Network, nipId: bigint) {
 }
 
 /** @param isSuperseded today's registry has ratified a version, so none of these is in force */
-export async function versions(network: Network, spec: string, isSuperseded: boolean) {
+export async function versions(network: CommandNetwork, spec: string, isSuperseded: boolean) {
   return (await versionsOf(network, spec)).map((one, n) => {
     const document = {
       ...one,

@@ -1,9 +1,9 @@
 import { amountText } from '@nexus/actions/asset'
 import type { PolicyView } from '@nexus/cover/legacy/policy/read'
-import type { Knot } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { renderTerms } from '@nexus/cover/terms/terms'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { Knot } from '@nexus/kit/formula'
 import { formatUtcSeconds } from '@nexus/kit/time'
 
 export const policyDocument = (policy: PolicyView) => ({

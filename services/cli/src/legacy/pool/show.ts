@@ -1,11 +1,11 @@
 import { holdingsOf, viewPool } from '@nexus/cover/legacy/pool/read'
 import type { Address } from 'viem'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { rows } from '../../shared/output.ts'
 import { poolOf } from '../../shared/suite.ts'
 import { holdingRows, poolRows } from './text.ts'
 
-export async function showEarlierPool(network: Network, name: string, account: Address | undefined) {
+export async function showEarlierPool(network: CommandNetwork, name: string, account: Address | undefined) {
   const pool = await viewPool(network, poolOf(network.manifest, name))
   const holdings = account ? await holdingsOf(network, pool, account) : null
   const texts = [

@@ -28,8 +28,8 @@ import { z } from 'zod'
 import { planPurchase } from '../../agent/buy.ts'
 import { answersOf, episodesOf, purseAbi, readSigned } from '../../agent/shared.ts'
 import { requireTrusted } from '../../agent/suspicion.ts'
-import { now, people, reading, withLedgerOf } from '../../pay/shared.ts'
-import type { Network } from '../../shared/network.ts'
+import { now, people, withFileErrors, withLedgerOf } from '../../pay/shared.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { withOperation } from '../../shared/operation.ts'
 import { signerOf } from '../../shared/signer.ts'
 import { ask } from '../../station/ask.ts'
@@ -53,7 +53,7 @@ const MAX_EPISODES = 20
 const WARNING_SECONDS = 600
 
 /** Under the mandate as its owner signed it, unless the agent is suspended. */
-const acting = <T>(world: World, act: (network: Network, mandate: SignedMandate, file: string) => Promise<T>) =>
+const acting = <T>(world: World, act: (network: CommandNetwork, mandate: SignedMandate, file: string) => Promise<T>) =>
   world.onChain(async network => {
     const { mandate: file } = world.acting()
     const mandate = await readSigned(file)
@@ -128,7 +128,7 @@ export const draftPayments = tool({
       const template = readTemplate(provider)
       const bytes = readFileSync(await world.file(name))
       const kept = withLedgerOf(world.ledger, keptMappings)
-      const { read, warnings } = reading(name, () => readList(bytes, template, { kept, sheet }))
+      const { read, warnings } = withFileErrors(name, () => readList(bytes, template, { kept, sheet }))
       const listed = read.people.filter(({ row }) => !leaveOutRows.includes(row))
       const by = agentName(mandate.agent.name)
       const about = { template, purpose, isPurposeGiven: true, file: path.basename(name), by, isAgent: true }
@@ -266,7 +266,7 @@ export const myRequests = tool({
 })
 
 /** The log's own sentence has the texts of the calls, unmarked. */
-async function preparedDecision(network: Network, logged: NonNullable<Episode['calls']>) {
+async function preparedDecision(network: CommandNetwork, logged: NonNullable<Episode['calls']>) {
   const calls = parseCalls(logged, contractsOf(network.manifest))
   const lines = await changeLines(network, await addCallWords(network, await decodeCalls(asNvmReads(network), calls)))
   return lines.reduce((all, line, n) => (n === 0 ? own`${all}${line}` : own`${all}; ${line}`), own`a decision: `)

@@ -7,10 +7,10 @@ import { readingsWithin, stateOf } from '@nexus/cover/onchain/evidence'
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readPayingCovers, soldCovers } from '@nexus/cover/onchain/pools/sold'
-import { payoutAt } from '@nexus/cover/terms/formula'
+import { payoutAt } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
 import { z } from 'zod'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { parsePolicyId } from '../../shared/suite.ts'
 import { generationInput } from '../generation.ts'
 import { own } from '../own-words.ts'
@@ -83,7 +83,7 @@ export const showCover = tool({
     }),
 })
 
-async function soldAnswer(network: Network, sold: Sold, payoutTransactions: readonly Hex[]) {
+async function soldAnswer(network: CommandNetwork, sold: Sold, payoutTransactions: readonly Hex[]) {
   const { id, kind } = sold
   const view = kind === 'policy' ? await viewPolicy(network, id) : await viewCover(network, id)
   const parts = 'parts' in view ? view.parts : [view]
@@ -103,7 +103,7 @@ async function soldAnswer(network: Network, sold: Sold, payoutTransactions: read
   }
 }
 
-async function policyAnswer(network: Network, id: bigint, index: string | undefined) {
+async function policyAnswer(network: CommandNetwork, id: bigint, index: string | undefined) {
   const policy = await viewPolicy(network, id)
   const { terms, formula } = policy
   const asset = ownAsset(network.manifest, policy.asset)
@@ -129,7 +129,7 @@ async function policyAnswer(network: Network, id: bigint, index: string | undefi
   }
 }
 
-async function coverAnswer(network: Network, id: bigint, index: string | undefined) {
+async function coverAnswer(network: CommandNetwork, id: bigint, index: string | undefined) {
   const cover = await viewCover(network, id)
   const asset = ownAsset(network.manifest, cover.asset)
   const feeds = await Promise.all(cover.parts.map(part => readFeedAnswer(network, part)))

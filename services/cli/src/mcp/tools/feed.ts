@@ -1,10 +1,10 @@
 /** What a feed measures, and where. Anyone can publish a feed, so only its numbers stay unmarked. */
 
-import type { Formula } from '@nexus/cover/terms/formula'
 import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { othersName, othersWords } from '../others-words.ts'
 import { perilText } from '../wording.ts'
 
@@ -23,7 +23,7 @@ export function feedAnswer({ model, params, source }: FeedSpec, formula: Formula
   }
 }
 
-export async function readFeedAnswer(network: Network, part: { terms: { feedId: Hex }; formula: Formula }) {
+export async function readFeedAnswer(network: CommandNetwork, part: { terms: { feedId: Hex }; formula: Formula }) {
   const { feedId } = part.terms
   const feed = await publishedFeed(network, feedId).catch(unlessUnreadable)
   return feed ? feedAnswer(feed.spec, part.formula) : { peril: 'unknown' as const, place: feedId }

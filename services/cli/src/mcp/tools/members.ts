@@ -9,7 +9,7 @@ import { findRail, readRail } from '@nexus/governance/rail/read'
 import { readRecovery } from '@nexus/governance/rail/recovery'
 import { endTogether } from '@nexus/governance/seats'
 import { z } from 'zod'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { othersName, othersWords } from '../others-words.ts'
 import { own } from '../own-words.ts'
@@ -42,7 +42,7 @@ export const showRails = tool({
     }),
 })
 
-async function railSummary(network: Network, rail: Rail) {
+async function railSummary(network: CommandNetwork, rail: Rail) {
   const [budget, recovery] = await Promise.all([readBudget(network, rail), readRecovery(network, rail)])
   const asset = budget && ownAsset(network.manifest, budget.asset)
   return {
@@ -62,7 +62,7 @@ async function railSummary(network: Network, rail: Rail) {
   }
 }
 
-async function oneRail(network: Network, rail: Rail, skip: number) {
+async function oneRail(network: CommandNetwork, rail: Rail, skip: number) {
   const [summary, view] = await Promise.all([railSummary(network, rail), readRail(network, rail)])
   const { metadataURI, ...rules } = view.settings
   const lists = {

@@ -1,6 +1,6 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { countStates, type ImportRow, importOf, paymentsOf, totalOf } from '@nexus/payments/store/ledger'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { z } from 'zod'
 import { withLedgerOf } from '../../pay/shared.ts'
 import { othersWords } from '../others-words.ts'

@@ -1,5 +1,5 @@
-import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import { markUnlessWordless, percentOf, unscaleDecimal } from '../wording.ts'
 
 /** The payout of a formula, as a part of the limit: from point to point, linear between them, and at one value of the index. */

@@ -3,7 +3,7 @@ import { type ListDelivery, type People, readListDelivery, readLists, readPeople
 import type { List } from '@nexus/payout/report/people'
 import { isAddressEqual } from 'viem'
 import { z } from 'zod'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { own } from '../own-words.ts'
 import { nextPage, readPage, skipInput } from '../page.ts'
@@ -47,7 +47,7 @@ function findList(lists: readonly List[], text: string): List {
   throw inputError('no-such-list', `no list ${wanted} has been opened: call people_paid without a list to see all`)
 }
 
-async function oneList(network: Network, list: List, skip: number) {
+async function oneList(network: CommandNetwork, list: List, skip: number) {
   const delivery = await readListDelivery(network, list)
   const people = await readPeople(network, delivery)
   const others = delivery.accounts.size - people.accounts
@@ -62,7 +62,7 @@ async function oneList(network: Network, list: List, skip: number) {
   }
 }
 
-function listAnswer({ manifest }: Network, delivery: ListDelivery) {
+function listAnswer({ manifest }: CommandNetwork, delivery: ListDelivery) {
   const asset = ownAsset(manifest, delivery.asset)
   return {
     list: delivery.list,

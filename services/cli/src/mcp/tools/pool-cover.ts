@@ -6,7 +6,7 @@ import type { ProductDescription } from '@nexus/cover/onchain/pools/describe-par
 import { isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { getCover } from '@nexus/lib/actions/get-cover'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { othersWords } from '../others-words.ts'
 import { own } from '../own-words.ts'
 import {
@@ -96,7 +96,7 @@ export function offerAnswer(offer: OfferDescription, index?: string) {
 
 /** A cover of a pool with fixed offers, with its evidence. */
 export async function poolCover(
-  { client, manifest }: Network,
+  { client, manifest }: CommandNetwork,
   id: bigint,
   { index }: { index?: string | undefined } = {},
 ) {

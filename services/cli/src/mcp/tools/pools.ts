@@ -6,7 +6,7 @@ import type { Directory, PoolRow } from '@nexus/lib/directory/types'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { BOND_LIMIT_ZERO, PAYS_DURING_DISPUTE } from '../../pool/terms-text.ts'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { poolOf } from '../../shared/suite.ts'
 import { own } from '../own-words.ts'
 import { nextPage, readPage, skipInput, UNREADABLE } from '../page.ts'
@@ -45,7 +45,7 @@ export const showPools = tool({
     }),
 })
 
-async function onePool({ client, manifest }: Network, name: string) {
+async function onePool({ client, manifest }: CommandNetwork, name: string) {
   const found = await viewPool({ client, manifest }, poolOf(manifest, name))
   const asset = ownAsset(manifest, found.asset)
   const capital = found.kind === 'queue' ? found.totalAssets : found.layers.senior.assets + found.layers.junior.assets
@@ -58,7 +58,7 @@ async function onePool({ client, manifest }: Network, name: string) {
   }
 }
 
-async function listPools(network: Network, directory: Directory, skip: number) {
+async function listPools(network: CommandNetwork, directory: Directory, skip: number) {
   const query = { assets: 'any', orderBy: 'newest', offset: skip, limit: MAX_POOLS } as const
   const { rows, unreadable, total } = await directory.pools(query)
   const names = Object.keys(network.manifest.pools)
@@ -93,7 +93,7 @@ function moneyAnswer(pool: PoolDescription | PoolRow) {
   }
 }
 
-async function offersOf(network: Network, poolId: Hex, first: number) {
+async function offersOf(network: CommandNetwork, poolId: Hex, first: number) {
   // `getPool` would read every offer, and a stranger's pool can have thousands.
   const pool = await describePool(network, poolId)
   const covers = await readPage(

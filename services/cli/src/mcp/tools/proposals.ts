@@ -10,7 +10,7 @@ import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { type Hex, toHex } from 'viem'
 import { z } from 'zod'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { othersWords } from '../others-words.ts'
 import { type Own, own } from '../own-words.ts'
 import { nextPage, pageOfLists, skipInput, UNREADABLE } from '../page.ts'
@@ -53,7 +53,7 @@ export const listProposals = tool({
 const unreadableAnswer = (id: Hex) => ({ id, problem: UNREADABLE })
 
 /** Those that cannot be read come first, so that nobody overlooks them. */
-async function listDecisions(network: Network, skip: number) {
+async function listDecisions(network: CommandNetwork, skip: number) {
   const { decisions, unreadable } = await getDecisions(network.client, { manifest: network.manifest })
   const all = [...unreadable, ...decisions.toReversed()]
   const page = all.slice(skip, skip + MAX_LISTED)
@@ -72,7 +72,7 @@ async function listDecisions(network: Network, skip: number) {
   return { total: all.length, proposals, ...nextPage(skip + page.length, all.length) }
 }
 
-async function listOfRail(network: Network, reference: string, skip: number) {
+async function listOfRail(network: CommandNetwork, reference: string, skip: number) {
   const rail = await findRail(network, reference)
   const all = await createdProposals(network, rail)
   const page = all.toReversed().slice(skip, skip + MAX_LISTED)
@@ -91,7 +91,7 @@ async function listOfRail(network: Network, reference: string, skip: number) {
 }
 
 /** `changes` is the first of `calls`. The lines share a budget, so that long calls cannot make the list too long to answer. */
-async function listedCalls(network: Network, proposals: readonly Described[]) {
+async function listedCalls(network: CommandNetwork, proposals: readonly Described[]) {
   const all = await Promise.all(proposals.map(({ calls }) => changeLines(network, calls)))
   const count = all.reduce((sum, lines) => sum + Math.min(lines.length, MAX_LISTED_LINES), 0)
   const length = Math.min(MAX_LISTED_LINE, Math.floor(LISTED_CHARACTERS / (count + all.length)))
@@ -136,7 +136,7 @@ export const showProposal = tool({
     }),
 })
 
-async function decisionAnswer(network: Network, decision: DecisionDescription, skip: number) {
+async function decisionAnswer(network: CommandNetwork, decision: DecisionDescription, skip: number) {
   const { rationale, rationaleUrl, assessment } = decision.untrusted
   return {
     id: decision.decisionId,
@@ -155,7 +155,7 @@ async function decisionAnswer(network: Network, decision: DecisionDescription, s
   }
 }
 
-const railAnswer = async (network: Network, proposal: RailProposalDescription, skip: number) => ({
+const railAnswer = async (network: CommandNetwork, proposal: RailProposalDescription, skip: number) => ({
   id: toHex(proposal.proposalId),
   state: proposal.state,
   decidedBy: proposal.track,
@@ -170,7 +170,7 @@ const railAnswer = async (network: Network, proposal: RailProposalDescription, s
 type Described = DecisionDescription | RailProposalDescription
 
 /** Every line is on some page. Later pages repeat the first warnings. */
-async function effects(network: Network, described: Described, skip: number) {
+async function effects(network: CommandNetwork, described: Described, skip: number) {
   const { simulation, constitution } = described.effects
   const { warnings, changes } = effectLines(described.effects)
   const whole = (lines: readonly Own[]) => lines.map(line => cut(line, SHOWN_CHARACTERS))

@@ -3,7 +3,7 @@ import { MAX_PROJECT_TEXT } from '@nexus/funding/chain/dossier'
 import { type ProjectFigures, type ReportedProject, type RoundReport, reportRound } from '@nexus/funding/chain/report'
 import { inputError } from '@nexus/kit/errors'
 import { z } from 'zod'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { othersName, othersWords, othersWordsUpTo } from '../others-words.ts'
 import { own } from '../own-words.ts'
@@ -44,7 +44,7 @@ const summaryAnswer = (round: RoundSummary, asset: OwnAsset) => ({
   projectCount: round.projectCount,
 })
 
-async function allRounds(network: Network, skip: number) {
+async function allRounds(network: CommandNetwork, skip: number) {
   const all = (await listRounds(network)).toReversed()
   const rounds = await readPage(
     all.slice(skip, skip + MAX_ROUNDS),
@@ -54,7 +54,7 @@ async function allRounds(network: Network, skip: number) {
   return { total: all.length, rounds, ...nextPage(skip + rounds.length, all.length) }
 }
 
-async function oneRound(network: Network, address: string, projectId: number | undefined, skip: number) {
+async function oneRound(network: CommandNetwork, address: string, projectId: number | undefined, skip: number) {
   const round = await describeRound(network, parseAddress(address))
   const [asset, report] = await Promise.all([readOwnAsset(network, round.asset), reportRound(network, round)])
   const summary = {

@@ -2,10 +2,10 @@ import { readDevices } from '@nexus/edge-bridge/setup'
 import type { Place } from '@nexus/evidence/stations/records/site'
 import { prepareAnnouncement } from '@nexus/evidence/stations/register/announce'
 import { inputError } from '@nexus/kit/errors'
-import { draftNotes } from '@nexus/runtime/own-names'
+import { draftNotes } from '@nexus/runtime/files/own-names'
 import { flag, optional, required, withDefault } from '../../shared/fields.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
-import { reading } from '../../shared/network.ts'
+import { withChainErrors } from '../../shared/network.ts'
 import { transaction } from '../../shared/transaction.ts'
 import { metricOption } from './options.ts'
 
@@ -27,7 +27,7 @@ export const announce = transaction({
     const owner = account.address
     const logger = { id: device.id, key: device.key, signedBy: device.signedBy }
     const announcement = { owner, name, place: parsePlace(place), logger, metric, sensor, isMoved: moved }
-    const { site, calls, otherSites } = await reading(() => prepareAnnouncement(network, announcement))
+    const { site, calls, otherSites } = await withChainErrors(() => prepareAnnouncement(network, announcement))
     return {
       title: `Register station ${name}`,
       calls,

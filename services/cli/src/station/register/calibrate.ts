@@ -3,7 +3,7 @@ import { keccak256 } from 'viem'
 import { required } from '../../shared/fields.ts'
 import { readBytes } from '../../shared/files.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
-import { reading } from '../../shared/network.ts'
+import { withChainErrors } from '../../shared/network.ts'
 import { transaction } from '../../shared/transaction.ts'
 import { metricOption, siteArgument } from './options.ts'
 
@@ -17,7 +17,7 @@ export const calibrate = transaction({
     const certificateHash = keccak256(await readBytes(certificate))
     return {
       title: `Register a calibration of site ${site}`,
-      calls: [await reading(() => prepareCalibration(network, { site, metric, certificateHash }))],
+      calls: [await withChainErrors(() => prepareCalibration(network, { site, metric, certificateHash }))],
       effects: { site, calibration: certificateHash },
       rows: [
         ['site', site],

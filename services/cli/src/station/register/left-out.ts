@@ -4,7 +4,7 @@ import { readExclusions } from '@nexus/evidence/stations/register/left-out'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import type { Hex } from 'viem'
-import type { Network } from '../../shared/network.ts'
+import type { CommandNetwork } from '../../shared/network.ts'
 
 export interface LeftOut extends Pick<LeftOutStation, 'site' | 'date' | 'reason'> {
   /** The evidence that says so. */
@@ -14,7 +14,7 @@ export interface LeftOut extends Pick<LeftOutStation, 'site' | 'date' | 'reason'
 }
 
 /** The days on which evidence left one of these stations out, each with the covers that it concerns. */
-export async function leftOutOf(network: Network, packs: PackSource, sites: readonly Hex[]): Promise<LeftOut[]> {
+export async function leftOutOf(network: CommandNetwork, packs: PackSource, sites: readonly Hex[]): Promise<LeftOut[]> {
   const found: LeftOut[] = []
   for (const { aepId, feedId, days } of await readExclusions(network, packs, sites)) {
     const sold = await policiesOn(network, feedId)

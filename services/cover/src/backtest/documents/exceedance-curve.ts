@@ -1,5 +1,5 @@
 import { html, type Markup, nothing } from '@nexus/kit/markup'
-import { returnLevel, sum, type Weighted } from '../../pricing/statistics.ts'
+import { returnLevel, sumNumbers, type Weighted } from '../../pricing/statistics.ts'
 import { type Money, moneyText } from '../money.ts'
 import { percent, shareAssets } from '../report.ts'
 import { PLOT, round, SIZE, tickStep } from './chart.ts'
@@ -20,7 +20,7 @@ export interface Exceedance {
 export function exceedanceSection({ losses, past, limit }: Exceedance): Markup {
   const maxPeriod = Math.min(MAX_PERIOD, losses.length)
   const periods = RETURN_PERIODS.filter(period => period <= maxPeriod)
-  if (periods.length < 2 || sum(losses.map(({ weight }) => weight)) === 0) return nothing
+  if (periods.length < 2 || sumNumbers(losses.map(({ weight }) => weight)) === 0) return nothing
   const sorted = losses.toSorted((a, b) => b.value - a.value)
   const level = (period: number) => returnLevel(sorted, period)
   const dots = past

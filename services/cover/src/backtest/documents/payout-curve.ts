@@ -1,7 +1,7 @@
+import { WAD } from '@nexus/kit/bigint'
 import type { Markup } from '@nexus/kit/markup'
 import { html } from '@nexus/kit/markup'
 import type { DesignIndex, DesignPhase } from '../../design/design.ts'
-import { WAD } from '../../terms/formula.ts'
 import type { PhaseYear } from '../backtest.ts'
 import { PLOT, round, SIZE, tickStep } from './chart.ts'
 

@@ -6,12 +6,13 @@ import {
   SECONDS_PER_DAY,
 } from '../../../../../oracles/shared/calendar.ts'
 
-const DAY = 'YYYY-MM-DD'.length
+const DATE_LENGTH = 'YYYY-MM-DD'.length
 
 /** The day of an observation's time; of a month, its first day. */
 export function observationDay(time: string): number {
   // of millions of days, which adapters have checked, nothing is copied
-  if (time.length === DAY) return daysFromCivil(numberIn(time, 0, 4), numberIn(time, 5, 7), numberIn(time, 8, 10))
+  if (time.length === DATE_LENGTH)
+    return daysFromCivil(numberIn(time, 0, 4), numberIn(time, 5, 7), numberIn(time, 8, 10))
   const month = parseMonth(time)
   return month === null ? Math.floor((parseInstant(time) ?? 0) / 1000 / SECONDS_PER_DAY) : firstDayOfMonth(month)
 }

@@ -1,9 +1,7 @@
 /** Prints Parquet values as a CSV file would have them, with no digit lost or added. */
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { DAY_MS, HOUR_MS } from '@nexus/kit/time'
 import type { SchemaElement } from 'hyparquet'
-
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 
 const isLocalTime = ({ logical_type }: SchemaElement) =>
   logical_type?.type === 'TIMESTAMP' && !logical_type.isAdjustedToUTC

@@ -1,7 +1,7 @@
-import type { Reading } from '../../terms/covers/counted.ts'
+import { paidAssetsOf, payoutAt } from '@nexus/kit/formula'
+import type { CountedResult } from '../../terms/covers/counted.ts'
 import { type CoverLimits, combinedAssets } from '../../terms/covers/formula.ts'
 import type { CoverPart } from '../../terms/covers/terms.ts'
-import { paidAssetsOf, payoutAt } from '../../terms/formula.ts'
 import { mostAssets } from '../../terms/most.ts'
 
 /** The payout that the evidence of a cover makes certain now, and the highest possible one. Once both are equal, nothing can change it any more. */
@@ -13,7 +13,7 @@ export interface Outlook {
 }
 
 /** The payout of a part: for certain, and at most. */
-export function partOutlook({ terms, formula }: CoverPart, reading: Reading): Outlook {
+export function partOutlook({ terms, formula }: CoverPart, reading: CountedResult): Outlook {
   if (reading.verdict === 'none') return { dueAssets: 0n, mostAssets: 0n }
   if (reading.verdict !== 'counts') return { dueAssets: 0n, mostAssets: mostAssets(formula, terms.coverAssets) }
   const { payoutWad } = payoutAt(formula, reading.pack.value)
@@ -22,7 +22,11 @@ export function partOutlook({ terms, formula }: CoverPart, reading: Reading): Ou
 }
 
 /** The payout of a cover, given one reading for each part. */
-export function coverOutlook(limits: CoverLimits, parts: readonly CoverPart[], readings: readonly Reading[]): Outlook {
+export function coverOutlook(
+  limits: CoverLimits,
+  parts: readonly CoverPart[],
+  readings: readonly CountedResult[],
+): Outlook {
   if (readings.length !== parts.length) throw new Error(`${readings.length} readings for ${parts.length} parts`)
   const outlooks = parts.map((part, i) => ({
     from: part.terms.from,

@@ -1,16 +1,16 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
+import { decodeFormula } from '@nexus/kit/formula'
 import type { Address } from 'viem'
 import { readClock, readHistory } from '../../onchain/history.ts'
-import { type Reading, readWindow } from '../../terms/covers/counted.ts'
+import { type CountedResult, readWindow } from '../../terms/covers/counted.ts'
 import { type AnchoredPack, certainFrom } from '../../terms/covers/expected.ts'
 import { type CoverPart, type CoverTerms, coverOfStruct } from '../../terms/covers/terms.ts'
-import { decodeFormula } from '../../terms/formula.ts'
 import { termsOfStruct } from '../../terms/terms.ts'
 import { splitPolicyId } from '../policy/quote.ts'
 import { coverOutlook, type Outlook, partOutlook } from './outlook.ts'
@@ -32,7 +32,7 @@ export interface PublishedCover {
 /** @param termsIndex the terms' place in the store */
 export async function publishedCover({ client, manifest }: Readable, termsIndex: number): Promise<PublishedCover> {
   const store = { address: coversOf(manifest).store, abi: coverStoreAbi } as const
-  const { terms, parts, formulas, pausedSeconds } = await reading(() =>
+  const { terms, parts, formulas, pausedSeconds } = await withChainErrors(() =>
     client.readContract({ ...store, functionName: 'coverAt', args: [termsIndex] }),
   )
   return {
@@ -48,7 +48,7 @@ export async function publishedCover({ client, manifest }: Readable, termsIndex:
 /** A part with the evidence of its window. */
 export interface PartView extends CoverPart {
   packs: readonly AnchoredPack[]
-  reading: Reading
+  reading: CountedResult
   outlook: Outlook
   /** Unix seconds: when its payout is certain, if nothing comes before. */
   certainFrom: number
@@ -81,7 +81,9 @@ export async function viewCover(network: Readable, policyId: bigint): Promise<Co
   const { client, manifest } = network
   const book = { address: coversOf(manifest).book, abi: coverBookAbi } as const
   const { pool } = splitPolicyId(policyId)
-  const policy = await reading(() => client.readContract({ ...book, functionName: 'policyOf', args: [policyId] }))
+  const policy = await withChainErrors(() =>
+    client.readContract({ ...book, functionName: 'policyOf', args: [policyId] }),
+  )
   const status = policyStatusOf(policy.status)
   if (policy.termsIndex === 0)
     throw inputError('no-such-cover', `cover ${policyId} does not exist: no one has bought it. Check its ID`, {
@@ -89,7 +91,7 @@ export async function viewCover(network: Readable, policyId: bigint): Promise<Co
       status,
     })
   const isActive = status === 'active'
-  const [cover, holder, refundAssets, clock] = await reading(() =>
+  const [cover, holder, refundAssets, clock] = await withChainErrors(() =>
     Promise.all([
       publishedCover(network, policy.termsIndex),
       status === 'cancelled' ? null : client.readContract({ ...book, functionName: 'ownerOf', args: [policyId] }),

@@ -1,5 +1,5 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
@@ -7,8 +7,8 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { requirePolicyBook } from '@nexus/chain/frozen'
 import { anchorStateOf, type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
+import { decodeFormula, type Formula } from '@nexus/kit/formula'
 import type { Address, Hex } from 'viem'
-import { decodeFormula, type Formula } from '../../terms/formula.ts'
 import { type Terms, termsOfStruct } from '../../terms/terms.ts'
 import { splitPolicyId } from './quote.ts'
 
@@ -23,11 +23,11 @@ export interface PublishedTerms {
 /** @param termsIndex the terms' place in the store */
 export async function publishedTerms({ client, manifest }: Readable, termsIndex: number): Promise<PublishedTerms> {
   const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
-  const [struct, termsHash, mostAssets] = await reading(() =>
+  const [struct, termsHash, mostAssets] = await withChainErrors(() =>
     client.readContract({ ...store, functionName: 'termsAt', args: [termsIndex] }),
   )
   const terms = termsOfStruct(struct)
-  const [header, words] = await reading(() =>
+  const [header, words] = await withChainErrors(() =>
     client.readContract({ ...store, functionName: 'formulaOf', args: [terms.formulaId] }),
   )
   return { terms, termsHash, formula: decodeFormula({ header, words }), mostAssets }
@@ -36,7 +36,7 @@ export async function publishedTerms({ client, manifest }: Readable, termsIndex:
 /** The reading of an evidence pack, and its state. */
 export async function readAnchor({ client, manifest }: Readable, aepId: Hex) {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const [feedId, anchor, state] = await reading(() =>
+  const [feedId, anchor, state] = await withChainErrors(() =>
     client.readContract({ ...registry, functionName: 'evidenceOf', args: [aepId] }),
   )
   return { feedId, ...anchor, state: anchorStateOf(state) }
@@ -65,14 +65,16 @@ export async function viewPolicy(network: Readable, policyId: bigint): Promise<P
   const { client, manifest } = network
   const book = { address: requirePolicyBook(manifest), abi: policyBookAbi } as const
   const { pool } = splitPolicyId(policyId)
-  const policy = await reading(() => client.readContract({ ...book, functionName: 'policyOf', args: [policyId] }))
+  const policy = await withChainErrors(() =>
+    client.readContract({ ...book, functionName: 'policyOf', args: [policyId] }),
+  )
   const status = policyStatusOf(policy.status)
   if (status === 'none' || status === 'cancelled')
     throw inputError('no-such-policy', `policy ${policyId} does not exist: no one has bought it. Check its ID`, {
       policyId,
       status,
     })
-  const [published, holder, openHolds, asset, lapsesAt] = await reading(() =>
+  const [published, holder, openHolds, asset, lapsesAt] = await withChainErrors(() =>
     Promise.all([
       publishedTerms(network, policy.termsIndex),
       client.readContract({ ...book, functionName: 'ownerOf', args: [policyId] }),

@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { juniorSharesAbi } from '@nexus/chain/abi/JuniorShares'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import type { Address } from 'viem'
@@ -34,7 +34,7 @@ export function leaveCalls(
 
 /** Rounded up, so that they are worth the amount; no more than there are. */
 export async function sharesFor({ client }: Readable, { contract, shares }: Holding, assets: bigint): Promise<bigint> {
-  const found = await reading(() =>
+  const found = await withChainErrors(() =>
     client.readContract({ address: contract, abi: juniorSharesAbi, functionName: 'convertToShares', args: [assets] }),
   )
   return found < shares ? found + 1n : shares

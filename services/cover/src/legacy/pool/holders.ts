@@ -1,7 +1,7 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import {
   type Address,
   type Hex,
@@ -23,7 +23,7 @@ export async function readHoldersBefore(
   pool: Address,
   hash: Hex,
 ): Promise<Holder[]> {
-  const receipt = await reading(() =>
+  const receipt = await withChainErrors(() =>
     client.getTransactionReceipt({ hash }).catch(error => {
       if (error instanceof TransactionReceiptNotFoundError) return null
       throw error
@@ -31,7 +31,7 @@ export async function readHoldersBefore(
   )
   if (!receipt)
     throw inputError('no-such-transaction', `this chain has no transaction ${hash}: check the hash`, { hash })
-  const logs = await reading(() =>
+  const logs = await withChainErrors(() =>
     readEvents(client, {
       address: pool,
       abi: riskPoolAbi,

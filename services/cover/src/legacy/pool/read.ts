@@ -1,11 +1,11 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { juniorSharesAbi } from '@nexus/chain/abi/JuniorShares'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 
 export const layers = ['senior', 'junior'] as const
@@ -81,7 +81,7 @@ export async function viewPool(network: Readable, address: Address): Promise<Poo
     client.readContract({ ...pool, abi: seasonPoolAbi, functionName: 'season' }),
   )
   if ('value' in seasons) return viewSeason(network, common, seasons.value, noticeSeconds)
-  const [totalAssets, leavingAssets] = await reading(() =>
+  const [totalAssets, leavingAssets] = await withChainErrors(() =>
     Promise.all([client.readContract({ ...pool, functionName: 'totalAssets' }), leavingOf(network, address)]),
   )
   return { ...common, kind: 'queue', leavingAssets, totalAssets, noticeSeconds }
@@ -102,7 +102,7 @@ async function viewSeason(
 ): Promise<SeasonView> {
   const { client } = network
   const pool = { address: common.address, abi: seasonPoolAbi } as const
-  const [isOpen, startsAt, endsAt, paysOutAt, settings, juniorShares, senior, junior] = await reading(() =>
+  const [isOpen, startsAt, endsAt, paysOutAt, settings, juniorShares, senior, junior] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...pool, functionName: 'isOpen' }),
       client.readContract({ ...pool, functionName: 'startsAt', args: [season] }),
@@ -114,7 +114,7 @@ async function viewSeason(
       client.readContract({ ...pool, functionName: 'valueAssetsOf', args: [1] }),
     ]),
   )
-  const leaving = await reading(() =>
+  const leaving = await withChainErrors(() =>
     Promise.all([common.address, juniorShares].map(shares => leavingOf(network, shares))),
   )
   const { minCapitalAssets, minJuniorBps } = settings
@@ -161,7 +161,7 @@ export interface Holding {
 }
 
 export const holdingsOf = (network: Readable, pool: PoolView, account: Address): Promise<Holding[]> =>
-  reading(async () =>
+  withChainErrors(async () =>
     pool.kind === 'queue'
       ? [await queueHolding(network, pool, account)]
       : Promise.all(layers.map(layer => seasonHolding(network, pool, layer, account))),
@@ -250,6 +250,6 @@ export const readyAssets = ({ claimableAssets, released }: Holding): bigint =>
 
 /** Reads when a season starts, in unix seconds. */
 export const readSeasonStart = ({ client }: Readable, address: Address, season: number): Promise<number> =>
-  reading(() =>
+  withChainErrors(() =>
     client.readContract({ address, abi: seasonPoolAbi, functionName: 'startsAt', args: [BigInt(season)] }),
   ).then(Number)

@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { type Address, getAddress } from 'viem'
 
@@ -8,7 +8,8 @@ export async function getUnderwrittenPools({ client, manifest }: Readable, accou
   for (const [name, address] of Object.entries(manifest.pools)) {
     const pool = { address, abi: riskPoolAbi } as const
     const args = [getAddress(account)] as const
-    if (await reading(() => client.readContract({ ...pool, functionName: 'isUnderwriter', args }))) found.push(name)
+    if (await withChainErrors(() => client.readContract({ ...pool, functionName: 'isUnderwriter', args })))
+      found.push(name)
   }
   return found
 }

@@ -1,5 +1,5 @@
 import { hasFunction } from '@nexus/actions/has-function'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import type { DistributionTerms } from '../../terms/distribution/list.ts'
 import { type DistributionAt, factoryOf, type Money } from './read.ts'
@@ -33,7 +33,7 @@ export async function readClaimWindow(
 ): Promise<ClaimWindow> {
   const { client, manifest } = network
   const [{ timestamp }, paysLate] = await Promise.all([
-    reading(() => client.getBlock()),
+    withChainErrors(() => client.getBlock()),
     hasFunction(network, factoryOf(manifest), 'lateClaimSeconds()'),
   ])
   const hasEnded = timestamp >= claimsEndAt
@@ -45,7 +45,7 @@ export async function readClaimWindow(
       endsAt: claimsEndAt,
     }
   const [openAssets, restAssets, endsAt] = at.isOpen
-    ? await reading(() =>
+    ? await withChainErrors(() =>
         client.readContract({ address: at.distribution, abi: distributionAbi, functionName: 'claimWindow' }),
       )
     : [0n, hasEnded ? money.unclaimed : 0n, claimsEndAt]

@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { inputError, NexusError } from '@nexus/kit/errors'
@@ -66,7 +66,7 @@ export async function planRest(
 ): Promise<{ calls: PlannedCall[]; assets: bigint; at: DistributionAt }> {
   const at = await findDistribution(network, terms)
   const money = await moneyOf(network, terms, at)
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   // Before the end, the contract refuses the call and names the date.
   const assets =
     timestamp < terms.claimsEndAt

@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import type { Manifest } from '@nexus/chain/manifest'
@@ -32,7 +32,7 @@ export async function findDistribution(
   terms: DistributionTerms,
 ): Promise<DistributionAt> {
   const factory = { address: factoryOf(manifest), abi: distributionFactoryAbi, args: [structOf(terms)] } as const
-  return reading(async () => {
+  return withChainErrors(async () => {
     const [distribution, holder] = await Promise.all([
       client.readContract({ ...factory, functionName: 'addressOf' }),
       client.readContract({ ...factory, functionName: 'holderOf' }),
@@ -55,7 +55,7 @@ export interface Money {
 export async function moneyOf({ client }: Readable, terms: DistributionTerms, at: DistributionAt): Promise<Money> {
   const balanceOf = (account: Address) =>
     client.readContract({ address: terms.asset, abi: erc20Abi, functionName: 'balanceOf', args: [account] })
-  return reading(async () => {
+  return withChainErrors(async () => {
     const [waiting, unclaimed] = await Promise.all([balanceOf(at.holder), balanceOf(at.distribution)])
     const [collected] = at.isOpen
       ? await client.readContract({ address: at.distribution, abi: distributionAbi, functionName: 'collected' })

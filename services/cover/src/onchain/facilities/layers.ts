@@ -1,7 +1,8 @@
 /** How a facility divides what returns, as Facilities.sol does. */
+
+import { min } from '@nexus/kit/bigint'
 import type { Address } from 'viem'
 import type { Layer } from '../pools/deposit.ts'
-import { minOf } from '../pools/shares.ts'
 
 /** In the order of their numbers. */
 export const layers = ['junior', 'senior'] as const satisfies readonly Layer[]
@@ -30,7 +31,7 @@ export function divideReturns(
   earnedCouponAssets: bigint | null = null,
 ): Record<Layer, bigint> {
   const coupon = earnedCouponAssets ?? (seniorAssets * BigInt(couponBps)) / ONE_BPS
-  const senior = minOf(returnedAssets, seniorAssets + coupon)
+  const senior = min(returnedAssets, seniorAssets + coupon)
   return { junior: returnedAssets - senior, senior }
 }
 
@@ -42,7 +43,7 @@ export function earnedCoupon(
 ): bigint {
   const scale = ONE_BPS * ONE_BPS
   const parts = pools.map(({ weightBps, premiumAssets }) =>
-    minOf(seniorAssets * BigInt(couponBps) * BigInt(weightBps), premiumAssets * scale),
+    min(seniorAssets * BigInt(couponBps) * BigInt(weightBps), premiumAssets * scale),
   )
   return parts.reduce((sum, part) => sum + part, 0n) / scale
 }

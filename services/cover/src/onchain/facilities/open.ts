@@ -2,7 +2,7 @@
 
 import type { Asset } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -73,7 +73,7 @@ function checkPool({ poolId, state, startsAt, asset }: PoolDescription, first: P
 async function planRegistration(sender: Sender, poolId: Hex): Promise<PlannedCall[]> {
   const { client, manifest } = sender.network
   const question = { ...facilitiesContract(manifest), functionName: 'isRegistered', args: [BigInt(poolId)] } as const
-  if (await reading(() => client.readContract(question))) return []
+  if (await withChainErrors(() => client.readContract(question))) return []
   const { encodedTerms } = await readOpening(sender.network, poolId)
   const call = facilityCall(manifest, `register pool ${poolId}`, 'registerPool', [encodedTerms])
   await simulateCall(sender, call)
@@ -93,7 +93,9 @@ export async function planFacility(
   const allocations = terms.allocations.map(({ poolId, weightBps }) => ({ poolId: BigInt(poolId), weightBps }))
   const args = [{ ...terms, curator: curator ?? zeroAddress, allocations }] as const
   const contract = facilitiesContract(manifest)
-  const facility = await reading(() => client.readContract({ ...contract, functionName: 'predictAddress', args }))
+  const facility = await withChainErrors(() =>
+    client.readContract({ ...contract, functionName: 'predictAddress', args }),
+  )
   const pools = await Promise.all(terms.allocations.map(({ poolId }) => describePool(network, poolId)))
   const first = pools.reduce((a, b) => (b.startsAt < a.startsAt ? b : a))
 

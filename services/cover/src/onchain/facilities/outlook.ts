@@ -2,6 +2,7 @@
 
 import { hasFunction } from '@nexus/actions/has-function'
 import type { Readable } from '@nexus/actions/reading'
+import { sum, WAD } from '@nexus/kit/bigint'
 import type { Address } from 'viem'
 import { findWorstReplay, type StatedReplay } from '../../sale/check-price.ts'
 import { readClock } from '../history.ts'
@@ -12,7 +13,6 @@ import { findUnderpriced, type PoolLosses, poolLosses } from '../pools/losses.ts
 import { type Maturity, poolMaturity } from '../pools/maturity.ts'
 import { readOpening } from '../pools/read.ts'
 import type { YearReturn } from '../pools/returns.ts'
-import { WAD } from '../pools/shares.ts'
 import { divideReturns, earnedCoupon, layers, ONE_BPS } from './layers.ts'
 import { type Allocation, type FacilityDescription, type FacilityTerms, facilitiesContract } from './read.ts'
 
@@ -43,8 +43,6 @@ export interface FacilityOutlook {
   /** What each layer has got back. Null until the last cover has closed. Late compensation can raise it. */
   realised: { layer: Layer; assets: bigint; returnWad: bigint }[] | null
 }
-
-const sum = (values: readonly bigint[]) => values.reduce((total, value) => total + value, 0n)
 
 /**
  * Replays the pools' common past years through the layers. Senior expects the mean of those years. Junior expects the rest of what

@@ -1,12 +1,12 @@
 /** The one description of a facility. Commands and pages render it. */
 
 import { type Asset, assetAt, isListedAsset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
-import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Address, getAddress, type Hex, zeroAddress } from 'viem'
 import { type Brake, readBrake } from '../brake.ts'
 import type { Layer } from '../pools/deposit.ts'
@@ -73,7 +73,7 @@ export function facilitiesContract({ contracts }: Pick<Manifest, 'contracts'>) {
 
 async function readRecord({ client, manifest }: Readable, facility: Address) {
   const question = { ...facilitiesContract(manifest), functionName: 'getFacility', args: [facility] } as const
-  const [terms, state] = await reading(() => client.readContract(question))
+  const [terms, state] = await withChainErrors(() => client.readContract(question))
   return { terms, state }
 }
 
@@ -97,7 +97,7 @@ export const isFacility = async (network: Readable, address: Address): Promise<b
 export async function listFacilities({ client, manifest }: Readable): Promise<Address[]> {
   const asset = Object.values(manifest.assets)
   if (!hasFacilities(manifest) || asset.length === 0) return []
-  const opened = await reading(() =>
+  const opened = await withChainErrors(() =>
     readEvents(client, {
       ...facilitiesContract(manifest),
       eventName: 'FacilityOpened',
@@ -120,17 +120,18 @@ export async function describeFacility(network: Readable, facility: Address): Pr
   const contract = facilitiesContract(manifest)
   const readRoom = (layer: Layer) =>
     client.readContract({ ...contract, functionName: 'maxDeposit', args: [encodeLayerId(facility, layer)] })
-  const [asset, { timestamp }, junior, senior, returnedAssets, next, earnedCouponAssets, brake] = await reading(() =>
-    Promise.all([
-      assetAt(network, state.asset),
-      client.getBlock(),
-      readRoom('junior'),
-      readRoom('senior'),
-      client.readContract({ ...contract, functionName: 'returnedAssets', args: [facility] }),
-      state.next === zeroAddress ? null : readRecord(network, state.next),
-      readEarnedCoupon(network, facility),
-      readBrake(network, 'facilities'),
-    ]),
+  const [asset, { timestamp }, junior, senior, returnedAssets, next, earnedCouponAssets, brake] = await withChainErrors(
+    () =>
+      Promise.all([
+        assetAt(network, state.asset),
+        client.getBlock(),
+        readRoom('junior'),
+        readRoom('senior'),
+        client.readContract({ ...contract, functionName: 'returnedAssets', args: [facility] }),
+        state.next === zeroAddress ? null : readRecord(network, state.next),
+        readEarnedCoupon(network, facility),
+        readBrake(network, 'facilities'),
+      ]),
   )
   return {
     facility: getAddress(facility),
@@ -168,7 +169,7 @@ export async function readHolding(
     ])
     return { layer, depositedAssets, paidAssets, collectableAssets }
   }
-  const [order, positions] = await reading(() =>
+  const [order, positions] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...contract, functionName: 'orders', args: [facility, owner] }),
       Promise.all(layers.map(readPosition)),

@@ -5,8 +5,8 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
 import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import { unpackHeader } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
-import { type Answer, tryMulticall } from '@nexus/runtime/multicall'
+import { readEvents } from '@nexus/runtime/events/read'
+import { type Answer, tryMulticall } from '@nexus/runtime/rpc/multicall'
 import type { Address, Hex, PublicClient, ReadContractParameters } from 'viem'
 
 export interface RawRound {

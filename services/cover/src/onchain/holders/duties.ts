@@ -6,7 +6,8 @@ import { amountValue } from '@nexus/actions/message'
 import { nameValue } from '@nexus/actions/names'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
-import { readEvents } from '@nexus/runtime/events'
+import { sum } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getContractAddress, type Hex, toHex } from 'viem'
 import { readClaimWindow } from '../distribution/claim-window.ts'
 import { moneyOf } from '../distribution/read.ts'
@@ -22,8 +23,6 @@ const collectCapital: DutyKind = { name: 'holder.collectFromFacility', role: 'ho
 const checkOrder: DutyKind = { name: 'holder.checkOrder', role: 'holder', action: stopStandingOrder }
 const fund: DutyKind = { name: 'holder.fundPool', role: 'holder', action: depositCapital }
 const pay: DutyKind = { name: 'holder.payHouseholds', role: 'holder', action: payHouseholds, hasOwnForm: true }
-
-const sum = (amounts: readonly bigint[]) => amounts.reduce((total, assets) => total + assets, 0n)
 
 /** Anyone can give an account a cover in a false token, so only the manifest's tokens count. */
 async function findInPool(

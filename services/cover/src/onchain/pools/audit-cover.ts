@@ -1,8 +1,9 @@
 /** The money of one cover, followed through its events. `audit.ts` adds the accounts and the pool. */
 import type { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { WAD } from '@nexus/kit/bigint'
 import type { Address, GetContractEventsReturnType } from 'viem'
 import type { OfferTerms } from './pool-terms.ts'
-import { payoutOf, perUnit, premiumOf, WAD } from './shares.ts'
+import { payoutOf, perUnit, premiumOf } from './shares.ts'
 
 export type PoolLog = GetContractEventsReturnType<typeof coverPoolsAbi, undefined, true>[number]
 

@@ -1,6 +1,6 @@
 import type { Readable } from '@nexus/actions/reading'
-import type { Call } from '@nexus/runtime/multicall-batches'
-import { readCalls } from '@nexus/runtime/read-calls'
+import type { Call } from '@nexus/runtime/rpc/multicall-batches'
+import { readCalls } from '@nexus/runtime/rpc/read-calls'
 import type { Client } from 'viem'
 import type { PoolAudit, PoolLog } from './audit.ts'
 import { coverPoolsOf } from './read.ts'

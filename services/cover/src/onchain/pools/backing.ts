@@ -1,6 +1,6 @@
 /** Says whether operators' bonds can repay what false evidence costs a cover. It follows `PoolCompensation` and `reportHarm` of `EvidenceBonds`. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Address, type Hex, isAddressEqual, parseAbi } from 'viem'
 import type { PartDescription } from './describe-parts.ts'
 import { readListedAt } from './listing.ts'
@@ -39,7 +39,7 @@ async function readCompensationToken({ client, manifest }: Readable): Promise<Ad
   const [address, book] = [manifest.operatorBonds, manifest.contracts?.['PoolCompensation']]
   if (!address || !book) return null
   const bonds = { address, abi: bondsAbi } as const
-  const [token, bondAssets, isBook] = await reading(() =>
+  const [token, bondAssets, isBook] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...bonds, functionName: 'asset' }),
       client.readContract({ ...bonds, functionName: 'bondAssets' }),

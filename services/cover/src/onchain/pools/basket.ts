@@ -1,6 +1,7 @@
 /** The windows of a product and the payout of a basket, as standards/covers.md defines them. It needs no chain. */
+
+import { max, min, WAD } from '@nexus/kit/bigint'
 import { refundShare } from '@nexus/runtime/pools/rules'
-import { maxOf, minOf, WAD } from './shares.ts'
 
 export type { Period, WindowedPeriod, Windows } from '@nexus/runtime/pools/windows'
 
@@ -29,7 +30,7 @@ export function combineBasket(
   if (payoutWads.length !== parts.length)
     throw new RangeError(`the basket has ${parts.length} parts, but ${payoutWads.length} payouts were given`)
   const paid = parts.map((part, index) => part.limit * (payoutWads[index] ?? 0n)).reduce(combiners[combine])
-  const payoutWad = minOf(WAD, (paid + limit - 1n) / limit)
+  const payoutWad = min(WAD, (paid + limit - 1n) / limit)
   if (parts.every(part => part.limit === 0n)) return { payoutWad, refundWad: 0n }
   const unmeasured = parts.map(({ limit }, index) => ({ limit, unmeasuredWad: payoutWads[index] === null ? WAD : 0n }))
   return { payoutWad, refundWad: refundShare(2, { paysSmallest: combine === 'smallest', payoutWad }, unmeasured) }
@@ -37,6 +38,6 @@ export function combineBasket(
 
 const combiners: Record<Combine, (a: bigint, b: bigint) => bigint> = {
   sum: (a, b) => a + b,
-  largest: maxOf,
-  smallest: minOf,
+  largest: max,
+  smallest: min,
 }

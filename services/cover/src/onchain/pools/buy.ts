@@ -1,7 +1,8 @@
 import type { Asset } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
+import { sum } from '@nexus/kit/bigint'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readPoolsVersion } from '@nexus/runtime/pools/version'
@@ -116,7 +117,7 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
   const standing = await compareWithHoldings(network, { coverId, members, payer: sender.account.address })
   if (!onlyMissing) requireAddable(members, standing)
   const wanted = onlyMissing ? standing.missing : members
-  const sumInsuredAssets = total(wanted.map(member => member.sumInsuredAssets))
+  const sumInsuredAssets = sum(wanted.map(member => member.sumInsuredAssets))
   const checked = await checkSale(network, { coverId, sumInsuredAssets: sumInsuredAssets || null })
   const subsidyBps = (await readSubsidy(network, coverId))?.bps ?? 0
   const batches = Array.from({ length: Math.ceil(wanted.length / MAX_MEMBERS) }, (_, n) => {
@@ -124,11 +125,11 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
     const sums = batch.map(member => member.sumInsuredAssets)
     const holders = batch.map(({ holder }) => holder)
     // The pool rounds each member's premium up, and each transaction's subsidy down.
-    const premium = total(sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
+    const premium = sum(sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
     return { call: buyManyCall(network.manifest, coverId, sums, holders), premium }
   })
-  const premiumAssets = total(batches.map(({ premium }) => premium))
-  const subsidyAssets = total(batches.map(({ premium }) => subsidyOf(premium, subsidyBps)))
+  const premiumAssets = sum(batches.map(({ premium }) => premium))
+  const subsidyAssets = sum(batches.map(({ premium }) => subsidyOf(premium, subsidyBps)))
   const priceAssets = premiumAssets - subsidyAssets
   const facts = { asset, sumInsuredAssets, premiumAssets, subsidyAssets, priceAssets, standing, ...checked }
   const [first, second] = batches
@@ -147,11 +148,10 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
   return { calls: [...approvals, ...purchases], ...facts }
 }
 
-const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
-
 /** A purchase that is not mined yet is in nobody's holdings, so it would be made again. */
 async function requireNothingPending({ network: { client }, account: { address } }: Sender): Promise<void> {
-  const count = (blockTag: 'pending' | 'latest') => reading(() => client.getTransactionCount({ address, blockTag }))
+  const count = (blockTag: 'pending' | 'latest') =>
+    withChainErrors(() => client.getTransactionCount({ address, blockTag }))
   if ((await count('pending')) <= (await count('latest'))) return
   const message = `${address} has a transaction that is not mined yet, and it may insure some of these members: try again once it is mined`
   throw tryAgainError('pending-transaction', message, { account: address })

@@ -1,18 +1,18 @@
 /** The one description of a cover. Commands, pages, MCP tools and messages render it. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { isFinal } from '@nexus/chain/states'
-import { readEvents } from '@nexus/runtime/events'
+import { payoutAt } from '@nexus/kit/formula'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Abi, Hex } from 'viem'
-import { payoutAt } from '../../terms/formula.ts'
 import { describeOffer, type KnownFacts, type OfferDescription } from './describe-offer.ts'
 import { type EvidenceState, readEvidenceState, type ShownReading } from './evidence-state.ts'
 import { readFirstVersionEvidence } from './first-version-evidence.ts'
 import { findPacksOrStep, incompleteHistoryError } from './packs.ts'
 import { coverPoolsOf } from './read.ts'
-import { type Pack, settleCall } from './settle.ts'
+import { type PackListing, settleCall } from './settle.ts'
 
 export interface CoverReading {
   /** The evidence pack. */
@@ -73,7 +73,7 @@ export async function describeCover(
 
 async function describeReading({ client }: Readable, shown: ShownReading): Promise<CoverReading> {
   const { aepId, value, to, blockNumber } = shown.reading
-  const { timestamp } = await reading(() => client.getBlock({ blockNumber }))
+  const { timestamp } = await withChainErrors(() => client.getBlock({ blockNumber }))
   return {
     aepId,
     productId: shown.product.productId,
@@ -90,7 +90,7 @@ async function describeReading({ client }: Readable, shown: ShownReading): Promi
 async function findNextStep(
   network: Readable,
   offer: OfferDescription,
-  { readings, reportingEndsAt, certainAt, packs }: EvidenceState & { packs?: readonly Pack[] },
+  { readings, reportingEndsAt, certainAt, packs }: EvidenceState & { packs?: readonly PackListing[] },
 ): Promise<CoverStep | null> {
   const { pool, coverId, status, windowStartsAt, windowEndsAt } = offer
   if (status !== 'open') return (await hasUncollected(network, offer)) ? { kind: 'collect', at: null } : null
@@ -109,7 +109,7 @@ async function findNextStep(
 export async function hasUncollected({ client, manifest }: Readable, offer: OfferDescription): Promise<boolean> {
   const dueAssets = (offer.payoutAssets ?? 0n) + offer.refundAssets + offer.compensationAssets
   if (dueAssets === 0n) return false
-  const payments = await reading(() =>
+  const payments = await withChainErrors(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
       eventName: 'Collected',
@@ -123,7 +123,11 @@ export async function hasUncollected({ client, manifest }: Readable, offer: Offe
 }
 
 /** Asks the contract, which also knows whether the pool pays during a dispute. */
-async function canSettle({ client, manifest }: Readable, coverId: Hex, packs: readonly Pack[]): Promise<boolean> {
+async function canSettle(
+  { client, manifest }: Readable,
+  coverId: Hex,
+  packs: readonly PackListing[],
+): Promise<boolean> {
   const call = settleCall(coverPoolsOf(manifest).address, BigInt(coverId), packs)
   const abi: Abi = [...call.abi, ...coverProductsAbi]
   const answer = await unlessRefused(() => client.readContract({ ...call, abi }))

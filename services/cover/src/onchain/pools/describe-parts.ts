@@ -2,8 +2,8 @@
 
 import type { Readable } from '@nexus/actions/reading'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { Formula } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
-import type { Formula } from '../../terms/formula.ts'
 import { perilOf } from '../../terms/peril.ts'
 import type { Windows } from './basket.ts'
 import type { CoverPart, CoverParts, PartProduct } from './parts.ts'

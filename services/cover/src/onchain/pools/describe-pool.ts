@@ -1,7 +1,7 @@
 /** The one description of a pool. Commands, pages and MCP tools render it. */
 
 import { type Asset, isListedAsset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type PoolsVersion, readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, parseAbi, zeroAddress } from 'viem'
 import type { PremiumShare } from './pool-terms.ts'
@@ -62,7 +62,7 @@ const backingAbi = parseAbi(['function backingAssets() view returns (uint256)'])
 async function lacksBonds({ client }: Readable, { bonds }: { bonds: Address | null }): Promise<boolean> {
   if (bonds === null) return false
   const question = { address: bonds, abi: backingAbi, functionName: 'backingAssets' } as const
-  return (await reading(() => client.readContract(question))) === 0n
+  return (await withChainErrors(() => client.readContract(question))) === 0n
 }
 
 export const poolStateAt = (pool: { startsAt: number; endsAt: number }, now: number): PoolDescription['state'] =>

@@ -1,7 +1,7 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { endCall } from './calls.ts'
 import { describePool, type PoolDescription } from './describe-pool.ts'
@@ -9,7 +9,7 @@ import { coverPoolsOf } from './read.ts'
 
 /** When the manager ended a pool early, in unix seconds. Null if it did not. */
 export async function readEarlyEnd({ client, manifest }: Readable, poolId: Hex): Promise<number | null> {
-  const [ended] = await reading(() =>
+  const [ended] = await withChainErrors(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
       eventName: 'PoolEnded',

@@ -1,15 +1,15 @@
 /** The state of a cover's evidence in today's pools: the reading of each part, and the times that follow from it. */
 
 import { createClientReader } from '@nexus/actions/client-reader'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { AnchorState } from '@nexus/chain/states'
-import { readEvents } from '@nexus/runtime/events'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
+import { readEvents } from '@nexus/runtime/events/read'
 import { deadlines, FALLBACK_SECONDS, projectWindow, type RulesVersion } from '@nexus/runtime/pools/rules'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { listWindows } from '@nexus/runtime/pools/windows'
 import type { Address, Hex } from 'viem'
-import { type Formula, payoutAt } from '../../terms/formula.ts'
 import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
 import { readClock } from '../history.ts'
 import { combineBasket } from './basket.ts'
@@ -86,7 +86,7 @@ export async function readPartStates(
 ): Promise<PartState[]> {
   const [query, clock, [bonds, version]] = await Promise.all([
     readQuery(network, coverId),
-    reading(() => readClock(network)),
+    withChainErrors(() => readClock(network)),
     readBondsAndRules(network),
   ])
   return Promise.all(parts.map(part => readPart({ network, query, clock, bonds, version }, part)))
@@ -95,7 +95,7 @@ export async function readPartStates(
 const payoutOf = ({ formula }: ProductDescription, { value }: { value: bigint }) => payoutAt(formula, value).payoutWad
 
 const readBondsAndRules = ({ client, manifest }: Readable): Promise<[Address, RulesVersion]> =>
-  reading(async () => {
+  withChainErrors(async () => {
     const address = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' })
     return Promise.all([
       client.readContract({ address, abi: coverProductsAbi, functionName: 'bonds' }),
@@ -178,7 +178,7 @@ async function findProgress(network: Readable, product: ProductDescription, anch
 /** A closed cover shows the readings that its settlements counted, even if one was proved false afterwards. */
 async function readSettledReadings(network: Readable, offer: OfferDescription): Promise<EvidenceState['readings']> {
   const { client, manifest } = network
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
       eventName: 'ReadingCounted',

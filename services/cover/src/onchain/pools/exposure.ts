@@ -1,12 +1,12 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
-import { readEvents } from '@nexus/runtime/events'
+import { WAD } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { quorumOfBonds } from '../bonds.ts'
 import { type OfferedProduct, readCoverParts } from './parts.ts'
 import { coverAt, coverPoolsOf, tokenIdText } from './read.ts'
 
-const WAD = 10n ** 18n
 const OPEN = 0
 
 export interface PlanExposure {
@@ -30,7 +30,7 @@ export async function isOfPlan(network: Readable, coverId: bigint): Promise<bool
 export async function planExposure(network: Readable, asset: Address): Promise<PlanExposure> {
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
-  const sales = await reading(() =>
+  const sales = await withChainErrors(() =>
     readEvents(client, {
       ...{ ...pools, eventName: 'CoverBought', fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
     } as const),
@@ -40,7 +40,7 @@ export async function planExposure(network: Readable, asset: Address): Promise<P
   for (const coverId of new Set(sales.map(({ args }) => args.coverId))) {
     const { offer, status, payoutWad, soldAssets } = await coverAt(network, tokenIdText(coverId))
     if (status !== OPEN || soldAssets === 0n) continue
-    const pool = await reading(() =>
+    const pool = await withChainErrors(() =>
       client.readContract({ ...pools, functionName: 'poolOf', args: [coverId & ~0xffffn] }),
     )
     if (pool.asset.toLowerCase() !== asset.toLowerCase()) continue

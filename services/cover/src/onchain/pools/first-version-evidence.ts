@@ -1,16 +1,16 @@
 /** The state of a cover's evidence in pools of the first version (docs/released/pools.md). */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type AnchorState, isFinal } from '@nexus/chain/states'
+import { payoutAt } from '@nexus/kit/formula'
 import { readWindow, type Window } from '../../terms/covers/counted.ts'
 import { certainFrom } from '../../terms/covers/expected.ts'
-import { payoutAt } from '../../terms/formula.ts'
 import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
 import { readClock, readHistory, readPausedSeconds } from '../history.ts'
 import type { OfferDescription } from './describe-offer.ts'
 import type { EvidenceState } from './evidence-state.ts'
 import { readOpenedBlock } from './read.ts'
-import type { Pack } from './settle.ts'
+import type { PackListing } from './settle.ts'
 
 /** A cover that pays any reading stays open this long after its last reading could become final. */
 const SETTLING_SECONDS = 42 * 86_400
@@ -21,7 +21,7 @@ interface Evidence {
   /** The reading that counts, if any. */
   counted?: { reading: ReadingWithin; state: AnchorState } | undefined
   /** What a settlement would show to the contract. */
-  packs: readonly Pack[]
+  packs: readonly PackListing[]
   /** When the cover can be closed, if nothing changes. */
   certainAt: number
 }
@@ -30,10 +30,10 @@ interface Evidence {
 export async function readFirstVersionEvidence(
   network: Readable,
   offer: OfferDescription,
-): Promise<EvidenceState & { packs: readonly Pack[] }> {
+): Promise<EvidenceState & { packs: readonly PackListing[] }> {
   const { pool, feedId, minEql, windowStartsAt: from, windowEndsAt: to } = offer
   const [clock, readings] = await Promise.all([
-    reading(() => readClock(network)),
+    withChainErrors(() => readClock(network)),
     readingsWithin(network, { feedId, from, to, minEql, readings: offer.paysAnyReading ? 'any' : 'whole' }),
   ])
   // Only pauses of the registry after the pool was opened extend the deadline.

@@ -1,6 +1,6 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { type CoverDescription, describeCover } from './describe-cover.ts'
 import { coverPoolsOf, isCoverId, poolHoldings, tokenIdText } from './read.ts'
@@ -50,7 +50,7 @@ export async function readReceivedTokens({ client, manifest }: Readable, to: Add
     fromBlock: BigInt(manifest.deployedAtBlock),
     strict: true,
   } as const
-  const transfers = await reading(() =>
+  const transfers = await withChainErrors(() =>
     Promise.all([
       readEvents(client, { ...range, eventName: 'TransferSingle' }),
       readEvents(client, { ...range, eventName: 'TransferBatch' }),

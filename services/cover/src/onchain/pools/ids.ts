@@ -1,6 +1,6 @@
 /** Checks the IDs that users give. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { coverIdOf, coverPoolsOf, isCoverId, isPoolId, poolIdOf, tokenIdText } from './read.ts'
@@ -52,7 +52,9 @@ export async function resolveCoverId(network: Readable, { coverId, poolId, offer
 
 async function findOnlyCover({ client, manifest }: Readable, poolId: Hex): Promise<Hex> {
   const args = [BigInt(coverIdOf(poolId, 1))] as const
-  const second = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'coverOf', args }))
+  const second = await withChainErrors(() =>
+    client.readContract({ ...coverPoolsOf(manifest), functionName: 'coverOf', args }),
+  )
   if (second.offer.to === 0) return coverIdOf(poolId, 0)
   throw inputError(
     'bad-offer',

@@ -1,10 +1,10 @@
 /** Compares a list of members with what they hold of a cover. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
-import { readEvents } from '@nexus/runtime/events'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { max } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, type Hex, isAddressEqual } from 'viem'
 import { coverPoolsOf } from './read.ts'
-import { maxOf } from './shares.ts'
 
 const BALANCES_PER_CALL = 500
 
@@ -46,7 +46,7 @@ export async function compareWithHoldings(
     const holder = getAddress(member.holder)
     const total = (assets: ReadonlyMap<Address, bigint | undefined>) =>
       [holder, ...earlierOf(member)].reduce((sum, one) => sum + (assets.get(one) ?? 0n), 0n)
-    const held = maxOf(total(bought), total(balances))
+    const held = max(total(bought), total(balances))
     const lacking = member.sumInsuredAssets - held
     if (lacking > 0n) standing.missing.push({ holder, sumInsuredAssets: lacking })
     else standing.insured.push(holder)
@@ -67,11 +67,11 @@ async function readPurchases({ client, manifest }: Readable, coverId: Hex, payer
   const bought = new Map<Address, bigint>()
   const byPayer = new Set<Address>()
   const add = (holder: Address, assets: bigint) => bought.set(holder, (bought.get(holder) ?? 0n) + assets)
-  for (const { args } of await reading(() => readEvents(client, { ...filter, eventName: 'CoverBought' }))) {
+  for (const { args } of await withChainErrors(() => readEvents(client, { ...filter, eventName: 'CoverBought' }))) {
     add(args.holder, args.coverAssets)
     if (payer && isAddressEqual(args.payer, payer) && args.holder !== args.payer) byPayer.add(args.holder)
   }
-  for (const { args } of await reading(() => readEvents(client, { ...filter, eventName: 'CoverCancelled' })))
+  for (const { args } of await withChainErrors(() => readEvents(client, { ...filter, eventName: 'CoverCancelled' })))
     add(args.holder, -args.coverAssets)
   return { bought, byPayer }
 }
@@ -81,7 +81,7 @@ async function readBalances({ client, manifest }: Readable, coverId: Hex, holder
   for (let start = 0; start < holders.length; start += BALANCES_PER_CALL) {
     const some = holders.slice(start, start + BALANCES_PER_CALL)
     const args = [some, some.map(() => BigInt(coverId))] as const
-    const read = await reading(() =>
+    const read = await withChainErrors(() =>
       client.readContract({ ...coverPoolsOf(manifest), functionName: 'balanceOfBatch', args }),
     )
     for (const [n, holder] of some.entries()) balances.set(holder, read[n])

@@ -1,12 +1,12 @@
 /** Adds to the packs of a history what decides whether they count: their anchors, and proofs that they are false. */
 
 import { createClientReader } from '@nexus/actions/client-reader'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { ReportFlag } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { readPackTimeline } from '@nexus/runtime/pools/evidence'
 import { type ListedPack, REPLACE_SECONDS, toPackFacts } from '@nexus/runtime/pools/rules'
 import { type Address, getAbiItem, type Hex, zeroAddress } from 'viem'
@@ -59,7 +59,7 @@ const challengeEvents = [
 /** @returns whether a dispute, hold or proof may have reached one of these packs */
 async function readChallenges({ network: { client, manifest }, bonds }: PackSource, packs: readonly WindowPack[]) {
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  const [events, proofs] = await reading(() =>
+  const [events, proofs] = await withChainErrors(() =>
     Promise.all([
       readEvents(client, { ...range, address: manifest.registry, abi: challengeEvents }),
       bonds === zeroAddress
@@ -81,7 +81,7 @@ async function readChallenges({ network: { client, manifest }, bonds }: PackSour
 function askPack({ network, bonds }: PackSource, pack: WindowPack): Promise<JudgedPack & WindowPack> {
   const { client, manifest } = network
   const args = [pack.aepId] as const
-  return reading(async () => {
+  return withChainErrors(async () => {
     const [[anchor, state], replaceBy] = await Promise.all([
       client.readContract({ address: manifest.registry, abi: windowRegistryAbi, functionName: 'anchorOf', args }),
       bonds === zeroAddress ? null : readReplaceBy(network, bonds, pack.aepId),

@@ -1,9 +1,9 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { WAD } from '@nexus/kit/bigint'
 import type { PoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { coverPoolsOf } from './read.ts'
 import { coverStatuses, type PoolCover } from './settle.ts'
-import { WAD } from './shares.ts'
 
 /** A sponsor pays a fixed part of each premium of an offer. */
 export interface Subsidy {
@@ -34,7 +34,7 @@ export async function readCoverLedger(
   version: PoolsVersion,
 ): Promise<CoverLedger> {
   if (version === 1) return firstVersionLedger(cover)
-  const ledger = await reading(() =>
+  const ledger = await withChainErrors(() =>
     client.readContract({ ...coverPoolsOf(manifest), functionName: 'coverLedgerOf', args: [BigInt(coverId)] }),
   )
   return toCoverLedger(ledger)

@@ -1,6 +1,6 @@
 /** Operators' bonds repay false evidence only for pools that the institutions have listed. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Manifest } from '@nexus/chain/manifest'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Hex, parseAbi } from 'viem'
@@ -14,7 +14,9 @@ export async function readListedAt({ client, manifest }: Readable, poolId: Hex):
   const address = manifest.contracts?.['PoolCompensation']
   if (!address) return null
   const args = [BigInt(poolId)] as const
-  return Number(await reading(() => client.readContract({ address, abi, functionName: 'listedAt', args }))) || null
+  return (
+    Number(await withChainErrors(() => client.readContract({ address, abi, functionName: 'listedAt', args }))) || null
+  )
 }
 
 /** Null on a network that lists no pools. A listing can come too late for a cover: `readBacking` says whether bonds can repay it. */

@@ -1,9 +1,9 @@
 /** What a pool can expect to pay, by the documents of its offers. These are the seller's claims. */
 
+import { WAD } from '@nexus/kit/bigint'
 import { checkPrice, statedLossPpm, type Underpricing } from '../../sale/check-price.ts'
 import type { OfferDescription } from './describe-offer.ts'
 import { earnedPremium, type PoolWithOffers, payoutsByYear, soldOutPortfolio, startYear } from './returns.ts'
-import { WAD } from './shares.ts'
 
 /** Each `Wad` is a part of the pool's whole capital, so a unit of it returns `1 + premiumWad - lossWad`. */
 export interface PoolLosses {

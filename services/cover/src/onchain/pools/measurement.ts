@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { publishedFeed, unlessUnreadable } from '@nexus/evidence/onchain/feed'
@@ -8,7 +8,7 @@ import { type CoverWindow, levelObjection } from '@nexus/evidence/scope/rules'
 import type { Statement } from '@nexus/evidence/scope/statement'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { printable } from '@nexus/kit/printable'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import { createFinding, type Finding, RULES } from '../../sale/findings.ts'
 import type { WindowedPeriod, Windows } from './basket.ts'
@@ -112,7 +112,7 @@ export async function checkMeasurement(
 ): Promise<Measurement[]> {
   const { manifest } = network
   const coverPools = coverPoolsOf(manifest).address
-  return reading(async () => {
+  return withChainErrors(async () => {
     const committee = await readCommittee(network)
     const statements = await fetchStatements(manifest.publicStores ?? [], committee.operators, manifest)
     const pool = {

@@ -1,5 +1,5 @@
-import { type Readable, reading } from '@nexus/actions/reading'
-import { readEvents } from '@nexus/runtime/events'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import { coverPoolsOf } from './read.ts'
 
@@ -8,7 +8,7 @@ export async function findNewestPayment(
   { client, manifest }: Readable,
   coverIds: readonly bigint[],
 ): Promise<Hex | undefined> {
-  const payments = await reading(() =>
+  const payments = await withChainErrors(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
       eventName: 'Collected',

@@ -3,7 +3,7 @@
 import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { assembleWording, type EncodedWording } from '@nexus/evidence/wording/wording'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { durationText } from '@nexus/kit/time'
+import { DAY, durationText } from '@nexus/kit/time'
 import { countWindows } from '@nexus/runtime/pools/windows'
 import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
@@ -56,11 +56,10 @@ export interface OfferDefinition {
   clauses?: readonly Clause[] | undefined
 }
 
-const SECONDS_PER_DAY = 86_400
 /** As in ProductCatalogue.sol. */
 const MAX_PARTS = 32
 const MAX_WINDOWS = 400
-const SINGLE_DAYS: Windows = { lengthSeconds: SECONDS_PER_DAY, stepSeconds: SECONDS_PER_DAY }
+const SINGLE_DAYS: Windows = { lengthSeconds: DAY, stepSeconds: DAY }
 
 const percent = (max: number) => z.number().min(0).max(max)
 
@@ -225,10 +224,10 @@ const DAILY_MODELS = new Set([
 function requireMeasurableWindows({ document, windows }: PlannedPart): void {
   const model = document.feed?.model ?? ''
   if (!windows || !DAILY_MODELS.has(model)) return
-  if (windows.lengthSeconds % SECONDS_PER_DAY !== 0 || windows.stepSeconds % SECONDS_PER_DAY !== 0)
+  if (windows.lengthSeconds % DAY !== 0 || windows.stepSeconds % DAY !== 0)
     throw inputError(
       'bad-pool',
-      `the model ${model} measures whole days, so these windows would get no evidence: set windows.lengthSeconds and stepSeconds to multiples of ${SECONDS_PER_DAY}`,
+      `the model ${model} measures whole days, so these windows would get no evidence: set windows.lengthSeconds and stepSeconds to multiples of ${DAY}`,
     )
 }
 
@@ -275,7 +274,7 @@ function parsePart(part: WrittenPart, reportDays: number | undefined, context: O
   const written = readTerms(part.terms, context.catalogue)
   const document = { ...written, terms: { ...written.terms, asset: written.terms.asset ?? context.asset } }
   const product = productOf(document)
-  if (reportDays !== undefined) product.reportSeconds = reportDays * SECONDS_PER_DAY
+  if (reportDays !== undefined) product.reportSeconds = reportDays * DAY
   if (part.windows && !product.paysAnyReading)
     throw inputError('bad-pool', 'windows is only for terms with "readings": "any": remove it, or change the terms')
   const windows = product.paysAnyReading ? (part.windows ?? SINGLE_DAYS) : null

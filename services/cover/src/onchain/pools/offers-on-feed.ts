@@ -1,7 +1,7 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { CoverWindow } from '@nexus/evidence/scope/rules'
-import { type EventClient, readEvents } from '@nexus/runtime/events'
+import { type EventClient, readEvents } from '@nexus/runtime/events/read'
 import type { Hex, PublicClient } from 'viem'
 import type { Windows } from './basket.ts'
 import { readCoverPartsAt } from './parts.ts'
@@ -31,7 +31,7 @@ export function offersOnFeed(
 ): Promise<OfferOnFeed[]> {
   const pools = { address: coverPools, abi: coverPoolsAbi } as const
   const range = { fromBlock: BigInt(fromBlock), strict: true } as const
-  return reading(async () => {
+  return withChainErrors(async () => {
     const products = await client.readContract({ ...pools, functionName: 'products' })
     const [productIds, opened, { timestamp }] = await Promise.all([
       readProductsOnFeed(client, { products, fromBlock, feedId }),

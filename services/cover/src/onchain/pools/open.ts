@@ -1,6 +1,6 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { readPublishedDocument } from '@nexus/actions/published-document'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { NexusError } from '@nexus/kit/errors'
 import { bytesToHex, type Hex, zeroAddress } from 'viem'
@@ -30,7 +30,7 @@ export async function planOpening(network: Readable, pool: ParsedPool, overrides
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
   const { functionName, args, poolId: id } = encodeOpening(pool.terms)
-  const { asset } = await reading(() => client.readContract({ ...pools, functionName: 'poolOf', args: [id] }))
+  const { asset } = await withChainErrors(() => client.readContract({ ...pools, functionName: 'poolOf', args: [id] }))
   const isOpen = asset !== zeroAddress
   const calls = await planProducts(network, pool)
   if (!isOpen)
@@ -43,7 +43,9 @@ export async function planOpening(network: Readable, pool: ParsedPool, overrides
 
 async function planProducts(network: Readable, { offers }: ParsedPool): Promise<PlannedCall[]> {
   const { client, manifest } = network
-  const address = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
+  const address = await withChainErrors(() =>
+    client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }),
+  )
   const products = { address, abi: coverProductsAbi } as const
   // Offers may share a feed, a formula or a product, which is published once.
   const calls = new Map<string, PlannedCall>()
@@ -58,7 +60,7 @@ async function planProducts(network: Readable, { offers }: ParsedPool): Promise<
   }
   for (const { basket, productId } of offers) {
     if (!basket) continue
-    const { parts } = await reading(() =>
+    const { parts } = await withChainErrors(() =>
       client.readContract({ ...products, functionName: 'basketOf', args: [productId] }),
     )
     if (parts.length === 0) publish(`publish basket ${productId}`, 'publishBasket', [basket])

@@ -1,11 +1,11 @@
 /** Finds the evidence packs that the contracts must be shown. ICoverProducts.sol defines their order. */
 
 import { createClientReader } from '@nexus/actions/client-reader'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type ProductHistory, type Shortened, shortenHistory } from '@nexus/runtime/pools/checkpoints'
 import { chooseEvidence, deadlines, isBeforeDeadline } from '@nexus/runtime/pools/rules'
 import { readRulesVersion } from '@nexus/runtime/pools/terms'
@@ -16,18 +16,20 @@ import { readClock, readHistory } from '../history.ts'
 import type { Period, WindowedPeriod } from './basket.ts'
 import { type CoverParts, type KnownDeployment, readCoverParts } from './parts.ts'
 import { coverAt, coverPoolsOf } from './read.ts'
-import { highestReading, type Pack, type PoolCover, type ReadAll } from './settle.ts'
+import { highestReading, type PackListing, type PoolCover, type ReadAll } from './settle.ts'
 
 /** `Outcome` and `Query` of ICoverProducts.sol. */
 export type Outcome = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'outcomeOf'>
 export type Query = Awaited<ReturnType<typeof readQuery>>
 
 /** A pack, with the window that lists it. */
-export type WindowPack = Pack & Period
+export type WindowPack = PackListing & Period
 
 /** Version 2 only. */
 export const readQuery = ({ client, manifest }: Readable, coverId: Hex) =>
-  reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'queryOf', args: [BigInt(coverId)] }))
+  withChainErrors(() =>
+    client.readContract({ ...coverPoolsOf(manifest), functionName: 'queryOf', args: [BigInt(coverId)] }),
+  )
 
 /**
  * Reads the history of each period: the packs of its windows, from the earliest. It takes one request for each feed. The contract
@@ -48,7 +50,7 @@ export async function readWindowPacks(
       strict: true,
     })
   const byWindow = new Map<string, WindowPack[]>()
-  for (const { args } of (await reading(() => Promise.all(feedIds.map(readListed)))).flat()) {
+  for (const { args } of (await withChainErrors(() => Promise.all(feedIds.map(readListed)))).flat()) {
     const { feedId, from, to, aepId, listedAt } = args
     const key = `${feedId} ${from} ${to}`
     byWindow.set(key, [...(byWindow.get(key) ?? []), { aepId, listedAt, from, to }])
@@ -74,7 +76,7 @@ const listProducts = ({ parts }: Pick<CoverParts, 'parts'>) =>
 /** @param packsIn the history of one window */
 export const listHistories = (
   parts: Pick<CoverParts, 'parts'>,
-  packsIn: (window: Period & { feedId: Hex }) => Pack[],
+  packsIn: (window: Period & { feedId: Hex }) => PackListing[],
 ): ProductHistory[] =>
   listProducts(parts).map(one => ({
     ...one,
@@ -92,19 +94,19 @@ export async function readHistories(network: Readable, parts: Pick<CoverParts, '
 }
 
 /** The packs that `outcomeOf` takes. Version 2 only. */
-export const readFullHistory = async (network: Readable, parts: Pick<CoverParts, 'parts'>): Promise<Pack[]> =>
+export const readFullHistory = async (network: Readable, parts: Pick<CoverParts, 'parts'>): Promise<PackListing[]> =>
   (await readHistories(network, parts)).flatMap(({ windows }) => windows.flat())
 
-const toPack = ({ aepId, listedAt }: Pack): Pack => ({ aepId, listedAt })
+const toPack = ({ aepId, listedAt }: PackListing): PackListing => ({ aepId, listedAt })
 
 /** @throws NexusError `history-incomplete` */
 export const askOutcome = (
   { client }: Readable,
   products: Address,
   query: Query,
-  fullHistory: readonly Pack[],
+  fullHistory: readonly PackListing[],
 ): Promise<Outcome> =>
-  reading(() =>
+  withChainErrors(() =>
     client.readContract({
       address: products,
       abi: coverProductsAbi,
@@ -152,7 +154,10 @@ export async function findPacksOrStep(
   if (!product.paysAnyReading)
     return shorten([{ productId, from, to, isFallback: false, windows: [await readWhole()] }])
 
-  const [histories, clock] = await Promise.all([readHistories(network, parts), reading(() => readClock(network))])
+  const [histories, clock] = await Promise.all([
+    readHistories(network, parts),
+    withChainErrors(() => readClock(network)),
+  ])
   if (!isBeforeDeadline(deadlines({ to, reportSeconds: product.reportSeconds }, query), clock))
     return shorten(histories.slice(0, 1))
   // Before the deadline, the contract takes the one reading that pays most.
@@ -173,5 +178,5 @@ async function findFirstVersionReading(network: Readable, cover: PoolCover, { pa
   const found = await readingsWithin(network, { feedId, from, to, minEql, readings: 'any' })
   const accepted = found.filter(({ isProvisional }) => acceptsProvisional || !isProvisional).map(({ aepId }) => aepId)
   const readAll: ReadAll = calls => Promise.all(calls.map(call => client.readContract(call)))
-  return reading(() => highestReading(readAll, { registry: manifest.registry, products }, cover, accepted))
+  return withChainErrors(() => highestReading(readAll, { registry: manifest.registry, products }, cover, accepted))
 }

@@ -1,6 +1,6 @@
 /** What a cover insures: the parts of a basket, or a single product as one part. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { type ContractReader, type PoolsVersion, readPoolsVersionAt } from '@nexus/runtime/pools/version'
@@ -55,7 +55,7 @@ export function readCoverPartsAt(
   { productId, from, to }: OfferedProduct,
   known: KnownDeployment = {},
 ): Promise<CoverParts> {
-  return reading(async () => {
+  return withChainErrors(async () => {
     const [version, products] = await Promise.all([
       known.version ?? readPoolsVersionAt(client, coverPools),
       known.products ?? client.readContract({ address: coverPools, abi: coverPoolsAbi, functionName: 'products' }),

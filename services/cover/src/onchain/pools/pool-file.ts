@@ -1,12 +1,12 @@
 /** The pool file of docs/reference/cover-files.md. */
 
 import { type Asset, findAsset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { readPoolsVersion, takesCumulativeReadings } from '@nexus/runtime/pools/version'
 import { isCumulative } from '@nexus/runtime/pools/windows'
 import type { Address } from 'viem'
@@ -253,7 +253,7 @@ async function resolveShares(network: Readable, written: WrittenPool['shares']):
 
 async function readPresentOperators({ client, manifest }: Readable): Promise<readonly Address[]> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const [announced] = await reading(async () =>
+  const [announced] = await withChainErrors(async () =>
     readEvents(client, {
       ...registry,
       eventName: 'ConfigurationAnnounced',

@@ -1,5 +1,5 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { type EventClient, readEvents } from '@nexus/runtime/events'
+import { type EventClient, readEvents } from '@nexus/runtime/events/read'
 import { type Address, decodeAbiParameters, getAbiItem, type Hex } from 'viem'
 
 const basketInputs = getAbiItem({ abi: coverProductsAbi, name: 'publishBasket' }).inputs

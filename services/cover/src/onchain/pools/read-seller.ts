@@ -1,6 +1,6 @@
 /** Anyone can name any account as the manager of a pool. It is the pool's seller only once it has consented. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type PoolsVersion, readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, type Hash, type Hex, isAddressEqual, type PublicClient, zeroAddress } from 'viem'
 import { coverPoolsOf, findOpening } from './read.ts'
@@ -26,12 +26,12 @@ export async function findSeller(
   if (manager === zeroAddress) return null
   const pools = coverPoolsOf(network.manifest)
   if (version === 2) {
-    const { awaitsConsent } = await reading(() =>
+    const { awaitsConsent } = await withChainErrors(() =>
       network.client.readContract({ ...pools, functionName: 'poolLedgerOf', args: [BigInt(poolId)] }),
     )
     return awaitsConsent ? null : manager
   }
-  const { from, to } = await reading(() => readTransaction(network.client, pool.opening))
+  const { from, to } = await withChainErrors(() => readTransaction(network.client, pool.opening))
   // Any contract that the manager calls could open a pool in its name. An EIP-7702 account sends its batches to itself.
   const isDirect = to !== null && (isAddressEqual(to, pools.address) || isAddressEqual(to, manager))
   return isDirect && isAddressEqual(from, manager) ? manager : null

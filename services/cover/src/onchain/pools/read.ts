@@ -1,13 +1,13 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
-import { type EventClient, readEvents } from '@nexus/runtime/events'
+import { decodeFormula, type Formula } from '@nexus/kit/formula'
+import { type EventClient, readEvents } from '@nexus/runtime/events/read'
 import { coverPoolsOf } from '@nexus/runtime/pools/contract'
 import { type Address, type Hash, type Hex, toHex, zeroAddress } from 'viem'
-import { decodeFormula, type Formula } from '../../terms/formula.ts'
 import type { Terms } from '../../terms/terms.ts'
 import { decodePoolTerms, type PoolTerms } from './pool-terms.ts'
 import { coverStatuses, type PoolCover, type Product } from './settle.ts'
@@ -80,7 +80,7 @@ const noSuchPool = (poolId: Hex) =>
 /** An address without code has no events either, which would look like a chain without pools. @throws NexusError `no-contract` */
 export async function requireCoverPools({ client, manifest }: Readable): Promise<void> {
   const { address } = coverPoolsOf(manifest)
-  if (await reading(() => client.getCode({ address }))) return
+  if (await withChainErrors(() => client.getCode({ address }))) return
   const message = `there is no contract at ${address}, the manifest's CoverPools: check that the manifest is for this chain`
   throw inputError('no-contract', message, { address, function: null })
 }
@@ -88,7 +88,7 @@ export async function requireCoverPools({ client, manifest }: Readable): Promise
 /** IDs of all pools that were opened, the newest first. @param assets only pools of these tokens */
 export async function openedPools({ client, manifest }: Readable, assets?: readonly Address[]): Promise<Hex[]> {
   if (!manifest.contracts?.['CoverPools']) return []
-  const opened = await reading(() =>
+  const opened = await withChainErrors(() =>
     readEvents(client, {
       ...{ ...coverPoolsOf(manifest), eventName: 'PoolOpened', strict: true },
       fromBlock: BigInt(manifest.deployedAtBlock),
@@ -115,7 +115,7 @@ export async function findOpening(
   { client, manifest }: { client: EventClient; manifest: Manifest },
   poolId: Hex,
 ): Promise<Opening | null> {
-  const [opened] = await reading(() =>
+  const [opened] = await withChainErrors(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
       eventName: 'PoolOpened',
@@ -140,7 +140,7 @@ export async function readOpening(network: Readable, poolId: Hex): Promise<Openi
 /** The token of a pool. @throws NexusError `no-such-pool`, `no-cover-pools` */
 export async function assetOfPool(network: Readable, poolId: Hex): Promise<Asset> {
   const pools = coverPoolsOf(network.manifest)
-  const { asset } = await reading(() =>
+  const { asset } = await withChainErrors(() =>
     network.client.readContract({ ...pools, functionName: 'poolOf', args: [BigInt(poolId)] }),
   )
   if (asset === zeroAddress) throw noSuchPool(poolId)
@@ -150,7 +150,9 @@ export async function assetOfPool(network: Readable, poolId: Hex): Promise<Asset
 /** A cover as the contract has it. @throws NexusError `no-such-cover`, `no-cover-pools` */
 export async function coverAt({ client, manifest }: Readable, coverId: Hex): Promise<PoolCover> {
   const pools = coverPoolsOf(manifest)
-  const cover = await reading(() => client.readContract({ ...pools, functionName: 'coverOf', args: [BigInt(coverId)] }))
+  const cover = await withChainErrors(() =>
+    client.readContract({ ...pools, functionName: 'coverOf', args: [BigInt(coverId)] }),
+  )
   if (cover.offer.to > 0) return cover
   const advice =
     (BigInt(coverId) & INDEX_MASK) === 0n
@@ -175,7 +177,7 @@ export async function formulaOf(
   { formulaId }: Pick<Product, 'formulaId'>,
 ): Promise<Formula> {
   const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
-  const [header, words] = await reading(() =>
+  const [header, words] = await withChainErrors(() =>
     client.readContract({ ...store, functionName: 'formulaOf', args: [formulaId] }),
   )
   return decodeFormula({ header, words })
@@ -186,7 +188,7 @@ export async function viewOfferPool(network: Readable, poolId: Hex): Promise<Off
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
   const id = BigInt(poolId)
-  const [{ terms, opening }, state, { timestamp }] = await reading(() =>
+  const [{ terms, opening }, state, { timestamp }] = await withChainErrors(() =>
     Promise.all([
       readOpening(network, poolId),
       client.readContract({ ...pools, functionName: 'poolOf', args: [id] }),
@@ -249,7 +251,7 @@ export async function poolHoldings(
   const pools = coverPoolsOf(manifest)
   return Promise.all(
     ids.map(async id => {
-      const [units, collectableAssets] = await reading(() =>
+      const [units, collectableAssets] = await withChainErrors(() =>
         Promise.all([
           client.readContract({ ...pools, functionName: 'balanceOf', args: [account, BigInt(id)] }),
           client.readContract({ ...pools, functionName: 'collectable', args: [BigInt(id), account] }),

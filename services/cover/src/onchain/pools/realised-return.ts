@@ -1,6 +1,6 @@
+import { WAD } from '@nexus/kit/bigint'
 import type { OfferDescription } from './describe-offer.ts'
 import type { PoolDescription } from './describe-pool.ts'
-import { WAD } from './shares.ts'
 
 type Sold = Pick<OfferDescription, 'status' | 'sumInsuredAssets'>
 

@@ -1,9 +1,9 @@
 /** The documents of a pool state its rehearsal, so its ID depends on the period that was rehearsed. */
 
 import { readPublishedDocument } from '@nexus/actions/published-document'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { canonicalBytes } from '@nexus/kit/canonical'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { keccak256 } from 'viem'
 import { decodeDocument, type RehearsalStatement } from '../../terms/offer-document.ts'
 import type { ParsedPool, PoolDefinition } from './pool-file.ts'
@@ -33,7 +33,7 @@ function restate(document: object, rehearsal: Statements[number]): object {
 export async function findOpenedStatements(network: Readable, pool: ParsedPool): Promise<Statements | null> {
   const { client, manifest } = network
   const { terms } = pool
-  const opened = await reading(() =>
+  const opened = await withChainErrors(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
       eventName: 'PoolOpened',
@@ -55,7 +55,7 @@ export async function findOpenedStatements(network: Readable, pool: ParsedPool):
 /** Null if a document differs in more than its statement. */
 async function readStatements(network: Readable, pool: ParsedPool, other: PoolTerms): Promise<Statements | null> {
   const pools = coverPoolsOf(network.manifest)
-  const products = await reading(() => network.client.readContract({ ...pools, functionName: 'products' }))
+  const products = await withChainErrors(() => network.client.readContract({ ...pools, functionName: 'products' }))
   const statements: Statements[number][] = []
   for (const [n, { publicDocument }] of pool.offers.entries()) {
     const hash = other.offers[n]?.documentHash ?? null

@@ -1,8 +1,10 @@
 /** Replays the past years of a pool's offers through its layers (a burn analysis). The years are the seller's claim. */
+
+import { min, sum, WAD } from '@nexus/kit/bigint'
 import type { OfferDescription } from './describe-offer.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import type { PoolTerms } from './pool-terms.ts'
-import { layersOf, minOf, payoutOf, premiumOf, WAD } from './shares.ts'
+import { layersOf, payoutOf, premiumOf } from './shares.ts'
 
 const ONE_BPS = 10_000n
 const WAD_PER_PPM = 10n ** 12n
@@ -39,8 +41,6 @@ export interface YearReturn {
   year: number
   returnWad: bigint
 }
-
-const sum = (values: readonly bigint[]) => values.reduce((total, value) => total + value, 0n)
 
 /** The depositors' part of all premiums. */
 export function earnedPremium({ covers, sharedBps }: Portfolio): bigint {
@@ -95,7 +95,7 @@ export function spreadEvenly(assets: bigint, caps: readonly bigint[]): bigint[] 
   const parts = caps.map(() => 0n)
   let left = assets
   for (const [rank, [n, cap]] of [...caps.entries()].sort(([, a], [, b]) => Number(a - b)).entries()) {
-    const part = minOf(cap, left / BigInt(caps.length - rank))
+    const part = min(cap, left / BigInt(caps.length - rank))
     parts[n] = part
     left -= part
   }

@@ -1,6 +1,7 @@
 /** Whether an offer can be bought now, and how much of it. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { min } from '@nexus/kit/bigint'
 import { NexusError } from '@nexus/kit/errors'
 import { type Address, type Hex, parseAbi } from 'viem'
 import { findPackSuspension, type PackSuspension, readCoverPacks } from '../../marketplace/sale.ts'
@@ -9,7 +10,6 @@ import type { PoolDescription } from './describe-pool.ts'
 import type { Subsidy } from './ledger.ts'
 import { type CoverParts, readCoverParts } from './parts.ts'
 import type { PoolCover } from './settle.ts'
-import { minOf } from './shares.ts'
 
 const ONE_BPS = 10_000n
 const ONE_PPM = 1_000_000n
@@ -73,7 +73,7 @@ export async function describeSale(network: Readable, offered: Offered): Promise
   if (suspension === 'sales-ended') return { sale: 'closed', suspension, saleEndsAt, capacityAssets: 0n }
   const limits = [(pool.capitalAssets * BigInt(offer.maxBps)) / ONE_BPS - soldAssets, ofPool]
   if (subsidy && offer.premiumPpm > 0) limits.push(maxSubsidised(subsidy, offer.premiumPpm))
-  const capacityAssets = limits.reduce(minOf)
+  const capacityAssets = limits.reduce(min)
   const started = suspension ? 'suspended' : capacityAssets > 0n ? 'on-sale' : 'sold-out'
   return { sale: pool.state === 'funding' ? 'upcoming' : started, ...stop, saleEndsAt, capacityAssets }
 }
@@ -109,7 +109,7 @@ const onSaleAbi = parseAbi([
 
 async function askProducts({ client }: Readable, address: Address, productId: Hex): Promise<Stop | null> {
   try {
-    await reading(() =>
+    await withChainErrors(() =>
       client.readContract({ address, abi: onSaleAbi, functionName: 'requireOnSale', args: [productId] }),
     )
     return null

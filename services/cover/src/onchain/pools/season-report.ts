@@ -1,12 +1,13 @@
 /** How a pool's season has turned out, from the chain alone. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { WAD } from '@nexus/kit/bigint'
 import { readCoverLedger } from './ledger.ts'
 import { coverPoolsOf } from './read.ts'
 import { isSeasonOver } from './realised-return.ts'
 import type { PoolWithOffers } from './returns.ts'
 import { coverStatuses } from './settle.ts'
-import { layersOf, WAD } from './shares.ts'
+import { layersOf } from './shares.ts'
 
 export interface SeasonReport {
   /** Covers that hold capital still. The loss ratio leaves them out. */
@@ -38,7 +39,7 @@ export async function readSeasonReport(
     premiumAssets += offer.premiumAssets - offer.refundAssets - toSponsor
     payoutAssets += offer.payoutAssets ?? 0n
   }
-  const state = await reading(() =>
+  const state = await withChainErrors(() =>
     client.readContract({ ...pools, functionName: 'poolOf', args: [BigInt(pool.poolId)] }),
   )
   const worth = layersOf({ ...state, juniorPremiumPercent: BigInt(terms.juniorPremiumPercent) })

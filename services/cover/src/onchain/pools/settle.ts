@@ -10,13 +10,13 @@ import type { ListedPack } from '../../terms/covers/counted.ts'
 export type PoolCover = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'coverOf'>
 export type Product = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'productOf'>
 type Answer = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'answerOf'>
-export type Pack = Pick<ListedPack, 'aepId' | 'listedAt'>
+export type PackListing = Pick<ListedPack, 'aepId' | 'listedAt'>
 
 /** Names of a cover's status, in the order of the contract's `CoverStatus`. */
 export const coverStatuses = ['open', 'paid', 'refunded'] as const
 
 /** Applies evidence to a cover, for all its holders. @param packs as the contract's `answerOf` takes them */
-export const settleCall = (pools: Address, coverId: bigint, packs: readonly Pack[]): PlannedCall => ({
+export const settleCall = (pools: Address, coverId: bigint, packs: readonly PackListing[]): PlannedCall => ({
   label: 'settle the cover',
   address: pools,
   abi: coverPoolsAbi,
@@ -25,7 +25,7 @@ export const settleCall = (pools: Address, coverId: bigint, packs: readonly Pack
 })
 
 /** The same call, to be simulated: `coverAfter` reads from its result what the cover would be. */
-export const trySettleCall = (pools: Address, coverId: bigint, packs: readonly Pack[]): PlannedCall => ({
+export const trySettleCall = (pools: Address, coverId: bigint, packs: readonly PackListing[]): PlannedCall => ({
   label: 'settle the cover',
   address: pools,
   abi: coverPoolsAbi,
@@ -56,7 +56,7 @@ export async function highestReading(
   { registry, products }: { registry: Address; products: Address },
   { offer, hasReading, payoutWad }: PoolCover,
   accepted: readonly Hex[],
-): Promise<Pack[]> {
+): Promise<PackListing[]> {
   const states = await readAll(
     accepted.map(aepId => ({ address: registry, abi: evidenceRegistryAbi, functionName: 'stateOf', args: [aepId] })),
   )

@@ -9,7 +9,7 @@ import { type CoverLedger, firstVersionLedger, holdersRefund, readCoverLedger, t
 import { type CoverOutcome, coverOutcome } from './outcome.ts'
 import { findPacksOrStep } from './packs.ts'
 import { coverPoolsOf, readOpenCover } from './read.ts'
-import { coverAfter, coverStatuses, type Pack, type PoolCover, settleCall, trySettleCall } from './settle.ts'
+import { coverAfter, coverStatuses, type PackListing, type PoolCover, settleCall, trySettleCall } from './settle.ts'
 import { payoutOf } from './shares.ts'
 
 /** A cover after its settlement. The amounts are those of all holders together. */
@@ -69,7 +69,7 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
 /** Settles and reads the result in one simulated call. */
 async function simulateSettlement(
   sender: Sender,
-  { pools, version, coverId, packs }: { pools: Address; version: PoolsVersion; coverId: bigint; packs: Pack[] },
+  { pools, version, coverId, packs }: { pools: Address; version: PoolsVersion; coverId: bigint; packs: PackListing[] },
 ): Promise<{ after: PoolCover; ledger: CoverLedger }> {
   const call = trySettleCall(pools, coverId, packs)
   const [steps] = call.args as [Hex[]] // as `multicall` takes them

@@ -1,13 +1,10 @@
 /** The arithmetic of `contracts/cover/PoolShares.sol`, in base units. */
+import { WAD } from '@nexus/kit/bigint'
 
 /** Amounts per unit are counted in parts of this. */
 const ONE = (10n ** 18n) << 40n
-export const WAD = 10n ** 18n
 
 const upwards = (a: bigint, b: bigint) => (a + b - 1n) / b
-
-export const minOf = (a: bigint, b: bigint): bigint => (a < b ? a : b)
-export const maxOf = (a: bigint, b: bigint): bigint => (a > b ? a : b)
 
 export const premiumOf = (coverAssets: bigint, premiumPpm: bigint): bigint =>
   upwards(coverAssets * premiumPpm, 1_000_000n)

@@ -1,6 +1,6 @@
-import { type Readable as Network, reading } from '@nexus/actions/reading'
+import { type Readable as Network, withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { poolIdOf } from './audit.ts'
 import { readProductsOnFeed } from './products-on-feed.ts'
@@ -28,7 +28,7 @@ export async function soldOn(network: Readable, feedId: Hex): Promise<SoldCover[
   const { client, manifest } = network
   const pools = poolsOf(network)
   if (!pools) return []
-  return reading(async () => {
+  return withChainErrors(async () => {
     const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
     const products = await client.readContract({ ...pools, functionName: 'products' })
     const [ofFeed, sales] = await Promise.all([
@@ -50,7 +50,7 @@ export async function soldCovers(network: Readable): Promise<Map<bigint, Hex[]>>
   const pools = poolsOf(network)
   if (!pools) return new Map()
   const range = { ...pools, fromBlock: BigInt(network.manifest.deployedAtBlock), strict: true } as const
-  const [sales, payments] = await reading(() =>
+  const [sales, payments] = await withChainErrors(() =>
     Promise.all([
       readEvents(network.client, { ...range, eventName: 'CoverBought' }),
       readEvents(network.client, { ...range, eventName: 'Collected' }),
@@ -66,7 +66,7 @@ export async function readPayingCovers(network: Readable): Promise<Set<bigint>> 
   const pools = poolsOf(network)
   if (!pools) return new Set()
   const range = { ...pools, fromBlock: BigInt(network.manifest.deployedAtBlock), strict: true } as const
-  const counted = await reading(() => readEvents(network.client, { ...range, eventName: 'ReadingCounted' }))
+  const counted = await withChainErrors(() => readEvents(network.client, { ...range, eventName: 'ReadingCounted' }))
   return new Set(counted.filter(({ args }) => args.payoutWad > 0n).map(({ args }) => args.coverId))
 }
 
@@ -74,10 +74,10 @@ export async function readPayingCovers(network: Readable): Promise<Set<bigint>> 
 export async function managerOf(network: Readable, coverId: bigint): Promise<Address | null> {
   const pools = poolsOf(network)
   if (!pools) return null
-  const { soldAssets } = await reading(() =>
+  const { soldAssets } = await withChainErrors(() =>
     network.client.readContract({ ...pools, functionName: 'coverOf', args: [coverId] }),
   )
   if (soldAssets === 0n) return null
   const args = [poolIdOf(coverId)] as const
-  return (await reading(() => network.client.readContract({ ...pools, functionName: 'poolOf', args }))).manager
+  return (await withChainErrors(() => network.client.readContract({ ...pools, functionName: 'poolOf', args }))).manager
 }

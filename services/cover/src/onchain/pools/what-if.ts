@@ -1,12 +1,13 @@
 /** What a cover would pay if one of its readings had a given value. Those who rule on a dispute compare the signed and the claimed one. */
 import type { Readable } from '@nexus/actions/reading'
+import { max } from '@nexus/kit/bigint'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import type { Hex } from 'viem'
-import { type Formula, payoutAt } from '../../terms/formula.ts'
 import { type BasketLimits, combineBasket } from './basket.ts'
 import { describeParts } from './describe-parts.ts'
 import { readPartStates } from './evidence-state.ts'
 import type { CoverParts } from './parts.ts'
-import { maxOf, payoutOf } from './shares.ts'
+import { payoutOf } from './shares.ts'
 
 /** All that decides a cover's payout, except for the value of one reading. */
 export interface WhatIf extends BasketLimits {
@@ -42,7 +43,7 @@ export async function readWhatIf(
     formula: counting.some(one => one.aepId === aepId) ? formula : null,
     otherWad: counting
       .filter(one => one.aepId !== aepId)
-      .reduce((max, { value }) => maxOf(max, payoutAt(formula, value).payoutWad), 0n),
+      .reduce((top, { value }) => max(top, payoutAt(formula, value).payoutWad), 0n),
   }))
   const hasOtherReadings = parts.length > 1 || terms.parts[0].product.paysAnyReading
   return { combine: terms.combine, limit: terms.limit, soldAssets, settledWad, parts, hasOtherReadings }
@@ -51,7 +52,7 @@ export async function readWhatIf(
 /** What all holders get together, with what they were paid before. @param value scaled by the feed's decimals */
 export function payoutIf(cover: WhatIf, value: bigint): bigint {
   const payoutWads = cover.parts.map(({ formula, otherWad }) =>
-    formula ? maxOf(otherWad, payoutAt(formula, value).payoutWad) : otherWad,
+    formula ? max(otherWad, payoutAt(formula, value).payoutWad) : otherWad,
   )
-  return payoutOf(cover.soldAssets, maxOf(cover.settledWad, combineBasket(cover, payoutWads).payoutWad))
+  return payoutOf(cover.soldAssets, max(cover.settledWad, combineBasket(cover, payoutWads).payoutWad))
 }

@@ -2,10 +2,10 @@
 import type { Asset } from '@nexus/actions/asset'
 import { readDocument } from '@nexus/actions/documents'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import type { Window } from '@nexus/kit/observation'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { brakeError, readBrake } from '../../onchain/brake.ts'
 import { buyCall, endCall } from '../../onchain/pools/calls.ts'
@@ -64,7 +64,7 @@ export async function listUncommitted(network: Readable, all: readonly Commitmen
 /** The contract lets a manager buy for any account. This lists its purchases for others than the payee. */
 export async function listDiverted({ client, manifest }: Readable, all: readonly Commitment[]) {
   const byId = new Map(all.map(one => [BigInt(one.coverId), one]))
-  const bought = await reading(() =>
+  const bought = await withChainErrors(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
       eventName: 'CoverBought',

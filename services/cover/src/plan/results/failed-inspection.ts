@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { readStation } from '@nexus/evidence/stations/records/register'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
@@ -17,8 +17,8 @@ export async function readFailedInspection(
 ): Promise<number | null> {
   const { client, manifest } = network
   const register = { client, address: registerOf(network).address, fromBlock: BigInt(manifest.deployedAtBlock) }
-  const { number } = await reading(() => client.getBlock())
-  const { tests } = await reading(() => readStation(register, site, METRICS[metric].code, number))
+  const { number } = await withChainErrors(() => client.getBlock())
+  const { tests } = await withChainErrors(() => readStation(register, site, METRICS[metric].code, number))
   const failed = tests.findLast(
     ({ passed }, i) => !passed && (tests[i - 1]?.at ?? 0) < to && (tests[i + 1]?.at ?? Infinity) > from,
   )

@@ -1,8 +1,10 @@
 /** The rising formula of a plan for results, as people write it. */
+
+import { WAD } from '@nexus/kit/bigint'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { type Formula, formula, MAX_KNOTS } from '@nexus/kit/formula'
 import { parseMoney } from '../../backtest/money.ts'
-import { type Formula, formula, MOST_KNOTS } from '../../terms/formula.ts'
 
 /** By its unit: how a result is measured. `rate` is the unit of a meter's rating. */
 export const RESULTS = {
@@ -16,7 +18,6 @@ export type ResultUnit = keyof typeof RESULTS
 export const RESULT_DECIMALS = 2
 /** Amounts of a plan are in millionths of its token, whatever decimals that has. */
 export const MONEY_DECIMALS = 6
-const WAD = 10n ** 18n
 const ONE_UNIT = 10n ** BigInt(RESULT_DECIMALS)
 /** A basket of 32 such parts still has a limit of 64 bits. */
 const MAX_MICROS = 10n ** 17n
@@ -76,7 +77,7 @@ function parseSteps(text: string): Pays {
     return { ...parseMicros(amount), x: scaleDecimal(threshold, RESULT_DECIMALS), unit: unit as ResultUnit } // by the pattern
   })
   const last = steps.at(-1)
-  if (last === undefined || steps.length > MOST_KNOTS) throw refuse(`write 1 to ${MOST_KNOTS} steps`)
+  if (last === undefined || steps.length > MAX_KNOTS) throw refuse(`write 1 to ${MAX_KNOTS} steps`)
   const { token, unit, micros: maxMicros } = last
   // Shares are rounded up and the pool rounds down, so that each step pays its amount exactly.
   const share = (micros: bigint) => (micros * WAD + maxMicros - 1n) / maxMicros

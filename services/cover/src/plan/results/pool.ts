@@ -5,7 +5,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import type { OfferDefinition, PoolDefinition } from '../../onchain/pools/pool-file.ts'
 import { type OfferDraft, renderCurve, renderPart } from '../../terms/offer-document.ts'
-import { LEAST_REPORTING_SECONDS, parseTerms } from '../../terms/terms.ts'
+import { MIN_REPORTING_SECONDS, parseTerms } from '../../terms/terms.ts'
 import { findExcess, listCovers, payeeSentence, type ResultsCover } from './covers.ts'
 import { feedOfSite } from './feed.ts'
 import { RESULT_DECIMALS } from './pays.ts'
@@ -76,6 +76,6 @@ function termsOf({ pays }: ResultsSite, feed: unknown, { from, to }: Window) {
     waitingSeconds: 0,
     window: { from: formatUtcSeconds(from), to: formatUtcSeconds(to) },
     minEql: 1,
-    reportingDeadline: formatUtcSeconds(to + LEAST_REPORTING_SECONDS),
+    reportingDeadline: formatUtcSeconds(to + MIN_REPORTING_SECONDS),
   }
 }

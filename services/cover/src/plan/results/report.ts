@@ -1,26 +1,25 @@
 /** What each site of a pool has earned in each period. It needs no plan file, so anyone can make it. */
 
 import type { Asset } from '@nexus/actions/asset'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { openPack } from '@nexus/evidence/aep/pack'
 import { unzipPack } from '@nexus/evidence/aep/zip'
+import { WAD } from '@nexus/kit/bigint'
 import { ExitCode, inputError, NexusError, verificationError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { payoutAt } from '@nexus/kit/formula'
 import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { type CoverDescription, describeCover } from '../../onchain/pools/describe-cover.ts'
 import type { PartDescription } from '../../onchain/pools/describe-parts.ts'
 import { describePool } from '../../onchain/pools/describe-pool.ts'
 import { coverPoolsOf } from '../../onchain/pools/read.ts'
-import { payoutAt } from '../../terms/formula.ts'
 import { readFailedInspection } from './failed-inspection.ts'
 import { unitOfFeed } from './feed.ts'
 import { RESULTS, type ResultUnit } from './pays.ts'
 import { type LostSeconds, lostSecondsOf, type ProgressDeps, readProgress } from './progress.ts'
-
-const WAD = 10n ** 18n
 
 export interface SiteResult {
   /** The funder's text. */
@@ -108,8 +107,8 @@ async function readCoverEvents({ client, manifest }: Readable, coverId: Hex) {
     fromBlock: BigInt(manifest.deployedAtBlock),
     strict: true,
   } as const
-  const bought = await reading(() => readEvents(client, { ...filter, eventName: 'CoverBought' }))
-  const counted = await reading(() => readEvents(client, { ...filter, eventName: 'ReadingCounted' }))
+  const bought = await withChainErrors(() => readEvents(client, { ...filter, eventName: 'CoverBought' }))
+  const counted = await withChainErrors(() => readEvents(client, { ...filter, eventName: 'ReadingCounted' }))
   return {
     payees: [...new Set(bought.map(({ args }) => args.holder))],
     settlements: [...new Set(counted.map(({ transactionHash }) => transactionHash))],

@@ -1,6 +1,6 @@
 /** Whether the sites of a plan can earn, by the register of stations. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type RegisteredStation, readStation } from '@nexus/evidence/stations/records/register'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
@@ -32,15 +32,17 @@ export interface SiteState {
 export async function checkSites(network: Readable, plan: ResultsPlan): Promise<SiteState[]> {
   const { client, manifest } = network
   const register = { client, address: registerOf(network).address, fromBlock: BigInt(manifest.deployedAtBlock) }
-  const { number, timestamp } = await reading(() => client.getBlock())
+  const { number, timestamp } = await withChainErrors(() => client.getBlock())
   const loggers = new Map<string, string>()
   const states: SiteState[] = []
   for (const one of plan.sites) {
     const { metric } = RESULTS[one.pays.unit]
-    const station = await reading(() => readStation(register, one.site, METRICS[metric].code, number)).catch(error => {
-      if (error instanceof NexusError && error.code === 'unknown-site') return null
-      throw error
-    })
+    const station = await withChainErrors(() => readStation(register, one.site, METRICS[metric].code, number)).catch(
+      error => {
+        if (error instanceof NexusError && error.code === 'unknown-site') return null
+        throw error
+      },
+    )
     const state = stateOf(plan, one, station, Number(timestamp))
     const logger = station?.loggers.at(-1)?.id ?? zeroHash
     const twin = logger === zeroHash ? undefined : loggers.get(`${logger} ${metric}`)
@@ -89,7 +91,7 @@ function whyUninspected({ tests }: RegisteredStation, oldestAt: number): string 
 /** What each site achieved in the last seven whole days; null where the receivers show no reading. @throws NexusError as `readProgress` */
 export async function readLastWeek(deps: ProgressDeps, plan: ResultsPlan): Promise<(Progress | null)[]> {
   const { network, catalogue } = deps
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   const to = Math.floor(Number(timestamp) / DAY) * DAY
   const weeks: (Progress | null)[] = []
   for (const site of plan.sites) {

@@ -1,16 +1,15 @@
 /** A plan for results in plain words. */
 
 import { amountText } from '@nexus/actions/asset'
+import { WAD } from '@nexus/kit/bigint'
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { payoutAt } from '@nexus/kit/formula'
 import type { Window } from '@nexus/kit/observation'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { payoutAt } from '../../terms/formula.ts'
 import { periodText } from '../../terms/offer-document.ts'
 import { findExcess, listCovers, MAX_COVERS } from './covers.ts'
 import { MONEY_DECIMALS, RESULT_DECIMALS } from './pays.ts'
 import { payeeOf, paysByRegister, REGISTER_VERSION, type ResultsPlan, type ResultsSite } from './read.ts'
-
-const WAD = 10n ** 18n
 
 export const windowText = ({ from, to }: Window): string =>
   periodText({ from: formatUtcSeconds(from), to: formatUtcSeconds(to) })

@@ -15,7 +15,7 @@ export interface ListedPack {
 }
 
 /** The result of a window's evidence. `pack` counts, or would if nothing changed. */
-export type Reading =
+export type CountedResult =
   /** No evidence, and still time for it. */
   | { verdict: 'waiting' }
   /** Evidence, and something can still change which of it counts. */
@@ -42,7 +42,7 @@ export function readWindow(
   { accepts, deadline, challengeSeconds }: Window,
   packs: readonly ListedPack[],
   now: number,
-): Reading {
+): CountedResult {
   const usable = packs.filter(pack => pack.state !== 'void' && pack.listedAt < deadline && isAccepted(accepts, pack))
   const [first] = usable
   const sure = usable.find(isSettled)

@@ -1,3 +1,5 @@
+import { max, min, sum } from '@nexus/kit/bigint'
+
 export const combinations = ['sum', 'largest', 'smallest'] as const
 /** An amount of this is no limit: what the chain keeps in 96 bits is never more. */
 export const NO_LIMIT = 2n ** 96n - 1n
@@ -24,10 +26,6 @@ export interface PartPayout {
   from: number
   assets: bigint
 }
-
-export const min = (a: bigint, b: bigint) => (a < b ? a : b)
-export const max = (a: bigint, b: bigint) => (a > b ? a : b)
-const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n)
 
 /** Amounts under the same key, added up. */
 function sumsBy(payouts: readonly PartPayout[], keyOf: (from: number) => number): PartPayout[] {

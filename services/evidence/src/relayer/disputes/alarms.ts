@@ -1,6 +1,6 @@
 import { isFinal } from '@nexus/chain/states'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { createAlarmGroup } from '@nexus/runtime/alarm-group'
+import { createAlarmGroup } from '@nexus/runtime/alarms/group'
 import type { Repeat } from '../../scope/repeats.ts'
 import type { Blocked } from './act.ts'
 import type { Lie, Rules } from './policy.ts'

@@ -1,10 +1,10 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import type { Hex } from '@nexus/kit/canonical'
-import { createBatchReader } from '@nexus/runtime/batch-reader'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { LATE_BLOCKS } from '@nexus/runtime/follow'
-import type { Sender } from '@nexus/runtime/sender'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { LATE_BLOCKS } from '@nexus/runtime/events/follow'
+import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
+import type { Sender } from '@nexus/runtime/sender/sender'
 import { encodeFunctionData } from 'viem'
 
 export interface BondsDeps {

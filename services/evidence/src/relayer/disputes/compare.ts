@@ -1,7 +1,7 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult } from '@nexus/kit/observation'
-import type { AnchorRecord } from '@nexus/runtime/registry'
+import type { AnchorRecord } from '@nexus/runtime/evidence-registry/registry'
 import { isCollected } from '../../packs/collected-name.ts'
 import { isExpressionResult, isPossible, paysMore } from '../../packs/expression.ts'
 import { PLAN } from '../../packs/feed-sources.ts'

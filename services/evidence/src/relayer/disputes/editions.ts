@@ -1,7 +1,7 @@
 /** What a publisher served besides this operator's present reading. All of it comes from the publisher, and none from the signers. */
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
-import type { Clock } from '@nexus/runtime/clock'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { Catalogue } from '../../packs/catalogue.ts'
 import type { Collection } from '../../packs/collection.ts'
 import { splitFeed } from '../../packs/feed-sources.ts'

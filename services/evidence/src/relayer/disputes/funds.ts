@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { createBatchReader } from '@nexus/runtime/batch-reader'
-import type { Chain, Head } from '@nexus/runtime/chain'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
 import { erc20Abi, formatUnits } from 'viem'
 import type { DisputeContract } from './contracts.ts'
 

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { contractsMigration } from './contracts.ts'
 import type { Drift } from './drift.ts'
 

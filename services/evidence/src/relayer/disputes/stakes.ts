@@ -2,9 +2,9 @@
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Hex } from '@nexus/kit/canonical'
 import { decodeFormula, type Formula, formulaIdOf, payoutAt } from '@nexus/kit/formula'
-import { createBatchReader } from '@nexus/runtime/batch-reader'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { errorFields, type Log } from '@nexus/runtime/log'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { Contracts } from './contracts.ts'
 

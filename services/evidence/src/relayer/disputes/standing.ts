@@ -1,10 +1,10 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
-import { createBatchReader } from '@nexus/runtime/batch-reader'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
-import type { AnchorRecord, AnchorState, Configuration } from '@nexus/runtime/registry'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { AnchorRecord, AnchorState, Configuration } from '@nexus/runtime/evidence-registry/registry'
+import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
 
 /** Bits of `AnchorFlags`. */
 const [UPHELD, EXTENDED, BRIEF] = [8, 32, 64]

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
-import { parseConfig, readConfig } from '@nexus/runtime/config'
-import { openKey } from '@nexus/runtime/keystore'
+import { openKey } from '@nexus/runtime/keys/keystore'
 import {
   type Card,
   type CardDomain,
@@ -11,6 +10,7 @@ import {
   hashCard,
   verifyCard,
 } from '@nexus/runtime/network/card'
+import { parseConfig, readConfig } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { readRelayerConfig } from '../config.ts'
 import { operatorFiles } from './files.ts'

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { migrations } from '../state.ts'
 
 const DEADLINE = 'first start elsewhere until'

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
-import { addressIn } from '@nexus/runtime/keystore'
+import { addressIn } from '@nexus/runtime/keys/keystore'
 import { readRelayerConfig } from '../config.ts'
 import { certificatesIn, type Registration } from './registration.ts'
 

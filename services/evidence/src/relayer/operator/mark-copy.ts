@@ -1,4 +1,4 @@
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { readRelayerConfig } from '../config.ts'
 import { beginRecovery, markFirst } from '../recovery.ts'
 import { migrations } from '../state.ts'

@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { inputError } from '@nexus/kit/errors'
-import { publicUrlSchema } from '@nexus/runtime/bucket'
-import { address, hash, parseConfig, readConfig, url } from '@nexus/runtime/config'
+import { publicUrlSchema } from '@nexus/runtime/backup/bucket'
 import { cardSchema } from '@nexus/runtime/network/card'
 import { committeeOf } from '@nexus/runtime/network/committee'
+import { address, hash, parseConfig, readConfig, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
 

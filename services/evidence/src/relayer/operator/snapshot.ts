@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { copyStore } from '@nexus/runtime/backup/copy-store'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { migrations } from '../state.ts'
 
 /** Copies the database of a relayer that may be running, and opens the copy. @throws NexusError as `copyStore` */

@@ -1,5 +1,5 @@
-import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
-import { errorFields } from '@nexus/runtime/log'
+import { bad, type Finding, good, warning } from '@nexus/runtime/doctor/finding'
+import { errorFields } from '@nexus/runtime/service/log'
 import type { PublishConfig } from './config.ts'
 import { REFUSALS } from './publisher.ts'
 

@@ -1,7 +1,7 @@
-import { bucketSchema, publicUrlSchema, resolveBucket } from '@nexus/runtime/bucket'
+import { bucketSchema, publicUrlSchema, resolveBucket } from '@nexus/runtime/backup/bucket'
 import { z } from 'zod'
 
-export type { BucketConfig } from '@nexus/runtime/bucket'
+export type { BucketConfig } from '@nexus/runtime/backup/bucket'
 
 export const publishSchema = z
   .strictObject({

@@ -1,8 +1,9 @@
 import { tryAgainError } from '@nexus/kit/errors'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import { HOUR_MS } from '@nexus/kit/time'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import type { PublishConfig } from './config.ts'
 import type { RemoteJob } from './job.ts'
 import { openLedger } from './ledger.ts'
@@ -24,7 +25,6 @@ export interface PublicFiles {
 
 const LATE = 'publishing-late'
 const MINUTE_MS = 60_000
-const HOUR_MS = 60 * MINUTE_MS
 const LATE_MS = 5 * MINUTE_MS
 const MIN_RETRY_MS = 2_000
 const MAX_RETRY_MS = 10 * MINUTE_MS

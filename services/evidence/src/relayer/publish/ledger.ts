@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 /** Files that were read back from the public URL. `destination` changes with the configuration, `version` with the file. */
 export const publishedMigration = `

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { hash } from '@nexus/runtime/config'
-import type { FastifyInstance } from '@nexus/runtime/server'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
+import { hash } from '@nexus/runtime/service/config'
 import { PROGRESS_NAME } from '../../progress/format.ts'
 
 const NO_LIST = { code: 'no-list', message: 'we have no head or chunk with this hash', details: {} }

@@ -4,6 +4,7 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { unpackHeader } from '@nexus/kit/report'
+import { DAY } from '@nexus/kit/time'
 import { decodeAbiParameters, type GetContractEventsReturnType, getAbiItem, type Hex, size, zeroAddress } from 'viem'
 
 export const payoutEvents = [
@@ -49,7 +50,6 @@ const [poolTerms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
 const windowedProduct = getAbiItem({ abi: coverProductsAbi, name: 'publishWithWindows' }).inputs
 const basketText = getAbiItem({ abi: coverProductsAbi, name: 'publishBasket' }).inputs
 const PRODUCT_BYTES = 7 * 32
-const DAY = 86_400
 
 /** Feed, formula and fallback; for an any-reading product also the length and step of its windows. */
 function productValue(text: Hex): string {

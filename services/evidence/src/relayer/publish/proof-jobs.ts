@@ -1,8 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { encodeProof, proofName } from '@nexus/kit/proof-file'
-import type { Chain } from '@nexus/runtime/chain'
-import type { Registry } from '@nexus/runtime/registry'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Chain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import { type Job, jsonJob } from './job.ts'
 import { type IndexedContracts, openPayoutIndex } from './payout-index.ts'
 

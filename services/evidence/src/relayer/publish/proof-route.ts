@@ -1,4 +1,4 @@
-import { admission, type FastifyInstance } from '@nexus/runtime/server'
+import { admission, type FastifyInstance } from '@nexus/runtime/http/server'
 import { type Hex, isHash } from 'viem'
 import type { ProofSource } from './proof-jobs.ts'
 

@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { errorFields } from '@nexus/runtime/log'
+import { errorFields } from '@nexus/runtime/service/log'
 import type { State } from '../state.ts'
 import type { AnyPackStore } from '../store.ts'
 import type { PublishConfig } from './config.ts'

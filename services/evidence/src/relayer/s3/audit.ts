@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { State } from '../state.ts'
 import { type Bucket, storeFailure } from './client.ts'
 import type { BucketLedger } from './ledger.ts'

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import type { RelayerConfig } from '../config.ts'
 import { filesWithRoot } from '../store.ts'
 import { nameOf } from './bucket-packs.ts'

@@ -1,5 +1,5 @@
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Clock } from '@nexus/runtime/service/clock'
 import { isStoreFailure } from './client.ts'
 import { RETRY_MS, reasonOf } from './health.ts'
 

@@ -1,6 +1,6 @@
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
-import { errorFields, type Log } from '@nexus/runtime/log'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { type Bucket, isStoreFailure, STORE_UNAVAILABLE, storeFailure } from './client.ts'
 
 export interface HealthDeps {

@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 /** `sha256` is of the bytes last written or verified, and NULL for an object that was only listed. */
 export const bucketPacksMigration = `

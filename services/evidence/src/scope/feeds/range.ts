@@ -1,5 +1,7 @@
 /** Which values a repeating feed can carry. On chain, a value is an int64 with the feed's decimals. */
-import { decimalsText, larger, scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+
+import { max } from '@nexus/kit/bigint'
+import { decimalsText, scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, IndexResult } from '@nexus/kit/observation'
@@ -93,7 +95,7 @@ async function measureSmall(
   const sizes = dataset.observations.flatMap(({ id, value }) =>
     used.has(id) && value !== null ? sizeOf(scaleDecimal(value, EXACT_DECIMALS)) : [],
   )
-  const largest = sizes.reduce(larger, 0n)
+  const largest = sizes.reduce(max, 0n)
   if (largest === 0n || sizes.length === 1) return largest
   const params = { ...feed.params, expression: `(${feed.params['expression']}) * 1000000000`, decimals: MAX_DECIMALS }
   try {

@@ -1,5 +1,5 @@
 /** What the operators and the owner of a network state about its repeating feeds. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { fetchStatements } from '../fetch-statements.ts'
@@ -42,7 +42,7 @@ export async function listStatedFeeds(network: Readable, own: readonly FeedState
 
 function readOperators({ client, manifest }: Readable): Promise<Hex[]> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  return reading(async () => {
+  return withChainErrors(async () => {
     const version = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
     if (version === 0) return []
     const [operators] = await client.readContract({ ...registry, functionName: 'configuration', args: [version] })

@@ -1,5 +1,5 @@
 import { NexusError, verificationError } from '@nexus/kit/errors'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import { isBatch, type SignedBatch } from '../../../../../oracles/sources/stations/records.ts'
 import { CONTEXT_SECONDS, findOpening, MAX_GAP_SECONDS } from '../../../../../oracles/sources/stations/v6/reach.ts'
 import type { Head } from '../signed/batch.ts'

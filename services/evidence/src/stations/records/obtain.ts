@@ -1,6 +1,6 @@
 import { canonicalBytes, type Hex } from '@nexus/kit/canonical'
 import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import type { PublicClient } from 'viem'
 import type { SignedBatch, Station, StationRecords } from '../../../../../oracles/sources/stations/records.ts'
 import { isMeterMetric, MAX_PAUSE_SECONDS } from '../../../../../oracles/sources/stations/v5/meters.ts'

@@ -1,7 +1,7 @@
 import { deviceRegistryAbi } from '@nexus/chain/abi/DeviceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type PublicClient, zeroAddress } from 'viem'
 import type { Station } from '../../../../../oracles/sources/stations/records.ts'
 import { Part } from '../register/parts.ts'

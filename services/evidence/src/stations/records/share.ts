@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
-import type { Transport } from '@nexus/runtime/transport'
+import type { Transport } from '@nexus/runtime/http/transport'
 import type { StationRecords } from '../../../../../oracles/sources/stations/records.ts'
 import { MAX_INPUT_BYTES } from '../../packs/limits.ts'
 import { parseRecords, type RecordsWindow } from './history.ts'

@@ -1,7 +1,7 @@
 /** The calls with which the owner of a station brings the register up to date. */
 import { inputError } from '@nexus/kit/errors'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, keccak256, stringToBytes, zeroAddress, zeroHash } from 'viem'
 import { type Place, siteIdOf } from '../records/site.ts'
 import { SIGNERS } from '../signed/batch.ts'

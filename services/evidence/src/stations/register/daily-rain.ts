@@ -1,6 +1,6 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { DAY } from '@nexus/kit/time'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { formatDay } from '../../../../../oracles/shared/calendar.ts'
 import { PLACES } from '../../../../../oracles/sources/stations/days.ts'

@@ -16,7 +16,7 @@ import type { DisputedSum, Sums } from './sums.ts'
 import { buildTree, type Tree } from './tree.ts'
 import { addressOf, type ChallengeView, type ShownNodes } from './view.ts'
 
-const MOST_PARTS = 64
+const MAX_PARTS = 64
 const PROJECTS_COMPUTED = 64n
 const NO_CONTRIBUTION: ContributionLeaf = { project: 0n, contributor: zeroAddress, amount: 0n }
 
@@ -150,12 +150,12 @@ export function boundsFor(sum: DisputedSum, sums: Sums): bigint[] {
   if (sum.sum === 'pair' || sum.sum === 'groups' || sum.sum === 'share' || from === to) return []
   if ((sum.sum === 'pair-overlap' || sum.sum === 'memberships') && to - from <= PROJECTS_COMPUTED) return []
   const places = sums.placesOf(sum)
-  const alone = places.length <= (MOST_PARTS - 2) / 2 || to - from <= MOST_PARTS
+  const alone = places.length <= (MAX_PARTS - 2) / 2 || to - from <= MAX_PARTS
   const wanted = alone
     ? places.flatMap(place => [place, place + 1n])
     : Array.from(
-        { length: MOST_PARTS - 1 },
-        (_, k) => places[Math.floor(((k + 1) * places.length) / MOST_PARTS)] as bigint,
+        { length: MAX_PARTS - 1 },
+        (_, k) => places[Math.floor(((k + 1) * places.length) / MAX_PARTS)] as bigint,
       )
   const bounds = [...new Set(wanted)].filter(bound => bound > from && bound < to)
   // a range in which nobody counts is divided anywhere: one half will be said to be more than nothing

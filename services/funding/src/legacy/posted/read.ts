@@ -1,5 +1,5 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, PublicClient } from 'viem'
 import type { Posting } from './post.ts'
 import { after, type ChallengeView, newView, turns } from './view.ts'

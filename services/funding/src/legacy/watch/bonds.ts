@@ -1,5 +1,5 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
-import { type Chain, readChain } from '@nexus/runtime/chain'
+import { type Chain, readChain } from '@nexus/runtime/chain/chain'
 import { type Address, erc20Abi } from 'viem'
 import type { Action } from './plan.ts'
 

@@ -1,7 +1,7 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { approveCall } from '@nexus/chain/token'
-import type { Call } from '@nexus/runtime/calls'
+import type { Call } from '@nexus/runtime/sender/calls'
 import { type Abi, type Address, encodeFunctionData, type Hex } from 'viem'
 import type { Action } from './plan.ts'
 

@@ -1,4 +1,4 @@
-import { address, chainSchema, payingServiceSchema, readPayingConfig } from '@nexus/runtime/config'
+import { address, chainSchema, payingServiceSchema, readPayingConfig } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 /** The account puts down bonds too, and is the poster that is defended. */

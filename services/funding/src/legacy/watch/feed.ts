@@ -1,5 +1,5 @@
-import { type Chain, readChain } from '@nexus/runtime/chain'
-import { readEvents } from '@nexus/runtime/events'
+import { type Chain, readChain } from '@nexus/runtime/chain/chain'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Abi, Address, ContractEventName, GetContractEventsReturnType, Hex } from 'viem'
 import { inPieces } from '../../chain/logs.ts'
 

@@ -1,4 +1,4 @@
-import { runUntilStopped } from '@nexus/runtime/lifecycle'
+import { runUntilStopped } from '@nexus/runtime/service/lifecycle'
 import { readWatchConfig } from './config.ts'
 import { startWatcher, type WatcherDeps } from './watcher.ts'
 

@@ -3,7 +3,7 @@
 import type { DutyContext } from '@nexus/actions/duty'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAbiItem, type Hex, isAddressEqual } from 'viem'
 import { ARBITRATION } from '../../credentials.ts'
 import { orderKinds } from '../case.ts'

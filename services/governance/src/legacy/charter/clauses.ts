@@ -1,7 +1,7 @@
 import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
 import { verificationError } from '@nexus/kit/errors'
-import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
+import type { SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type Hex, keccak256, stringToBytes } from 'viem'
 import { registryAt } from '../../registry/contracts.ts'
 

@@ -1,9 +1,11 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import { contractsOf, type Named, type Network, railContracts, railsOf } from '../../contracts.ts'
+import { contractsOf, type GovernedNetwork, type Named, railContracts, railsOf } from '../../contracts.ts'
 import type { CharterDeps } from './charter.ts'
 
 /** Names every contract that a clause can refer to: those of the manifest, and those of all rails. */
-export async function readNamedContracts(network: Network): Promise<Pick<CharterDeps, 'contracts' | 'holders'>> {
+export async function readNamedContracts(
+  network: GovernedNetwork,
+): Promise<Pick<CharterDeps, 'contracts' | 'holders'>> {
   const { manifest } = network
   return {
     contracts: [...contractsOf(manifest), ...(await readRailContracts(network))],
@@ -12,7 +14,7 @@ export async function readNamedContracts(network: Network): Promise<Pick<Charter
 }
 
 /** The factory numbers its rails from 1. */
-async function readRailContracts({ client, manifest }: Network): Promise<Named[]> {
+async function readRailContracts({ client, manifest }: GovernedNetwork): Promise<Named[]> {
   const factory = { address: railsOf(manifest).factory, abi: railFactoryAbi } as const
   const count = Number(await client.readContract({ ...factory, functionName: 'railCount' }))
   const rails = await Promise.all(

@@ -13,7 +13,7 @@ import { requireNoRefusal } from '@nexus/cover/sale/findings'
 import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData, type Hex } from 'viem'
 import { type Call, encodeCall } from '../../call.ts'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import type { ActionOf } from './action.ts'
 import { requireBudget, requireTime } from './limits.ts'
 
@@ -23,7 +23,7 @@ import { requireBudget, requireTime } from './limits.ts'
  * @throws NexusError `no-such-cover`, `no-layer`, a finding's code, and those of `requireBudget` and `requireTime`
  */
 export async function planCeding(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { coverId, assets }: ActionOf<'cede'>,
   reasonHash: Hex,

@@ -6,12 +6,16 @@ import { encodeLayerId, NOTICE_SECONDS } from '@nexus/cover/onchain/facilities/l
 import { describeFacility, facilitiesContract } from '@nexus/cover/onchain/facilities/read'
 import { encodeFunctionData } from 'viem'
 import { type Call, encodeCall } from '../../call.ts'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import type { ActionOf } from './action.ts'
 import { requireBudget, requireTime } from './limits.ts'
 
 /** @throws NexusError `no-such-facility`, and those of `requireRoom`, `requireBudget` and `requireTime` */
-export async function planJoining(network: Network, rail: Rail, action: ActionOf<'joinFacility'>): Promise<Call[]> {
+export async function planJoining(
+  network: GovernedNetwork,
+  rail: Rail,
+  action: ActionOf<'joinFacility'>,
+): Promise<Call[]> {
   const { layer, assets } = action
   const facility = await describeFacility(network, action.facility)
   await requireBudget(network, rail, assets, facility.asset.address)
@@ -24,7 +28,7 @@ export async function planJoining(network: Network, rail: Rail, action: ActionOf
 
 /** @throws NexusError `no-such-facility`, `too-late` */
 export async function planNextFacility(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { facility, next }: ActionOf<'nameNextFacility'>,
 ): Promise<Call[]> {

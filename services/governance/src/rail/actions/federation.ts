@@ -5,14 +5,14 @@ import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData, toFunctionSelector, zeroAddress } from 'viem'
 import type { Call } from '../../call.ts'
-import { type Network, type Rail, railsOf } from '../../contracts.ts'
+import { type GovernedNetwork, type Rail, railsOf } from '../../contracts.ts'
 import { supportNumber } from '../calls.ts'
 import { findProposal, findRail, readProposalAndTime } from '../read.ts'
 import type { ActionOf } from './action.ts'
 import { requireTime } from './limits.ts'
 
 /** @throws NexusError `no-such-rail`, `not-a-member` */
-async function findFederation(network: Network, rail: Rail, railId: bigint): Promise<Rail> {
+async function findFederation(network: GovernedNetwork, rail: Rail, railId: bigint): Promise<Rail> {
   const other = await findRail(network, `${railId}`)
   const membership = { address: other.membership, abi: railMembershipAbi } as const
   if (await network.client.readContract({ ...membership, functionName: 'isMember', args: [rail.timelock] }))
@@ -21,7 +21,7 @@ async function findFederation(network: Network, rail: Rail, railId: bigint): Pro
 }
 
 /** The NVM consents once. From then on the rail votes there, and recalls its envoy, by its own votes. */
-async function planWaivers({ client, manifest }: Network, rail: Rail, other: Rail): Promise<Call[]> {
+async function planWaivers({ client, manifest }: GovernedNetwork, rail: Rail, other: Rail): Promise<Call[]> {
   const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
   const functions = [
     [other.governor, toFunctionSelector('castVote(uint256,uint8)')],
@@ -39,7 +39,7 @@ async function planWaivers({ client, manifest }: Network, rail: Rail, other: Rai
 
 /** @throws NexusError `no-votes`, and those of `findFederation` */
 export async function planEnvoy(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { railId, envoy }: ActionOf<'nameEnvoy'>,
 ): Promise<Call[]> {
@@ -51,7 +51,11 @@ export async function planEnvoy(
 }
 
 /** @throws NexusError `no-such-proposal`, `too-late`, `no-votes`, and those of `findFederation` */
-export async function planVoteThere(network: Network, rail: Rail, action: ActionOf<'voteInRail'>): Promise<Call[]> {
+export async function planVoteThere(
+  network: GovernedNetwork,
+  rail: Rail,
+  action: ActionOf<'voteInRail'>,
+): Promise<Call[]> {
   const { client } = network
   const { proposalId } = action
   const other = await findFederation(network, rail, action.railId)

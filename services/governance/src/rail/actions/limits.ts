@@ -6,7 +6,7 @@ import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import { readBudget } from '../budget.ts'
 import { nameConsenter } from '../consenter.ts'
 import type { Budget } from './action.ts'
@@ -17,7 +17,10 @@ export interface PlannedRail extends Rail {
 }
 
 /** Seconds from a proposal to its execution: `least` with a super quorum, `usual` after the whole voting period. */
-export async function readDecisionSeconds({ client }: Network, rail: Rail): Promise<{ least: number; usual: number }> {
+export async function readDecisionSeconds(
+  { client }: GovernedNetwork,
+  rail: Rail,
+): Promise<{ least: number; usual: number }> {
   const governor = { address: rail.governor, abi: railGovernorAbi } as const
   const [votingDelay, votingPeriod, timelockDelay] = await Promise.all([
     client.readContract({ ...governor, functionName: 'votingDelay' }),
@@ -29,7 +32,7 @@ export async function readDecisionSeconds({ client }: Network, rail: Rail): Prom
 }
 
 /** @param what ends at the deadline, such as "the sale ends" @throws NexusError `too-late` */
-export async function requireTime(network: Network, rail: Rail, deadline: number, what: string): Promise<void> {
+export async function requireTime(network: GovernedNetwork, rail: Rail, deadline: number, what: string): Promise<void> {
   const [{ least }, { timestamp }] = await Promise.all([readDecisionSeconds(network, rail), network.client.getBlock()])
   const earliest = Number(timestamp) + least
   if (earliest < deadline) return
@@ -46,7 +49,7 @@ export async function requireTime(network: Network, rail: Rail, deadline: number
  * @throws NexusError `bad-amount`, `no-budget`, `other-asset`, `over-budget`
  */
 export async function requireBudget(
-  network: Network,
+  network: GovernedNetwork,
   rail: PlannedRail,
   assets: bigint,
   asset?: Address,

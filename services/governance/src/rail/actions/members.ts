@@ -5,13 +5,13 @@ import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, toFunctionSelector } from 'viem'
 import type { Call } from '../../call.ts'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import { say } from '../messages.ts'
 import type { ActionOf } from './action.ts'
 
 /** @throws Refusal `already-member`, `not-a-member`, `last-member`; NexusError `usage` */
 export async function planMembers(
-  { client }: Network,
+  { client }: GovernedNetwork,
   rail: Rail,
   { kind, accounts: given }: ActionOf<'admit' | 'remove'>,
   reasonHash: Hex,

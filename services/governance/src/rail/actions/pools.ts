@@ -18,7 +18,7 @@ import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData, type Hex, isAddressEqual, zeroHash } from 'viem'
 import { type Call, encodeCall } from '../../call.ts'
 import type { Rail } from '../../contracts.ts'
-import { type Network, railsOf } from '../../contracts.ts'
+import { type GovernedNetwork, railsOf } from '../../contracts.ts'
 import { componentKinds } from '../../registry/component.ts'
 import { registryAt } from '../../registry/contracts.ts'
 import { publishedFeed } from '../../registry/feed.ts'
@@ -28,7 +28,7 @@ import type { ActionOf } from './action.ts'
 import { type PlannedRail, requireBudget, requireTime } from './limits.ts'
 
 export const endorsementCall = (
-  { manifest }: Network,
+  { manifest }: GovernedNetwork,
   functionName: 'endorse' | 'withdrawEndorsement',
   poolId: Hex,
 ): Call => ({
@@ -38,7 +38,7 @@ export const endorsementCall = (
 })
 
 /** @throws NexusError `no-such-pool`, `fee-not-paid`, `model-not-enabled` */
-export async function planEndorsement(network: Network, rail: Rail, poolId: Hex): Promise<Call[]> {
+export async function planEndorsement(network: GovernedNetwork, rail: Rail, poolId: Hex): Promise<Call[]> {
   const pool = await viewOfferPool(network, poolId)
   await requireFee(network, rail, poolId)
   const links: Call[] = []
@@ -48,7 +48,7 @@ export async function planEndorsement(network: Network, rail: Rail, poolId: Hex)
   return [...links, endorsementCall(network, 'endorse', poolId), ...accept]
 }
 
-async function requireFee({ client, manifest }: Network, rail: PlannedRail, poolId: Hex): Promise<void> {
+async function requireFee({ client, manifest }: GovernedNetwork, rail: PlannedRail, poolId: Hex): Promise<void> {
   const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
   const [feeBps, shareBps] = await Promise.all([
     rail.planned?.feeBps ?? client.readContract({ ...book, functionName: 'feeOf', args: [rail.timelock, PREMIUM_FEE] }),
@@ -68,7 +68,7 @@ async function requireFee({ client, manifest }: Network, rail: PlannedRail, pool
 }
 
 /** Each feed on which the pool can pay, with the highest evidence level that an offer asks of it. */
-async function readFeeds(network: Network, { terms }: OfferPool): Promise<Map<Hex, number>> {
+async function readFeeds(network: GovernedNetwork, { terms }: OfferPool): Promise<Map<Hex, number>> {
   const feeds = new Map<Hex, number>()
   for (const offer of terms.offers) {
     const { parts } = await readCoverParts(network, offer)
@@ -79,7 +79,7 @@ async function readFeeds(network: Network, { terms }: OfferPool): Promise<Map<He
 }
 
 /** Links a pool's feeds to their certified models. Anyone can send these calls, and an endorsement then leaves them out. */
-export async function planFeedLinks(network: Network, pool: OfferPool): Promise<PlannedCall[]> {
+export async function planFeedLinks(network: GovernedNetwork, pool: OfferPool): Promise<PlannedCall[]> {
   const registry = { address: registryAt(network.manifest, 'component'), abi: componentRegistryAbi } as const
   const calls: PlannedCall[] = []
   for (const feedId of (await readFeeds(network, pool)).keys()) {
@@ -96,7 +96,7 @@ export async function planFeedLinks(network: Network, pool: OfferPool): Promise<
 }
 
 /** The book finds a feed's model by its link in the registry. @returns the call that links it, unless it is linked */
-async function planLink(network: Network, rail: PlannedRail, feedId: Hex, minEql: number): Promise<Call[]> {
+async function planLink(network: GovernedNetwork, rail: PlannedRail, feedId: Hex, minEql: number): Promise<Call[]> {
   const { client, manifest } = network
   const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
   const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
@@ -129,13 +129,13 @@ async function planLink(network: Network, rail: PlannedRail, feedId: Hex, minEql
 }
 
 /** @throws NexusError `not-endorsed` */
-export async function planEndorsementWithdrawal(network: Network, rail: Rail, poolId: Hex): Promise<Call[]> {
+export async function planEndorsementWithdrawal(network: GovernedNetwork, rail: Rail, poolId: Hex): Promise<Call[]> {
   const endorsements = await readEndorsements(network, rail)
   if (endorsements.some(one => one.poolId === poolId)) return [endorsementCall(network, 'withdrawEndorsement', poolId)]
   throw inputError('not-endorsed', `rail ${rail.id} does not endorse pool ${poolId}`, { poolId })
 }
 
-async function readOwnSubsidy(network: Network, rail: Rail, coverId: Hex) {
+async function readOwnSubsidy(network: GovernedNetwork, rail: Rail, coverId: Hex) {
   const subsidy = await readSubsidy(network, coverId)
   if (subsidy && isAddressEqual(subsidy.sponsor, rail.treasury)) return subsidy
   throw inputError(
@@ -146,7 +146,11 @@ async function readOwnSubsidy(network: Network, rail: Rail, coverId: Hex) {
 }
 
 /** @throws NexusError `no-such-cover`, `no-sponsor`, `no-seller`, `bad-seller`, and those of `requireBudget` and `requireTime` */
-export async function planSubsidy(network: Network, rail: Rail, action: ActionOf<'subsidise'>): Promise<Call[]> {
+export async function planSubsidy(
+  network: GovernedNetwork,
+  rail: Rail,
+  action: ActionOf<'subsidise'>,
+): Promise<Call[]> {
   const { coverId, assets } = action
   const [subsidy, pool, { offer }] = await Promise.all([
     readOwnSubsidy(network, rail, coverId),
@@ -171,7 +175,7 @@ export async function planSubsidy(network: Network, rail: Rail, action: ActionOf
 }
 
 /** @throws NexusError `no-such-cover`, `no-sponsor`, `nothing-left` */
-export async function planSubsidyEnd(network: Network, rail: Rail, coverId: Hex): Promise<Call[]> {
+export async function planSubsidyEnd(network: GovernedNetwork, rail: Rail, coverId: Hex): Promise<Call[]> {
   const { budgetAssets } = await readOwnSubsidy(network, rail, coverId)
   if (budgetAssets === 0n) throw inputError('nothing-left', `nothing is left of the subsidy of cover ${coverId}`)
   const args = [coverPoolsOf(network.manifest).address, BigInt(coverId)] as const
@@ -186,7 +190,7 @@ export async function planSubsidyEnd(network: Network, rail: Rail, coverId: Hex)
 
 /** @throws NexusError `no-such-pool`, and those of `requireBudget` and `requireTime` */
 export async function planDeposit(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { poolId, assets }: ActionOf<'fundPlan'>,
 ): Promise<Call[]> {

@@ -12,7 +12,7 @@ import { durationText } from '@nexus/kit/time'
 import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, parseAbi, zeroHash } from 'viem'
 import type { Call } from '../../call.ts'
 import type { Rail } from '../../contracts.ts'
-import { type Network, railsOf } from '../../contracts.ts'
+import { type GovernedNetwork, railsOf } from '../../contracts.ts'
 import type { ActionOf } from './action.ts'
 import { readDecisionSeconds, requireBudget, requireTime } from './limits.ts'
 
@@ -23,17 +23,17 @@ function roundFactoryOf({ funding }: Manifest) {
 }
 
 /** The factory, of any generation, that opened a round. */
-async function findFactory({ client, manifest }: Network, round: Address) {
+async function findFactory({ client, manifest }: GovernedNetwork, round: Address) {
   for (const factory of manifest.funding ? listGenerations(manifest).map(roundFactoryOf) : [])
     if (await client.readContract({ ...factory, functionName: 'isRound', args: [round] })) return factory
   return undefined
 }
 
-export const isRound = async (network: Network, address: Address): Promise<boolean> =>
+export const isRound = async (network: GovernedNetwork, address: Address): Promise<boolean> =>
   (await findFactory(network, address)) !== undefined
 
 /** A register of residents gives credits in the rounds of the factory with which it was made. */
-async function chooseFactory({ client, manifest }: Network, gate: Address): Promise<Address> {
+async function chooseFactory({ client, manifest }: GovernedNetwork, gate: Address): Promise<Address> {
   const newest = roundFactoryOf(manifest).address
   if (!manifest.earlier) return newest
   const abi = parseAbi(['function rounds() view returns (address)'])
@@ -42,7 +42,7 @@ async function chooseFactory({ client, manifest }: Network, gate: Address): Prom
 }
 
 /** @throws NexusError `no-such-round` */
-export async function readRoundTerms(network: Network, round: Address) {
+export async function readRoundTerms(network: GovernedNetwork, round: Address) {
   const factory = await findFactory(network, round)
   if (!factory) throw inputError('no-such-round', `there is no round at ${round}`, { round })
   return network.client.readContract({ ...factory, functionName: 'termsOf', args: [round] })
@@ -50,7 +50,7 @@ export async function readRoundTerms(network: Network, round: Address) {
 
 /** @throws NexusError `bad-terms`, and those of `requireBudget` and `requireTime` */
 export async function planRound(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { terms, assets }: ActionOf<'openRound'>,
 ): Promise<Call[]> {
@@ -77,7 +77,7 @@ export async function planRound(
 
 /** @throws NexusError `no-such-round`, and those of `requireBudget` and `requireTime` */
 export async function planRoundFunding(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   { round, assets }: ActionOf<'fundRound'>,
 ): Promise<Call[]> {
@@ -88,7 +88,7 @@ export async function planRoundFunding(
   return [{ to: rail.treasury, value: 0n, data }]
 }
 
-async function readReviewedTerms(network: Network, rail: Rail, round: Address) {
+async function readReviewedTerms(network: GovernedNetwork, rail: Rail, round: Address) {
   const terms = await readRoundTerms(network, round)
   if (isAddressEqual(terms.reviewer, rail.timelock)) return terms
   throw inputError('not-reviewer', `the reviewer of round ${round} is ${terms.reviewer}, not the rail`, { round })
@@ -96,7 +96,7 @@ async function readReviewedTerms(network: Network, rail: Rail, round: Address) {
 
 /** The proposal names each dossier by its hash, so that none can be swapped. @throws NexusError `usage`, `not-reviewer`, `not-applied`, `too-late`, `too-many-projects` */
 export async function planReview(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   action: ActionOf<'review'>,
   reasonHash: Hex,
@@ -141,7 +141,7 @@ export async function planReview(
 
 /** @throws NexusError `usage`, `not-reviewer`, `too-late` */
 export async function planRelease(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   action: ActionOf<'release' | 'releaseMany'>,
   reasonHash: Hex,

@@ -8,7 +8,7 @@ import { describeFacility, isFacility } from '@nexus/cover/onchain/facilities/re
 import { coverIdOf, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import type { Network, RailAddresses } from '../../contracts.ts'
+import type { GovernedNetwork, RailAddresses } from '../../contracts.ts'
 import type { DecodedCall } from '../../decode.ts'
 import { readUnit } from '../../money.ts'
 import { proposedComponents } from '../../registry/component.ts'
@@ -73,7 +73,7 @@ const NEW_BUDGET = 'a new period begins: what was spent no longer counts, and qu
 
 /** Adds `sentence` and `words` to each call that has them. A call that names a false contract, or a pool that is not open yet, gets a warning instead. */
 export const addWords = (
-  network: Network,
+  network: GovernedNetwork,
   rail: RailAddresses,
   calls: readonly DecodedCall[],
 ): Promise<DecodedCall[]> =>
@@ -94,13 +94,13 @@ export const addWords = (
 const argumentOf = <T>({ args }: DecodedCall, name: string) => args.find(one => one.name === name)?.value as T
 
 /** The layer of a facility that the treasury deposits in; null for any other call. */
-function findFacilityLayer({ manifest }: Network, call: DecodedCall) {
+function findFacilityLayer({ manifest }: GovernedNetwork, call: DecodedCall) {
   const facilities = manifest.contracts?.['Facilities']
   if (!facilities || call.contract !== 'RailTreasury' || !call.function?.startsWith('deposit(')) return null
   return isAddressEqual(argumentOf(call, 'pools'), facilities) ? decodeLayerId(argumentOf(call, 'id')) : null
 }
 
-async function strangerIn(network: Network, call: DecodedCall): Promise<Address | undefined> {
+async function strangerIn(network: GovernedNetwork, call: DecodedCall): Promise<Address | undefined> {
   if (findFacilityLayer(network, call)) return undefined
   if (call.contract !== 'RailTreasury' && call.contract !== 'RailBook') return undefined
   const all = listGenerations(network.manifest)
@@ -114,7 +114,7 @@ async function strangerIn(network: Network, call: DecodedCall): Promise<Address 
 }
 
 /** The proposer could open it after the vote, with terms that only the proposer knew. */
-async function missingIn(network: Network, call: DecodedCall): Promise<string | undefined> {
+async function missingIn(network: GovernedNetwork, call: DecodedCall): Promise<string | undefined> {
   const { client, manifest } = network
   const facility =
     call.contract === 'Facilities'
@@ -135,7 +135,11 @@ async function missingIn(network: Network, call: DecodedCall): Promise<string | 
 
 const BASE_UNITS: Unit = { symbol: 'base units', decimals: 0 }
 
-async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCall): Promise<Sentence | undefined> {
+async function sentenceOf(
+  network: GovernedNetwork,
+  rail: RailAddresses,
+  call: DecodedCall,
+): Promise<Sentence | undefined> {
   const { client, manifest } = network
   const arg = <T = string>(name: string) => argumentOf<T>(call, name)
   const id = (name: string) => tokenIdText(arg<bigint>(name))
@@ -244,14 +248,17 @@ async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCa
   }
 }
 
-export async function budgetSentence(network: Network, { asset, assets, periodSeconds }: Budget): Promise<Sentence> {
+export async function budgetSentence(
+  network: GovernedNetwork,
+  { asset, assets, periodSeconds }: Budget,
+): Promise<Sentence> {
   const amount = amountText(assets, await readUnit(network, asset))
   if (periodSeconds === 0) return { key: 'setBudget', values: { amount } }
   return { key: 'setPeriodBudget', values: { amount, period: durationText(periodSeconds) } }
 }
 
 /** Anybody can publish a component under any name, so the ID stays, and only a plain name is shown. */
-export async function componentText(network: Network, componentId: Hex): Promise<string> {
+export async function componentText(network: GovernedNetwork, componentId: Hex): Promise<string> {
   const found = (network.manifest.registries ? await proposedComponents(network) : []).find(
     one => one.componentId === componentId,
   )

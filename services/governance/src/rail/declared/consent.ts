@@ -7,7 +7,7 @@ import { hashReason, planReason } from '@nexus/actions/reasons'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { type Address, decodeFunctionData, getAbiItem, toFunctionSelector } from 'viem'
-import { type Network, type Rail, railsOf } from '../../contracts.ts'
+import { type GovernedNetwork, type Rail, railsOf } from '../../contracts.ts'
 import { planConsent } from '../consent.ts'
 import { say } from '../messages.ts'
 import { resolveRail } from '../read.ts'
@@ -15,7 +15,7 @@ import { planRecoveryConsent } from '../recovery.ts'
 import { checkCall, numberOf, railField, senderOf } from './common.ts'
 import { readNamed } from './proposal-steps.ts'
 
-export async function canConsent({ client, manifest }: Network, account: Address): Promise<boolean> {
+export async function canConsent({ client, manifest }: GovernedNetwork, account: Address): Promise<boolean> {
   const selector = toFunctionSelector(getAbiItem({ abi: railBookAbi, name: 'consent' }))
   const [isAllowed] = await client.readContract({
     address: manifest.accessManager,

@@ -6,7 +6,7 @@ import { type ActionField, amountField, optionalField } from '@nexus/actions/fie
 import { amountValue, refusal } from '@nexus/actions/message'
 import { transferCall } from '@nexus/chain/token'
 import { isAddress } from 'viem'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import { readLoggedProposals } from '../activity.ts'
 import { readBudget } from '../budget.ts'
 import { say } from '../messages.ts'
@@ -16,7 +16,7 @@ import { resolveRail } from '../read.ts'
 import { checkCall, numberOf, railField, senderOf } from './common.ts'
 
 /** That of its budget, or else the network's first. */
-const readOwnAsset = async (network: Network, rail: Rail): Promise<Asset> =>
+const readOwnAsset = async (network: GovernedNetwork, rail: Rail): Promise<Asset> =>
   (await readBudget(network, rail))?.asset ?? findAsset(network, Object.keys(network.manifest.assets)[0] ?? '')
 
 export const fund = defineAction({

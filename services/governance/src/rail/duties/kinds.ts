@@ -1,5 +1,5 @@
 import type { Duty, DutyKind } from '@nexus/actions/duty'
-import type { Network } from '../../contracts.ts'
+import type { GovernedNetwork } from '../../contracts.ts'
 import { changeLines } from '../../watch/lines.ts'
 import { delegate, undelegate } from '../declared/membership.ts'
 import { cancel, execute, object, queue, vote } from '../declared/proposal-steps.ts'
@@ -15,7 +15,7 @@ const kind = (name: string, action: DutyKind['action']): DutyKind => ({ name: `r
 const onPage = (name: string, action: DutyKind['action']): DutyKind => ({ ...kind(name, action), hasOwnForm: true })
 
 /** The proposal is the one of the duty's page, because not every action names it. */
-async function explain(network: Network, { page }: Duty): Promise<string[]> {
+async function explain(network: GovernedNetwork, { page }: Duty): Promise<string[]> {
   const [, , railId = '', proposalId = ''] = page.split('/')
   const rail = await findRail(network, railId)
   const proposal = await readProposalDescription(network, rail, await findProposal(network, rail, BigInt(proposalId)))

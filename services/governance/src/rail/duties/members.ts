@@ -2,7 +2,7 @@
 
 import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Rail } from '../../contracts.ts'
 import { type LoggedProposal, type Membership, railsBy } from '../activity.ts'
 import { nameOf, numberOf } from '../declared/common.ts'

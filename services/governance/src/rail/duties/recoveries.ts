@@ -3,7 +3,7 @@
 import { type Duty, type DutyContext, toDuty } from '@nexus/actions/duty'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import { type Rail, railsOf } from '../../contracts.ts'
 import { nameOf, numberOf } from '../declared/common.ts'

@@ -1,7 +1,7 @@
 /** What a proposal is about, in our own words: its most dangerous call, the money that it moves, and what it changes in the rail's file. */
 import type { Message } from '@nexus/actions/message'
 import type { Address } from 'viem'
-import type { Network } from '../../contracts.ts'
+import type { GovernedNetwork } from '../../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../../decode.ts'
 import { withCarried } from '../../effects/from-arguments.ts'
 import { readMoney } from '../../money.ts'
@@ -42,7 +42,7 @@ function describeRailAct(calls: readonly DecodedCall[]): Message {
 }
 
 /** All of it or none, since a small amount must not stand for a large one. Calls on the budget name no token, and a new budget can change it. */
-async function readAllMoney(network: Network, rail: LoggedProposal['rail'], calls: readonly DecodedCall[]) {
+async function readAllMoney(network: GovernedNetwork, rail: LoggedProposal['rail'], calls: readonly DecodedCall[]) {
   const ofTreasury = calls.flatMap(withCarried).filter(({ to }) => to === rail.treasury)
   const spending = ofTreasury.filter(spendsBudget)
   const named = await readMoney(network, calls)
@@ -65,7 +65,7 @@ async function readAllMoney(network: Network, rail: LoggedProposal['rail'], call
 }
 
 /** The manifest lists no round. */
-async function decodeWithRounds(network: Network, { rail, created }: LoggedProposal): Promise<DecodedCall[]> {
+async function decodeWithRounds(network: GovernedNetwork, { rail, created }: LoggedProposal): Promise<DecodedCall[]> {
   const reading = asRailReads(network.manifest, rail)
   const calls = await decodeCalls(reading, created.calls)
   const { contracts } = await findUnlisted(network, reading.contracts, calls)
@@ -81,7 +81,7 @@ function describeChange({ key, topics }: FileChange): Message {
   return say(key, { phrases })
 }
 
-export async function readSubject(network: Network, proposal: LoggedProposal): Promise<Message> {
+export async function readSubject(network: GovernedNetwork, proposal: LoggedProposal): Promise<Message> {
   const { rail, created } = proposal
   const change = await readFileChange(network, rail, created.description)
   if (change && (await hasOnlyIdleCall(network, rail, created))) return describeChange(change)
@@ -89,7 +89,7 @@ export async function readSubject(network: Network, proposal: LoggedProposal): P
   return change ? say('bothActs', { act, file: describeChange(change) }) : act
 }
 
-async function readCallsSubject(network: Network, proposal: LoggedProposal): Promise<Message> {
+async function readCallsSubject(network: GovernedNetwork, proposal: LoggedProposal): Promise<Message> {
   const calls = await decodeWithRounds(network, proposal)
   return withMoney(describeRailAct(calls), await readAllMoney(network, proposal.rail, calls))
 }

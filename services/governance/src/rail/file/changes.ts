@@ -2,7 +2,7 @@
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { encodeFunctionData, type Hex, isAddressEqual } from 'viem'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import type { DecodedCall } from '../../decode.ts'
 import { callSentences } from '../../sentences/texts.ts'
 import { createdProposals } from '../list.ts'
@@ -55,7 +55,7 @@ export function listChangedTopics(before: unknown, after: unknown): FileTopic[] 
 }
 
 /** The files that a proposal can replace: the one adopted before it, and those whose votes were still under way. */
-async function listReplaced(network: Network, rail: Rail, description: string): Promise<Hex[]> {
+async function listReplaced(network: GovernedNetwork, rail: Rail, description: string): Promise<Hex[]> {
   const all = await createdProposals(network, rail)
   const place = all.findLastIndex(one => one.description === description)
   const hashes: Hex[] = []
@@ -69,7 +69,11 @@ async function listReplaced(network: Network, rail: Rail, description: string): 
 }
 
 /** Null if the proposal neither adopts a file nor names payees. */
-export async function readFileChange(network: Network, rail: Rail, description: string): Promise<FileChange | null> {
+export async function readFileChange(
+  network: GovernedNetwork,
+  rail: Rail,
+  description: string,
+): Promise<FileChange | null> {
   const { fileHash, motions } = parseProposalText(description)
   const namesPayees = motions.some(({ key }) => key.startsWith(`${PAYEES}:`))
   if (!fileHash || !findMotion({ motions }, ADOPTION)) return namesPayees ? { key: 'file.list', topics: [] } : null
@@ -92,7 +96,11 @@ export function describeFileChange({ key, topics }: FileChange): NonNullable<Dec
 }
 
 /** A governor takes no proposal without a call. So a vote on the file alone sets the rail's web address to what it is. */
-export async function hasOnlyIdleCall({ client }: Network, { timelock }: Rail, { calls }: Content): Promise<boolean> {
+export async function hasOnlyIdleCall(
+  { client }: GovernedNetwork,
+  { timelock }: Rail,
+  { calls }: Content,
+): Promise<boolean> {
   const [call, ...others] = calls
   if (!call || others.length > 0 || call.value > 0n || !isAddressEqual(call.to, timelock)) return false
   const uri = await client.readContract({ address: timelock, abi: railTimelockAbi, functionName: 'daoURI' })
@@ -101,7 +109,7 @@ export async function hasOnlyIdleCall({ client }: Network, { timelock }: Rail, {
 
 /** Gives the first call what its proposal changes in the file. An idle call has no other meaning. */
 export async function withFileChange(
-  network: Network,
+  network: GovernedNetwork,
   rail: Rail,
   content: Content,
   calls: DecodedCall[],

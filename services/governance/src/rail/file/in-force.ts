@@ -3,7 +3,7 @@ import { featuresOf } from '@nexus/actions/rail-features'
 import { playbooksSchema } from '@nexus/cover/playbooks/schema'
 import { describePlaybooks } from '@nexus/cover/playbooks/words'
 import type { Hex } from 'viem'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import { readEach } from '../../read-each.ts'
 import type { ProposalState } from '../proposal.ts'
 import { type FileTopic, listChangedTopics } from './changes.ts'
@@ -67,7 +67,7 @@ const FIXED_SETTINGS = ['id', 'manager', 'salesFrom', 'waitingDays', 'fullPriceO
 
 /** The adopted file, with the settings that its pools really have. Money counts as of the last vote that gave some. */
 async function withPoolSettings(
-  network: Network,
+  network: GovernedNetwork,
   json: unknown,
   pools: readonly PoolInForce[],
   executed: readonly FileProposal[],
@@ -96,7 +96,7 @@ async function withPoolSettings(
 const hasPool = (kind: string) => kind !== 'warning' && kind !== 'notice'
 const without = (all: readonly string[], others: readonly string[]) => all.filter(one => !others.includes(one))
 
-export async function readTermsInForce(network: Network, rail: Rail): Promise<TermsInForce> {
+export async function readTermsInForce(network: GovernedNetwork, rail: Rail): Promise<TermsInForce> {
   const [adopted, proposals] = await Promise.all([readRailFile(network, rail), readFileProposals(network, rail)])
   const json = adopted?.json
   const year = railSchema.safeParse(json).data?.year

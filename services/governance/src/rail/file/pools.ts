@@ -6,11 +6,11 @@ import { parseMoney } from '@nexus/cover/backtest/money'
 import { inAsset } from '@nexus/cover/design/to-terms'
 import { coverAt, coverIdsOf, findOpening, type OfferPool, viewOfferPool } from '@nexus/cover/onchain/pools/read'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
-import { minOf } from '@nexus/cover/onchain/pools/shares'
 import { type PlaybookOf, playbooksSchema } from '@nexus/cover/playbooks/schema'
+import { min } from '@nexus/kit/bigint'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
-import type { Network } from '../../contracts.ts'
+import type { GovernedNetwork } from '../../contracts.ts'
 import { readPublishedFile, type VotedPool } from './proposals.ts'
 import { railSchema } from './schema.ts'
 
@@ -34,7 +34,7 @@ export interface StageInForce {
 
 export interface PoolInForce extends VotedPool {
   /** Of the contracts that have it. */
-  manifest: Network['manifest']
+  manifest: GovernedNetwork['manifest']
   opened: OfferPool
   coverIds: Hex[]
   /** Unix seconds. */
@@ -64,14 +64,14 @@ function abilityOf(budgetAssets: bigint, namedAssets: bigint, isOnSale: boolean)
 }
 
 /** Null if no contract of the network has it. */
-export async function readPoolInForce(network: Network, voted: VotedPool): Promise<PoolInForce | null> {
+export async function readPoolInForce(network: GovernedNetwork, voted: VotedPool): Promise<PoolInForce | null> {
   for (const manifest of listGenerationsOf(network.manifest, one => one.contracts?.['CoverPools']))
     if (await findOpening({ ...network, manifest }, voted.poolId))
       return readOpened({ ...network, manifest }, voted, await readPublishedFile(network, voted.fileHash))
   return null
 }
 
-async function readOpened(network: Network, voted: VotedPool, json: unknown): Promise<PoolInForce> {
+async function readOpened(network: GovernedNetwork, voted: VotedPool, json: unknown): Promise<PoolInForce> {
   const opened = await viewOfferPool(network, voted.poolId)
   const { now, startsAt, endsAt, terms, asset, juniorAssets, seniorAssets } = opened
   const coverIds = coverIdsOf(opened)
@@ -83,7 +83,7 @@ async function readOpened(network: Network, voted: VotedPool, json: unknown): Pr
     assets: inAsset(parseMoney(budget, 'budget'), asset),
   }))
   const totalAssets = budgets.reduce((total, { assets }) => total + assets, 0n)
-  const fundedAssets = now < startsAt ? totalAssets : minOf(totalAssets, juniorAssets + seniorAssets)
+  const fundedAssets = now < startsAt ? totalAssets : min(totalAssets, juniorAssets + seniorAssets)
   const stages = covers.flatMap(({ coverId, soldAssets: namedAssets }, n) => {
     const budget = budgets[n]
     if (!budget) return []

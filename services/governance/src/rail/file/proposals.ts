@@ -3,7 +3,7 @@
 import { readDocument } from '@nexus/actions/documents'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { type Hex, isHash } from 'viem'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import { type Created, createdProposals } from '../list.ts'
 import { type ProposalState, proposalStates } from '../proposal.ts'
 
@@ -61,7 +61,11 @@ export function parseProposalText(description: string): Pick<FileProposal, 'file
   }
 }
 
-export async function withState({ client }: Network, { governor }: Rail, created: Created): Promise<FileProposal> {
+export async function withState(
+  { client }: GovernedNetwork,
+  { governor }: Rail,
+  created: Created,
+): Promise<FileProposal> {
   const { proposalId, description } = created
   const index = await client.readContract({
     address: governor,
@@ -75,7 +79,7 @@ export async function withState({ client }: Network, { governor }: Rail, created
 }
 
 /** All proposals of a rail, oldest first. */
-export const readFileProposals = async (network: Network, rail: Rail): Promise<FileProposal[]> =>
+export const readFileProposals = async (network: GovernedNetwork, rail: Rail): Promise<FileProposal[]> =>
   Promise.all((await createdProposals(network, rail)).map(created => withState(network, rail, created)))
 
 export const findMotion = ({ motions }: Pick<FileProposal, 'motions'>, key: string) =>
@@ -121,7 +125,7 @@ export interface AdoptedFile {
 }
 
 /** The newest file that the members have adopted, or null. */
-export async function readRailFile(network: Network, rail: Rail): Promise<AdoptedFile | null> {
+export async function readRailFile(network: GovernedNetwork, rail: Rail): Promise<AdoptedFile | null> {
   for (const created of (await createdProposals(network, rail)).toReversed()) {
     if (!findMotion(parseProposalText(created.description), ADOPTION)) continue
     const { state, fileHash: hash, proposalId } = await withState(network, rail, created)
@@ -130,7 +134,7 @@ export async function readRailFile(network: Network, rail: Rail): Promise<Adopte
   return null
 }
 
-export async function readPublishedFile(network: Network, hash: Hex): Promise<unknown> {
+export async function readPublishedFile(network: GovernedNetwork, hash: Hex): Promise<unknown> {
   const bytes = await readDocument(network, hash)
   try {
     return bytes && JSON.parse(new TextDecoder().decode(bytes))

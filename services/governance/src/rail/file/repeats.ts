@@ -1,6 +1,6 @@
 /** Two clerks who apply in the same moment propose the same payments. The governor would execute both, so only the first may pass. */
 import { inputError } from '@nexus/kit/errors'
-import type { Network, Rail } from '../../contracts.ts'
+import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import { readVotes } from '../roster.ts'
 import { ADOPTION, type FileProposal, findMotion, hasFailed, hasPassed, readFileProposals } from './proposals.ts'
 
@@ -9,7 +9,7 @@ export interface NumberedProposal extends FileProposal {
   number: number
 }
 
-export const readNumberedProposals = async (network: Network, rail: Rail): Promise<NumberedProposal[]> =>
+export const readNumberedProposals = async (network: GovernedNetwork, rail: Rail): Promise<NumberedProposal[]> =>
   (await readFileProposals(network, rail)).map((proposal, n) => ({ ...proposal, number: n + 1 }))
 
 /** The number tells how many proposals its proposer has seen. */
@@ -31,7 +31,7 @@ export const repeatText = (proposal: NumberedProposal, first: NumberedProposal):
   `proposal ${proposal.number} repeats proposal ${first.number}, and could pay twice: vote against it, or let ${proposal.proposer} cancel it`
 
 /** A stranger's proposal holds up none until it has passed. @throws NexusError `repeated-proposal` */
-export async function requireNoRepeat(network: Network, rail: Rail, proposalId: bigint): Promise<void> {
+export async function requireNoRepeat(network: GovernedNetwork, rail: Rail, proposalId: bigint): Promise<void> {
   const all = await readNumberedProposals(network, rail)
   const proposal = all.find(one => one.proposalId === proposalId)
   if (!proposal) return

@@ -1,14 +1,14 @@
 /** Compares a pool with the signals of a rail's published file. */
 import type { Datasets } from '@nexus/evidence/packs/named-sources'
 import type { Hex } from 'viem'
-import type { Network } from '../../contracts.ts'
+import type { GovernedNetwork } from '../../contracts.ts'
 import type { AdoptedFile } from './proposals.ts'
 
 export type SignalCheck = { kind: 'own' | 'unstated' | 'unreadable' } | { kind: 'other'; names: string[] }
 
 /** Pages load the schema and the catalogue only for a rail that has signals. */
 export async function checkPoolSignals(
-  network: Network,
+  network: GovernedNetwork,
   file: Pick<AdoptedFile, 'json'> | null,
   poolId: Hex,
   loadCatalogue: () => Promise<Datasets> | Datasets,

@@ -1,5 +1,5 @@
 /** Adds the lists of all systems to a directory. A page loads the code of a list when it asks for it. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { describeMetadata } from '@nexus/funding/chain/dossier'
 import { textIn } from '@nexus/kit/published-text'
 import type { Client } from 'viem'
@@ -25,7 +25,7 @@ export function addLists(directory: Directory, network: Network, endpoint: Clien
     load: () => Promise<List<Query, Row, Id>>,
     order = 'newest',
   ): Promise<DirectoryPage<Row, Id>> {
-    return reading(async () => {
+    return withChainErrors(async () => {
       checkQuery(query, [order])
       const page = contract
         ? await (await load())(openPageNetwork(network, endpoint), query)

@@ -3,7 +3,7 @@ import { readProposalDescription } from '@nexus/governance/rail/describe'
 import { createdProposals, listRails as listOpenedRails } from '@nexus/governance/rail/list'
 import { resolveRail } from '@nexus/governance/rail/read'
 import { summarizeRails } from '@nexus/governance/rail/summaries'
-import { MOST_SEATS, readSeat, type SeatView } from '@nexus/governance/seats'
+import { MAX_SEATS, readSeat, type SeatView } from '@nexus/governance/seats'
 import { toHex } from 'viem'
 import type { Network } from '../../connect.ts'
 import { withRailName } from '../../rail-name.ts'
@@ -14,7 +14,7 @@ import type { ListQuery, ProposalQuery } from './types.ts'
 /** Only its own record says whether a seat is held, so each page reads all seven. */
 export async function listSeats(network: Network, query: ListQuery) {
   const isFound = createSearch(query)
-  const seatIds = Array.from({ length: MOST_SEATS }, (_, seatId) => seatId).reverse()
+  const seatIds = Array.from({ length: MAX_SEATS }, (_, seatId) => seatId).reverse()
   const held = await filterByRow(
     seatIds.map(seatId => ({ id: `${seatId}`, read: () => readSeat(network, seatId) })),
     seat => seat !== null && isFound({ ids: [seat.owner], words: [seat.seatId] }),

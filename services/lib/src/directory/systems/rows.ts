@@ -1,5 +1,5 @@
 /** Searches, orders and pages the items of a list that has only one order. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { Hex } from 'viem'
 import { createMatcher, mapInGroups, type Page, readPage, sortItems } from '../page.ts'
 import type { DirectoryQuery } from '../types.ts'
@@ -30,7 +30,7 @@ export function pageItems<Row, Id extends string>(
   query: Query,
 ): Promise<Page<Row, Id>> {
   const sorted = sortItems<Item<Row, Id>, never>(items, 'newest', query.direction, {})
-  return readPage(sorted, query, item => reading(item.read))
+  return readPage(sorted, query, item => withChainErrors(item.read))
 }
 
 /** Searches and pages rows that have been read already. @param rows newest first */

@@ -1,6 +1,6 @@
 /** Sends the calls of a wave in multicalls. */
-import { causeOf, isAnswer, isTooFast, revertDataOf } from '@nexus/runtime/failures'
-import { type Call, isRequestFailure, toBatches } from '@nexus/runtime/multicall-batches'
+import { causeOf, isAnswer, isTooFast, revertDataOf } from '@nexus/runtime/rpc/failures'
+import { type Call, isRequestFailure, toBatches } from '@nexus/runtime/rpc/multicall-batches'
 import type { Client } from 'viem'
 import { multicall, readContract } from 'viem/actions'
 import type { Question } from './waves.ts'

@@ -1,11 +1,11 @@
 /** Joins many queries for events into few, which the client's event reader answers. */
 import { addressAt, placed } from '@nexus/chain/contracts'
 import type { Manifest } from '@nexus/chain/manifest'
-import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
+import { max, min } from '@nexus/kit/bigint'
 import { hasIndex } from '@nexus/runtime/event-index/available'
-import { isTooFast } from '@nexus/runtime/failures'
-import type { EventFilter, RpcEvent } from '@nexus/runtime/late-events'
-import { askForLogs, type Blocks } from '@nexus/runtime/logs'
+import type { EventFilter, RpcEvent } from '@nexus/runtime/events/late-events'
+import { askForLogs, type Blocks } from '@nexus/runtime/events/logs'
+import { isTooFast } from '@nexus/runtime/rpc/failures'
 import type { Client } from 'viem'
 import type { Lane, Question } from './waves.ts'
 import { limitsRanges, listOwnContracts } from './wide-scan.ts'
@@ -38,9 +38,7 @@ function join(queries: readonly EventQuery[]): EventQuery {
   const [address, ...topics] = [0, 1, 2, 3, 4].map(n =>
     all.every(places => places[n]?.length) ? [...new Set(all.flatMap(places => places[n] ?? []))].sort() : null,
   )
-  const blocks = queries
-    .map(one => one.blocks)
-    .reduce((a, b) => ({ from: minOf(a.from, b.from), to: maxOf(a.to, b.to) }))
+  const blocks = queries.map(one => one.blocks).reduce((a, b) => ({ from: min(a.from, b.from), to: max(a.to, b.to) }))
   return {
     filter: { address: address ?? undefined, topics: topics.slice(0, topics.findLastIndex(Boolean) + 1) },
     blocks,

@@ -1,9 +1,9 @@
 /** A client for one look at the chain. It asks each question once, and joins those of all its readers into few requests. */
 
-import { reading } from '@nexus/actions/reading'
-import type { ChainReader } from '@nexus/runtime/chain-reader'
-import type { EventFilter } from '@nexus/runtime/late-events'
-import type { Call } from '@nexus/runtime/multicall-batches'
+import { withChainErrors } from '@nexus/actions/reading'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import type { EventFilter } from '@nexus/runtime/events/late-events'
+import type { Call } from '@nexus/runtime/rpc/multicall-batches'
 import {
   createClient,
   createPublicClient,
@@ -30,7 +30,7 @@ export interface Snapshot extends ChainReader {
 
 /** Events end at the newest block of this moment. Calls read the latest state, which every node has. */
 export async function takeSnapshot({ client: base, manifest }: ChainReader): Promise<Snapshot> {
-  const head = await reading(async () => {
+  const head = await withChainErrors(async () => {
     const block = await base.request({ method: 'eth_getBlockByNumber', params: ['latest', false] })
     if (!block?.number) throw new Error('the endpoint has no newest block')
     return { ...block, number: block.number }

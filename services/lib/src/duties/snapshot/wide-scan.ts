@@ -1,8 +1,8 @@
 /** Where an endpoint limits ranges, each scan takes many requests. One scan of all the network's contracts is then the cheapest. */
 import { addressAt, placed } from '@nexus/chain/contracts'
 import type { Manifest } from '@nexus/chain/manifest'
-import { isTooFast } from '@nexus/runtime/failures'
-import { askForLogs, type Blocks } from '@nexus/runtime/logs'
+import { askForLogs, type Blocks } from '@nexus/runtime/events/logs'
+import { isTooFast } from '@nexus/runtime/rpc/failures'
 import { type Address, type Client, getContractAddress, zeroAddress } from 'viem'
 import { getTransactionCount } from 'viem/actions'
 

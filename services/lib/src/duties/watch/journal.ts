@@ -1,6 +1,6 @@
 /** Remembers what each recipient was told. A notice and its record are one transaction, so a kill loses and repeats none. */
 import { CALM_SECONDS, type Finding, type Notice } from '@nexus/runtime/alerts/journal'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import type { DutyDescription } from '../describe.ts'
 import { migrations } from './migrations.ts'
 import type { Told } from './reminders.ts'

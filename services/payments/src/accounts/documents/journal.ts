@@ -1,6 +1,6 @@
 /** A general ledger takes the month's totals, as from any subledger. An auditor follows them in the list of entries. */
 import { csvLines, csvText, spreadsheetLines } from '@nexus/kit/csv'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { lastDay } from '../../store/calendar.ts'
 import { decimalWriter } from '../amounts.ts'
 import { ACCOUNTS, type Account, accountName, ENTRY_KINDS } from '../chart.ts'

@@ -1,5 +1,5 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { openComplaints } from '../../transfers/cash/complaints.ts'
 import { findLists } from '../../transfers/cash/office.ts'

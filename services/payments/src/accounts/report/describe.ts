@@ -1,6 +1,6 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { requireDay } from '../../formats/day.ts'
 import { add, roundHalfUp, whole } from '../../formats/fraction.ts'
@@ -111,7 +111,7 @@ export function describeLedger(store: Store, request: ReportRequest): LedgerRepo
     const imports = importsIn(store, request).map(one => describeImport(store, one, currency, rates))
     const converted = (name: FigureName | 'fees', some: readonly ImportReport[]) =>
       currency &&
-      sum(
+      sumDecimals(
         currency,
         some.map(one => (name === 'fees' ? one.fees : one.figures[name]).converted),
       )
@@ -220,7 +220,7 @@ function totalsByCurrency(
       const isKnown = all.every(({ payments }) => payments !== null)
       return {
         payments: isKnown ? all.reduce((count, { payments }) => count + (payments ?? 0), 0) : null,
-        amount: sum(
+        amount: sumDecimals(
           currency,
           all.map(({ amount }) => amount),
         ),
@@ -228,7 +228,7 @@ function totalsByCurrency(
       }
     })
     const charged = fees.filter(fee => fee.currency === currency).map(({ amount }) => amount)
-    return { currency, figures, fees: own.every(one => one.fees.isComplete) ? sum(currency, charged) : null }
+    return { currency, figures, fees: own.every(one => one.fees.isComplete) ? sumDecimals(currency, charged) : null }
   })
 }
 
@@ -249,7 +249,7 @@ function listPeoplePaid(store: Store, imports: readonly ImportReport[]): Set<str
 const decimalText = (units: bigint, currency: string): string => unscaleDecimal(units, currencyDecimals(currency))
 
 /** Unknown if any part is. The parts have all decimals of the currency. */
-function sum(currency: string, amounts: readonly (string | null)[]): string | null {
+function sumDecimals(currency: string, amounts: readonly (string | null)[]): string | null {
   let units = 0n
   for (const amount of amounts) {
     if (amount === null) return null

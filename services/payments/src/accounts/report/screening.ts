@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { importOf } from '../../store/ledger.ts'
 import { countScreened, type Screenings } from '../../transfers/screening/screen-import.ts'
 

@@ -1,6 +1,6 @@
 import type { Asset } from '@nexus/actions/asset'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Template } from '../../formats/template.ts'
 import { batchKey, dropBatch, recordOpened } from '../../payouts/record.ts'
 import type { Vault, VaultEntry } from '../../people/vault/types.ts'

@@ -1,6 +1,6 @@
 /** Moves a bridge's database into the book. Only the sender's tables stay. */
 import { inputError } from '@nexus/kit/errors'
-import type { Row, Store } from '@nexus/runtime/sqlite'
+import type { Row, Store } from '@nexus/runtime/database/sqlite'
 import { batchKey } from '../../payouts/record.ts'
 import type { Vault } from '../../people/vault/types.ts'
 import { personal } from '../../store/encryption/personal.ts'

@@ -1,5 +1,5 @@
 /** A restored book lacks later buyers, and nothing would order their payouts. The bridge's own store still has their hashes. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 const MAX_NAMED = 5
 

@@ -1,5 +1,5 @@
 import { canonicalJson } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Vault } from '../../people/vault/types.ts'
 import { orderOfPayment } from '../../store/orders.ts'
 import { railView } from '../../store/transfers.ts'

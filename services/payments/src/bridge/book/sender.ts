@@ -1,6 +1,7 @@
 /** The sender's database and the book can be restored apart. The book counts the sender's transactions, to notice it. */
-import { type Calls, openCalls } from '@nexus/runtime/calls'
-import type { Store } from '@nexus/runtime/sqlite'
+
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { type Calls, openCalls } from '@nexus/runtime/sender/calls'
 import { changeSale, findSales } from '../../policies/premiums/sales.ts'
 
 const HELD =

@@ -4,7 +4,7 @@
  */
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { OUTDATED_ID } from '@nexus/runtime/backup/restored'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 /** In place of a feed: every number up to this row's counts as used. */
 const ALL_FEEDS = '*'

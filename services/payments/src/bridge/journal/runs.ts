@@ -1,6 +1,6 @@
 /** What the journal means for payout runs. The chain does not show which lines of a taken run were handed over, so the journal must. */
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { orderName, wasJournalLost } from '../../policies/journal.ts'
 import { findJournal } from '../../store/journal/journal.ts'
 import type { OpenedOrder } from '../../store/orders.ts'

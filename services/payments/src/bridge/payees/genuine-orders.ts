@@ -1,7 +1,7 @@
 /** INV-PAYEE-2: a row of the book is paid only if the chain shows that this bridge took that very order, and only under one payment ID. */
 
-import type { Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Log } from '@nexus/runtime/service/log'
 import { type Hex, isAddressEqual } from 'viem'
 import { orderIdOf } from '../../formats/orders/order.ts'
 import { readEachAt } from '../../store/onchain/contract.ts'

@@ -1,6 +1,6 @@
 /** What a member of the payment committee accepts of the officers' decisions. */
-import type { Store } from '@nexus/runtime/sqlite'
-import type { Transport } from '@nexus/runtime/transport'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Transport } from '@nexus/runtime/http/transport'
 import type { Hex } from 'viem'
 import { isSignedByBoth, type SignedDecision, toAnswer } from '../../people/payees/decision-message.ts'
 import { hear, heardOf } from '../../store/heard.ts'

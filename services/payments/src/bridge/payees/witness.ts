@@ -4,7 +4,7 @@
  */
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { isBank } from '../../formats/template.ts'
 import { paymentFeesMigration } from '../../store/fees.ts'
 import { heardDetailsMigration, heardMigration } from '../../store/heard.ts'

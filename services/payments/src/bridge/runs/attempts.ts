@@ -1,9 +1,9 @@
 /** A run that cannot go on holds up no other. It is tried again ever more rarely, and raises an alarm if that lasts. */
 import { isSameOfficers } from '@nexus/cover/runs/groups'
-import { setAlarm } from '@nexus/runtime/alarms'
-import { errorFields } from '@nexus/runtime/log'
+import { setAlarm } from '@nexus/runtime/alarms/alarms'
+import { errorFields } from '@nexus/runtime/service/log'
 import type { Hex } from 'viem'
-import { findRefusal } from '../../policies/shillings/account-orders.ts'
+import { findRefusal } from '../../policies/local-currency/account-orders.ts'
 import type { RunDeps } from './deps.ts'
 import type { FollowedRun } from './events.ts'
 import { startTimer } from './gather.ts'

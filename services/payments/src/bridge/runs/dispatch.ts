@@ -2,9 +2,9 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { tryAgainError } from '@nexus/kit/errors'
-import { headOf } from '@nexus/runtime/chain'
-import { errorFields } from '@nexus/runtime/log'
-import { findRefusal, recordRefusal } from '../../policies/shillings/account-orders.ts'
+import { headOf } from '@nexus/runtime/chain/chain'
+import { errorFields } from '@nexus/runtime/service/log'
+import { findRefusal, recordRefusal } from '../../policies/local-currency/account-orders.ts'
 import { isFormerAccount } from '../../store/onchain/former-accounts.ts'
 import { repairLine } from '../../store/orders.ts'
 import { type Admitted, admitOrder, checkTerms, type WaitCause } from '../admission.ts'

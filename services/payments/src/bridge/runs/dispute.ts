@@ -5,9 +5,9 @@ import { createDisputeAlarms, NOTHING_FOUND } from '@nexus/evidence/relayer/disp
 import { type BondsDeps, watchBonds } from '@nexus/evidence/relayer/disputes/bonds'
 import { planDisputes } from '@nexus/evidence/relayer/disputes/policy'
 import { readSettings, readStandings } from '@nexus/evidence/relayer/disputes/standing'
-import { headOf } from '@nexus/runtime/chain'
-import { errorFields } from '@nexus/runtime/log'
-import type { Registry } from '@nexus/runtime/registry'
+import { headOf } from '@nexus/runtime/chain/chain'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import { errorFields } from '@nexus/runtime/service/log'
 import type { Suspects } from './watch.ts'
 
 const MAX_OPEN_DISPUTES = 100

@@ -4,11 +4,11 @@ import { RUN_EVENTS, type RunEvent, type RunRecord } from '@nexus/cover/runs/his
 import type { ListSource } from '@nexus/cover/runs/list'
 import { openRuns } from '@nexus/cover/runs/reader'
 import type { RunsView } from '@nexus/cover/runs/view'
-import { type Chain, readChain } from '@nexus/runtime/chain'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
-import { LATE_BLOCKS } from '@nexus/runtime/follow'
-import type { Store } from '@nexus/runtime/sqlite'
+import { type Chain, readChain } from '@nexus/runtime/chain/chain'
+import { blockTimes } from '@nexus/runtime/chain/reader'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { LATE_BLOCKS } from '@nexus/runtime/events/follow'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 
 /** `at`: the block's time, in unix seconds; 0 for an enrolment. */

@@ -2,7 +2,7 @@
 import type { RunRecord } from '@nexus/cover/runs/history'
 import { isMarked } from '@nexus/cover/runs/rule'
 import type { RunsView } from '@nexus/cover/runs/view'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { linePaymentId } from '../../formats/orders/order.ts'
 import { heardOf } from '../../store/heard.ts'

@@ -1,10 +1,10 @@
 /** A bridge's work on PayoutRuns. Its loops wake after each look at the chain, and make no request for a finished run. */
 
 import { claimedAssets } from '@nexus/cover/runs/rule'
-import type { Agenda } from '@nexus/runtime/agenda'
-import type { Head } from '@nexus/runtime/chain'
-import type { Frame } from '@nexus/runtime/frame'
-import type { Metrics } from '@nexus/runtime/metrics'
+import type { Head } from '@nexus/runtime/chain/chain'
+import type { Agenda } from '@nexus/runtime/service/agenda'
+import type { Frame } from '@nexus/runtime/service/frame'
+import type { Metrics } from '@nexus/runtime/service/metrics'
 import type { Hex } from 'viem'
 import { linePaymentId } from '../../formats/orders/order.ts'
 import { openBridgeLists } from '../../payouts/list-store/client.ts'

@@ -1,7 +1,7 @@
 /** How far a run's lines are, on chain and at the provider. They are counted again only after an event or an answer. */
 import type { LineState } from '@nexus/cover/runs/formats'
 import { readLineIndex } from '@nexus/cover/runs/line-index'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { contradictionsIn } from '../../store/heard.ts'
 import type { RunDeps } from './deps.ts'
 import type { FollowedRun } from './events.ts'

@@ -1,7 +1,7 @@
 /** Gets back the money of lines whose provider is silent, or whose "paid" was false. */
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { anchorStateOf } from '@nexus/chain/states'
@@ -12,8 +12,8 @@ import { laterState } from '@nexus/cover/runs/verdict'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { unpackHeader } from '@nexus/kit/report'
-import { readEvents } from '@nexus/runtime/events'
-import { httpTransport } from '@nexus/runtime/transport'
+import { readEvents } from '@nexus/runtime/events/read'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { decodeFunctionData, type Hex } from 'viem'
 import { feedOf } from '../../formats/orders/order.ts'
 import { readCommittee, readLatestSequence } from '../../store/onchain/read-committee.ts'
@@ -34,7 +34,7 @@ import {
 async function readAnchors({ client, manifest }: Readable, feedId: Hex): Promise<Anchors> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const events = await reading(() =>
+  const events = await withChainErrors(() =>
     readEvents(client, { ...registry, eventName: 'AepAnchored', args: { feedId }, fromBlock, strict: true }),
   )
   return {
@@ -45,7 +45,9 @@ async function readAnchors({ client, manifest }: Readable, feedId: Hex): Promise
         blockNumber: Number(blockNumber),
       })),
     stateOf: async aepId =>
-      anchorStateOf(await reading(() => client.readContract({ ...registry, functionName: 'stateOf', args: [aepId] }))),
+      anchorStateOf(
+        await withChainErrors(() => client.readContract({ ...registry, functionName: 'stateOf', args: [aepId] })),
+      ),
   }
 }
 
@@ -77,7 +79,7 @@ export async function planUnpaidLines(
       'give lines of one run that its provider took, and that are not returned: see `nexus fiat show --out`',
       { runId },
     )
-  const nowSeconds = Number((await reading(() => client.getBlock())).timestamp)
+  const nowSeconds = Number((await withChainErrors(() => client.getBlock())).timestamp)
   const lastSequence = await readLatestSequence(client, manifest.registry, feedId)
   const lines = new Set(named.filter(number => stateOf(number) !== 'returned'))
   const findingOf = (number: number) => (lines.has(number) ? 'returned' : pendingOf(number))
@@ -128,7 +130,7 @@ export async function planVerdict(
   const { aepId } = sealVerdict(pack)
   const address = view.payoutRuns
   if (steps.some(step => step.kind === 'verdict' && step.aepId === aepId)) return { calls: [], orders: 0 }
-  const progress = await reading(() =>
+  const progress = await withChainErrors(() =>
     client.readContract({ address, abi: payoutRunsAbi, functionName: 'progressOf', args: [runId] }),
   )
   if (compareWithApplied(pack, progress) < 0)

@@ -1,5 +1,5 @@
 import { html } from '@nexus/kit/markup'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { maskId, plainText } from '../../formats/same-person.ts'
 import { paysCash } from '../../formats/template.ts'

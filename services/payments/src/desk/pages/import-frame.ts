@@ -9,7 +9,7 @@ import { type ImportRow, importOf, type Payment, type PaymentState } from '../..
 import type { Repeat } from '../../transfers/repeats.ts'
 import { button } from '../forms.ts'
 import { readDeskImport, type Sum, type Sums, sumImport } from '../imports.ts'
-import type { Page, Step } from '../layout.ts'
+import type { DeskStage, Page } from '../layout.ts'
 import { hasList } from '../lists.ts'
 import { pageWords } from '../messages.ts'
 import { actions, badge, type Content, day, folded, link, people, quiet, type Tone, text, when } from '../parts.ts'
@@ -57,7 +57,7 @@ export const repeatNotice = (repeats: readonly Repeat[], all: number): Content =
       html`<div class="notice bad"><strong>This may pay people twice.</strong><ul>${repeats.slice(0, MAX_REPEATS).map(one => repeatLine(one, all))}</ul><p>If it is the same payout, the list must be uploaded with that purpose. Go on only if they are to be paid once more.</p></div>`,
   )
 
-function reachedStep({ approvedAt, sentAt }: ImportRow, sums: Sums): Step {
+function reachedStep({ approvedAt, sentAt }: ImportRow, sums: Sums): DeskStage {
   if (approvedAt === null) return 'Approve'
   if (sentAt === null) return 'Send'
   return sums.sent.people + sums.unknown.people > 0 ? 'Follow' : 'Report'
@@ -98,7 +98,7 @@ export function openImport({ store, id, user }: Visit, number = readNumber(id)) 
     showDay,
     money,
     sumText: ({ people, units }: Sum): Content => html`${people.toLocaleString('en')} <small>${money(units)}</small>`,
-    page: (current: Step, ...content: Content[]): Page => ({
+    page: (current: DeskStage, ...content: Content[]): Page => ({
       title: headline,
       about,
       stepper: { current, reached: reachedStep(found, sums), links },

@@ -1,7 +1,7 @@
 /** How far the sale is: policies by their status, and the rows that got none. */
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { maskAccount } from '../../formats/same-person.ts'
 import { insuredName, memberId } from '../../people/register/identity.ts'

@@ -2,7 +2,7 @@
 
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { decideHit, listHits } from '../../transfers/screening/hits.ts'
 import { countScreened, screenImport } from '../../transfers/screening/screen-import.ts'
 import { button, hidden } from '../forms.ts'

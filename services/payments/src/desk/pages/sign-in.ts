@@ -1,6 +1,6 @@
 /** The routes that need no session: a link to join, and signing in and out. */
 import { html } from '@nexus/kit/markup'
-import type { FastifyInstance, FastifyReply, FastifyRequest } from '@nexus/runtime/server'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from '@nexus/runtime/http/server'
 import { findInvitation, findLogin, type Login } from '../../store/approvers.ts'
 import { type Kind, logAccess } from '../access-log.ts'
 import { button, createForms, type Submission } from '../forms.ts'

@@ -1,7 +1,8 @@
 /** A voucher as the account of a payment order. It names the list by its hash, and has no secret. */
+
+import { DAY } from '@nexus/kit/time'
 import type { CashList } from './documents.ts'
 
-const DAY_SECONDS = 86_400
 /** The time for a final report to travel, between a voucher's last day and the end of its order. */
 export const REPORT_DAYS = 3
 
@@ -20,7 +21,7 @@ export interface VoucherTerms {
 export function readVoucherAccount(account: string): VoucherTerms | null {
   const [, amount, currency, expires] = /^CASH-[0-9A-F]{64}-\d+-(\d+)([A-Z]{3})-(\d{4}-\d\d-\d\d)$/.exec(account) ?? []
   if (!amount || !currency || !expires || Number.isNaN(Date.parse(expires))) return null
-  const minAnswerBy = Date.parse(expires) / 1_000 + (1 + REPORT_DAYS) * DAY_SECONDS
+  const minAnswerBy = Date.parse(expires) / 1_000 + (1 + REPORT_DAYS) * DAY
   return { amount: BigInt(amount), currency, expires, minAnswerBy }
 }
 

@@ -2,6 +2,7 @@
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { canonicalBytes, canonicalJson, type Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
+import { DAY_MS } from '@nexus/kit/time'
 import { p256 } from '@noble/curves/nist.js'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { z } from 'zod'
@@ -10,7 +11,6 @@ import { hashText } from './codes.ts'
 export const MAX_VOUCHERS = 2_000
 export const MAX_DOCUMENT_BYTES = 2_000_000
 export const MAX_BATCHES = 200
-export const DAY_MS = 86_400_000
 
 const hex = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 export const prefixedHex = (bytes: number) =>

@@ -1,5 +1,6 @@
 import { publishSchema, resolvePublish } from '@nexus/evidence/relayer/publish/config'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
+import { isPostgresUrl } from '@nexus/runtime/database/postgres'
 import {
   address,
   chainSchema,
@@ -8,8 +9,7 @@ import {
   readPayingConfig,
   resolveFrom,
   url,
-} from '@nexus/runtime/config'
-import { isPostgresUrl } from '@nexus/runtime/postgres'
+} from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { premiumsSchema, resolvePremiums } from './premiums.ts'
 

@@ -1,6 +1,6 @@
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { smsLanguages } from '@nexus/kit/sms-languages'
-import { address, hash, milliseconds, url } from '@nexus/runtime/config'
+import { address, hash, milliseconds, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 export const MAX_NAME = 40

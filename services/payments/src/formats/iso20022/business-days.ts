@@ -1,7 +1,6 @@
+import { DAY_MS } from '@nexus/kit/time'
 import { z } from 'zod'
 import { isPublicHoliday } from './holidays.ts'
-
-const DAY_MS = 86_400_000
 
 /** When a bank makes payments. Without a cut-off time, it is the day on which it gets the file, if banks are open. */
 export const businessDays = z.strictObject({

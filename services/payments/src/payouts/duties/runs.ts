@@ -11,7 +11,8 @@ import { accountOf, isSameOfficers, type Officers } from '@nexus/cover/runs/grou
 import { creditedAssets, foldRuns, type GroupRecord, type RunRecord } from '@nexus/cover/runs/history'
 import { isTaken, readUnfinishedRuns } from '@nexus/cover/runs/late'
 import { claimedAssets, listDecisions } from '@nexus/cover/runs/rule'
-import { readEvents } from '@nexus/runtime/events'
+import { sumAssets } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { dustAssets } from '../../store/onchain/chain.ts'
 import { say } from './messages.ts'
@@ -23,8 +24,6 @@ interface Waiting {
   /** The cover that has paid it, or the run that has returned it. */
   id: Hex
 }
-
-const sum = (items: readonly { assets: bigint }[]) => items.reduce((total, { assets }) => total + assets, 0n)
 
 /**
  * Finds the money that needs a run. Without the lists, it cannot tell a held payment from what rounding has left of many others.
@@ -51,8 +50,8 @@ export async function readWithoutRun(
   const collected = Map.groupBy(payouts, ({ to }) => to)
 
   async function ofGroup([account, group]: [Address, GroupRecord]): Promise<Waiting[]> {
-    const ordered = sum(drawn.get(group.id) ?? [])
-    const left = sum(collected.get(account) ?? []) - ordered
+    const ordered = sumAssets(drawn.get(group.id) ?? [])
+    const left = sumAssets(collected.get(account) ?? []) - ordered
     if (left <= 0n || !isSameOfficers(group, officers)) return []
     const asset = await assetOfPool(network, poolIdOf(group.cover))
     const rounding = dustAssets(asset) * BigInt(group.batches.reduce((count, { members }) => count + members.count, 0))
@@ -66,7 +65,7 @@ export async function readWithoutRun(
 
   async function ofReturns(record: RunRecord): Promise<Waiting[]> {
     const { runId, run } = record
-    const assets = creditedAssets(record) - claimedAssets(record) - sum(drawn.get(runId) ?? [])
+    const assets = creditedAssets(record) - claimedAssets(record) - sumAssets(drawn.get(runId) ?? [])
     if (assets <= 0n) return []
     const asset = await assetAt(network, run.asset)
     // A later run spends the groups' remainders first, and leaves as much of the returns.
@@ -78,7 +77,7 @@ export async function readWithoutRun(
   const found = (await Promise.all([...[...groups].map(ofGroup), ...runs.map(ofReturns)])).flat()
   const byToken = [...Map.groupBy(found, ({ asset }) => asset.address).values()]
   return {
-    waiting: byToken.flatMap(all => all.slice(-1).map(newest => ({ ...newest, assets: sum(all) }))),
+    waiting: byToken.flatMap(all => all.slice(-1).map(newest => ({ ...newest, assets: sumAssets(all) }))),
     singles: payouts.filter(({ to }) => !groups.has(to)),
   }
 }

@@ -1,9 +1,10 @@
 /** The heads and chunks that one operator keeps, in its member's database. */
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Clock } from '@nexus/runtime/clock'
-import { fullestDisk, requireRoom } from '@nexus/runtime/disk'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY_MS } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { fullestDisk, requireRoom } from '@nexus/runtime/files/disk'
+import type { Clock } from '@nexus/runtime/service/clock'
 
 export const listBlobsMigration = `
   CREATE TABLE list_blobs (
@@ -11,7 +12,6 @@ export const listBlobsMigration = `
   ) STRICT;
   CREATE INDEX list_blobs_by_publisher ON list_blobs (publisher, stored_at_ms, size)`
 
-const DAY_MS = 86_400_000
 /** A smaller file takes as much on a disk. */
 const MIN_SIZE = 4_096
 

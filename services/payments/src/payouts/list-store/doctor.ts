@@ -1,4 +1,4 @@
-import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
+import { bad, type Finding, good, warning } from '@nexus/runtime/doctor/finding'
 import type { MemberConfig } from '../../formats/config/bridge.ts'
 
 /** A store that fails while the member runs raises `publishing-late`. */

@@ -1,6 +1,6 @@
 import { MAX_BLOB_BYTES } from '@nexus/cover/runs/list'
 import { DOWNLOAD_TIMEOUT_MS } from '@nexus/cover/runs/stores'
-import type { Transport } from '@nexus/runtime/transport'
+import type { Transport } from '@nexus/runtime/http/transport'
 
 /** A service's way to fetch blobs. It can show a certificate, and follows no redirect into its own network. */
 export const downloadWith =

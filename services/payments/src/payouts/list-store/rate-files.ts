@@ -1,15 +1,15 @@
 /** The sellers' signed rates that one operator keeps. The first for each seller and cover stands. */
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Store } from '@nexus/runtime/sqlite'
-import { type OfferRate, rateMessage } from '../../policies/shillings/offer-rates.ts'
-import { decodeRate, encodeRate, ratePath } from '../../policies/shillings/rate-file.ts'
+import { DAY_MS } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { type OfferRate, rateMessage } from '../../policies/local-currency/offer-rates.ts'
+import { decodeRate, encodeRate, ratePath } from '../../policies/local-currency/rate-file.ts'
 
 export const rateFilesMigration = `
   CREATE TABLE rate_files (path TEXT PRIMARY KEY, publisher TEXT NOT NULL, stored_at_ms INTEGER NOT NULL, bytes BLOB NOT NULL) STRICT;
   CREATE INDEX rate_files_by_publisher ON rate_files (publisher, stored_at_ms)`
 
-const DAY_MS = 86_400_000
 const MAX_PER_DAY = 10_000
 
 export type RateFiles = ReturnType<typeof openRateFiles>

@@ -3,10 +3,10 @@ import { MAX_BLOB_BYTES, parseHead, verifyChunk } from '@nexus/cover/runs/list'
 import { addListRoute, addRateRoute } from '@nexus/evidence/relayer/publish/list-route'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { hash, parseConfig } from '@nexus/runtime/config'
-import type { FastifyInstance, FastifyRequest } from '@nexus/runtime/server'
+import type { FastifyInstance, FastifyRequest } from '@nexus/runtime/http/server'
+import { hash, parseConfig } from '@nexus/runtime/service/config'
 import { z } from 'zod'
-import { decodeRate, MAX_RATE_BYTES } from '../../policies/shillings/rate-file.ts'
+import { decodeRate, MAX_RATE_BYTES } from '../../policies/local-currency/rate-file.ts'
 import type { Blobs } from './blobs.ts'
 import {
   BLOB_TYPE,

@@ -1,9 +1,9 @@
 /** A seller has the operators store its rates, so that a stranger needs nothing from it. No sale waits for that. */
-import { setAlarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
-import { errorFields, type Log } from '@nexus/runtime/log'
+import { setAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import type { Hex, LocalAccount } from 'viem'
-import { type OfferRate, rateMessage } from '../../policies/shillings/offer-rates.ts'
+import { type OfferRate, rateMessage } from '../../policies/local-currency/offer-rates.ts'
 
 export interface RateSenderDeps {
   account: Pick<LocalAccount, 'address' | 'signMessage'>

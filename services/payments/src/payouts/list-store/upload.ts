@@ -4,12 +4,12 @@ import { blobPath } from '@nexus/cover/runs/stores'
 import { untilEnough } from '@nexus/evidence/relayer/peers'
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import { systemClock } from '@nexus/runtime/clock'
-import { errorFields } from '@nexus/runtime/log'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
+import { systemClock } from '@nexus/runtime/service/clock'
+import { errorFields } from '@nexus/runtime/service/log'
 import { z } from 'zod'
-import type { OfferRate } from '../../policies/shillings/offer-rates.ts'
-import { encodeRate } from '../../policies/shillings/rate-file.ts'
+import type { OfferRate } from '../../policies/local-currency/offer-rates.ts'
+import { encodeRate } from '../../policies/local-currency/rate-file.ts'
 import {
   BLOB_TYPE,
   findSigner,

@@ -1,6 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY_MS } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
 import { type Address, type Hex, keccak256 } from 'viem'
 import type { Limits, Settings } from './config.ts'
 
@@ -22,8 +23,6 @@ export const listBudgets = ({ railFactories }: Pick<Settings['chain'], 'railFact
 
 /** A vote is booked under this prefix and its governor. The table stays as it is, so an earlier release can still open it. */
 const VOTES_OF = 'votes of '
-
-const DAY_MS = 86_400_000
 
 export interface VotersRail {
   governor: Address

@@ -1,7 +1,7 @@
 import { listGenerations } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
-import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom } from '@nexus/runtime/config'
+import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom } from '@nexus/runtime/service/config'
 import type { Address } from 'viem'
 import { z } from 'zod'
 

@@ -5,7 +5,7 @@ import {
   placed,
   safeArtifact,
   type Wiring,
-} from '@nexus/runtime/create2'
+} from '@nexus/runtime/chain/create2'
 import type { Address } from 'viem'
 
 const safeParts = [

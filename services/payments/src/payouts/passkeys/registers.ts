@@ -1,7 +1,7 @@
 /** What a gas payer knows of registers of residents. */
 import { residentRegisterAbi } from '@nexus/chain/abi/ResidentRegister'
 import { readCompiler } from '@nexus/chain/compiler'
-import { ownArtifact } from '@nexus/runtime/create2'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import {
   type Address,
   getAbiItem,

@@ -1,7 +1,7 @@
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { inputError } from '@nexus/kit/errors'
-import { readChain } from '@nexus/runtime/chain'
+import { readChain } from '@nexus/runtime/chain/chain'
 import { type Address, decodeFunctionData, getContractAddress, type Hex, isAddressEqual, type PublicClient } from 'viem'
 import type { Settings } from './config.ts'
 import { accountsCallOf, type Order } from './order.ts'

@@ -1,7 +1,7 @@
 import { readReference } from '@nexus/cover/runs/order'
 import { csvText, spreadsheetLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals, moneyText } from '../../formats/currency.ts'
 import { countNames, type NameResult } from '../../formats/name-check.ts'
 import { maskAccount, maskId, personKey, plainText, targetKey } from '../../formats/same-person.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { plainWords } from '../../formats/letters.ts'
 import { readSource } from '../../people/lists/source.ts'
 import { eachPayment, type ImportRow, importOf } from '../../store/ledger.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { readSource } from '../../people/lists/source.ts'
 import { findBatch } from '../../store/batches.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { findUsualAmount, isFarAbove } from '../../formats/usual-amount.ts'
 
 /** The amounts of an import that are far from its median, as the ledger writes them. */

@@ -1,6 +1,6 @@
 /** What every approver checks of a run, in a browser too. */
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { openCall } from '@nexus/cover/runs/calls'
 import { checkRun } from '@nexus/cover/runs/check'
 import { listConfirmedAgain } from '@nexus/cover/runs/legacy/confirmed'
@@ -23,7 +23,7 @@ export async function requireRight({ client }: Readable, view: RunsView, draft: 
   const { runId, run } = draft
   const outdated = (why: string) =>
     inputError('outdated', `${name} is outdated, because ${why}. Prepare the orders again`, { runId })
-  const { timestamp } = await reading(() => client.getBlock())
+  const { timestamp } = await withChainErrors(() => client.getBlock())
   if (run.sendBy <= timestamp) throw outdated('its run is too old')
   const check = await checkRun(view, draft)
   if (check.kind === 'right') return

@@ -1,7 +1,7 @@
 /** Makes the ledger say what the chain says of the programme's runs. A run that has not changed costs nothing. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { assetAt } from '@nexus/actions/asset'
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { LINES } from '@nexus/cover/runs/formats'
 import { lastRunOf, readBasis } from '@nexus/cover/runs/funding'
 import { isSameOfficers, type Officers } from '@nexus/cover/runs/groups'
@@ -9,7 +9,7 @@ import type { RunRecord } from '@nexus/cover/runs/history'
 import { CHUNK_RECORDS, listFault, loadList, recordsOf } from '@nexus/cover/runs/list'
 import { isReturnedWhole, readStates } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import type { Template } from '../../formats/template.ts'
 import { personal } from '../../store/encryption/personal.ts'
@@ -102,7 +102,7 @@ async function readLineChanges(
   }
   if (!changed.includes(1)) return () => {}
   const asset = await assetAt(network, run.asset)
-  const block = await reading(() => network.client.getBlock({ blockNumber: opened.blockNumber }))
+  const block = await withChainErrors(() => network.client.getBlock({ blockNumber: opened.blockNumber }))
   const openedAt = new Date(Math.min(Number(block.timestamp) * 1_000, Date.parse(at))).toISOString()
 
   function update({ orderId, number }: { orderId: Hex; number: number }): void {

@@ -1,6 +1,6 @@
 /** Anybody can enrol a group for two officers, give it money, and add to its cover. None of that may stop their runs. */
 
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { perOwner } from '@nexus/cover/runs/cache'
@@ -8,7 +8,7 @@ import type { Payer } from '@nexus/cover/runs/groups'
 import { findGroup } from '@nexus/cover/runs/history'
 import type { FundedRun } from '@nexus/cover/runs/run'
 import type { RunsView } from '@nexus/cover/runs/view'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { type Abi, type Address, type Hex, isAddressEqual, toFunctionSelector } from 'viem'
 
 /** `releaseSurplus` gets this far only if the money has moved. */
@@ -21,7 +21,8 @@ const endedCoversOf = perOwner(() => new Set<Hex>())
 export async function isCoverIn(network: Readable, cover: Hex, asset: Address): Promise<boolean> {
   const poolId = poolIdOf(cover)
   const call = { ...coverPoolsOf(network.manifest), functionName: 'poolOf', args: [BigInt(poolId)] } as const
-  const own = poolAssetsOf(network).get(poolId) ?? (await reading(() => network.client.readContract(call))).asset
+  const own =
+    poolAssetsOf(network).get(poolId) ?? (await withChainErrors(() => network.client.readContract(call))).asset
   poolAssetsOf(network).set(poolId, own)
   return isAddressEqual(own, asset)
 }
@@ -36,7 +37,9 @@ export async function hasSaleEnded(network: Readable, payoutRuns: Address, cover
     functionName: 'enrolmentEndOf',
     args: [BigInt(cover)],
   } as const
-  const [endsAt, { timestamp }] = await reading(() => Promise.all([client.readContract(call), client.getBlock()]))
+  const [endsAt, { timestamp }] = await withChainErrors(() =>
+    Promise.all([client.readContract(call), client.getBlock()]),
+  )
   if (timestamp >= endsAt) endedCoversOf(network).add(cover)
   return timestamp >= endsAt
 }
@@ -56,7 +59,7 @@ export function isBlocked({ client }: Readable, view: RunsView, payer: Payer, id
       }
     : { functionName: 'collect', args: [{ initiator, approver, id }, asset] }
   const abi: Abi = payoutRunsAbi
-  return reading(async () => {
+  return withChainErrors(async () => {
     try {
       await client.readContract({ address: view.payoutRuns, abi, ...call })
       return false

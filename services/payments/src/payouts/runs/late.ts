@@ -1,5 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { dueFunctionOf, readUnfinishedRuns } from '@nexus/cover/runs/late'
 import { readProviderDeposit } from '../../store/onchain/contract.ts'
@@ -19,9 +19,9 @@ export async function planLateRuns(network: Readable): Promise<{ calls: PlannedC
   const runs = { returned: 0, bonds: 0, debts: 0 }
   const address = network.manifest.payoutRuns
   if (!address) return { calls, runs }
-  const { timestamp } = await reading(() => network.client.getBlock())
+  const { timestamp } = await withChainErrors(() => network.client.getBlock())
   const balances = new Map<string, bigint>()
-  for (const one of await reading(() => readUnfinishedRuns(network))) {
+  for (const one of await withChainErrors(() => readUnfinishedRuns(network))) {
     const functionName = dueFunctionOf(one, Number(timestamp))
     if (!functionName) continue
     if (functionName === 'repay') {
@@ -41,7 +41,9 @@ export async function planLateRuns(network: Readable): Promise<{ calls: PlannedC
   ])
   for (const { run } of await listFrozenRuns(await readPublicRuns(network), Number(timestamp))) {
     const call = { address, abi: payoutRunsAbi, args: [run] } as const
-    if (timestamp < (await reading(() => network.client.readContract({ ...call, functionName: 'abandonableAt' }))))
+    if (
+      timestamp < (await withChainErrors(() => network.client.readContract({ ...call, functionName: 'abandonableAt' })))
+    )
       continue
     runs.returned++
     calls.push({ ...call, label: STEPS.abandon.label, functionName: 'abandon' })

@@ -9,9 +9,9 @@ import { toOrder } from '@nexus/cover/runs/run'
 import { isReturnedWhole, type LineStates, readLines, readStates, type StatedLine } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
 import type { Hex } from 'viem'
-import type { PastOrder } from '../../policies/shillings/claims.ts'
+import type { PastOrder } from '../../policies/local-currency/claims.ts'
 import { readOrders } from '../../store/onchain/chain.ts'
-import type { Network } from '../../store/onchain/known-orders.ts'
+import type { SenderNetwork } from '../../store/onchain/known-orders.ts'
 import type { OtherPayments } from '../price.ts'
 
 /** @param states of its run */
@@ -27,7 +27,7 @@ export function toPastOrder(view: RunsView, runId: Hex, line: StatedLine, states
   }
 }
 
-export function openOtherPayments(network: Network, view: RunsView, officers: Officers): OtherPayments {
+export function openOtherPayments(network: SenderNetwork, view: RunsView, officers: Officers): OtherPayments {
   const runs = [...view.runs.values()].filter(({ run }) => isSameOfficers(run, officers))
 
   /** It throws for an unread run, which may have paid any voucher. */

@@ -6,7 +6,7 @@ import { isMarked } from '@nexus/cover/runs/rule'
 import { isReturnedWhole, readLines, type StatedLine } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyCode } from '../../formats/orders/order.ts'
 import { AWAITS_RETURN } from '../../store/orders.ts'
 

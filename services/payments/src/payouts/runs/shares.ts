@@ -8,13 +8,19 @@ import { isMarked } from '@nexus/cover/runs/rule'
 import { toOrder } from '@nexus/cover/runs/run'
 import { readStates } from '@nexus/cover/runs/states'
 import type { RunsView } from '@nexus/cover/runs/view'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Hex, zeroHash } from 'viem'
+import { dueAmounts, sumOf } from '../../policies/local-currency/amounts.ts'
+import {
+  type AccountClaims,
+  fitClaims,
+  type PastOrder,
+  readResult,
+  toClaim,
+} from '../../policies/local-currency/claims.ts'
+import { findOfferRate, isIntact, listExceptions } from '../../policies/local-currency/offer-rates.ts'
 import { findOffer } from '../../policies/offers/records.ts'
 import type { Sale } from '../../policies/premiums/sale-types.ts'
-import { dueAmounts, sumOf } from '../../policies/shillings/amounts.ts'
-import { type AccountClaims, fitClaims, type PastOrder, readResult, toClaim } from '../../policies/shillings/claims.ts'
-import { findOfferRate, isIntact, listExceptions } from '../../policies/shillings/offer-rates.ts'
 import { isBought } from '../../policies/status.ts'
 import type { PayoutDeps } from '../deps.ts'
 import type { Funds } from '../price.ts'

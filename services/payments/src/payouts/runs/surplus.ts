@@ -1,7 +1,7 @@
 /** What a group's cover has paid for nobody, as when a stranger added to it, belongs to its seller. */
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -17,7 +17,9 @@ export async function planSurplus(network: Readable, seller: Address): Promise<P
     const args = [{ initiator, approver, seller, coverId: BigInt(cover) }] as const
     const call = { address, abi: payoutRunsAbi, args }
     try {
-      const { surplusAssets } = await reading(() => network.client.readContract({ ...call, functionName: 'groupOf' }))
+      const { surplusAssets } = await withChainErrors(() =>
+        network.client.readContract({ ...call, functionName: 'groupOf' }),
+      )
       if (surplusAssets > 0n)
         calls.push({ ...call, label: "collect a group's surplus", functionName: 'releaseSurplus' })
     } catch (error) {

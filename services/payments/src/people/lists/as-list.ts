@@ -1,6 +1,6 @@
 import { markedCsvLines } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { isBic } from '../../formats/iso20022/iban.ts'
 import { isBank, paysCash, paysPhones, type Template } from '../../formats/template.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Mapping } from './header.ts'
 
 export const keptMappings = (store: Store): Map<string, Mapping> =>

@@ -9,7 +9,7 @@ import { changeNumber } from '../payees/numbers.ts'
 import { IN_BOOK } from '../register/entries.ts'
 import { type Exclusion, endExclusion, exclude } from '../register/exclusions.ts'
 import { findOrigin, withOrigin } from './links.ts'
-import { type Book, type OtherBook, openOtherBooks } from './open.ts'
+import { type OtherBook, type OtherBookReader, openOtherBooks } from './open.ts'
 import { findPresentPayee, findRecords, type PersonRecord, readRecord, targetOf } from './records.ts'
 
 export const FOLLOW_MS = 10_000
@@ -49,7 +49,12 @@ async function followPayee(own: PersonRecord, records: readonly PersonRecord[]):
   else if (!isDead) await changeNumber(store, buyers, { ...act, to: present.to, bank: present.bank, isShared: true })
 }
 
-async function followPerson(book: Book, others: readonly OtherBook[], source: Book, key: Hex): Promise<void> {
+async function followPerson(
+  book: OtherBookReader,
+  others: readonly OtherBook[],
+  source: OtherBookReader,
+  key: Hex,
+): Promise<void> {
   const person = source.buyers.personWithKey(key)
   const changed = person === undefined ? undefined : readRecord(source, person)
   const own = changed && source !== book ? findRecords(changed, [book])[0] : changed
@@ -60,8 +65,9 @@ async function followPerson(book: Book, others: readonly OtherBook[], source: Bo
 }
 
 /** An exclusion names its person itself, so it also holds for somebody who is enrolled here later. */
-function followExclusions(book: Book, other: Book): void {
-  const list = ({ store }: Book) => store.all<Exclusion>("SELECT * FROM exclusions WHERE purpose = '' AND person <> ''")
+function followExclusions(book: OtherBookReader, other: OtherBookReader): void {
+  const list = ({ store }: OtherBookReader) =>
+    store.all<Exclusion>("SELECT * FROM exclusions WHERE purpose = '' AND person <> ''")
   const keyOf = ({ person, excludedAt }: Exclusion) => `${excludedAt} ${person}`
   const known = new Map(list(book).map(one => [keyOf(one), one]))
   for (const [key, theirs] of new Map(list(other).map(one => [keyOf(one), one]))) {
@@ -86,7 +92,7 @@ const STAMPS = `
   ) GROUP BY personKey`
 
 /** It decrypts nobody's entry. Without a cursor, everybody has changed. */
-function readChanges({ store }: Book, before?: Cursor): { keys: Set<Hex>; cursor: Cursor } {
+function readChanges({ store }: OtherBookReader, before?: Cursor): { keys: Set<Hex>; cursor: Cursor } {
   const row = store.get<{ last: number | null }>('SELECT max(rowid) AS last FROM payees')?.last ?? 0
   const stamps = new Map<Hex, string>()
   for (const sql of [STAMPS, 'SELECT personKey, diedOn AS stamp FROM deaths'])
@@ -102,7 +108,7 @@ function readChanges({ store }: Book, before?: Cursor): { keys: Set<Hex>; cursor
 }
 
 /** @returns one pass. A person who cannot be followed holds up no other: the pass throws at its end, and the next one tries her again */
-export function createBookFollower(book: Book): () => Promise<void> {
+export function createBookFollower(book: OtherBookReader): () => Promise<void> {
   const cursors = new Map<string, Cursor>()
   return async () => {
     const others = openOtherBooks(book.buyers)

@@ -1,18 +1,18 @@
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { findLinkedBook } from '../../store/place.ts'
 import { createBookVault } from '../vault/book-vault.ts'
 import { bookConnector } from '../vault/open-book.ts'
 import type { IndexedVault, OpenVault } from '../vault/types.ts'
 import { type BookLink, readLinks } from './links.ts'
 
-export interface Book {
+export interface OtherBookReader {
   readonly store: Store
   buyers: IndexedVault
 }
 
 /** It is only read. Its connection ends when idle, so do not keep `store` across an `await`. */
-export type OtherBook = Book & Pick<BookLink, 'generation' | 'isEarlier'>
+export type OtherBook = OtherBookReader & Pick<BookLink, 'generation' | 'isEarlier'>
 
 /** None on a network that was never upgraded. @throws NexusError `no-ledger`, `vault-damaged`, `bad-vault-key` */
 export const openOtherBooks = (vault: OpenVault): OtherBook[] => readLinks(vault).map(openOtherBook)

@@ -4,9 +4,9 @@ import { readVoucherAccount } from '../../formats/cash/account.ts'
 import { isPhoneId, ussdId } from '../../policies/premiums/person.ts'
 import { type Identity, insuredName, isStranger, ownEntries } from '../register/identity.ts'
 import type { IndexedVault, KeptEntry } from '../vault/types.ts'
-import type { Book, OtherBook } from './open.ts'
+import type { OtherBook, OtherBookReader } from './open.ts'
 
-export interface PersonRecord<B extends Book = Book> {
+export interface PersonRecord<B extends OtherBookReader = OtherBookReader> {
   book: B
   person: string
   /** Oldest first. A cash voucher is no number. */
@@ -14,7 +14,7 @@ export interface PersonRecord<B extends Book = Book> {
   newest: KeptEntry
 }
 
-export function readRecord<B extends Book>(book: B, person: string): PersonRecord<B> | undefined {
+export function readRecord<B extends OtherBookReader>(book: B, person: string): PersonRecord<B> | undefined {
   const entries = book.buyers.entries(person).filter(({ to }) => !readVoucherAccount(to))
   const newest = entries.at(-1)
   return newest && { book, person, entries, newest }
@@ -55,7 +55,7 @@ export function translateId(
 }
 
 /** Her records in those of the books that have her. */
-export const findRecords = <B extends Book>(
+export const findRecords = <B extends OtherBookReader>(
   { book, person, entries }: PersonRecord,
   books: readonly B[],
 ): PersonRecord<B>[] =>

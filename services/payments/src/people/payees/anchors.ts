@@ -1,5 +1,5 @@
 /** The payees whom the bridge trusts. They are in its own store, and the book gets a copy. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { recipientIdOf } from '../../formats/orders/order.ts'
 import { IN_BOOK, readEntries } from '../register/entries.ts'

@@ -1,6 +1,6 @@
 /** Payees who differ from the approved ones, and the approver's signature on them. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { type Recipient, recipientIdOf } from '../../formats/orders/order.ts'
 import { targetKey } from '../../formats/same-person.ts'

@@ -1,5 +1,5 @@
 /** A death can be recorded after her order was prepared. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { addFinding, type Finding } from '../../formats/finding.ts'
 import { eachOrder } from '../../store/batches.ts'

@@ -2,7 +2,7 @@
 
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { personKey as plainId } from '../../formats/same-person.ts'
 import { applicationsNaming, findApplications, removeApplication } from '../../policies/applications.ts'

@@ -1,5 +1,5 @@
 /** What both officers sign when they decide a payout (EIP-712). It names nobody, so the committee may read it. */
-import { address, hash } from '@nexus/runtime/config'
+import { address, hash } from '@nexus/runtime/service/config'
 import { type Hex, hashTypedData, isHex, type TypedDataDefinition } from 'viem'
 import { z } from 'zod'
 import { moneyText } from '../../formats/currency.ts'

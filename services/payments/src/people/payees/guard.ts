@@ -1,5 +1,5 @@
 /** INV-PAYEE-1: the bridge pays an account's first payee, or the last one whom its approver has signed for. It trusts no row of the book for that. */
-import { errorFields, type Log } from '@nexus/runtime/log'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { type Hex, isAddress, isHash, isHex, zeroHash } from 'viem'
 import { type Order, recipientIdOf } from '../../formats/orders/order.ts'
 import { checkSignature, type SigningChain } from '../../store/onchain/signature.ts'

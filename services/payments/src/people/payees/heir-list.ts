@@ -1,5 +1,5 @@
 import { NexusError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Person } from '../lists/people.ts'
 import { noDifferences } from '../register/compare.ts'
 import type { Enrolled, Enrolment } from '../register/enrol.ts'

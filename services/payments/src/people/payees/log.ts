@@ -1,5 +1,5 @@
 /** The book's log of whom each account pays. Anybody who can write the book can forge it, so the bridge keeps its own: see guard.ts. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Hex, zeroHash } from 'viem'
 
 /** These need the approver's signature. `alive` undoes a death. */

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { OTHERS_NUMBER } from '../register/identity.ts'
 import type { OpenVault } from '../vault/types.ts'
 import { openVault } from '../vault/vault.ts'

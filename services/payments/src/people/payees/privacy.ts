@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 
 /** The log of payees stays: it has only hashes that the chain shows too. */

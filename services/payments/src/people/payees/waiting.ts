@@ -1,6 +1,6 @@
 /** The changes that wait for the approver, apart from any payout. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Recipient } from '../../formats/orders/order.ts'
 import { IN_BOOK } from '../register/entries.ts'
 import type { OpenVault } from '../vault/types.ts'

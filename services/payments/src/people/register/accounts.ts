@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { replacePrivateFile } from '../../store/key-file.ts'
 import type { MemberList, VaultAccounts } from '../vault/types.ts'
 

@@ -3,7 +3,7 @@
  * Each copy is made only if it is missing, so all of this can be repeated, and stopped at any moment.
  */
 
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { NameCheck } from '../../formats/name-check.ts'
 import { personKey } from '../../formats/same-person.ts'
 import { isEncrypted, personal } from '../../store/encryption/personal.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { personKey, targetKey } from '../../formats/same-person.ts'
 import { indexByKey } from '../lists/key-index.ts'
 import type { Person, Problem } from '../lists/people.ts'

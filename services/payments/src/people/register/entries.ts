@@ -1,6 +1,6 @@
 /** Reads the register's people with an account on chain. It needs no vault. */
 
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { readVoucherAccount } from '../../formats/cash/account.ts'
 import { personKey } from '../../formats/same-person.ts'

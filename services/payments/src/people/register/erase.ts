@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { eraseNotes } from '../../accounts/privacy.ts'
 import { personKey } from '../../formats/same-person.ts'
 import { erasePayouts } from '../../payouts/record.ts'

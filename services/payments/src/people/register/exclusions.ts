@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Finding, MAX_FINDING_ROWS } from '../../formats/finding.ts'
 import { personKey } from '../../formats/same-person.ts'
 import { personal } from '../../store/encryption/personal.ts'

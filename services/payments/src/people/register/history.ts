@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { personKey } from '../../formats/same-person.ts'
 import { eachPayment, type ImportRow } from '../../store/ledger.ts'

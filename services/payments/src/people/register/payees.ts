@@ -1,7 +1,7 @@
 /** The register's people who have an account on chain. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { liveVouchers } from '../../formats/cash/account.ts'
 import { attempt } from '../../store/ledger.ts'

@@ -1,5 +1,5 @@
 /** Finds people by parts of their names, and by their IDs. The book encrypts each term, so SQL can only compare them for equality. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { plainWords } from '../../formats/letters.ts'
 import { retypedKey } from '../../formats/same-person.ts'
 import { personal } from '../../store/encryption/personal.ts'

@@ -6,7 +6,7 @@
 
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { isEncrypted, personal } from '../../store/encryption/personal.ts'
 import { vaultId } from '../vault/entry.ts'

@@ -1,8 +1,8 @@
 /** The replica's files: records as JSON, compressed, and encrypted under the vault's key. A file never changes. */
 import { randomBytes } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import type { Log } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Log } from '@nexus/runtime/service/log'
 import { createCipher } from '../../store/encryption/cipher.ts'
 import { openStorage } from '../../store/journal/storage.ts'
 import { readVaultKey } from '../../store/key-file.ts'

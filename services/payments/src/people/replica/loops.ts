@@ -1,5 +1,5 @@
-import { setAlarm } from '@nexus/runtime/alarms'
-import type { Frame } from '@nexus/runtime/frame'
+import { setAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Frame } from '@nexus/runtime/service/frame'
 import type { Replica } from './types.ts'
 
 const CHECK_MS = 30_000

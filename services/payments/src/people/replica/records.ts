@@ -1,6 +1,6 @@
 /** Reads a record from the book, and puts one back. */
 import { NexusError } from '@nexus/kit/errors'
-import type { Row, Store } from '@nexus/runtime/sqlite'
+import type { Row, Store } from '@nexus/runtime/database/sqlite'
 import { findApplications } from '../../policies/applications.ts'
 import { erasePolicy } from '../../policies/privacy.ts'
 import { insertRow } from '../../policies/rows.ts'

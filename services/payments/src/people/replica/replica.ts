@@ -3,9 +3,9 @@
  * The replica is trusted no more than the book: seals and signatures are checked again, and the journal still holds what it lacks.
  */
 
-import { silentLog } from '@nexus/runtime/log'
-import { isPostgresUrl } from '@nexus/runtime/postgres'
-import type { Store } from '@nexus/runtime/sqlite'
+import { isPostgresUrl } from '@nexus/runtime/database/postgres'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { silentLog } from '@nexus/runtime/service/log'
 import { scrub } from '../../store/encryption/convert.ts'
 import { findJournal, isJournalError } from '../../store/journal/journal.ts'
 import { holdsVault } from '../register/entries.ts'

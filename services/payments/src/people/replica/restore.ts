@@ -1,7 +1,7 @@
 /** From the replica to the book. Only a higher version replaces a record, so files can come in any order, and any number of times. */
 
-import { errorFields } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { errorFields } from '@nexus/runtime/service/log'
 import { isHash } from 'viem'
 import { readPayee } from '../payees/changes.ts'
 import { eraseEntries } from '../register/erase.ts'

@@ -1,6 +1,6 @@
 /** Triggers note each changed record in the writer's own transaction, so no process and no new statement can forget to. */
 import { hash } from 'node:crypto'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { noteFile } from './files.ts'
 import { type ReplicatedTable, recordKinds } from './kinds.ts'
 import { copiedColumns } from './records.ts'

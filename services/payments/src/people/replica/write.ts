@@ -2,7 +2,7 @@
  * From the book to the replica. The book notes a file before it is written, so a crash never puts the replica ahead, and the records
  * of a file that was not written are copied again. Several processes can do this at once. Call nothing here in a transaction.
  */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type FileState, findFiles, nameFile, noteFile, type ReplicaDeps, setFileState } from './files.ts'
 import { forgetChanges, isErasure, noteRecord, type RecordVersion, readRecord } from './records.ts'
 

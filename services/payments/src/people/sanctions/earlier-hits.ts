@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { plainText, retypedKey, targetKey } from '../../formats/same-person.ts'
 import { eachPayment, importOf, type Payment } from '../../store/ledger.ts'
 import { type DatedCheck, findDecision, keepCheck, lastCheck, type Screenable, unclearedHits } from './records.ts'

@@ -1,4 +1,4 @@
-import type { Store, Value } from '@nexus/runtime/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import { personKey } from '../../formats/same-person.ts'
 import { personal } from '../../store/encryption/personal.ts'
 import type { Payment } from '../../store/ledger.ts'

@@ -1,5 +1,5 @@
 /** Screens people, whether a list pays them or they have an account on chain. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { inTurns } from '../../formats/name-check.ts'
 import { isCurrent } from './decision.ts'
 import { type DatedCheck, findDecision, type Screenable } from './records.ts'

@@ -1,6 +1,6 @@
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
-import { httpTransport } from '@nexus/runtime/transport'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import { type Ask, asker } from '../../formats/counterpart.ts'
 import { type Connection, readConnection } from '../../transfers/connections/connection.ts'

@@ -1,5 +1,5 @@
 import { type NexusError, tryAgainError } from '@nexus/kit/errors'
-import { type Answer, jsonOf } from '@nexus/runtime/transport'
+import { type Answer, jsonOf } from '@nexus/runtime/http/transport'
 import type { z } from 'zod'
 import type { Named } from '../../formats/name-check.ts'
 

@@ -1,4 +1,4 @@
-import { jsonOf } from '@nexus/runtime/transport'
+import { jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import type { Ask } from '../../formats/counterpart.ts'
 import { MAX_MATCHES, readAnswer, type Service } from './service.ts'

@@ -2,7 +2,7 @@
 
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Store, Value } from '@nexus/runtime/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import { personal } from '../../store/encryption/personal.ts'
 import type { VaultFiles } from '../../store/place.ts'
 import { bookAccounts } from '../register/accounts.ts'

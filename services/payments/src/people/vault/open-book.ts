@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
-import type { Store } from '@nexus/runtime/sqlite'
+import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { scrub } from '../../store/encryption/convert.ts'
 import { hasLedger, openSharedLedger } from '../../store/ledger.ts'
 import { linkFile, type VaultFiles } from '../../store/place.ts'

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { findVaultKey } from '../../store/encryption/key.ts'
 import { openLedgerJournal } from '../../store/journal/payments.ts'
 import { createKeyFile, readVaultKey } from '../../store/key-file.ts'

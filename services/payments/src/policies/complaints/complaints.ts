@@ -1,6 +1,7 @@
 /** A seller's complaints: their texts, and how long they are kept. */
+
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Sms } from '@nexus/runtime/notify/sms'
-import type { Store } from '@nexus/runtime/sqlite'
 import { createVoice } from '../../formats/sms/phrases.ts'
 import { findDeath } from '../../people/payees/deaths.ts'
 import { bookNowMs } from '../../store/calendar.ts'

@@ -1,7 +1,7 @@
 /** INV-PAYEE-5: her old number is told of a new one before money goes there, so that she can object to a change that she did not ask for. */
 import { languageOf } from '@nexus/kit/sms-languages'
 import { DAY } from '@nexus/kit/time'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { targetKey } from '../../formats/same-person.ts'
 import { createVoice } from '../../formats/sms/phrases.ts'

@@ -1,12 +1,12 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { receiptCodeOf } from '../../formats/orders/receipt-code.ts'
 import { heardOf } from '../../store/heard.ts'
 import { type Doubt, findDoubt } from '../../store/holds.ts'
 import { explainFailure } from '../../transfers/connections/failure.ts'
 import type { FailureCause } from '../../transfers/connections/failure-causes.ts'
-import { findRefusal } from '../shillings/account-orders.ts'
-import type { PolicyOrder } from '../shillings/policy-money.ts'
+import { findRefusal } from '../local-currency/account-orders.ts'
+import type { PolicyOrder } from '../local-currency/policy-money.ts'
 
 /** An order, with what the provider said of it. */
 export interface Payout extends PolicyOrder {

@@ -1,14 +1,14 @@
 /** Where a policy stands, by the book alone. The desk, USSD and texts all say this. */
 
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { bookNowMs } from '../../store/calendar.ts'
 import { explainFailure } from '../../transfers/connections/failure.ts'
 import type { Application } from '../applications.ts'
+import { payoutAmount, sumOf } from '../local-currency/amounts.ts'
 import { findOffer, type OfferRecord } from '../offers/records.ts'
 import type { Policy } from '../policies.ts'
 import { PURCHASE_MS, type Sale } from '../premiums/sale-types.ts'
 import { policySales, total } from '../premiums/sales.ts'
-import { payoutAmount, sumOf } from '../shillings/amounts.ts'
 import { type Book, type BookStatement, readStatement } from '../statement/from-book.ts'
 import { type Statement, toTokens } from '../statement/statement.ts'
 import { isBought, isPending } from '../status.ts'

@@ -1,7 +1,7 @@
 /** The texts to farmers: written once, sent in order, and kept for her page. */
 
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Deliver } from '@nexus/runtime/notify/sms'
-import type { Store } from '@nexus/runtime/sqlite'
 import { findContact, findDeath } from '../../people/payees/deaths.ts'
 import { holdsVault } from '../../people/register/entries.ts'
 import { bookNowMs } from '../../store/calendar.ts'

@@ -1,5 +1,5 @@
 import type { Readable } from '@nexus/actions/reading'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { stringify } from 'viem'
 
 /** Their arguments are hashes of their answers, or the answers are part of a contract's code. */

@@ -2,7 +2,7 @@
 import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import type { Trigger } from '@nexus/cover/terms/threshold'
 import type { SmsLanguage } from '@nexus/kit/sms-languages'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Address, Hex } from 'viem'
 
 /** What settlements have made due so far. The assets are those of all holders together. */

@@ -1,5 +1,6 @@
 /** Divides an offer's result among its holders and its phases. */
-import { given, minOf, perUnit, WAD } from '@nexus/cover/onchain/pools/shares'
+import { given, perUnit } from '@nexus/cover/onchain/pools/shares'
+import { min, WAD } from '@nexus/kit/bigint'
 import type { OfferRecord, OfferResult } from './records.ts'
 
 /** A holder's part, rounded down as CoverPools does. Each further collection can lose one more base unit. */
@@ -20,7 +21,7 @@ export function phasePayouts({ phases, payoutWad }: Pick<OfferRecord, 'phases' |
     .sort((a, b) => Number(b.isFinal) - Number(a.isFinal) || a.anchoredAt - b.anchoredAt)
   let left = payoutWad
   for (const reading of paying) {
-    const part = minOf(left, reading.payoutWad)
+    const part = min(left, reading.payoutWad)
     parts[reading.phase] = part
     left -= part
   }

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { findOrigin } from '../../people/other-books/links.ts'
-import { type Book, openOtherBooks } from '../../people/other-books/open.ts'
+import { type OtherBookReader, openOtherBooks } from '../../people/other-books/open.ts'
 import { findPresentPayee, findRecords, readRecord, targetOf } from '../../people/other-books/records.ts'
 import { findDeath } from '../../people/payees/deaths.ts'
 import { insuredName } from '../../people/register/identity.ts'
@@ -10,7 +10,7 @@ import { applicationsNaming } from '../applications.ts'
  * INV-UP-3: why another book forbids paying this payee, or null. It does not rely on this book having followed.
  * @throws if one cannot be read, and the order then waits
  */
-export function whyOutdated(book: Book, payee: Hex): string | null {
+export function whyOutdated(book: OtherBookReader, payee: Hex): string | null {
   const others = openOtherBooks(book.buyers)
   const entry = others.length > 0 ? book.buyers.get(payee) : null
   const own = entry && readRecord(book, entry.person)

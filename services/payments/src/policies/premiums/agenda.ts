@@ -1,5 +1,5 @@
-import type { Agenda } from '@nexus/runtime/agenda'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Agenda } from '@nexus/runtime/service/agenda'
 import { AWAITS_BATCH } from './sale-types.ts'
 
 /** A phone of the practice world answers at once, or never. */

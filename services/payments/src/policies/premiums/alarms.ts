@@ -1,4 +1,4 @@
-import { setAlarm } from '@nexus/runtime/alarms'
+import { setAlarm } from '@nexus/runtime/alarms/alarms'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { AWAITS_BATCH, type Sale } from './sale-types.ts'

@@ -1,6 +1,6 @@
 /** A list arrives in many requests. They share one reading of each offer, which is read again before any money moves. */
 import { type Finding, findRefusal } from '@nexus/cover/sale/findings'
-import type { Clock } from '@nexus/runtime/clock'
+import type { Clock } from '@nexus/runtime/service/clock'
 import type { Hex } from 'viem'
 import type { Offers } from './offer.ts'
 

@@ -1,5 +1,5 @@
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import { asker } from '../../formats/counterpart.ts'
 import type { Cancelled, Correction } from '../actions.ts'
 import type { Complaint } from '../complaints/complaints.ts'

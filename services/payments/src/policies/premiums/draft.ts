@@ -1,6 +1,6 @@
 /** Prices one sale, and asks the provider whether it can take place. It writes nothing. */
 import { createHash } from 'node:crypto'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
+import { max } from '@nexus/kit/bigint'
 import { moneyText } from '../../formats/currency.ts'
 import type { Limits, Wallet } from '../../transfers/connections/deposits.ts'
 import { causeOf } from '../causes.ts'
@@ -38,7 +38,7 @@ export async function draftSale(
   if (wallet.isOffline && !request.payer)
     return { reason: 'network-down', problem: `${wallet.network} is offline: try again later` }
   const { asset } = offer.pool
-  const step = maxOf(wallet.deposit.step, wallet.refund.step)
+  const step = max(wallet.deposit.step, wallet.refund.step)
   const price = quote(offer, sumAmount, { currency, rate, assetDecimals: asset.decimals, step })
   const problem = checkLimits(wallet, totalAmount, request.payer ? null : price.priceAmount, currency)
   if (problem) return { reason: 'bad-sum', problem }

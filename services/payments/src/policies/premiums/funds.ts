@@ -1,4 +1,4 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { approveCall, nextApproval } from '@nexus/chain/token'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { type Address, encodeFunctionData, erc20Abi, maxUint256 } from 'viem'
@@ -20,7 +20,7 @@ export const findUnminedSales = ({ store, calls }: Pick<SellerDeps, 'store' | 'c
 /** Whether the pools can take the account's tokens. If not, it has that approved. They take only from whoever calls them. */
 export async function ensureAllowance({ network, account, sender }: SellerDeps, asset: Address): Promise<boolean> {
   const pools = coverPoolsOf(network.manifest).address
-  const allowance = await reading(() =>
+  const allowance = await withChainErrors(() =>
     network.client.readContract({ address: asset, abi: erc20Abi, functionName: 'allowance', args: [account, pools] }),
   )
   if (allowance >= UNLIMITED) return true

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
-import { findSingleHolders } from '../legacy/single-covers.ts'
-import { ROUNDING_ASSETS } from '../shillings/amounts.ts'
+import { ROUNDING_ASSETS } from '../local-currency/amounts.ts'
+import { findSingleHolders } from '../single-orders/single-covers.ts'
 import type { SellerDeps } from './deps.ts'
 import { findUnclaimed, recoverBatches } from './groups/recover.ts'
 import type { Sale } from './sale-types.ts'

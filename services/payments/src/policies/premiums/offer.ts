@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { describeOffer, describeOffers, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { readCoverLedger } from '@nexus/cover/onchain/pools/ledger'
@@ -10,8 +10,8 @@ import { checkSale } from '@nexus/cover/sale/check-sale'
 import { hasOneSigner } from '@nexus/cover/sale/check-signers'
 import { type Finding, findingSummary, findRefusal } from '@nexus/cover/sale/findings'
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Clock } from '@nexus/runtime/clock'
+import { DAY_MS, formatUtcSeconds } from '@nexus/kit/time'
+import type { Clock } from '@nexus/runtime/service/clock'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 
 /** An offer's fixed terms, and its sale as it is now. */
@@ -41,7 +41,6 @@ export interface Offers {
   check(cover: Hex, sumInsuredAssets: bigint | null): Promise<Finding[]>
 }
 
-const DAY_MS = 86_400_000
 const MEASUREMENT_MS = 3_600_000
 
 /** A whole description searches the chain's events, so it is read once. What a sale depends on is read each time. */
@@ -103,7 +102,7 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
       const { offer, products } = known.get(id) ?? {}
       if (!offer || !products) return readFirst(id)
       const args = [BigInt(offer.pool.poolId)] as const
-      const [cover, { endsAt }, capacityAssets, { timestamp }] = await reading(() =>
+      const [cover, { endsAt }, capacityAssets, { timestamp }] = await withChainErrors(() =>
         Promise.all([
           coverAt(network, id),
           client.readContract({ ...pools, functionName: 'poolOf', args }),

@@ -1,9 +1,9 @@
 /** What the readers of buyers' payouts share. */
 import type { Asset } from '@nexus/actions/asset'
-import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
+import { max, min } from '@nexus/kit/bigint'
 import { tryAgainError } from '@nexus/kit/errors'
-import { type Chain, headOf } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
+import { type Chain, headOf } from '@nexus/runtime/chain/chain'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
 import type { Hex } from 'viem'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { dustAssets } from '../../store/onchain/chain.ts'
@@ -39,5 +39,5 @@ export async function readAll<T>(chain: Chain, calls: readonly object[]): Promis
 export const maxLeftover = (sales: readonly Sale[], asset: Asset): bigint =>
   sales.reduce((sum, { sumAssets, sumAmount, currency }) => {
     const unit = (sumAssets * 10n ** BigInt(currencyDecimals(currency))) / sumAmount
-    return sum + minOf(dustAssets(asset), maxOf(unit, dustAssets(asset) / 20n))
+    return sum + min(dustAssets(asset), max(unit, dustAssets(asset) / 20n))
   }, 0n)

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import { bookNowMs } from '../../store/calendar.ts'
 import { causeOf } from '../causes.ts'

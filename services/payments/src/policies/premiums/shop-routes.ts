@@ -1,10 +1,11 @@
 import { NexusError } from '@nexus/kit/errors'
 import { smsLanguages } from '@nexus/kit/sms-languages'
-import { setAlarm } from '@nexus/runtime/alarms'
-import type { Clock } from '@nexus/runtime/clock'
-import { hash } from '@nexus/runtime/config'
-import { errorFields } from '@nexus/runtime/log'
-import { admission, type FastifyInstance } from '@nexus/runtime/server'
+import { HOUR_MS } from '@nexus/kit/time'
+import { setAlarm } from '@nexus/runtime/alarms/alarms'
+import { admission, type FastifyInstance } from '@nexus/runtime/http/server'
+import type { Clock } from '@nexus/runtime/service/clock'
+import { hash } from '@nexus/runtime/service/config'
+import { errorFields } from '@nexus/runtime/service/log'
 import { z } from 'zod'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { moneyAmount, parse } from '../requests.ts'
@@ -14,7 +15,6 @@ import { findOrder, listShopOffers, placeOrder, quoteInShop, refusal } from './s
 import type { ShopListing } from './shop-api.ts'
 import { isSubsidyOpen } from './subsidy.ts'
 
-const HOUR_MS = 3_600_000
 const QUOTES_PER_ORDER = 10
 const MAX_CONCURRENT = 8
 

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
+import { max } from '@nexus/kit/bigint'
 import { readPhone } from '@nexus/kit/destination'
 import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { errorFields } from '@nexus/runtime/log'
+import { DAY_MS } from '@nexus/kit/time'
+import { errorFields } from '@nexus/runtime/service/log'
 import type { Hex } from 'viem'
 import { listSold, listSoldWith, type SoldOffer } from './catalogue.ts'
 import type { SellerDeps } from './deps.ts'
@@ -17,7 +18,6 @@ import { isSubsidyOpen } from './subsidy.ts'
 
 /** Anyone can type any number. One that has let so many requests pass unpaid within a day gets no more. */
 const MAX_UNPAID = 3
-const DAY_MS = 86_400_000
 
 export interface QuoteRequest {
   cover: Hex
@@ -51,10 +51,10 @@ export async function quoteOrder(deps: SellerDeps, { cover, phone, sumAmount }: 
   if (typeof wallet === 'string') return refusal('phone')
   if (wallet.isOffline) return refusal('busy')
   const { deposit, refund, payout } = wallet
-  const step = maxOf(deposit.step, refund.step)
+  const step = max(deposit.step, refund.step)
   const conversion = { currency, rate: sold.rate, assetDecimals: offer.pool.asset.decimals, step }
   const { priceAmount, sumAssets } = quote(offer, sumAmount, conversion)
-  if (priceAmount < maxOf(deposit.min, refund.min)) return refusal('too-small')
+  if (priceAmount < max(deposit.min, refund.min)) return refusal('too-small')
   if (
     priceAmount > deposit.max ||
     priceAmount > refund.max ||

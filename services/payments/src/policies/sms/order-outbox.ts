@@ -1,8 +1,8 @@
 /** INV-FIAT-8: `nexus fiat sms`, the desk and the seller claim each text about an order in one database, under one ID. */
 import { accessSync, constants, existsSync } from 'node:fs'
 import path from 'node:path'
+import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import type { Deliver, Delivery } from '@nexus/runtime/notify/sms'
-import { openStore, type Store } from '@nexus/runtime/sqlite'
 import type { SmsEvent } from '../../formats/sms/text.ts'
 import { isNew, outboxMigrations, type SmsState, sendAll } from '../../store/outbox.ts'
 

@@ -2,7 +2,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import type { Working } from '@nexus/cover/sheet/working'
-import { fetchPack, type Pack } from '@nexus/evidence/aep/open-pack'
+import { type FetchedPack, fetchPack } from '@nexus/evidence/aep/open-pack'
 import type { Hex } from 'viem'
 
 /** By the evidence pack. */
@@ -11,7 +11,7 @@ export type Workings = ReadonlyMap<Hex, Working>
 /** For each store. Sales and other texts wait meanwhile. */
 const TIMEOUT_MS = 3_000
 
-export type PackFinder = (aepId: Hex) => Promise<Pack | null>
+export type PackFinder = (aepId: Hex) => Promise<FetchedPack | null>
 
 type Measured = Pick<CoverDescription, 'parts' | 'partReadings'>
 

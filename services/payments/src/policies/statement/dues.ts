@@ -1,7 +1,6 @@
 /** The arithmetic of what is due to a policy, which its statement and the accounts share. */
-import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
-import type { StatedOffer } from '../offers/records.ts'
-import { dueAssets, phasePayouts } from '../offers/shares.ts'
+
+import { max, min } from '@nexus/kit/bigint'
 import {
   dueAmounts,
   type Exchanged,
@@ -10,7 +9,9 @@ import {
   shortAmount,
   sumOf,
   type TokenRate,
-} from '../shillings/amounts.ts'
+} from '../local-currency/amounts.ts'
+import type { StatedOffer } from '../offers/records.ts'
+import { dueAssets, phasePayouts } from '../offers/shares.ts'
 
 export interface Insured {
   sumAmount: bigint
@@ -67,7 +68,7 @@ export function computeDues(insured: Insured, offer: StatedOffer | undefined, li
     lines.push({ ...step, from: lines.at(-1)?.until ?? 0n, until: revalue(step.until, insured, live) })
   const orderedAmount = sumOf(live, 'amount')
   // The bridge can see an order before it reads the result that the order pays.
-  const dueAmount = maxOf(lines.at(-1)?.until ?? 0n, orderedAmount)
+  const dueAmount = max(lines.at(-1)?.until ?? 0n, orderedAmount)
   const unorderedAmount = dueAmount - orderedAmount
   const short = rate ? shortAmount(live, rate) : 0n
   const isAllRest = rate && short > 0n && isNear(short, unorderedAmount, rate)
@@ -76,7 +77,7 @@ export function computeDues(insured: Insured, offer: StatedOffer | undefined, li
     dueAmount,
     dueAssets: offer ? dueAssets(offer, sumAssets).totalAssets : 0n,
     unorderedAmount,
-    restAmount: isAllRest ? unorderedAmount : minOf(short, unorderedAmount),
+    restAmount: isAllRest ? unorderedAmount : min(short, unorderedAmount),
     isEstimate: !rate && unorderedAmount > 0n,
   }
 }

@@ -1,6 +1,7 @@
 /** Gathers from the seller's book what a policy's statement needs. */
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
-import type { Store } from '@nexus/runtime/sqlite'
+
+import { max } from '@nexus/kit/bigint'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../../formats/currency.ts'
 import { readPayeeStatus } from '../../people/payees/deaths.ts'
 import { isHeldByHit } from '../../people/register/checks.ts'
@@ -10,10 +11,10 @@ import { orderOf } from '../../store/orders.ts'
 import { describeFailure } from '../../transfers/connections/failure.ts'
 import { type Cause, holdCauses, payoutCause, walletCauses } from '../farmer/causes.ts'
 import { type Payout, readPayout } from '../farmer/payouts.ts'
+import { findMinAmount } from '../local-currency/minimum.ts'
+import { readPolicyOrders } from '../local-currency/policy-money.ts'
 import type { OfferRecord } from '../offers/records.ts'
 import type { Policy } from '../policies.ts'
-import { findMinAmount } from '../shillings/minimum.ts'
-import { readPolicyOrders } from '../shillings/policy-money.ts'
 import type { Insured } from './dues.ts'
 import { type Obstacle, policyStatement, type Statement } from './statement.ts'
 
@@ -46,7 +47,7 @@ function explainReturn({ store, vault }: Book, person: string, { orderId, failur
 /** Many providers pay only whole units, and by default a keeper leaves less than a tenth of a token in the pool. */
 function findSmallest({ sumAmount, sumAssets }: Insured, currency: string, offer: OfferRecord): bigint {
   const tenthOfToken = sumAssets && (sumAmount * 10n ** BigInt(offer.assetDecimals)) / (10n * sumAssets)
-  return maxOf(10n ** BigInt(currencyDecimals(currency)), tenthOfToken)
+  return max(10n ** BigInt(currencyDecimals(currency)), tenthOfToken)
 }
 
 export interface BookStatement {
@@ -75,7 +76,7 @@ export function readStatement(book: Book, policy: Policy, machineMs = Date.now()
     },
     findHold: () => findHold(book, policy.person),
     // Her last payout is rounded up to the provider's minimum, so only an earlier one waits for that.
-    minAmount: maxOf(
+    minAmount: max(
       findSmallest(insured, policy.currency, offer),
       offer.outcome === 'open' ? findMinAmount(book.store) : 0n,
     ),

@@ -1,7 +1,6 @@
 /** What all statements of a cover share: each phase's name, rule and measured index. It also runs in browsers. */
 import type { CoverDescription, CoverReading } from '@nexus/cover/onchain/pools/describe-cover'
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
-import { minOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { findTable } from '@nexus/cover/sheet/feed-words'
 import { PHONE_LANGUAGES } from '@nexus/cover/sheet/language'
 import { describeWorking } from '@nexus/cover/sheet/statement'
@@ -9,6 +8,7 @@ import { mostPayoutWad } from '@nexus/cover/terms/most'
 import { findStretch } from '@nexus/cover/terms/recorded-index'
 import { nameIndex } from '@nexus/cover/wording/index-name'
 import { namePhase } from '@nexus/cover/wording/phase-name'
+import { min, WAD } from '@nexus/kit/bigint'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { smsLanguages } from '@nexus/kit/sms-languages'
 import { periodDates } from '../../formats/sms/dates.ts'
@@ -50,7 +50,7 @@ export function openPhase({ name, part, basket, reading }: Phase, workings: Work
   const table = feed?.model === 'expression' ? findTable(feed.params) : null
   const curve = table ?? { formula: product.formula, unit: feed ? unitOf(feed, product.feedId) : '' }
   /** Rounds up, as a basket does. */
-  const ofWhole = (wad: bigint) => (basket ? minOf(WAD, (wad * part.limit + basket.limit - 1n) / basket.limit) : wad)
+  const ofWhole = (wad: bigint) => (basket ? min(WAD, (wad * part.limit + basket.limit - 1n) / basket.limit) : wad)
   const rule = toRule(curve, ofWhole)
   // A phase that is named after its peril says nothing new, and the index has that in her language.
   const isPeril = feed && smsLanguages.some(one => nameIndex(feed, one, true).startsWith(`${name}:`))

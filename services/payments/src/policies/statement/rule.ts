@@ -1,13 +1,14 @@
 /** A phase's rule of payout as a few steps, and in words: in per cent before a sale, and in her own money after it. */
-import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
+
 import { payoutSteps } from '@nexus/cover/terms/payout-steps'
 import { type Trigger, triggerOf } from '@nexus/cover/terms/threshold'
 import { partsOf } from '@nexus/cover/terms/trigger'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { type Formula, payoutAt } from '@nexus/kit/formula'
 import type { Voice } from '../../formats/sms/phrases.ts'
 import { localMoney } from '../../formats/sms/text.ts'
+import { payoutAmount } from '../local-currency/amounts.ts'
 import type { PayoutRule, RuleStep } from '../offers/records.ts'
-import { payoutAmount } from '../shillings/amounts.ts'
 
 export interface Curve {
   formula: Formula

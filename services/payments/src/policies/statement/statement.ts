@@ -1,8 +1,9 @@
 /** A policy's statement, as standards/statement.md defines it. Every face prints this one, from the book or from public records. */
-import { maxOf, minOf } from '@nexus/cover/onchain/pools/shares'
+
+import { max, min } from '@nexus/kit/bigint'
 import type { Cause } from '../farmer/causes.ts'
+import { type Exchanged, sumOf } from '../local-currency/amounts.ts'
 import type { OfferPhase, StatedOffer } from '../offers/records.ts'
-import { type Exchanged, sumOf } from '../shillings/amounts.ts'
 import { computeDues, type Due, type Insured } from './dues.ts'
 
 /** A cover without a published rate owes tokens. Nobody knows their value in her currency before they are ordered. */
@@ -79,9 +80,9 @@ function explainOwed({ offer, payments, failure, findHold, minAmount = 0n }: Sta
   const hold = dues.unorderedAmount > 0n ? findHold?.() : undefined
   const obstacle = hold ?? failure
   // The payment that failed can have been the rest itself.
-  const rest = hold ? 0n : minOf(dues.restAmount, maxOf(0n, dues.unorderedAmount - (failure?.amount ?? 0n)))
+  const rest = hold ? 0n : min(dues.restAmount, max(0n, dues.unorderedAmount - (failure?.amount ?? 0n)))
   const waiting = dues.unorderedAmount - rest
-  const amount = dues.isEstimate ? toTokens(offer, maxOf(0n, dues.dueAssets - sumOf(payments, 'assets'))) : waiting
+  const amount = dues.isEstimate ? toTokens(offer, max(0n, dues.dueAssets - sumOf(payments, 'assets'))) : waiting
   const owed: Owed[] = []
   if (unconfirmed) owed.push({ kind: 'unconfirmed', amount: sumOf(unconfirmed, 'amount') })
   if (waiting > 0n && obstacle) owed.push({ kind: hold ? 'held' : 'failed', ...obstacle, amount })

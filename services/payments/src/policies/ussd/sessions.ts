@@ -1,4 +1,4 @@
-import type { Clock } from '@nexus/runtime/clock'
+import type { Clock } from '@nexus/runtime/service/clock'
 import { latinDigits } from '../../formats/letters.ts'
 import type { Dialogue } from './screens.ts'
 

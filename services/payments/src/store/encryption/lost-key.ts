@@ -1,6 +1,6 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { placeText } from '@nexus/runtime/postgres'
-import type { Store } from '@nexus/runtime/sqlite'
+import { placeText } from '@nexus/runtime/database/postgres'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { isEmpty } from './convert.ts'
 import { chosenKeyFile, findCipher, readKeyRecord } from './key.ts'
 

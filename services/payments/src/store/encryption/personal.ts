@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Row, Store, Value } from '@nexus/runtime/sqlite'
+import type { Row, Store, Value } from '@nexus/runtime/database/sqlite'
 import { type Cipher, mayBeEncrypted } from './cipher.ts'
 
 const CIPHER = Symbol.for('nexus.ledger.cipher')

@@ -1,7 +1,7 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { openBucket } from '@nexus/evidence/relayer/s3/client'
-import { bucketSchema, resolveBucket } from '@nexus/runtime/bucket'
-import { readConfig, resolveFrom } from '@nexus/runtime/config'
+import { bucketSchema, resolveBucket } from '@nexus/runtime/backup/bucket'
+import { readConfig, resolveFrom } from '@nexus/runtime/service/config'
 import type { BucketRequest } from './storage.ts'
 
 async function answer(request: BucketRequest): Promise<string | string[]> {

@@ -7,7 +7,7 @@
 
 import { hash, randomUUID } from 'node:crypto'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { personal } from '../encryption/personal.ts'
 import type { Bookmarks } from './bookmark.ts'
 import { openStorage, type Storage } from './storage.ts'

@@ -1,11 +1,11 @@
 /** What the chain says of many people at once. */
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeFunctionData, type Hex, zeroAddress } from 'viem'
 import { type Order, type Recipient, recipientIdOf } from '../../formats/orders/order.ts'
 import { ordersAt, readOwed } from './contract.ts'
-import type { Network } from './known-orders.ts'
+import type { SenderNetwork } from './known-orders.ts'
 
 export interface ChainOrder {
   orderId: Hex
@@ -15,11 +15,11 @@ export interface ChainOrder {
 }
 
 /** All orders, oldest first. `open` includes those that a provider has taken. */
-export async function readOrders({ client, manifest }: Network): Promise<Map<Hex, ChainOrder>> {
+export async function readOrders({ client, manifest }: SenderNetwork): Promise<Map<Hex, ChainOrder>> {
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const { address, abi: whole } = ordersAt(manifest)
   const abi = whole.filter(item => item.type === 'event' && /^Order(Opened|Paid|Returned)$/.test(item.name))
-  const events = await reading(() => readEvents(client, { address, abi, fromBlock, strict: true }))
+  const events = await withChainErrors(() => readEvents(client, { address, abi, fromBlock, strict: true }))
   const orders = new Map<Hex, ChainOrder>()
   for (const event of events) {
     if (event.eventName === 'OrderOpened') {
@@ -41,7 +41,7 @@ const PEOPLE_AT_ONCE = 50
 
 /** The base units that each recipient is owed. One simulated call collects and reads them for many. */
 export async function readAllOwed(
-  network: Network,
+  network: SenderNetwork,
   recipients: readonly Recipient[],
   asset: Address,
 ): Promise<bigint[]> {

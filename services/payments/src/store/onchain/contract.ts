@@ -2,7 +2,7 @@
 
 import { hasFunction } from '@nexus/actions/has-function'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
 import { approveCall } from '@nexus/chain/token'
@@ -29,7 +29,7 @@ export function ordersAt({ fiatOrders }: Manifest) {
 
 /** The account on chain at which a person's money arrives. */
 export const readInbox = ({ client, manifest }: Readable, recipientId: Hex): Promise<Address> =>
-  reading(() => client.readContract({ ...ordersAt(manifest), functionName: 'accountOf', args: [recipientId] }))
+  withChainErrors(() => client.readContract({ ...ordersAt(manifest), functionName: 'accountOf', args: [recipientId] }))
 
 /** About 2 million gas. */
 const READS_AT_ONCE = 250
@@ -57,7 +57,7 @@ export async function readEachAt<Name extends ViewName>(
     const calls = ids
       .slice(first, first + READS_AT_ONCE)
       .map(id => encodeFunctionData({ abi, functionName, args: [id] }))
-    const result = await reading(() =>
+    const result = await withChainErrors(() =>
       client.readContract({ address, abi: viewMulticall, functionName: 'multicall', args: [calls] }),
     )
     results.push(...result.map(data => decodeFunctionResult({ abi, functionName, data })))
@@ -72,7 +72,7 @@ export const readInboxes = (network: Readable, recipientIds: readonly Hex[]): Pr
 export async function readOwed(network: Readable, recipientId: Hex, asset: Address): Promise<bigint> {
   const { client, manifest } = network
   const inbox = await readInbox(network, recipientId)
-  const [kept, waiting] = await reading(() =>
+  const [kept, waiting] = await withChainErrors(() =>
     Promise.all([
       client.readContract({ ...ordersAt(manifest), functionName: 'owedOf', args: [recipientId, asset] }),
       client.readContract({ address: asset, abi: erc20Abi, functionName: 'balanceOf', args: [inbox] }),
@@ -92,14 +92,16 @@ export const readProviderDeposit = (
   provider: Address,
   escrow?: Address,
 ): Promise<bigint> =>
-  reading(() =>
+  withChainErrors(() =>
     client.readContract({ ...depositAt(manifest, escrow), functionName: 'balanceOf', args: [asset, provider] }),
   )
 
 /** How long the bond of a paid order stays. Undefined for a contract of an earlier release, which knows no debts either. */
 export async function readBondSeconds(chain: Pick<Readable, 'client'>, address: Address): Promise<number | undefined> {
   if (!(await hasFunction(chain, address, 'RETURN_SECONDS()'))) return undefined
-  return reading(() => chain.client.readContract({ address, abi: fiatOrdersAbi, functionName: 'RETURN_SECONDS' }))
+  return withChainErrors(() =>
+    chain.client.readContract({ address, abi: fiatOrdersAbi, functionName: 'RETURN_SECONDS' }),
+  )
 }
 
 /** About 5 million gas. */

@@ -1,13 +1,13 @@
 import type { Sender } from '@nexus/actions/send-calls'
-import { readEvents } from '@nexus/runtime/events'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { readEvents } from '@nexus/runtime/events/read'
+import { revertDataOf } from '@nexus/runtime/rpc/failures'
 import { zeroAddress } from 'viem'
 import { inTurns } from '../../formats/in-turns.ts'
 import type { Order } from '../../formats/orders/order.ts'
 import { receiptCodeOf } from '../../formats/orders/receipt-code.ts'
 import { ordersAt, readBondSeconds, readEach } from './contract.ts'
 
-export type Network = Sender['network']
+export type SenderNetwork = Sender['network']
 
 /** As in OrderState. */
 export const STATES = ['none', 'open', 'sent', 'paid', 'returned'] as const
@@ -29,7 +29,10 @@ export interface KnownOrder {
 }
 
 /** All orders that were ever opened, or those of one recipient, oldest first. */
-export async function knownOrders({ client, manifest }: Network, recipientId?: `0x${string}`): Promise<KnownOrder[]> {
+export async function knownOrders(
+  { client, manifest }: SenderNetwork,
+  recipientId?: `0x${string}`,
+): Promise<KnownOrder[]> {
   const at = ordersAt(manifest)
   const { timestamp } = await client.getBlock()
   const hasDebts = (await readBondSeconds({ client }, at.address)) !== undefined

@@ -1,4 +1,4 @@
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
@@ -7,9 +7,11 @@ import { inputError } from '@nexus/kit/errors'
 /** The committee in force, with addresses in lower case. @throws NexusError `no-committee` */
 export async function readCommittee(client: Pick<Readable['client'], 'readContract'>, address: Hex) {
   const registry = { address, abi: evidenceRegistryAbi } as const
-  const version = await reading(() => client.readContract({ ...registry, functionName: 'currentConfigVersion' }))
+  const version = await withChainErrors(() =>
+    client.readContract({ ...registry, functionName: 'currentConfigVersion' }),
+  )
   if (version === 0) throw inputError('no-committee', 'no committee is in force', {})
-  const [operators, quorum] = await reading(() =>
+  const [operators, quorum] = await withChainErrors(() =>
     client.readContract({ ...registry, functionName: 'configuration', args: [version] }),
   )
   return { version, quorum, operators: operators.map(one => one.toLowerCase() as Hex) }

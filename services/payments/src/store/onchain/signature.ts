@@ -1,9 +1,9 @@
-import { reading } from '@nexus/actions/reading'
+import { withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, isAddressEqual, isHex, type PublicClient, parseAbi, recoverAddress } from 'viem'
 import { ordersAt } from './contract.ts'
-import type { Network } from './known-orders.ts'
+import type { SenderNetwork } from './known-orders.ts'
 
 /** A deployment's contract of orders, and a client that can ask a Safe about a signature. */
 export interface SigningChain {
@@ -12,7 +12,7 @@ export interface SigningChain {
   client: Pick<PublicClient, 'getCode' | 'readContract'>
 }
 
-export const signingChain = ({ client, manifest }: Network): SigningChain => ({
+export const signingChain = ({ client, manifest }: SenderNetwork): SigningChain => ({
   client,
   chainId: manifest.chainId,
   contract: ordersAt(manifest).address,
@@ -31,7 +31,7 @@ export async function checkSignature(
   // Some hardware wallets end with 0 or 1 in place of 27 or 28.
   if (recovered && isAddressEqual(recovered, signer))
     return `0x${signature.slice(2).replace(/00$/, '1b').replace(/01$/, '1c')}`
-  if (!(await reading(() => client.getCode({ address: signer })))) return null
+  if (!(await withChainErrors(() => client.getCode({ address: signer })))) return null
   const answer = await unlessRefused(() =>
     client.readContract({
       address: signer,

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import type { Payment } from '../ledger.ts'
 import { listHeld } from './held.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { personKey } from '../../formats/same-person.ts'
 import { personal } from '../encryption/personal.ts'
 

@@ -1,6 +1,6 @@
 /** Payments of which only a part arrived, or a part came back. Each movement is an answer, so the order and number of readings do not matter. */
 import { hash } from 'node:crypto'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { type Heard, hear, heardOf } from '../heard.ts'
 import type { Payment } from '../ledger.ts'

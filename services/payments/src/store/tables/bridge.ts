@@ -1,8 +1,8 @@
 /** The tables that began in a bridge's own database. They are released: never edit one. */
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
-import { callsMigration } from '@nexus/runtime/calls'
-import { followMigration } from '@nexus/runtime/follow'
-import { registryMigration } from '@nexus/runtime/registry'
+import { followMigration } from '@nexus/runtime/events/follow'
+import { registryMigration } from '@nexus/runtime/evidence-registry/registry'
+import { callsMigration } from '@nexus/runtime/sender/calls'
 
 /** Beside the ledger of payments. */
 export const answerFilesMigration = 'CREATE TABLE answer_files (name TEXT PRIMARY KEY) STRICT'

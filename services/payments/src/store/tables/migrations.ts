@@ -4,13 +4,13 @@ import { sharedBookMigration } from './book.ts'
 import { farmerTextsMigration, orderNewsMigration, searchMigration } from './farmer.ts'
 import { groupSalesMigration } from './groups.ts'
 import { verificationMigration } from './lists.ts'
+import { shillingsMigration } from './local-currency.ts'
 import { offersMigration } from './offers.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from './payees.ts'
 import { draftedRunsMigration, leftOutMigration } from './payouts.ts'
 import { outcomesMigration, policiesMigration, sealsMigration } from './policies.ts'
 import { replicaMigration } from './replica.ts'
 import { runsMigration } from './runs.ts'
-import { shillingsMigration } from './shillings.ts'
 
 /**
  * Migrations since a ledger and a bridge's database have the same tables. Both apply them, in order: append yours, and never edit one that was released.

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Change, hear, heardOf } from '../../store/heard.ts'
 import { type Outcome, SHORT } from './reconcile.ts'
 

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { hashCode, readCode } from '../../formats/cash/codes.ts'
 import { moneyText } from '../../formats/currency.ts'
 import { personal } from '../../store/encryption/personal.ts'

@@ -3,11 +3,11 @@ import { encodeBody, hashReading } from '@nexus/evidence/stations/signed/reading
 import type { Hex } from '@nexus/kit/canonical'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
+import { HOUR_MS } from '@nexus/kit/time'
 import { p256 } from '@noble/curves/nist.js'
 import { hexToBytes } from '@noble/hashes/utils.js'
 import type { CashList, GaugeBatch } from '../../formats/cash/documents.ts'
 
-const HOUR_MS = 3_600_000
 const DECIMALS = 9
 
 const chainHash = ({ device, previous, readings }: GaugeBatch, count = readings.length): Hex =>

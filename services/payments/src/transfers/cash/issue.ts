@@ -2,8 +2,8 @@
 
 import { canonicalBytes, canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { parseConfig } from '@nexus/runtime/config'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { parseConfig } from '@nexus/runtime/service/config'
 import { grouped, hashCode } from '../../formats/cash/codes.ts'
 import { type CashList, documentId, expiryMs, listSchema, MAX_VOUCHERS, sign } from '../../formats/cash/documents.ts'
 import { currencyDecimals, moneyText, parseMoney } from '../../formats/currency.ts'

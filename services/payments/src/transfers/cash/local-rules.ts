@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { parseConfig, resolveFrom } from '@nexus/runtime/config'
+import { parseConfig, resolveFrom } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { localSchema, prefixedHex } from '../../formats/cash/documents.ts'
 import { plainText } from '../../formats/same-person.ts'

@@ -1,6 +1,8 @@
 /** The rules of a cell. The phone checks each entry before it stores it, and whoever reads a report checks it again. */
+
+import { DAY_MS } from '@nexus/kit/time'
 import { hashCode } from '../../formats/cash/codes.ts'
-import { type CashList, DAY_MS, type Entry, expiryMs } from '../../formats/cash/documents.ts'
+import { type CashList, type Entry, expiryMs } from '../../formats/cash/documents.ts'
 import { highGauges } from './gauges.ts'
 
 export interface Progress {

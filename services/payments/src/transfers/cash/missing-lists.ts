@@ -1,6 +1,6 @@
 /** A restored ledger lacks the lists that were issued since its backup. Any of them may have paid a household that looks unpaid. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { shortId } from '../../formats/cash/codes.ts'
 import type { CashList, Report } from '../../formats/cash/documents.ts'
 

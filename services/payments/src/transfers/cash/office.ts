@@ -1,7 +1,7 @@
 /** The office's secret, its cells and their lists, as the ledger keeps them. */
 import { createHmac } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { hashText, makeCode, RELEASE_BITS, shortId, VOUCHER_BITS } from '../../formats/cash/codes.ts'
 import { type CashList, newSecret, readDocument } from '../../formats/cash/documents.ts'
 import { findParts, joinParts } from '../../formats/cash/qr-parts.ts'

@@ -21,21 +21,21 @@ import {
 import { highGauges } from './gauges.ts'
 import { type Breach, findBreach, replay, voucherUnits } from './log.ts'
 
-export interface Book {
+export interface VoucherBook {
   id: string
   list: CashList
   log: Entry[]
 }
 
 /** As on the list's vouchers. */
-export const bookTitle = ({ id, list }: Book): string => `${list.purpose} ${listTag(id)}`
+export const bookTitle = ({ id, list }: VoucherBook): string => `${list.purpose} ${listTag(id)}`
 
 /** Keys and logs are one value: storage that loses the logs loses the keys too. */
 export interface Phone {
   secret: string
   identity: string
   enrolment: Enrolment
-  books: Book[]
+  books: VoucherBook[]
 }
 
 export async function newPhone(): Promise<Phone> {
@@ -60,7 +60,7 @@ export async function unsealList(phone: Phone, sealed: Uint8Array): Promise<Cash
 }
 
 /** INV-CASH-1: loading a list again keeps its log. @throws NexusError `other-office`, `same-vouchers` */
-export function addList({ books }: Phone, list: CashList): Book {
+export function addList({ books }: Phone, list: CashList): VoucherBook {
   const id = documentId(list)
   const known = books.find(book => book.id === id)
   if (known) return known
@@ -75,14 +75,14 @@ export function addList({ books }: Phone, list: CashList): Book {
 }
 
 /** Appends an entry if the rules allow it. @returns the rule that forbids it, or null */
-export function record({ list, log }: Book, entry: Entry): Breach | null {
+export function record({ list, log }: VoucherBook, entry: Entry): Breach | null {
   const breach = findBreach(list, replay(list, log), entry)
   if (breach === null) log.push(entry)
   return breach
 }
 
 interface Voucher {
-  book: Book
+  book: VoucherBook
   number: number
   units: bigint
 }
@@ -138,7 +138,7 @@ export function readGaugeFile(text: string): GaugeBatch {
 
 /** @throws NexusError `too-large` if no report could carry the proof */
 export function releaseLocally(
-  book: Book,
+  book: VoucherBook,
   cards: string[],
   readings: readonly GaugeBatch[],
   at: number,
@@ -149,5 +149,5 @@ export function releaseLocally(
   return record(book, { kind: 'local-release', at, cards: [...new Set(cards)], batches })
 }
 
-export const makeReport = ({ secret }: Phone, { id, log }: Book): Report =>
+export const makeReport = ({ secret }: Phone, { id, log }: VoucherBook): Report =>
   sign({ format: 'nexus-cash-report/1', list: id, log: [...log] }, secret)

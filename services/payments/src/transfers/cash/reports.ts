@@ -2,7 +2,7 @@
 
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError, NexusError, verificationError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { shortId } from '../../formats/cash/codes.ts'
 import { type CashDocument, documentId, type Report, readDocument } from '../../formats/cash/documents.ts'
 import { findParts, joinParts, type Part } from '../../formats/cash/qr-parts.ts'

@@ -1,5 +1,5 @@
 /** How the vouchers of a list relate to earlier and later payments to the same households. */
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { listTag } from '../../formats/cash/codes.ts'
 import type { Issued } from './office.ts'
 

@@ -1,6 +1,6 @@
 /** What `nexus pay serve` offers to phones. It needs no login: the app is public, and a report is signed. */
 import path from 'node:path'
-import type { FastifyInstance } from '@nexus/runtime/server'
+import type { FastifyInstance } from '@nexus/runtime/http/server'
 import { MAX_DOCUMENT_BYTES, readDocument } from '../../formats/cash/documents.ts'
 import type { WithLedger } from '../../store/shared-ledger.ts'
 import { takeReport } from './reports.ts'

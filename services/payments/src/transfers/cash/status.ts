@@ -1,11 +1,13 @@
 /** Where each list stands, and whether its cash adds up. */
 
+import { min } from '@nexus/kit/bigint'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY_MS } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { voucherAccount } from '../../formats/cash/account.ts'
 import { shortId } from '../../formats/cash/codes.ts'
-import { DAY_MS, expiryMs } from '../../formats/cash/documents.ts'
+import { expiryMs } from '../../formats/cash/documents.ts'
 import { type PaymentState, totalOf } from '../../store/ledger.ts'
 import { openComplaints } from './complaints.ts'
 import { findLists, type Issued, listPayments, requireLists } from './office.ts'
@@ -98,8 +100,6 @@ export function describeList(store: Store, issued: Issued, at: string) {
   }
 }
 export type ListStatus = ReturnType<typeof describeList>
-
-const min = (a: bigint, b: bigint): bigint => (a < b ? a : b)
 
 /** Vouchers that a late report took out of "refused" after another payment had left in their place. */
 const replacedInVain = (store: Store, list: string) =>

@@ -1,6 +1,6 @@
 /** What the core asks of a provider besides payouts. */
 import { inputError } from '@nexus/kit/errors'
-import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import { isBank, paysPhones, type Template } from '../../formats/template.ts'
 import { type Connection, openAccount } from './connection.ts'
 import type { Deposits } from './deposits.ts'

@@ -3,9 +3,9 @@ import { mkdir, rename } from 'node:fs/promises'
 import path from 'node:path'
 import { syncFolder, writeFileDurably } from '@nexus/kit/durable'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { milliseconds, readConfig, resolveFrom, resolveTls, tlsSchema, url } from '@nexus/runtime/config'
-import { requirePrivate } from '@nexus/runtime/private-file'
-import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
+import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
+import { milliseconds, readConfig, resolveFrom, resolveTls, tlsSchema, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import {
   asker,

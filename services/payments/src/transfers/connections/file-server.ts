@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { verificationError } from '@nexus/kit/errors'
-import { type Answer, jsonOf } from '@nexus/runtime/transport'
+import { type Answer, jsonOf } from '@nexus/runtime/http/transport'
 import { z } from 'zod'
 import { type Ask, type Counterpart, fileIdOf, type Skipped, unclear } from '../../formats/counterpart.ts'
 import { currencyDecimals } from '../../formats/currency.ts'

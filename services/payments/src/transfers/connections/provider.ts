@@ -1,5 +1,5 @@
-import type { Store } from '@nexus/runtime/sqlite'
-import type { Transport } from '@nexus/runtime/transport'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Transport } from '@nexus/runtime/http/transport'
 import type { z } from 'zod'
 import type { Ask, Counterpart } from '../../formats/counterpart.ts'
 import type { History } from '../../store/history.ts'

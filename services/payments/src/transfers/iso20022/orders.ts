@@ -1,5 +1,5 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals } from '../../formats/currency.ts'
 import type { Money } from '../../formats/iso20022/answers.ts'
 import type { BankSettings } from '../../formats/iso20022/settings.ts'

@@ -1,6 +1,6 @@
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals, moneyText } from '../../formats/currency.ts'
 import { type Answer, type Money, readAnswers } from '../../formats/iso20022/answers.ts'
 import { sumCharges } from '../../formats/iso20022/charges-reader.ts'

@@ -1,5 +1,5 @@
-import { setAlarm } from '@nexus/runtime/alarms'
-import { errorFields, type Log } from '@nexus/runtime/log'
+import { setAlarm } from '@nexus/runtime/alarms/alarms'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { describeHeldPayments } from '../../formats/counterpart.ts'
 import { moneyText } from '../../formats/currency.ts'
 import { CLOSED_FILE, type History } from '../../store/history.ts'

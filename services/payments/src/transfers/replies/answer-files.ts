@@ -1,6 +1,6 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { paymentIdsIn } from '../../store/history.ts'
 import type { Payment } from '../../store/ledger.ts'
 import { applyBankFile, type BankResults } from '../iso20022/results.ts'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readAccount, readPhone } from '@nexus/kit/destination'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { addDays, isDay } from '../../formats/day.ts'
 import { latinDigits } from '../../formats/letters.ts'
 import { personKey } from '../../formats/same-person.ts'

@@ -1,5 +1,5 @@
 import { plainName } from '@nexus/kit/tables/dialect'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { ColumnSample, Columns } from './table.ts'
 
 export const MATCH_BY = ['reference', 'number', 'person'] as const

@@ -1,5 +1,5 @@
 import { readPhone } from '@nexus/kit/destination'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { readCurrency } from '../../formats/currency-signs.ts'
 import { latinDigits, plainWords } from '../../formats/letters.ts'
 import { isBank, paysPhones } from '../../formats/template.ts'

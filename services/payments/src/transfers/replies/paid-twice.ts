@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { keepFee } from '../../store/fees.ts'
 import { heardOf } from '../../store/heard.ts'
 import { amountReader } from './amounts.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Change, DECIDE, type Heard, hear, heardOf } from '../../store/heard.ts'
 import type { Said, Word } from '../../store/verdict.ts'
 

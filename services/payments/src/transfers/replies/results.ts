@@ -1,5 +1,5 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { isBank } from '../../formats/template.ts'
 import { sourceOf } from '../../store/heard.ts'
 import { importOf } from '../../store/ledger.ts'

@@ -1,5 +1,5 @@
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { paysCash, paysVouchers } from '../../formats/template.ts'
 import { keepFee } from '../../store/fees.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
 import { decodeText } from '@nexus/kit/tables/text'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { compileRule, splitRules } from './file.ts'
 import { ruleEnvironment } from './language.ts'
 

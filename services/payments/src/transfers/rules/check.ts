@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Finding, MAX_FINDING_ROWS } from '../../formats/finding.ts'
 import { findBatch } from '../../store/batches.ts'
 import { importOf } from '../../store/ledger.ts'

@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { retypedKey, targetKey } from '../../formats/same-person.ts'
 import { eachPayment, type ImportRow, type Payment } from '../../store/ledger.ts'
 import type { Period } from './language.ts'

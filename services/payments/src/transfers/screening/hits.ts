@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { type Decision, requireSound } from '../../people/sanctions/decision.ts'
 import {
   type DatedCheck,

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Row, Store } from '@nexus/runtime/sqlite'
+import type { Row, Store } from '@nexus/runtime/database/sqlite'
 import { carryHits, findEarlierHits } from '../../people/sanctions/earlier-hits.ts'
 import { keepCheck, lastCheck, unclearedHits } from '../../people/sanctions/records.ts'
 import { type Standing, screenEach, standingOf } from '../../people/sanctions/screen.ts'

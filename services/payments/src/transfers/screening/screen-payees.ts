@@ -1,6 +1,6 @@
 /** Screens the people who have an account on chain, before they are owed anything. */
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { payeeHitFinder, REGISTER, shareChecks, toScreenable } from '../../people/register/checks.ts'
 import { type Decision, requireSound } from '../../people/sanctions/decision.ts'
 import { findHeldImports, keepAnswer, keepCheck, lastCheck, withoutNames } from '../../people/sanctions/records.ts'

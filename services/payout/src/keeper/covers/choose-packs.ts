@@ -1,13 +1,13 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import type { Pack, PoolCover } from '@nexus/cover/onchain/pools/settle'
+import type { PackListing, PoolCover } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import type { BatchReader } from '@nexus/runtime/batch-reader'
 import { type CheckpointCall, type ProductHistory, shortenHistory } from '@nexus/runtime/pools/checkpoints'
 import { askOutcome, createEvidenceReader } from '@nexus/runtime/pools/evidence'
 import { chooseEvidence, deadlines, isBeforeDeadline } from '@nexus/runtime/pools/rules'
 import type { PoolsContract } from '@nexus/runtime/pools/terms'
 import { changesOf, type ProductTimeline } from '@nexus/runtime/pools/timeline'
+import type { BatchReader } from '@nexus/runtime/rpc/batch-reader'
 import type { Packs } from './packs.ts'
 import type { RegistryTime } from './when.ts'
 
@@ -20,7 +20,7 @@ export interface SettlementPacksDeps {
 
 export interface SettlementPacks {
   /** What `settle` takes now. Undefined if it would change nothing. */
-  packs?: readonly Pack[] | undefined
+  packs?: readonly PackListing[] | undefined
   /** In place of `packs`, while they are too many for one transaction. */
   step?: CheckpointCall | undefined
   /** When time alone can next change that, in unix seconds. */

@@ -1,12 +1,12 @@
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Hex } from '@nexus/kit/canonical'
-import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
-import { readEvents } from '@nexus/runtime/events'
-import { createFollower, type Followed } from '@nexus/runtime/follow'
-import type { Log as ServiceLog } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import { type Chain, type Head, readChain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { createFollower, type Followed } from '@nexus/runtime/events/follow'
+import { readEvents } from '@nexus/runtime/events/read'
+import type { Log as ServiceLog } from '@nexus/runtime/service/log'
 import { getAbiItem, type Log } from 'viem'
-import type { Pack } from './when.ts'
+import type { PackInHistory } from './when.ts'
 
 /** The history of each window, as last seen. Its tables are those of `coversMigration`. */
 export interface Packs {
@@ -15,9 +15,9 @@ export interface Packs {
   /** Events that an endpoint has lost, in words: the registry knows of them. Empty when all is well. */
   missing(): readonly string[]
   /** In the order in which they were anchored. */
-  ofWindow(feedId: Hex, from: number, to: number): Pack[]
+  ofWindow(feedId: Hex, from: number, to: number): PackInHistory[]
   /** Of this window and of those inside it, in the same order. */
-  within(feedId: Hex, from: number, to: number): Pack[]
+  within(feedId: Hex, from: number, to: number): PackInHistory[]
   /** Packs whose dispute is open at this time, in unix seconds. */
   disputed(nowSeconds: number): Hex[]
   /** Calls back with each pack that is new, or that became final, disputed or void. */
@@ -43,7 +43,7 @@ type PackLog = Log<bigint, number, false, undefined, true, typeof events>
 
 /** The history of one window, as the contracts take it. */
 export const storedHistory = (database: Store, { feedId, from, to }: { feedId: Hex; from: number; to: number }) =>
-  database.all<Pick<Pack, 'aepId' | 'listedAt'>>(
+  database.all<Pick<PackInHistory, 'aepId' | 'listedAt'>>(
     `SELECT aep_id AS aepId, listed_at AS listedAt FROM packs WHERE feed_id = ? AND from_s = ? AND to_s = ?
      ORDER BY block_number, log_index`,
     feedId,
@@ -95,7 +95,7 @@ export function createPacks(chain: Chain, database: Store, { registry, fromBlock
   const follower = createFollower(chain, database, followed, { log })
 
   const ends = 'SELECT json_group_array(final_at) FROM pack_ends WHERE aep_id = packs.aep_id AND final_at IS NOT NULL'
-  const select = (where: string, feedId: Hex, from: number, to: number): Pack[] =>
+  const select = (where: string, feedId: Hex, from: number, to: number): PackInHistory[] =>
     database
       .all<{ aep_id: Hex; listed_at: number; ends: string }>(
         `SELECT aep_id, listed_at, (${ends}) AS ends FROM packs WHERE feed_id = ? AND ${where}

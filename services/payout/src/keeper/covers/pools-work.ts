@@ -1,13 +1,19 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { highestReading, type Pack, type PoolCover, type Product, settleCall } from '@nexus/cover/onchain/pools/settle'
+import {
+  highestReading,
+  type PackListing,
+  type PoolCover,
+  type Product,
+  settleCall,
+} from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import { type BatchReader, createBatchReader, isChainDown } from '@nexus/runtime/batch-reader'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { errorFields, type Log } from '@nexus/runtime/log'
-import { readMulticall } from '@nexus/runtime/multicall'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
 import { openPoolsContract, type PoolsContract } from '@nexus/runtime/pools/terms'
+import { type BatchReader, createBatchReader, isChainDown } from '@nexus/runtime/rpc/batch-reader'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
+import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { toHex, zeroHash } from 'viem'
 import { createPackChooser, type SettlementPacks } from './choose-packs.ts'
 import type { Packs } from './packs.ts'
@@ -60,7 +66,11 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
   }
 
   /** The packs that the first version takes for each cover: of a whole window all its packs, of any reading the one that adds something. */
-  async function packsFor(head: Head, coverIds: readonly bigint[], histories: readonly Pack[][]): Promise<Pack[][]> {
+  async function packsFor(
+    head: Head,
+    coverIds: readonly bigint[],
+    histories: readonly PackListing[][],
+  ): Promise<PackListing[][]> {
     const covers = await readMulticall<PoolCover>(
       chain,
       head,
@@ -102,7 +112,12 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
   }
 
   /** @returns a function that chooses the packs of one of these covers */
-  async function chooserFor(head: Head, reader: BatchReader, ids: readonly bigint[], historiesOf: () => Pack[][]) {
+  async function chooserFor(
+    head: Head,
+    reader: BatchReader,
+    ids: readonly bigint[],
+    historiesOf: () => PackListing[][],
+  ) {
     const { packs } = deps
     if (packs && (await terms.deployment(reader)).version === 2)
       return createPackChooser(

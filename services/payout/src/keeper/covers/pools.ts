@@ -4,12 +4,12 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { PoolCover, Product } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import { unpackHeader } from '@nexus/kit/report'
-import { type BatchReader, createBatchReader, isChainDown } from '@nexus/runtime/batch-reader'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { errorFields, type Log as ServiceLog } from '@nexus/runtime/log'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { deadlines, isAccepted } from '@nexus/runtime/pools/rules'
 import { openPoolsContract, type PoolsContract } from '@nexus/runtime/pools/terms'
-import type { Store } from '@nexus/runtime/sqlite'
+import { type BatchReader, createBatchReader, isChainDown } from '@nexus/runtime/rpc/batch-reader'
+import { errorFields, type Log as ServiceLog } from '@nexus/runtime/service/log'
 import { SETTLING_SECONDS } from '@nexus/runtime/unpaid/pools'
 import { getAbiItem, toHex } from 'viem'
 import { createSharedFollower, type SharedFollower } from '../tasks/follower.ts'
@@ -19,7 +19,7 @@ import type { Covers } from './book.ts'
 import type { Packs } from './packs.ts'
 import { readRegistryTime } from './registry-time.ts'
 import { tellUnread } from './terms.ts'
-import type { Pack, RegistryTime } from './when.ts'
+import type { PackInHistory, RegistryTime } from './when.ts'
 
 /** For the keeper's own database, after `coversMigration`. */
 export const poolCoversMigration = `
@@ -225,7 +225,7 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
   }
 
   /** Of a whole window all its packs; of any reading those that the product accepts. */
-  function packsFor(terms: TermsRow): Pack[] {
+  function packsFor(terms: TermsRow): PackInHistory[] {
     const window = [terms.feed_id, terms.from_s, terms.to_s] as const
     if (terms.pays_any_reading === 0) return packs.ofWindow(...window)
     return packs.within(...window).filter(({ aepId }) => {

@@ -1,8 +1,8 @@
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
 import type { RegistryTime } from './when.ts'
 
 /** @throws NexusError `chain-unavailable`, retryable */

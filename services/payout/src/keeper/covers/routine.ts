@@ -1,4 +1,4 @@
-import { DAY, HOUR } from '../tasks/job.ts'
+import { DAY, HOUR } from '@nexus/kit/time'
 
 /** More open covers than this are looked at less often than daily, so that a keeper's cost at rest has a limit. */
 const COVERS_A_DAY = 2_500

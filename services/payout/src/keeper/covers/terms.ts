@@ -1,10 +1,10 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import type { Hex } from '@nexus/kit/canonical'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
-import type { Store } from '@nexus/runtime/sqlite'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
 
 /** Terms that are read in one pass. */
 const MAX_TERMS = 500

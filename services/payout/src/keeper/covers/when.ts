@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 
 /** A pack in the history of its window. */
-export interface Pack {
+export interface PackInHistory {
   aepId: Hex
   /** on the registry's running time */
   listedAt: number
@@ -16,7 +16,7 @@ export interface Part {
   /** Unix seconds: from then on nothing is awaited, however the registry was paused. */
   cutoffAt?: number | undefined
   /** All of its window, in order. */
-  packs: readonly Pack[]
+  packs: readonly PackInHistory[]
 }
 
 /** The registry's clocks at a block. Running time is unix time without the registry's pauses. */

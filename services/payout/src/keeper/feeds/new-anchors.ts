@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 /** @returns a function that picks the tasks whose feed has other anchors than at its last call */
 export function watchNewAnchors(store: Store, feedOf: (id: string) => Hex): (ids: readonly string[]) => string[] {

@@ -5,12 +5,13 @@ import { anchorStateOf, isFinal } from '@nexus/chain/states'
 import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
-import type { Chain } from '@nexus/runtime/chain'
-import { explainFailure } from '@nexus/runtime/failures'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY, HOUR } from '@nexus/kit/time'
+import type { Chain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { explainFailure } from '@nexus/runtime/rpc/failures'
 import { possible } from '../jobs/possible.ts'
 import { lower, type Tokens } from '../jobs/tokens.ts'
-import { DAY, eventsOf, HOUR, type Job, type Plan, type Skipped, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, type Job, type KeeperCall, type Plan, type Skipped, sourceOf, type View } from '../tasks/job.ts'
 import type { Tasks } from '../tasks/tables.ts'
 import { watchNewAnchors } from './new-anchors.ts'
 
@@ -98,7 +99,7 @@ function createPaymentsJob({ client, store, tasks, tokens, fees: address, regist
 
     const unpaid = await listUnpaid(id, budget, view)
     const final = unpaid.filter(({ state }) => isFinal(state))
-    const steps = new Map<number, Step>()
+    const steps = new Map<number, KeeperCall>()
     const skipped: Skipped[] = []
     for (const { aep_id: aepId, block_number: deployedAtBlock, period } of final) {
       if (steps.size >= Math.min(MAX_STEPS, Number(assets / feeAssets))) break
@@ -157,7 +158,7 @@ function createWithdrawalsJob({ tokens, fees: address }: SponsorsDeps): Job {
   async function plan(operator: string, view: View): Promise<Plan> {
     const credits = view.values(DUE, operator)
     const assets = new Set(await Promise.all([...new Set(credits)].map(budgetId => readAsset(view, budgetId))))
-    const steps: Step[] = []
+    const steps: KeeperCall[] = []
     let isRefused = false
     for (const asset of [...assets].filter(tokens.isAllowed)) {
       const due = await view.read<bigint>({ ...fees, functionName: 'dueOf', args: [asset, operator] })

@@ -1,6 +1,7 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import type { Hex } from '@nexus/kit/canonical'
-import { DAY, eventsOf, HOUR, type Job, type Step, sourceOf } from '../tasks/job.ts'
+import { DAY, HOUR } from '@nexus/kit/time'
+import { eventsOf, type Job, type KeeperCall, sourceOf } from '../tasks/job.ts'
 import { idText } from './pool-tokens.ts'
 import { possible } from './possible.ts'
 
@@ -27,7 +28,7 @@ export function createCompensationJob(address: Hex): Job {
     async plan(id, view) {
       const now = view.head.timestamp
       const args = [Number(id)]
-      const stepOf = (functionName: string, of: readonly unknown[], cover: unknown = 'COVER'): Step => ({
+      const stepOf = (functionName: string, of: readonly unknown[], cover: unknown = 'COVER'): KeeperCall => ({
         key: `${functionName}-bonds:${of.join(':')}`,
         call: { ...bonds, functionName, args: of },
         what: `share out the lost bonds of committee ${id}`,

@@ -4,15 +4,14 @@ import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
 import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { type ContractFunctionReturnType, toHex } from 'viem'
 import {
   type ContractCall,
-  DAY,
   eventsOf,
-  HOUR,
   type Job,
+  type KeeperCall,
   type Plan,
-  type Step,
   sourceOf,
   startedBy,
   type View,
@@ -92,7 +91,7 @@ export function createComplaintsJob(at: GrievanceContracts, awaitDraw: AwaitDraw
   async function planClosed(id: string, view: View): Promise<Plan> {
     const caseId = BigInt(id)
     const ordered = await view.read<Orders>({ ...orders, functionName: 'ordersOf', args: [caseId] })
-    const stepOf = (call: ContractCall, command: string): Step => ({
+    const stepOf = (call: ContractCall, command: string): KeeperCall => ({
       key: `${call.functionName}-complaint:${id}:${call.args?.[1] ?? ''}:${ordered.awardedAssets}`,
       call,
       what: `carry out the ruling of complaint ${id}`,

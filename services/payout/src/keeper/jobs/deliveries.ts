@@ -1,9 +1,10 @@
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { deliveryStatuses } from '@nexus/cover/onchain/gateway'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Store } from '@nexus/runtime/sqlite'
+import { HOUR } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { watchNewAnchors } from '../feeds/new-anchors.ts'
-import { eventsOf, HOUR, type Job, type Step, sourceOf } from '../tasks/job.ts'
+import { eventsOf, type Job, type KeeperCall, sourceOf } from '../tasks/job.ts'
 import type { Queue } from '../tasks/queue.ts'
 import type { Tasks } from '../tasks/tables.ts'
 
@@ -91,7 +92,7 @@ export function createDeliveriesJob({ gateways, store, tasks, queue, listed }: D
       const isListed = listed.includes(recipient)
       const hasFailed = queue.statesOf(KIND, id).includes('refused') || view.hasReverted(KIND, id)
       const steps = due.map(
-        ({ aepId }): Step => ({
+        ({ aepId }): KeeperCall => ({
           key: `deliver:${address}:${recipient}:${aepId}`,
           call: { ...gateway, functionName: 'deliver', args: [recipient, aepId] },
           what: `deliver evidence ${aepId} to ${recipient}`,

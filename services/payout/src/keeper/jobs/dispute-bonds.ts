@@ -2,8 +2,9 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY } from '@nexus/kit/time'
 import { isAddress, zeroAddress } from 'viem'
-import { type ContractCall, DAY, eventsOf, type Job, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { type ContractCall, eventsOf, type Job, type KeeperCall, sourceOf, type View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
 
 const KIND = 'dispute-bond'
@@ -39,7 +40,7 @@ export function createDisputeBondsJob(registry: Hex, bonds: Hex | undefined): Jo
       const disputes = { address, abi: disputeBondAbi } as const
       const [disputer] = await view.simulate<Hex>([{ ...disputes, functionName: 'disputerOf', args: [aepId] }])
       if (!disputer?.ok) return {} // the founder disputes without a bond
-      const step = (call: ContractCall, what: string): Step => ({
+      const step = (call: ContractCall, what: string): KeeperCall => ({
         key: `${call.functionName}-dispute:${aepId}`,
         call,
         what: `${what} of the dispute about ${aepId}`,

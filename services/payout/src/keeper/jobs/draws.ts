@@ -1,10 +1,11 @@
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
 import { timedPanelsAbi } from '@nexus/chain/abi/TimedPanels'
 import type { Hex } from '@nexus/kit/canonical'
-import { errorFields } from '@nexus/runtime/log'
-import { jsonOf, type Transport } from '@nexus/runtime/transport'
+import { HOUR } from '@nexus/kit/time'
+import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
+import { errorFields } from '@nexus/runtime/service/log'
 import { zeroHash } from 'viem'
-import { EVERY_PASS, HOUR, type Plan, type View } from '../tasks/job.ts'
+import { EVERY_PASS, type Plan, type View } from '../tasks/job.ts'
 
 export interface DrawsDeps {
   /** GrievancePanels or TimedPanels. */

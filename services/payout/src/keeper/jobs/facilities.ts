@@ -3,10 +3,11 @@ import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { brakeAbi, FOR_EVER } from '@nexus/cover/onchain/brake'
 import { canRoll, divideReturns, encodeLayerId, layers, STANDING } from '@nexus/cover/onchain/facilities/layers'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
-import { minOf } from '@nexus/cover/onchain/pools/shares'
+import { min } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { type ContractFunctionReturnType, zeroAddress } from 'viem'
-import { DAY, eventsOf, HOUR, type Job, type Plan, type Skipped, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, type Job, type KeeperCall, type Plan, type Skipped, sourceOf, type View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
 import { lower, type Token, type Tokens } from './tokens.ts'
 
@@ -59,7 +60,7 @@ export function createFacilitiesJob(address: Hex, tokens: Tokens): Job {
     token: Token,
     verb: 'roll' | 'pay',
     { layer, account, assets, paidAssets }: Due,
-  ): Step {
+  ): KeeperCall {
     const id = encodeLayerId(facility, layer)
     return {
       key: `facility:${verb}:${id}:${account}:${paidAssets}`,
@@ -78,7 +79,7 @@ export function createFacilitiesJob(address: Hex, tokens: Tokens): Job {
       let room = await view.read<bigint>(call('maxDeposit', encodeLayerId(next, layer)))
       const fitting: Due[] = []
       for (const due of orders.filter(one => one.layer === layer).sort((a, b) => Number(b.assets - a.assets))) {
-        const assets = minOf(due.assets, room)
+        const assets = min(due.assets, room)
         // A partial roll takes all the room that it finds, so it goes after the others are mined.
         if (assets < minAssets || (assets < due.assets && fitting.length > 0)) break
         fitting.push({ ...due, assets })
@@ -120,7 +121,7 @@ export function createFacilitiesJob(address: Hex, tokens: Tokens): Job {
       ...due.filter(({ hasOrder }) => !(hasOrder && isWaiting)).map(one => toStep(facility, token, 'pay', one)),
     ]
     // Each is tried alone: together they could exceed the gas of one simulation.
-    const steps: Step[] = []
+    const steps: KeeperCall[] = []
     for (const step of wanted) steps.push(...(await possible(view, [step])))
     const refused = wanted.filter(step => !steps.includes(step))
     return {

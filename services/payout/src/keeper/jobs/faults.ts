@@ -3,9 +3,10 @@ import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { unpackHeader } from '@nexus/kit/report'
-import { type Chain, readChain } from '@nexus/runtime/chain'
+import { DAY, HOUR } from '@nexus/kit/time'
+import { type Chain, readChain } from '@nexus/runtime/chain/chain'
 import { isHex } from 'viem'
-import { DAY, eventsOf, HOUR, type Job, type Plan, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, type Job, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
 
 export interface FaultsDeps {

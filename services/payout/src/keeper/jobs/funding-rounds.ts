@@ -1,8 +1,9 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { type ContractFunctionReturnType, parseAbi, zeroHash } from 'viem'
-import { DAY, HOUR, type Job, type Plan, type Step, type View } from '../tasks/job.ts'
+import type { Job, KeeperCall, Plan, View } from '../tasks/job.ts'
 import { planPlainTransfers } from './plain-transfers.ts'
 import { possible } from './possible.ts'
 import { planRemovals, refundCommand } from './removed-donors.ts'
@@ -60,7 +61,7 @@ export function createRoundsJob({ factory, account, known, postedResultOf }: Rou
     args: readonly unknown[],
     command: string,
     weight: number,
-  ): Step => ({
+  ): KeeperCall => ({
     key: `${functionName}-round:${round}:${args.filter(one => typeof one !== 'object').join(':')}`,
     call: { address: round, abi: quadraticRoundAbi, functionName, args },
     what: `${functionName} of round ${round}`,
@@ -70,7 +71,7 @@ export function createRoundsJob({ factory, account, known, postedResultOf }: Rou
   })
 
   /** A round without projects cannot start. Rounds of the first four releases refuse this, and refund after their review. */
-  async function planUnstarted(round: Hex, view: View, { given, funders }: RoundHistory): Promise<Step[]> {
+  async function planUnstarted(round: Hex, view: View, { given, funders }: RoundHistory): Promise<KeeperCall[]> {
     if (given.size > 0) return []
     const [funder = 'FUNDER'] = funders
     const step = stepOf(round, 'cancelUnstarted', [round], `refund-pool ${round} ${funder}`, DONOR_WEIGHT)
@@ -78,7 +79,7 @@ export function createRoundsJob({ factory, account, known, postedResultOf }: Rou
   }
 
   /** Returns the credits that residents did not use. A gate can be anybody's contract, so it gets only spare gas. */
-  async function planCredits(round: Hex, view: View, { gate }: Terms): Promise<Step[]> {
+  async function planCredits(round: Hex, view: View, { gate }: Terms): Promise<KeeperCall[]> {
     const call = { address: gate, abi: creditsAbi, functionName: 'returnCredits', args: [round] }
     const [answer] = await view.simulate<bigint>([call])
     if (!answer?.ok || !answer.result) return []
@@ -166,7 +167,7 @@ export function createRoundsJob({ factory, account, known, postedResultOf }: Rou
       view.read<Terms>({ address: factory, abi: roundFactoryAbi, functionName: 'termsOf', args: [round] }),
       view.read<number>({ ...contract, functionName: 'status' }),
     ])
-    const late = (first: Step | undefined) => {
+    const late = (first: KeeperCall | undefined) => {
       const message = `round ${round} has money that waits to be paid. Anyone can go on: ${first?.command}`
       return first ? [{ code: 'payout-late', message, afterSeconds: HOUR }] : []
     }

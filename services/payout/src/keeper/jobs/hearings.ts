@@ -1,8 +1,8 @@
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import { findingStateOf, hearingStateOf } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import { EVERY_PASS, eventsOf, HOUR, type Job, type Plan, sourceOf, type View } from '../tasks/job.ts'
+import { formatUtcSeconds, HOUR } from '@nexus/kit/time'
+import { EVERY_PASS, eventsOf, type Job, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import type { AwaitDraw } from './draws.ts'
 import { possible } from './possible.ts'
 

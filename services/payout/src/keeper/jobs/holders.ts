@@ -1,7 +1,9 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { sumAssets } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { encodeFunctionData, zeroAddress } from 'viem'
-import { DAY, eventsOf, HOUR, type Job, type Note, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, type Job, type KeeperCall, type Note, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import { idText, ONE, type PoolToken, poolIdOf } from './pool-tokens.ts'
 import { lower, type Token, type Tokens } from './tokens.ts'
 
@@ -41,7 +43,6 @@ interface Memory {
   paysSingly: boolean
 }
 
-const sum = (holders: readonly Holder[]) => holders.reduce((total, { assets }) => total + assets, 0n)
 const largestFirst = (a: Holder, b: Holder) => Number(b.assets - a.assets)
 const holdersText = (count: number) => (count === 1 ? '1 holder' : `${count} holders`)
 
@@ -111,21 +112,21 @@ export function createHoldersJob(deps: HoldersDeps, poolToken: PoolToken): Job {
     return tried.filter((_, n) => answers[n]?.ok)
   }
 
-  function stepOf(id: string, batch: readonly Holder[], token: Token, budget: string | undefined): Step {
+  function stepOf(id: string, batch: readonly Holder[], token: Token, budget: string | undefined): KeeperCall {
     const [first = zeroAddress] = batch.map(({ account }) => account)
     const data = batch.map(({ account }) => encodeFunctionData(collectCall(id, account)))
     return {
-      key: `collect:${id}:${first}:${sum(batch)}`,
+      key: `collect:${id}:${first}:${sumAssets(batch)}`,
       call: batch.length === 1 ? collectCall(id, first) : { ...contract, functionName: 'multicall', args: [data] },
-      what: `pay ${token.text(sum(batch))} to ${holdersText(batch.length)} of ${describe(id)}`,
+      what: `pay ${token.text(sumAssets(batch))} to ${holdersText(batch.length)} of ${describe(id)}`,
       command: commandOf(id, batch.length === 1 ? first : 'HOLDER'),
       budget,
-      weight: token.wholeTokens(sum(batch)) / batch.length,
+      weight: token.wholeTokens(sumAssets(batch)) / batch.length,
       maxGas: MAX_GAS_PER_HOLDER * batch.length,
     }
   }
 
-  function stepsOf(id: string, payable: readonly Holder[], token: Token, { paysSingly }: Memory): Step[] {
+  function stepsOf(id: string, payable: readonly Holder[], token: Token, { paysSingly }: Memory): KeeperCall[] {
     const isOwnList = ({ account, assets }: Holder) => {
       const households = deps.householdsOf(account, token.address)
       return households !== undefined && assets >= token.minAssets * BigInt(households)
@@ -187,12 +188,12 @@ export function createHoldersJob(deps: HoldersDeps, poolToken: PoolToken): Job {
     const [first] = owed
     const refused = owed.find(({ account }) => (memory.refusedUntil.get(account) ?? 0) > now)
     // Rounding leaves less than one base unit for each payment.
-    const unexplained = outstanding - sum(due) - sum(unread) - BigInt(view.values(kind, id).length)
+    const unexplained = outstanding - sumAssets(due) - sumAssets(unread) - BigInt(view.values(kind, id).length)
     if (first) {
       const remedy = refused
         ? `The token refuses ${refused.account}: only this holder can send its money elsewhere, with collect(id, account, to) of CoverPools`
         : `Anyone can pay them: ${commandOf(id, first.account)}`
-      late(`${holdersText(owed.length)} of ${describe(id)} can collect ${token.text(sum(owed))}. ${remedy}`)
+      late(`${holdersText(owed.length)} of ${describe(id)} can collect ${token.text(sumAssets(owed))}. ${remedy}`)
     } else if (unexplained >= token.minAssets)
       late(
         `${token.text(unexplained)} of ${describe(id)} is owed to holders that no event names. Name another endpoint in chain.rpcUrls, and check with nexus pool audit`,

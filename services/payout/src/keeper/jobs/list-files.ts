@@ -3,7 +3,7 @@ import path from 'node:path'
 import { type ListView, readList } from '@nexus/cover/terms/distribution/list'
 import { MAX_LIST_BYTES, readListFile } from '@nexus/cover/terms/distribution/list-file'
 import { inputError } from '@nexus/kit/errors'
-import type { Alarm } from '@nexus/runtime/alarms'
+import type { Alarm } from '@nexus/runtime/alarms/alarms'
 import { acceptedFile, acceptedFolder, copyDurably, readStamp, syncFile } from './accepted-lists.ts'
 
 export interface ListFile {

@@ -6,8 +6,8 @@ import { claimsEndFor, LATE_CLAIM_SECONDS } from '@nexus/cover/onchain/distribut
 import { structOf } from '@nexus/cover/onchain/distribution/read'
 import { claimOf } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import { DAY, EVERY_PASS, eventsOf, HOUR, type Job, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { DAY, formatUtcSeconds, HOUR } from '@nexus/kit/time'
+import { EVERY_PASS, eventsOf, type Job, type KeeperCall, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import { holderOf, type KnownList, type KnownLists } from './known-lists.ts'
 import { balanceCall, lower, type Token, type Tokens } from './tokens.ts'
 
@@ -42,7 +42,7 @@ interface Memory {
 
 const householdsText = (count: number) => (count === 1 ? '1 household' : `${count} households`)
 
-const restStep = (distribution: Hex, token: Token, assets: bigint, file: string): Step => ({
+const restStep = (distribution: Hex, token: Token, assets: bigint, file: string): KeeperCall => ({
   key: `send-rest:${distribution}:${assets}`,
   call: { address: distribution, abi: distributionAbi, functionName: 'sendRest', args: [token.address] },
   what: `send the rest of list ${distribution}, ${token.text(assets)}, to the commons`,
@@ -130,7 +130,7 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     const steps = owed
       .filter(([, { balance }]) => balance === unclaimed)
       .slice(0, MAX_BATCHES)
-      .map(([batch, { assets, households }]): Step => {
+      .map(([batch, { assets, households }]): KeeperCall => {
         const first = batch * MAX_BATCH
         const claim = claimOf(list, first, Math.min(MAX_BATCH, list.entries.length - first))
         return {
@@ -160,7 +160,7 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     const [probe] = await view.simulate([{ address: distribution, abi: distributionAbi, functionName: 'holder' }])
     const isOpen = probe?.ok === true
     const command = `nexus distribution claim --list ${file}`
-    const open: Step = {
+    const open: KeeperCall = {
       key: `open-list:${distribution}`,
       call: { address: factory, abi: distributionFactoryAbi, functionName: 'open', args: [structOf(list.terms)] },
       what: `open ${file}`,
@@ -175,7 +175,7 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     const what = `collect ${token.text(waiting)} for ${file}`
     // Anyone can send dust to the holder, and each collection means one more claim for every household.
     if (waiting >= token.minAssets * BigInt(list.entries.length)) {
-      const collect: Step = {
+      const collect: KeeperCall = {
         key: `collect-list:${distribution}:${view.head.number}`,
         call: { address: distribution, abi: distributionAbi, functionName: 'collect' },
         what,

@@ -5,13 +5,14 @@ import { listHistories } from '@nexus/cover/onchain/pools/packs'
 import { readCoverPartsAt } from '@nexus/cover/onchain/pools/parts'
 import type { PoolCover } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Chain } from '@nexus/runtime/chain'
-import type { Store } from '@nexus/runtime/sqlite'
+import { DAY, HOUR } from '@nexus/kit/time'
+import type { Chain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import { encodePacks, shortenForClaim } from '@nexus/staking/operator-bonds/harm'
 import { chooseReport, type ReportedHarm } from '@nexus/staking/operator-bonds/loss'
 import { encodeFunctionData, keccak256 } from 'viem'
 import { storedHistory } from '../covers/packs.ts'
-import { DAY, eventsOf, HOUR, type Job, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, type Job, type KeeperCall, sourceOf, type View } from '../tasks/job.ts'
 import { idText, poolIdOf } from './pool-tokens.ts'
 import { possible } from './possible.ts'
 
@@ -58,7 +59,7 @@ export function createLossesJob({ client, store, bonds: address, book, pools, co
 
   const readHistory = (window: FeedWindow) => storedHistory(store, window)
 
-  async function planCover(id: string, lie: Lie, view: View): Promise<Step[]> {
+  async function planCover(id: string, lie: Lie, view: View): Promise<KeeperCall[]> {
     const { falseAep, configVersion } = lie
     const coverId = BigInt(id)
     const call = { address: pools, abi: coverPoolsAbi, functionName: 'coverOf', args: [coverId] }

@@ -1,10 +1,10 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY } from '@nexus/kit/time'
 import type { ChannelsConfig } from '@nexus/runtime/alerts/config'
 import { openJournal } from '@nexus/runtime/alerts/journal'
 import { createTeller } from '@nexus/runtime/alerts/teller'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Store } from '@nexus/runtime/sqlite'
-import { DAY } from '../tasks/job.ts'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Clock } from '@nexus/runtime/service/clock'
 
 export interface Notice {
   to: Hex

@@ -4,6 +4,7 @@ import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { DAY, HOUR } from '@nexus/kit/time'
 import {
   type ContractFunctionArgs,
   decodeAbiParameters,
@@ -11,7 +12,7 @@ import {
   encodeFunctionData,
   getAbiItem,
 } from 'viem'
-import { DAY, eventsOf, HOUR, type Job, type Overdue, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, type Job, type KeeperCall, type Overdue, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import type { KnownList, KnownLists } from './known-lists.ts'
 import { type Officers, REMINDER_SECONDS } from './officers.ts'
 import { ROUNDING_TOKENS, readWaiting } from './runs.ts'
@@ -112,7 +113,7 @@ export function createOrdersJob(deps: OrdersDeps): Job {
     })
   }
 
-  async function repaySteps(view: View, debts: readonly Debt[], file: string): Promise<Step[]> {
+  async function repaySteps(view: View, debts: readonly Debt[], file: string): Promise<KeeperCall[]> {
     if (debts.length === 0) return []
     const calls = debts.map(({ order }) => ({ ...contract, functionName: 'repay', args: [order] }) as const)
     const answers = await view.simulate(calls)
@@ -155,7 +156,7 @@ export function createOrdersJob(deps: OrdersDeps): Job {
   }
 
   /** Gives the money of abandoned orders back to the people, so that it can be ordered again. */
-  async function returnSteps(view: View, running: readonly Running[], file: string): Promise<Step[]> {
+  async function returnSteps(view: View, running: readonly Running[], file: string): Promise<KeeperCall[]> {
     const due = running.filter(({ returnableAt }) => returnableAt <= view.head.timestamp).slice(0, MAX_BATCH)
     const calls = due.map(({ order }) => ({ ...contract, functionName: 'giveBack', args: [order] }) as const)
     const answers = await view.simulate(calls) // earlier contracts give back less

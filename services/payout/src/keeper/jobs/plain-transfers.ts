@@ -1,6 +1,7 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Hex } from '@nexus/kit/canonical'
-import { DAY, HOUR, type Step, type View } from '../tasks/job.ts'
+import { DAY, HOUR } from '@nexus/kit/time'
+import type { KeeperCall, View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
 
 /**
@@ -11,14 +12,14 @@ export async function planPlainTransfers(
   round: Hex,
   view: View,
   { contributeUntil, reviewUntil }: { contributeUntil: number; reviewUntil: number },
-): Promise<{ steps: Step[]; lookAt: number }> {
+): Promise<{ steps: KeeperCall[]; lookAt: number }> {
   const now = view.head.timestamp
   const from = Math.max(contributeUntil, reviewUntil - DAY)
   // In rounds of the third release, a call that is mined after the review sends the money to the commons.
   const until = reviewUntil - Math.min(HOUR, Math.floor((reviewUntil - from) / 2))
   if (now < from) return { steps: [], lookAt: from }
   if (now >= until) return { steps: [], lookAt: reviewUntil }
-  const step: Step = {
+  const step: KeeperCall = {
     key: `add-plain-transfers:${round}`,
     call: { address: round, abi: quadraticRoundAbi, functionName: 'fundPool', args: [0n] },
     what: `add plain transfers to the pool of round ${round}`,

@@ -1,6 +1,7 @@
 /** The tokens of CoverPools whose holders the keeper pays. Deposits are left out: depositors collect by themselves. */
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { PoolCover } from '@nexus/cover/onchain/pools/settle'
+import { WAD } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, toHex } from 'viem'
 import { routineLookAt } from '../covers/routine.ts'
@@ -12,7 +13,6 @@ type PoolLedger = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'pool
 export const HOLDERS = 'holders'
 export const SHARES = 'premium-shares'
 const [OPEN, REFUNDED] = [0, 2]
-const WAD = 10n ** 18n
 /** As PoolShares.ONE. */
 export const ONE = WAD << 40n
 const FIRST_COVER = 2n

@@ -2,7 +2,7 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Plan, Step, View } from '../tasks/job.ts'
+import type { KeeperCall, Plan, View } from '../tasks/job.ts'
 import type { Gift, RoundHistory } from './round-events.ts'
 
 const MAX_STEPS = 50
@@ -38,7 +38,7 @@ export async function planRemovals(round: Hex, view: View, history: RoundHistory
   const steps = due
     .flatMap(({ gifts, from }) => gifts.map(gift => ({ gift, from })))
     .slice(0, MAX_STEPS)
-    .map(({ gift, from }): Step => {
+    .map(({ gift, from }): KeeperCall => {
       const args = [gift.projectId, gift.contributor, gift.token]
       return {
         // A donor can come back, donate and be removed again.

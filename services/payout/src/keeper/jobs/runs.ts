@@ -1,11 +1,12 @@
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
-import { maxOf } from '@nexus/cover/onchain/pools/shares'
 import { abandonableAt, dueFunctionOf, openAssetsOf, type RunStanding } from '@nexus/cover/runs/late'
 import { recipientIdOf } from '@nexus/cover/runs/order'
 import { isMarked } from '@nexus/cover/runs/rule'
+import { max } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { decodeAbiParameters, encodeAbiParameters, getAbiItem } from 'viem'
-import { DAY, eventsOf, HOUR, type Job, type Overdue, type Plan, sourceOf, type View } from '../tasks/job.ts'
+import { eventsOf, type Job, type Overdue, type Plan, sourceOf, type View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
 import { balanceCall, lower, type Token, type Tokens } from './tokens.ts'
 
@@ -47,10 +48,7 @@ async function readRun(view: View, address: Hex, id: string): Promise<RunStandin
 function findClaimed(view: View, { runId, run, progress }: RunStanding): bigint {
   if (!isMarked(run)) return 0n
   const [paid = 0n, returned = 0n] = view.values(VERDICTS, runId).at(-1)?.split(' ').map(BigInt) ?? []
-  return maxOf(
-    0n,
-    progress.returnedAssets - progress.debtAssets - (progress.isAbandoned ? run.assets - paid : returned),
-  )
+  return max(0n, progress.returnedAssets - progress.debtAssets - (progress.isAbandoned ? run.assets - paid : returned))
 }
 
 /** What the people behind an account of PayoutRuns wait for: `assets` that need a run, and runs that are not confirmed. */
@@ -71,7 +69,7 @@ export async function readWaiting(view: View, address: Hex, token: Token, of: { 
     runs.map(async one => {
       const { runId, run, progress } = one
       if (progress.returnedAssets === 0n) return 0n
-      const assets = maxOf(0n, (await readOwed(recipientIdOf({ ...run, id: runId }))) - findClaimed(view, one))
+      const assets = max(0n, (await readOwed(recipientIdOf({ ...run, id: runId }))) - findClaimed(view, one))
       // A later run spends the account's remainders first, and leaves as much of the returns.
       return runId === runs.at(-1)?.runId ? assets : unlessRounding(assets)
     }),

@@ -1,10 +1,10 @@
 /** The keeper's work on a COCM round: it posts for a teller, and raises an alarm for a post that it computes otherwise. */
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import type { Hex } from '@nexus/kit/canonical'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import { GAS_CAP } from '@nexus/runtime/gas-margin'
+import { DAY, formatUtcSeconds, HOUR } from '@nexus/kit/time'
+import { GAS_CAP } from '@nexus/runtime/gas/margin'
 import type { ContractFunctionReturnType } from 'viem'
-import { DAY, EVERY_PASS, HOUR, type Plan, type Step, type View } from '../tasks/job.ts'
+import { EVERY_PASS, type KeeperCall, type Plan, type View } from '../tasks/job.ts'
 
 type Settings = ContractFunctionReturnType<typeof tellerResultsAbi, 'view', 'settings'>
 type Post = ContractFunctionReturnType<typeof tellerResultsAbi, 'view', 'postOf'>
@@ -17,7 +17,7 @@ export interface TellerRound {
   root: Hex
   amounts: readonly bigint[]
   /** The step that adopts a final post. */
-  adoption: Step
+  adoption: KeeperCall
 }
 
 /** Whether `results` answers as a TellerResults, which stores every amount. It can be a stranger's contract. */
@@ -50,7 +50,7 @@ export async function planTellerPost(view: View, told: TellerRound, account: Hex
   }
   // If the guard has voided the keeper's own amounts, people must find out who is right.
   const isOwnDue = teller.toLowerCase() === account?.toLowerCase() && now < deadline && latestRoot !== root
-  const step: Step = {
+  const step: KeeperCall = {
     key: `post-round:${round}:${root}:${latestRoot}:${finalAt}`,
     call: { ...results, functionName: 'post', args: [round, amounts] },
     what: `post the match of round ${round}`,

@@ -1,5 +1,5 @@
 /** Tells the deadlines of tasks from their routine looks, for which the clock of a practice world need not stop. */
-import type { Agenda } from '@nexus/runtime/agenda'
+import type { Agenda } from '@nexus/runtime/service/agenda'
 import { routineLookAt } from '../covers/routine.ts'
 
 interface Look {

@@ -1,4 +1,4 @@
-import { type Alarm, clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { type Alarm, clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
 
 /** Keeps a set of alarms: each call raises those that it is given, and ends the others. */
 export function createAlarmSet(): (alarms: readonly Alarm[]) => void {

@@ -1,5 +1,5 @@
-import type { Store } from '@nexus/runtime/sqlite'
-import { DAY } from './job.ts'
+import { DAY } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/database/sqlite'
 
 export type Budgets = ReturnType<typeof openBudgets>
 

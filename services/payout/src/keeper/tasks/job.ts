@@ -1,10 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Head } from '@nexus/runtime/chain'
-import type { Answer } from '@nexus/runtime/multicall'
+import type { Head } from '@nexus/runtime/chain/chain'
+import type { Answer } from '@nexus/runtime/rpc/multicall'
 import type { Abi, AbiEvent, Log } from 'viem'
 
-export const HOUR = 3_600
-export const DAY = 86_400
 /** For `Plan.lookAt`: at every pass, without making passes more frequent. */
 export const EVERY_PASS = 0
 
@@ -16,7 +14,7 @@ export interface ContractCall {
 }
 
 /** One transaction that anyone may send. */
-export interface Step {
+export interface KeeperCall {
   /** Names the call. A call is sent once for each key, until that one is confirmed. */
   key: string
   call: ContractCall
@@ -48,7 +46,7 @@ export interface Overdue {
 
 /** What can be done for one task at one block. */
 export interface Plan {
-  steps?: Step[]
+  steps?: KeeperCall[]
   skipped?: Skipped[]
   overdue?: Overdue[]
   /** When to look again if no event comes, in unix seconds. Left out, only an event or a step of its own wakes the task. */

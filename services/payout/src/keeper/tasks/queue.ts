@@ -1,18 +1,19 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Calls } from '@nexus/runtime/calls'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
-import { createGasScale, type GasScale } from '@nexus/runtime/gas-schedule'
-import { readL1Gas } from '@nexus/runtime/l1-fee'
-import { finalRefusal } from '@nexus/runtime/refusals'
-import type { Shard, Work } from '@nexus/runtime/shard'
-import { describeRevert } from '@nexus/runtime/signing'
-import type { Store } from '@nexus/runtime/sqlite'
-import type { Submit } from '@nexus/runtime/submit'
+import { DAY } from '@nexus/kit/time'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { readL1Gas } from '@nexus/runtime/gas/l1-fee'
+import { createGasScale, type GasScale } from '@nexus/runtime/gas/schedule'
+import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
+import type { Calls } from '@nexus/runtime/sender/calls'
+import { finalRefusal } from '@nexus/runtime/sender/refusals'
+import { describeRevert } from '@nexus/runtime/sender/signing'
+import type { Submit } from '@nexus/runtime/sender/submit'
+import type { Shard, Work } from '@nexus/runtime/service/shard'
 import { estimateTransaction } from '@nexus/runtime/transactions/estimate'
 import { type Abi, encodeFunctionData } from 'viem'
 import type { Budgets } from './budgets.ts'
-import { DAY, type Skipped, type Step } from './job.ts'
+import type { KeeperCall, Skipped } from './job.ts'
 import type { Tasks } from './tables.ts'
 
 export interface QueueDeps {
@@ -173,7 +174,7 @@ export function openQueue(deps: QueueDeps) {
 
   return {
     /** Replaces the steps of a task. They keep the waiting time of those that were not sent. */
-    put(kind: string, id: string, steps: readonly Step[], nowSeconds: number): void {
+    put(kind: string, id: string, steps: readonly KeeperCall[], nowSeconds: number): void {
       for (const { key, budget, gas_limit: gasLimit } of stepsOf(kind, id)) {
         const call = calls.get(key)
         // Somebody else was faster, and nothing was signed.

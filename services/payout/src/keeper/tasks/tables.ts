@@ -1,4 +1,4 @@
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Note, Overdue, Plan, Skipped } from './job.ts'
 
 /** For the keeper's own database, after `followMigration`. Times are the chain's, in unix seconds. */

@@ -1,6 +1,6 @@
-import { createBatchReader } from '@nexus/runtime/batch-reader'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { tryMulticall } from '@nexus/runtime/multicall'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
+import { tryMulticall } from '@nexus/runtime/rpc/multicall'
 import type { View } from './job.ts'
 
 /** Reads the chain at one block. Reads that are made in the same turn of the event loop share a multicall. */

@@ -1,9 +1,9 @@
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
 
 /**
  * Compares the covers that are known with the contracts' own state: a pool has locked what its open covers can still pay. It asks once

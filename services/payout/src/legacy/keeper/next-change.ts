@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import type { Registry } from '@nexus/runtime/registry'
-import type { Book } from './policies.ts'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import type { PolicyBookState } from './policies.ts'
 
 /**
  * When time alone can next change what is due for a policy, in unix seconds: evidence becomes final, or a deadline ends. Infinity if nothing
@@ -11,7 +11,7 @@ export function createNextChange({
   registry,
   finalAtOf,
 }: {
-  book: Pick<Book, 'active'>
+  book: Pick<PolicyBookState, 'active'>
   registry: Pick<Registry, 'anchorsWithin'>
   finalAtOf(aepId: Hex): Promise<number>
 }): (nowSeconds: number) => Promise<number> {

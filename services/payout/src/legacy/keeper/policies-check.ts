@@ -5,9 +5,9 @@ import { policyStatusOf } from '@nexus/chain/states'
 import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
 
 interface Known {
   policyId: bigint

@@ -2,11 +2,11 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { policyStatusOf } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
-import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
-import { readEvents } from '@nexus/runtime/events'
-import { createFollower, type Followed } from '@nexus/runtime/follow'
-import type { Log as ServiceLog } from '@nexus/runtime/log'
-import type { Store } from '@nexus/runtime/sqlite'
+import { type Chain, type Head, readChain } from '@nexus/runtime/chain/chain'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { createFollower, type Followed } from '@nexus/runtime/events/follow'
+import { readEvents } from '@nexus/runtime/events/read'
+import type { Log as ServiceLog } from '@nexus/runtime/service/log'
 import { getAbiItem, type Log } from 'viem'
 import type { Cover } from './plan.ts'
 import { createBookCheck } from './policies-check.ts'
@@ -32,7 +32,7 @@ export const poolsMigration = `
 `
 
 /** The policy book as last seen. */
-export interface Book {
+export interface PolicyBookState {
   /** @throws NexusError `chain-unavailable`, retryable */
   sync(head: Head): Promise<void>
   /** Events that an endpoint has lost, in words: the contracts know of them. Empty when all is well. */
@@ -45,7 +45,7 @@ export interface Book {
 }
 
 /** Stands in for the book on a network without PolicyBook. */
-export const emptyBook: Book = {
+export const emptyBook: PolicyBookState = {
   sync: async () => undefined,
   missing: () => [],
   active: () => [],
@@ -87,7 +87,7 @@ const POOLS_EVERY_BLOCKS = 300n
 const PROVISIONAL = 1
 const ANY = 1
 
-export function createBook(chain: Chain, store: Store, options: BookOptions): Book {
+export function createBook(chain: Chain, store: Store, options: BookOptions): PolicyBookState {
   const { policyBook, termsStore, fromBlock, log: serviceLog } = options
   const { client } = chain
   const pools = createFollower<PoolLog>(

@@ -1,9 +1,9 @@
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { payOutCall } from '@nexus/cover/legacy/pool/calls'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall } from '@nexus/runtime/multicall'
-import type { Submit } from '@nexus/runtime/submit'
+import type { Chain, Head } from '@nexus/runtime/chain/chain'
+import { readMulticall } from '@nexus/runtime/rpc/multicall'
+import type { Submit } from '@nexus/runtime/sender/submit'
 import { encodeFunctionData } from 'viem'
 
 /** Pays out the seasons of pools that are due. A pool that somebody else paid out is in its next season. */

@@ -1,19 +1,19 @@
 import { holdCall, lapseCall, releaseCall, settleCall } from '@nexus/cover/legacy/policy/calls'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Call } from '@nexus/runtime/calls'
-import type { Clock } from '@nexus/runtime/clock'
-import type { Log } from '@nexus/runtime/log'
-import type { Registry } from '@nexus/runtime/registry'
-import type { Retries } from '@nexus/runtime/retries'
-import type { Sender } from '@nexus/runtime/sender'
+import type { Registry } from '@nexus/runtime/evidence-registry/registry'
+import type { Call } from '@nexus/runtime/sender/calls'
+import type { Retries } from '@nexus/runtime/sender/retries'
+import type { Sender } from '@nexus/runtime/sender/sender'
+import type { Clock } from '@nexus/runtime/service/clock'
+import type { Log } from '@nexus/runtime/service/log'
 import { encodeFunctionData } from 'viem'
 import { type Action, type Cover, type Evidence, keyOf, plan } from './plan.ts'
-import type { Book } from './policies.ts'
+import type { PolicyBookState } from './policies.ts'
 
 export interface WorkDeps {
   clock: Clock
   log: Log
-  book: Omit<Book, 'missing'>
+  book: Omit<PolicyBookState, 'missing'>
   registry: Pick<Registry, 'sync' | 'head' | 'anchorsWithin' | 'stateOf'>
   sender: Pick<Sender, 'submit' | 'get'>
   policyBook: Hex

@@ -1,7 +1,7 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { type CoverPart, type CoverTerms, coverHash, decodeCover } from '@nexus/cover/terms/covers/terms'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import {
   type BookFacts,

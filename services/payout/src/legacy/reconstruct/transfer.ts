@@ -1,6 +1,7 @@
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
-import { readEvents } from '@nexus/runtime/events'
+import { sum } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, getAddress, parseEventLogs } from 'viem'
 import { type ChainReader, inChunks, isBefore } from '../../reconstruct/reader.ts'
 import type { Payment, SettlementTransaction } from '../../reconstruct/settlement.ts'
@@ -33,7 +34,6 @@ export async function transferOf(
     ({ args }) => args,
   )
   const mine = paidAssets > 0n ? payouts.filter(payout => payout.policyId === policyId)[place] : undefined
-  const sum = (amounts: readonly bigint[]) => amounts.reduce((total, assets) => total + assets, 0n)
   // One holder may be paid on several policies at once: then the sums must agree.
   const toMove = sum(payouts.filter(({ to, owed }) => to === paidTo && !owed).map(payout => payout.paidAssets))
   const moved = sum(

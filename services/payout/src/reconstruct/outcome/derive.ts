@@ -4,7 +4,7 @@ import { createClientReader } from '@nexus/actions/client-reader'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { combineBasket } from '@nexus/cover/onchain/pools/basket'
 import type { CoverPart, CoverParts, PartProduct } from '@nexus/cover/onchain/pools/parts'
-import { payoutAt } from '@nexus/cover/terms/formula'
+import { payoutAt } from '@nexus/kit/formula'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import {
   type Counted,

@@ -7,7 +7,8 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import type { Period } from '@nexus/cover/onchain/pools/basket'
 import { historyHash } from '@nexus/cover/terms/covers/counted'
-import { readEvents } from '@nexus/runtime/events'
+import { DAY } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events/read'
 import { readPackTimeline } from '@nexus/runtime/pools/evidence'
 import { DisputeFlag, disputeLength, type ListedPack, REPLACE_SECONDS } from '@nexus/runtime/pools/rules'
 import { type Address, type Hex, zeroAddress } from 'viem'
@@ -17,7 +18,6 @@ import { isBefore, type Position } from '../reader.ts'
 
 type PackState = Omit<ListedPack, 'listedAt'>
 
-const DAY = 86_400
 /** How long the bonds wait for the successor of a closed committee. */
 const SUCCESSION_SECONDS = 180 * DAY
 

@@ -2,8 +2,10 @@
 import { combineModes } from '@nexus/cover/onchain/pools/basket'
 import { type CoverParts, type PartProduct, readCoverPartsAt } from '@nexus/cover/onchain/pools/parts'
 import { basketIdOf, productIdOf, windowedProductIdOf } from '@nexus/cover/onchain/pools/product'
-import { payoutAt, WAD } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
+import { max, WAD } from '@nexus/kit/bigint'
+import { payoutAt } from '@nexus/kit/formula'
+import { DAY } from '@nexus/kit/time'
 import { concat, type Hex, keccak256, toHex } from 'viem'
 import { once } from '../book.ts'
 import type { ChainFacts } from '../chain-facts.ts'
@@ -13,8 +15,6 @@ import { type BasketPart, explainBasket, explainPayout } from '../sentence.ts'
 import { type Comparison, nullIfFailed } from '../step.ts'
 import { type Deriver, openDeriver, productAt } from './derive.ts'
 import { groupOutcomes, type StatedOutcome } from './stated.ts'
-
-const DAY = 86_400
 
 /** A pack that a payout rests on. */
 interface CountedPack<F> {
@@ -119,8 +119,6 @@ export async function readOutcomes<F extends ChainFacts>(facts: PoolChainFacts<F
     },
   }
 }
-
-const max = (a: bigint, b: bigint) => (a > b ? a : b)
 
 /** A product whose windows are single days can be published with them or without, and so has two IDs. */
 function hashProduct({ productId, product, windows }: PartProduct): Hex {

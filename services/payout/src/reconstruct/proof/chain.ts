@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { ProofFile } from '@nexus/kit/proof-file'
-import { readEvents } from '@nexus/runtime/events'
+import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 import type { ChainReader } from '../reader.ts'
 import type { SettlementTransaction } from '../settlement.ts'

@@ -40,7 +40,7 @@ export interface CityOutcome {
   unexpected: readonly string[]
 }
 
-const sum = (amounts: readonly (string | bigint)[]): bigint =>
+const sumPrinted = (amounts: readonly (string | bigint)[]): bigint =>
   amounts.reduce<bigint>((total, one) => total + BigInt(one), 0n)
 
 /** What `nexus pool show` prints of a cover. */
@@ -63,12 +63,12 @@ export async function readSeason({ shell }: CityDeps, season: Season, audit: Aud
     households: {
       count: households.length,
       premiumAssets: BigInt(ofHouseholds.premiumAssets),
-      subsidyAssets: sum(audit.subsidies.map(({ paidAssets }) => paidAssets)),
+      subsidyAssets: sumPrinted(audit.subsidies.map(({ paidAssets }) => paidAssets)),
       paidCount: households.filter(assets => assets > 0n).length,
-      paidAssets: sum(households),
+      paidAssets: sumPrinted(households),
     },
-    port: { premiumAssets: BigInt(ofPort.premiumAssets), paidAssets: sum(port) },
-    feeAssets: sum(paidBy('premium shares').flat()),
+    port: { premiumAssets: BigInt(ofPort.premiumAssets), paidAssets: sumPrinted(port) },
+    feeAssets: sumPrinted(paidBy('premium shares').flat()),
   }
 }
 
@@ -80,7 +80,7 @@ function readProjects(deps: CityDeps, round: ShownRound): Promise<ProjectOutcome
       return {
         name: nameOf(recipient) ?? recipient,
         donors: gifts.length,
-        donatedAssets: sum(gifts.map(({ units }) => units)),
+        donatedAssets: sumPrinted(gifts.map(({ units }) => units)),
         matchedAssets: BigInt(matchedAssets),
         paidAssets: await testToken(deps).balanceOf(recipient),
       }
@@ -109,14 +109,14 @@ export async function readOutcome(
 }
 
 const totalsOf = (seasons: readonly SeasonOutcome[]) => ({
-  fees: sum(seasons.map(({ feeAssets }) => feeAssets)),
-  subsidies: sum(seasons.map(({ households }) => households.subsidyAssets)),
+  fees: sumPrinted(seasons.map(({ feeAssets }) => feeAssets)),
+  subsidies: sumPrinted(seasons.map(({ households }) => households.subsidyAssets)),
 })
 
 function findSurprises(outcome: Omit<CityOutcome, 'ok' | 'unexpected'>): string[] {
   const { decisions, seasons, matchingAssets, treasuryAssets } = outcome
   const { fees, subsidies } = totalsOf(seasons)
-  const credits = sum(outcome.projects.map(({ donatedAssets }) => donatedAssets))
+  const credits = sumPrinted(outcome.projects.map(({ donatedAssets }) => donatedAssets))
   const due = GRANT_ASSETS + fees - subsidies - matchingAssets - credits
   const flooded = seasons.at(-1)?.households
   const surprises: string[] = []

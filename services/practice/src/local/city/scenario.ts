@@ -1,11 +1,12 @@
 /** The people, files and weather of `--story city`. All are invented. */
 import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { csvText } from '@nexus/kit/csv'
+import { DAY } from '@nexus/kit/time'
 import { type Address, formatUnits, keccak256, stringToHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { formatDay, parseDay } from '../../../../../oracles/shared/calendar.ts'
 import { type Account, accounts } from '../accounts.ts'
-import { DAY, USD } from '../scenario.ts'
+import { USD } from '../scenario.ts'
 import { ASSET } from '../suite.ts'
 
 function nth(all: readonly Account[], index: number): Account {

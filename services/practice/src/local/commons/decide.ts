@@ -1,11 +1,10 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { type Hex, parseEventLogs } from 'viem'
 import { accounts } from '../accounts.ts'
 import { type GovernanceDeps, must } from '../governance/deps.ts'
 import { decide } from '../governance/dispute.ts'
 import type { Seats } from '../nvm.ts'
-import { DAY } from '../scenario.ts'
 import { openShell } from '../shell.ts'
 import { ASSET } from '../suite.ts'
 

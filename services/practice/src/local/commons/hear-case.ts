@@ -1,6 +1,7 @@
 import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { rulingText } from '@nexus/governance/grievance/ruling'
+import { DAY } from '@nexus/kit/time'
 import { type Address, getAddress, isAddressEqual } from 'viem'
 import { type Account, accounts, allArbiters } from '../accounts.ts'
 import { issueCredentials } from '../credentials.ts'
@@ -9,7 +10,7 @@ import { type GovernanceDeps, must } from '../governance/deps.ts'
 import { writeKeystore } from '../keys.ts'
 import type { CommonsOutcome } from '../outcome.ts'
 import { until } from '../poll.ts'
-import { DAY, USD } from '../scenario.ts'
+import { USD } from '../scenario.ts'
 import { openShell } from '../shell.ts'
 
 const YEAR = 365 * DAY

@@ -1,11 +1,10 @@
 import path from 'node:path'
 import { bridgeFiles } from '@nexus/edge-bridge/setup'
 import type { Hex } from '@nexus/kit/canonical'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { accounts } from '../accounts.ts'
 import { issueCredentials } from '../credentials.ts'
 import type { NetworkDeps } from '../network.ts'
-import { DAY } from '../scenario.ts'
 import { openShell } from '../shell.ts'
 import type { Gauge } from './gauge.ts'
 

@@ -3,9 +3,10 @@ import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { siteIdOf } from '@nexus/evidence/stations/records/site'
 import type { Hex } from '@nexus/kit/canonical'
 import { feedIdOf } from '@nexus/kit/feed'
+import { DAY } from '@nexus/kit/time'
 import { keccak256, stringToBytes } from 'viem'
 import { type Account, accounts } from '../accounts.ts'
-import { type Cover, DAY, seconds, USD } from '../scenario.ts'
+import { type Cover, seconds, USD } from '../scenario.ts'
 
 /** Name of the gauges' readings in the configuration of operators. */
 export const GAUGES = 'river-gauges'

@@ -1,16 +1,15 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { accounts } from '../accounts.ts'
 import type { RunLayout } from '../layout.ts'
 import type { LocalRpc } from '../rpc.ts'
-import { DAY, seconds } from '../scenario.ts'
+import { seconds } from '../scenario.ts'
 import { type BoundCover, indexOf, type Teller } from '../teller.ts'
 import type { Gauge, Level } from './gauge.ts'
 import { checkGauge, qualifyTesters, registerGauge } from './register.ts'
 import type { River } from './river.ts'
 import { dayAt, days, type FloodScenario, SECOND_FLOOD, type Station, WARNING_LEVEL } from './scenario.ts'
-
-const HOUR = 3_600
 
 export interface FloodDeps {
   river: River

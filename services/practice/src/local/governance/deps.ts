@@ -9,8 +9,6 @@ import type { LocalRpc } from '../rpc.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Stack } from '../stack.ts'
 
-export const HOUR = 3_600
-
 export interface GovernanceDeps {
   stack: Stack
   /** Where documents of rails are served. */

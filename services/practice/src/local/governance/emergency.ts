@@ -1,7 +1,8 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { HOUR } from '@nexus/kit/time'
 import type { Seats } from '../nvm.ts'
 import type { GovernanceOutcome } from '../outcome.ts'
-import { encoded, type GovernanceDeps, HOUR, must } from './deps.ts'
+import { encoded, type GovernanceDeps, must } from './deps.ts'
 
 /** A stop by two seats, that ends by itself and cannot be renewed. */
 export async function stopAnchoring(

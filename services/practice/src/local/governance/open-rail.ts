@@ -1,10 +1,10 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
 import { accounts } from '../accounts.ts'
 import type { Seats } from '../nvm.ts'
 import type { GovernanceOutcome } from '../outcome.ts'
-import { DAY } from '../scenario.ts'
-import { encoded, type GovernanceDeps, HOUR, must } from './deps.ts'
+import { encoded, type GovernanceDeps, must } from './deps.ts'
 
 const NAME = 'Pacific Northwest Rail'
 

@@ -2,19 +2,19 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { governanceOf } from '@nexus/governance/contracts'
+import { HOUR } from '@nexus/kit/time'
 import { accounts } from '../accounts.ts'
 import { fundBuilders } from '../builders.ts'
 import { roundsRole, welcomeCity } from '../commons/city.ts'
 import { endow } from '../commons/endow.ts'
 import { amount } from '../faucet.ts'
-import { HOUR } from '../governance/deps.ts'
 import { handOverPowers, institutions } from '../institutions.ts'
 import type { RunLayout } from '../layout.ts'
 import { type Seats, seats } from '../nvm.ts'
 import type { Progress } from '../progress.ts'
 import { CHALLENGE_SECONDS, seconds } from '../scenario.ts'
 import type { Stack } from '../stack.ts'
-import { type Network, startServices } from '../stage.ts'
+import { type LocalNetwork, startServices } from '../stage.ts'
 import { openSeason, prepareSeason } from './open-season.ts'
 import { openValleyRail, runValleyRail } from './past-rail.ts'
 import { sellPastSeason, waitForPastPayouts, waitForPastReadings } from './past-season.ts'
@@ -53,7 +53,7 @@ export async function openFirstSeason(layout: RunLayout, rpcUrl: string): Promis
 }
 
 /** Gives a new network half a year of history, starts its services, and opens the first season. */
-export async function liveUntilFirstSeason(network: Network, stack: Stack, progress: Progress): Promise<void> {
+export async function liveUntilFirstSeason(network: LocalNetwork, stack: Stack, progress: Progress): Promise<void> {
   const { layout, rpcUrl, clock } = network
   await progress.step('six seats take over', async () => {
     await clock.moveTo(HAND_OVER_AT)

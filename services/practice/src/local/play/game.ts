@@ -2,7 +2,7 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { errorFields } from '@nexus/runtime/log'
+import { errorFields } from '@nexus/runtime/service/log'
 import type { Hex } from 'viem'
 import { testToken } from '../faucet.ts'
 import { BOND } from '../governance/hand-over.ts'

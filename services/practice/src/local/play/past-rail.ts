@@ -1,11 +1,10 @@
 /** The rail of a new demo: the institutions open it, the city funds it, and its members decide three proposals. */
 import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { findRail } from '@nexus/governance/rail/read'
-import { DAY } from '@nexus/kit/time'
+import { DAY, HOUR } from '@nexus/kit/time'
 import { accounts } from '../accounts.ts'
 import { endow } from '../commons/endow.ts'
 import { amount, testToken } from '../faucet.ts'
-import { HOUR } from '../governance/deps.ts'
 import type { Seats } from '../nvm.ts'
 import { seconds, USD } from '../scenario.ts'
 import { admitted, founders, garage, supplier, voters } from './community.ts'

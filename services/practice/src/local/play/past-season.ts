@@ -1,12 +1,11 @@
 /** The season before the first that is played. Cooperatives buy cover, and the running services measure and pay. */
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverIdOf, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { DAY } from '@nexus/kit/time'
+import { DAY, HOUR } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { endow } from '../commons/endow.ts'
 import { chainEvents } from '../events.ts'
 import { testToken } from '../faucet.ts'
-import { HOUR } from '../governance/deps.ts'
 import { coverPools } from '../pools.ts'
 import { seconds, USD } from '../scenario.ts'
 import { suite } from '../suite.ts'

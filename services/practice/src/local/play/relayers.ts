@@ -1,6 +1,6 @@
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { startRelayer } from '@nexus/evidence/relayer/relayer'
-import { createLog } from '@nexus/runtime/log'
+import { createLog } from '@nexus/runtime/service/log'
 import type { Stack } from '../stack.ts'
 import type { OpenRun } from '../stage.ts'
 import { inThisProcess } from '../supervisor.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '@nexus/runtime/clock'
+import type { Clock } from '@nexus/runtime/service/clock'
 import { openLogger } from './logger.ts'
 import { openRegisters } from './registers.ts'
 import { type Fault, isSent, type Sample, STEP_SECONDS, sampleAt } from './site.ts'

@@ -1,3 +1,5 @@
+import { DAY } from '@nexus/kit/time'
+
 /** The usual faults of field stations, which a simulated site can have. */
 export const FAULTS = {
   blocked: 'the rain gauge shows 0 while it rains',
@@ -26,7 +28,6 @@ export interface Sample {
 }
 
 export const STEP_SECONDS = 600
-const DAY = 86_400
 const TIP_MM = 0.2
 
 /** The same number from 0 to 1 for the same text of digits. */

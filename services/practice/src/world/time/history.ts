@@ -1,5 +1,5 @@
 /** Follows all events of a local chain, for the deadlines and the news in them. */
-import { type Readable, reading } from '@nexus/actions/reading'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
@@ -12,7 +12,7 @@ import { decodePoolTerms } from '@nexus/cover/onchain/pools/pool-terms'
 import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { unpackHeader } from '@nexus/kit/report'
 import { type EventLog, eventsOf } from '@nexus/payout/keeper/tasks/job'
-import { type EventClient, readEvents } from '@nexus/runtime/events'
+import { type EventClient, readEvents } from '@nexus/runtime/events/read'
 import { isCumulative } from '@nexus/runtime/pools/windows'
 import { isAddressEqual } from 'viem'
 
@@ -82,9 +82,9 @@ export function followHistory(network: Readable, client: EventClient) {
     findLastCommittee,
     /** @returns the events since the last call */
     async follow(): Promise<WorldEvent[]> {
-      const { number: toBlock } = await reading(() => network.client.getBlock())
+      const { number: toBlock } = await withChainErrors(() => network.client.getBlock())
       if (toBlock < fromBlock) return []
-      const found = await reading(() => readEvents(client, { abi, fromBlock, toBlock, strict: true }))
+      const found = await withChainErrors(() => readEvents(client, { abi, fromBlock, toBlock, strict: true }))
       fromBlock = toBlock + 1n
       for (const event of found) events.push(event)
       for (const event of found) {

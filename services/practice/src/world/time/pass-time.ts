@@ -1,7 +1,7 @@
 /** Moves time from one deadline to the next. It keeps nothing between calls: the chain and the services know what is due. */
 import type { Duty } from '@nexus/actions/duty'
 import { DAY } from '@nexus/kit/time'
-import type { Agenda } from '@nexus/runtime/agenda'
+import type { Agenda } from '@nexus/runtime/service/agenda'
 import { findNextStop } from './calendar.ts'
 import { mustAct } from './duties.ts'
 

@@ -1,9 +1,9 @@
 /** Waits until the services of a network have done the work that is due. */
 import { tryAgainError } from '@nexus/kit/errors'
-import type { Agenda } from '@nexus/runtime/agenda'
-import type { Clock } from '@nexus/runtime/clock'
-import type { TlsFiles } from '@nexus/runtime/config'
-import { httpTransport, jsonOf } from '@nexus/runtime/transport'
+import { httpTransport, jsonOf } from '@nexus/runtime/http/transport'
+import type { Agenda } from '@nexus/runtime/service/agenda'
+import type { Clock } from '@nexus/runtime/service/clock'
+import type { TlsFiles } from '@nexus/runtime/service/config'
 
 const POLL_MS = 750
 /** After so long without progress, the user learns what the clock waits for. */

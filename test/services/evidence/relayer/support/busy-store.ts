@@ -1,7 +1,7 @@
 /** Holds a relayer's database as a running relayer does, and writes two numbers that are always the same: `node busy-store.ts FILE`. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore } from '@nexus/runtime/database/sqlite'
 
 const store = openStore(process.argv[2] ?? '', migrations)
 const state = openState(store)

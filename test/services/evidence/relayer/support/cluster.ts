@@ -10,11 +10,11 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { runLayout } from '@nexus/practice/local/layout'
 import { configureRelayers, prepareOperators } from '@nexus/practice/local/operators'
 import { localRpc } from '@nexus/practice/local/rpc'
-import { type Reading, scenario, seconds } from '@nexus/practice/local/scenario'
+import { type ScenarioFeed, scenario, seconds } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { chainClock } from '@nexus/runtime/localchain/clock'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
-import { freePorts } from '@nexus/runtime/ports'
 import { startLocalSuite } from '../../../../support/deployed-chain.ts'
 import { startFrozenSuite } from '../../../../support/frozen/chain.ts'
 import { getJson, type Service, serviceProcess } from '../../../../support/process.ts'
@@ -122,7 +122,7 @@ export async function startCluster(name: string, { isDurable = false, frozen = f
         writeFileSync(file, JSON.stringify(config))
       },
       /** An honest pack of a reading, as any observatory would seal it. */
-      async pack(reading: Pick<Reading, 'feed' | 'from' | 'to'>, sequence: number, other: PackOptions = {}) {
+      async pack(reading: Pick<ScenarioFeed, 'feed' | 'from' | 'to'>, sequence: number, other: PackOptions = {}) {
         const produced = await produceAep({
           catalogue,
           feed: reading.feed,

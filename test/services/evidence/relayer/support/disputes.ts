@@ -3,8 +3,8 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { type DisputeDeps, watchAnchors } from '@nexus/evidence/relayer/dispute'
 import { openContracts } from '@nexus/evidence/relayer/disputes/contracts'
 import type { Hex } from '@nexus/kit/canonical'
-import { createBatchReader } from '@nexus/runtime/batch-reader'
-import { headOf } from '@nexus/runtime/chain'
+import { headOf } from '@nexus/runtime/chain/chain'
+import { createBatchReader } from '@nexus/runtime/rpc/batch-reader'
 
 /** `watchAnchors` for a caller that knows the dispute contract. @returns a function that does one pass */
 export function createDisputes(deps: DisputeDeps): () => Promise<undefined> {

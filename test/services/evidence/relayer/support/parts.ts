@@ -12,9 +12,9 @@ import { fromHex, type Hex, sha256 } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { leastQuorum } from '@nexus/kit/report'
-import type { Head } from '@nexus/runtime/chain'
-import type { AnchorRecord, AnchorState, Configuration } from '@nexus/runtime/registry'
-import { openStore } from '@nexus/runtime/sqlite'
+import type { Head } from '@nexus/runtime/chain/chain'
+import { openStore } from '@nexus/runtime/database/sqlite'
+import type { AnchorRecord, AnchorState, Configuration } from '@nexus/runtime/evidence-registry/registry'
 import { privateKeyToAddress } from 'viem/accounts'
 
 export const catalogue = loadCatalogue()

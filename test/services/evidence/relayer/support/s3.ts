@@ -7,7 +7,7 @@ import path from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import type { BucketConfig } from '@nexus/evidence/relayer/publish/config'
 import { openS3PackStore, type S3StoreConfig } from '@nexus/evidence/relayer/s3/store'
-import { silentLog } from '@nexus/runtime/log'
+import { silentLog } from '@nexus/runtime/service/log'
 import { memoryState } from './parts.ts'
 
 const etagOf = (bytes: Uint8Array) => `"${createHash('md5').update(bytes).digest('hex')}"`

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { RelayerConfig } from '@nexus/evidence/relayer/config'
-import { unlockKeystore } from '@nexus/runtime/keystore'
+import { unlockKeystore } from '@nexus/runtime/keys/keystore'
 import { encryptKeystoreJson } from 'ethers'
 
 /** Encrypts an operator's key again, so that it opens in no time: tests open it often. */

@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fetchFromAll } from '@nexus/evidence/stations/records/obtain'
 import type { RegisteredStation } from '@nexus/evidence/stations/records/register'
-import { httpTransport } from '@nexus/runtime/transport'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { expect } from 'chai'
 
 const DAY = 86_400

@@ -3,7 +3,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Cost, call, checkFunds } from '@nexus/runtime/doctor/chain'
 import type { Probe } from '@nexus/runtime/doctor/endpoint'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import { decodeFunctionResult, encodeFunctionData } from 'viem'
 
 const abi = evidenceRegistryAbi

@@ -1,10 +1,10 @@
 import { accessSync, constants, existsSync } from 'node:fs'
 import path from 'node:path'
 import { NexusError } from '@nexus/kit/errors'
+import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import { checkSignature } from '@nexus/runtime/doctor/signer'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
-import { openKey, readPqSeed } from '@nexus/runtime/keystore'
-import { requirePrivate } from '@nexus/runtime/private-file'
+import { requirePrivate } from '@nexus/runtime/files/private-file'
+import { openKey, readPqSeed } from '@nexus/runtime/keys/keystore'
 import type { RelayerConfig } from '../../config.ts'
 
 /** Whether the keys open, nobody else can read them, and the relayer can write its data. */

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
-import { httpTransport, jsonOf, type Transport } from '@nexus/runtime/transport'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/doctor/finding'
+import { httpTransport, jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import type { PeerConfig, RelayerConfig } from '../../config.ts'
 import { findLocalRelayers } from '../../local-peers.ts'
 

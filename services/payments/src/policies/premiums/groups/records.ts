@@ -1,6 +1,6 @@
 /** The book's groups and batches. */
 import type { ListRoot } from '@nexus/cover/runs/list'
-import type { Store } from '@nexus/runtime/sqlite'
+import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Address, Hex } from 'viem'
 
 export interface SaleGroup {
