@@ -23,7 +23,7 @@ const [ANN, BEN]: [Listed, Listed] = [
 
 const RELEASED_BRIDGE = `
 import { readTemplate } from '@nexus/payments/formats/template'
-import { silentLog } from '@nexus/runtime/service/log'
+import { silentLog } from '@nexus/runtime/log'
 import { currencyHex, railHex } from '@nexus/payments/formats/orders/order'
 import { openDelivery } from './services/payments/src/transfers/rail/delivery.ts'
 import { bankFolder, openWorld, orderOf } from './test/services/payments/fiat-bridge/world.ts'

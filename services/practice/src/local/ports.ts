@@ -10,7 +10,6 @@ export interface RunPorts {
   chain: number
   relayers: readonly number[]
   observatory: number
-  lateObservatory: number
   /** The observatory's port for the studio. Runs of earlier releases have none. */
   studio?: number
   keeper: number
@@ -28,9 +27,10 @@ export async function choosePorts(
   { ports: file }: Pick<RunLayout, 'ports'>,
   operatorCount = accounts.operators.length,
 ): Promise<RunPorts> {
-  const [chain = 0, observatory = 0, lateObservatory = 0, keeper = 0, rails = 0, studio = 0, ...relayers] =
-    await freePorts(6 + operatorCount)
-  const ports = { chain, relayers, observatory, lateObservatory, keeper, rails, studio }
+  const [chain = 0, observatory = 0, keeper = 0, rails = 0, studio = 0, ...relayers] = await freePorts(
+    5 + operatorCount,
+  )
+  const ports = { chain, relayers, observatory, keeper, rails, studio }
   writeFileSync(file, `${JSON.stringify(ports, null, 2)}\n`)
   return ports
 }

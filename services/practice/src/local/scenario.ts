@@ -135,12 +135,6 @@ export function scenario(catalogue: Catalogue) {
     knots: step('550'),
     expectedPaid: 0n,
   }
-  /** @deprecated The story lies about `floodScenario().liedAbout`. */
-  const liedAbout: Cover = {
-    ...hualien,
-    ...{ name: 'Hualien, four days', from: '2018-02-03' },
-    ...{ coverAssets: 20_000n * USD, premiumAssets: 600n * USD, expectedPaid: 20_000n * USD },
-  }
   const spi = seattle(
     'Seattle SPI-3, July 2015',
     'spi',
@@ -157,7 +151,6 @@ export function scenario(catalogue: Catalogue) {
     covers: { dry, wet, hualien, tokyo },
     spi,
     late,
-    liedAbout,
     deposits: [600_000n * USD, 400_000n * USD] as const,
   }
 }

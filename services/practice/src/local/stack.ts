@@ -3,7 +3,6 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Manifest } from '@nexus/chain/manifest'
 import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
-import { startObservatory } from '@nexus/evidence/observatory/observatory'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { inputError } from '@nexus/kit/errors'
@@ -18,7 +17,7 @@ import { configureRelayers, fastObservatory, localChain, localTransactions, ownC
 import type { RunPorts } from './ports.ts'
 import { localRpc } from './rpc.ts'
 import type { ScenarioFeed } from './scenario.ts'
-import { inThisProcess, type Supervised, supervise } from './supervisor.ts'
+import { type Supervised, supervise } from './supervisor.ts'
 
 /** Entry of the command `nexus`. */
 export const NEXUS = fileURLToPath(import.meta.resolve('../../../cli/src/main.ts'))
@@ -48,8 +47,6 @@ export interface Stack {
     /** A quorum of operators puts a value on chain that is wrong by so much. */
     collude(reading: Job, by: string): Promise<void>
   }
-  /** @deprecated The observatory measures every sold cover. */
-  lateObservatory(reading: ScenarioFeed): Supervised
   stop(): Promise<void>
 }
 
@@ -179,16 +176,7 @@ export function configureStack(
       await Promise.all(running.map(relayer => relayer.start()))
     },
   }
-  const late: Supervised[] = []
-  const lateObservatory = (reading: ScenarioFeed) => {
-    const name = 'late-observatory'
-    const config = observatoryOf(reading, layout.lateObservatory, ports.lateObservatory)
-    const started = inThisProcess(name, () => startObservatory(config, { log: logOf(name) }))
-    late.push(started)
-    return started
-  }
   return {
-    lateObservatory,
     rpcUrl,
     relayerUrls,
     observatoryUrl,
@@ -200,7 +188,7 @@ export function configureStack(
     keeper,
     sandbox,
     async stop() {
-      const services = [keeper, observatory, ...relayers, sandbox.relayer, ...late]
+      const services = [keeper, observatory, ...relayers, sandbox.relayer]
       await Promise.all(services.map(running => running.stop()))
       await chain.stop()
     },

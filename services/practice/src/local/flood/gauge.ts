@@ -1,19 +1,15 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
-import { deviceRegistryAbi } from '@nexus/chain/abi/DeviceRegistry'
-import type { Manifest } from '@nexus/chain/manifest'
 import { type RunningBridge, startBridge } from '@nexus/edge-bridge/bridge'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
 import { bridgeFiles, readDevices, writeBridge } from '@nexus/edge-bridge/setup'
 import { type Head, START, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
-import { METRICS } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { silentLog } from '@nexus/runtime/service/log'
-import { keccak256, stringToBytes, zeroHash } from 'viem'
+import { zeroHash } from 'viem'
 import { getJson } from '../http.ts'
 import { until } from '../poll.ts'
-import type { LocalRpc } from '../rpc.ts'
 import type { Station } from './scenario.ts'
 
 export interface Level {
@@ -28,7 +24,7 @@ const HOST = '127.0.0.1'
 
 /** A river gauge that signs its readings, the gateway beside it, and the receiver of its owner. */
 export async function openGauge(folder: string, port: number, station: Station) {
-  const { name, site, owner, latitude, longitude, details } = station
+  const { name } = station
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const key = publicKeyOf(privateKey)
   const devices = [{ name, key }]
@@ -48,16 +44,6 @@ export async function openGauge(folder: string, port: number, station: Station) 
     url,
     receiverFolder,
     receiverKey,
-    /** @deprecated The story uses `registerGauge`. */
-    async register({ send }: LocalRpc, { devices: address }: Manifest): Promise<void> {
-      if (!address) throw new Error('the manifest has no register of stations')
-      const register = { address, abi: deviceRegistryAbi }
-      await send(owner, { ...register, functionName: 'announceSite', args: [latitude, longitude, details] })
-      const logger = { signedBy: 0, details, key }
-      await send(owner, { ...register, functionName: 'installLogger', args: [site, device, logger] })
-      const sensor = [site, 1, METRICS.level.code, keccak256(stringToBytes(`sensor of ${name}`))]
-      await send(owner, { ...register, functionName: 'announcePart', args: sensor })
-    },
     /** Resolves when the receiver has all readings, or when the gateway keeps them because there is no network. */
     async measure(levels: readonly Level[]): Promise<void> {
       const readings = levels.map((one, index) => ({
