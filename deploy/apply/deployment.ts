@@ -1,6 +1,6 @@
 /** The contracts of a network file: those on chain, or the plan for them. */
 
-import { type Asset, amountText, assetAt, parseAmount } from '@nexus/actions/asset'
+import { type Asset, amountText, assetAt, parseStoredAmount } from '@nexus/actions/asset'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { resolveSystems } from '@nexus/chain/system-choice'
 import { listSystems } from '@nexus/chain/systems'
@@ -134,7 +134,7 @@ async function requireRulesOnChain({ file, fileName }: Given, deployment: Deploy
   const rules = await readRules(deployment)
   const problems = (['operatorBond', 'accuserReward', 'disputeBond'] as const).flatMap(name => {
     const fixed = rules[name] && `${rules[name]} ${asset.symbol}`
-    const isOther = fixed && parseAmount(fixed, asset) !== parseAmount(file.rules[name] ?? fixed, asset)
+    const isOther = fixed && parseStoredAmount(fixed, asset) !== parseStoredAmount(file.rules[name] ?? fixed, asset)
     return isOther ? [`rules.${name} is ${fixed}`] : []
   })
   if (rules.challengeSeconds !== file.rules.challengeWindow)
@@ -182,7 +182,7 @@ function parseBonds({ file, fileName }: Given, token: Asset) {
   function parse(name: 'operatorBond' | 'accuserReward' | 'disputeBond'): bigint {
     try {
       const text = file.rules[name]
-      return text === undefined ? 0n : parseAmount(text, token)
+      return text === undefined ? 0n : parseStoredAmount(text, token)
     } catch (error) {
       throw error instanceof NexusError ? badNetwork(fileName, `rules.${name}: ${error.message}`) : error
     }

@@ -1,4 +1,4 @@
-import { amountText, assetAt } from '@nexus/actions/asset'
+import { amountArgument, amountText, assetAt } from '@nexus/actions/asset'
 import { viewAsset } from '@nexus/governance/commons/fund'
 import { ARBITRATION, issuerWarning, listCredentials, listIssuers } from '@nexus/governance/credentials'
 import { grievanceAssets, reserveAssets } from '@nexus/governance/grievance/accounts'
@@ -99,7 +99,7 @@ async function countArbiters(network: DeployedNetwork, { check, needed, minLevel
 
 async function joinStep(network: DeployedNetwork, count: number): Promise<string> {
   const { bondAssets, asset } = await arbiterBond(network)
-  const bond = amountText(bondAssets, await assetAt(network, asset))
+  const bond = amountArgument(bondAssets, await assetAt(network, asset))
   const step = `${count} more run \`nexus complaint arbiters join\`, each with some money for gas and a bond of ${bond}`
   const isTestToken = network.manifest.assets[testToken.symbol] === asset
   return isTestToken ? `${step} (\`nexus deploy mint ADDRESS… --amount "${bond}"\` gives it)` : step
@@ -119,7 +119,7 @@ export async function checkReserve(network: DeployedNetwork): Promise<Finding> {
   return warning(
     'reserve',
     `${found}, so arbiters may go unpaid`,
-    `anyone runs \`nexus complaint give "${amountText(needed - reserve, token)}"\`, or gives more`,
+    `anyone runs \`nexus complaint give "${amountArgument(needed - reserve, token)}"\`, or gives more`,
   )
 }
 

@@ -1,4 +1,4 @@
-import { assetAt, parseAmount } from '@nexus/actions/asset'
+import { assetAt, parseStoredAmount } from '@nexus/actions/asset'
 import { withChainErrors } from '@nexus/actions/reading'
 import { createWallet } from '@nexus/actions/send-calls'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
@@ -50,7 +50,7 @@ export async function planHandOver(
   const asset = await assetAt(network, address)
   if (!seats.disputeBond && hasSystem(manifest, 'oracle'))
     throw inputError('bad-seats', 'the file of the seats lacks "disputeBond": give the price of a dispute')
-  const bond = { asset: address, assets: seats.disputeBond ? parseAmount(seats.disputeBond, asset) : 0n }
+  const bond = { asset: address, assets: seats.disputeBond ? parseStoredAmount(seats.disputeBond, asset) : 0n }
   await awaitEarlier({ client, account, clock: systemClock, pollMs: network.client.pollingInterval })
   const holders = await withChainErrors(() =>
     holdersOf(client, manifest.accessManager, BigInt(manifest.deployedAtBlock)),

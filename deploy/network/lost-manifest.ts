@@ -1,5 +1,5 @@
 /** Finds the contracts of a complete deployment whose manifest is lost, where they differ from those that would be deployed now. */
-import { type Asset, parseAmount } from '@nexus/actions/asset'
+import { parseStoredAmount } from '@nexus/actions/asset'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
@@ -76,7 +76,7 @@ export function withFrozenContracts({ written, settings, manifest }: PlannedDepl
 /** Lists the terms of MatchPosts in the order of its constructor, with the defaults of those releases. */
 function listPostedTerms({ postedResults: terms }: WrittenParameters, token: Settings['asset']) {
   const amountOf = (text: string | undefined, fallback: bigint): bigint =>
-    text === undefined ? scaled(fallback, token.decimals) : parseAmount(text, token as Asset) // it reads no address
+    text === undefined ? scaled(fallback, token.decimals) : parseStoredAmount(text, token)
   return [
     amountOf(terms.postBond, 5_000_000_000n),
     amountOf(terms.challengeBond, 500_000_000n),

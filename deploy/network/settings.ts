@@ -1,4 +1,4 @@
-import { type Asset, parseAmount } from '@nexus/actions/asset'
+import { type Asset, parseStoredAmount } from '@nexus/actions/asset'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { DAY, HOUR } from '@nexus/kit/time'
@@ -54,7 +54,7 @@ export function resolveParameters(written: WrittenParameters, deployer: Address,
   const token = asset ?? { ...testToken, address: undefined }
   /** Defaults are in units of a token of six decimals. */
   const amountOf = (text: string | undefined, fallback: bigint): bigint =>
-    text === undefined ? scaled(fallback, token.decimals) : parseAmount(text, token as Asset)
+    text === undefined ? scaled(fallback, token.decimals) : parseStoredAmount(text, token)
   const { complaints, blockTime } = written
   const challengeSeconds = written.challengeWindow ?? preset.challengeSeconds
   const terms = preset.complaints

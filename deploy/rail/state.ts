@@ -1,6 +1,6 @@
 /** The rail of a file, as the chain has it. */
 
-import { parseAmount } from '@nexus/actions/asset'
+import { parseStoredAmount } from '@nexus/actions/asset'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import type { Rail } from '@nexus/governance/contracts'
@@ -19,6 +19,7 @@ import { listRails } from '@nexus/governance/rail/list'
 import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
 import { readVotes } from '@nexus/governance/rail/roster'
 import { max, sum } from '@nexus/kit/bigint'
+import { findTwoReadings } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import { type Address, decodeFunctionData, isAddressEqual } from 'viem'
 import { yearOf } from './days.ts'
@@ -116,13 +117,13 @@ async function readVoteSeconds({ network, file }: RailInput, rail: Rail | undefi
 
 /** An amount of the file, in the budget's token. One that is left out is 0. */
 export function amountAt({ fileName, asset }: RailInput, place: string, text = '0'): bigint {
-  if (/^[1-9]\d{0,2}\.\d{3}(?!\d)/.test(text.trim()))
+  if (findTwoReadings(text.trim().replace(/[^\d.].*/, '')))
     throw badRail(
       fileName,
       `${place}: the point in "${text}" may separate thousands: remove it, or add a fourth decimal`,
     )
   try {
-    return parseAmount(text, asset)
+    return parseStoredAmount(text, asset)
   } catch (error) {
     throw error instanceof NexusError ? badRail(fileName, `${place}: ${error.message}`) : error
   }

@@ -1,5 +1,5 @@
 /** Turns the motions that are due into proposals, and says why the others wait. */
-import { amountText } from '@nexus/actions/asset'
+import { amountArgument, amountText } from '@nexus/actions/asset'
 import { planDocument } from '@nexus/actions/documents'
 import type { Call } from '@nexus/governance/call'
 import { encodeCalls } from '@nexus/governance/calls-file'
@@ -69,7 +69,7 @@ export async function planVotes(
   if (missing > 0n)
     items.push(
       wait(
-        `the treasury ${rail.treasury} needs money before the execution: nexus rail fund --rail ${rail.id} --amount "${amountText(missing, world.asset)}"`,
+        `the treasury ${rail.treasury} needs money before the execution: nexus rail fund --rail ${rail.id} --amount "${amountArgument(missing, world.asset)}"`,
       ),
     )
   const next = votes.find(vote => !due.includes(vote))

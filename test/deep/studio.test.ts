@@ -395,7 +395,7 @@ describe('the studio, on a network of nexus deploy', function () {
 
   it('a Safe publishes a pool with one transaction, which its owners sign after the page was closed', async () => {
     const safe = await openSafe(localRpc(network.chain.url))
-    await network.run(`deploy mint ${safe.address} --amount 100000000 --yes`)
+    await network.run(`deploy mint ${safe.address} --amount 100000000base --yes`)
     const context = await browser.newContext({ locale: 'en' })
     await answerAsSafe(context, safe, network.manifest.chainId)
     const page = await context.newPage()

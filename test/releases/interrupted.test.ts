@@ -17,6 +17,7 @@ const JOURNALS = {
   'nvm brake --seat 0 --reason sound': 'e1155db983d99d8495b1f9d9a294074e',
   'nip submit --spec gauges --spec-version 1.0.0 --file why --reason sound': '1aae9561b8fa282e62c0b5171d6ec563',
   [`pool collect 0x${'0f'.repeat(30)}0000`]: 'dc56210a24a78f7560c49b2afc409eb5',
+  'fiat deposit 1000': '6d5cf3f56f4fd59735b9ce296d0c0535',
 }
 
 describe('a command that an earlier release left unfinished (long)', () => {
@@ -28,8 +29,10 @@ describe('a command that an earlier release left unfinished (long)', () => {
         const entries = [{ label: line, state: 'sent', hashes: [HASH] }]
         writeFileSync(path.join(folder, `${name}.json`), JSON.stringify(entries))
       }
-      for (const line of Object.keys(JOURNALS)) {
-        const { stderr } = await nexus([...line.split(' '), '--dry-run'], {
+      const repetitions = Object.keys(JOURNALS).map(line => ({ line, words: line.split(' ') }))
+      repetitions.push({ line: 'fiat deposit 1000', words: ['fiat', 'deposit', '1000 base units'] })
+      for (const { line, words } of repetitions) {
+        const { stderr } = await nexus([...words, '--dry-run'], {
           cwd,
           env: { ...env, NEXUS_JOURNAL: folder },
         })

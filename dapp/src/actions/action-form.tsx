@@ -1,5 +1,7 @@
 /** The form of a declared action. */
+
 import type { DeclaredAction } from '@nexus/actions/action'
+import { toBareUnits } from '@nexus/actions/asset'
 import type { FieldTexts } from '@nexus/actions/fields'
 import { Fragment, lazy, type ReactNode, Suspense, useRef } from 'react'
 import { isAddressEqual, type Log } from 'viem'
@@ -28,7 +30,7 @@ export interface ActionFormProps
 
 /** The name under which the browser keeps what this form has sent. */
 export const sendingName = (action: DeclaredAction, given: FieldTexts): string =>
-  `${action.name} ${JSON.stringify(given)}`
+  `${action.name} ${JSON.stringify(given, (name, text) => (action.fields[name]?.type === 'amount' && text ? toBareUnits(text) : text))}`
 
 export function ActionForm({ action, given = {}, controls = {}, children, ...sending }: ActionFormProps) {
   const say = useSay()

@@ -1,4 +1,5 @@
 /** The input of each type of field. Each gives the text that the field's `parse` reads. */
+import { baseUnitsText } from '@nexus/actions/asset'
 import type { ActionField, FieldTexts } from '@nexus/actions/fields'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { connect } from '@nexus/lib/connect'
@@ -27,7 +28,7 @@ function AmountControl({ name, assetKey, findAsset, ...field }: Labelled & Asset
   return (
     <>
       <AmountField {...field} asset={asset} value={value} changed={setValue} />
-      <input type="hidden" name={name} value={value === '' ? '' : `${assetsIn(value, asset) ?? 0n}`} />
+      <input type="hidden" name={name} value={value === '' ? '' : baseUnitsText(assetsIn(value, asset) ?? 0n)} />
     </>
   )
 }

@@ -1,4 +1,5 @@
 import { fileCase } from '@nexus/governance/grievance/actions/parties'
+import { spellDecimal } from '@nexus/kit/decimal'
 import { useRef, useState } from 'react'
 import type { Address } from 'viem'
 import { usePlanner } from '../actions/calls.ts'
@@ -50,7 +51,7 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
     warning.current = planned.warning
     return planned.calls
   }
-  const command = `nexus complaint open --about policy:${draft.cover} --compensation "${draft.amount} ${desk.asset.symbol}" --claim-file claim.txt`
+  const command = `nexus complaint open --about policy:${draft.cover} --compensation "${spellDecimal(draft.amount)} ${desk.asset.symbol}" --claim-file claim.txt`
   return (
     <>
       {holder ? (

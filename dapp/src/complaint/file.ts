@@ -1,4 +1,4 @@
-import { type Asset, assetAt } from '@nexus/actions/asset'
+import { type Asset, assetAt, baseUnitsText } from '@nexus/actions/asset'
 import type { FieldTexts } from '@nexus/actions/fields'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { findSold } from '@nexus/cover/legacy/sold'
@@ -104,7 +104,7 @@ export function filingTexts(
   return {
     ...parties,
     claimHash: hashOf(claim),
-    compensation: assets > 0n ? `${assets}` : '',
+    compensation: assets > 0n ? baseUnitsText(assets) : '',
     subjectKind: 'policy',
     subjectId: toHex(BigInt(cover), { size: 32 }),
   }

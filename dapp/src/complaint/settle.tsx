@@ -1,5 +1,6 @@
 /** One side offers a settlement and signs it. The other signs it too, and sends it. */
 
+import { baseUnitsText, parseAmount } from '@nexus/actions/asset'
 import { settleCase } from '@nexus/governance/grievance/actions/parties'
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
 import { settlementData } from '@nexus/governance/grievance/settlement'
@@ -82,7 +83,7 @@ export function Settle({ complaint, account, packed, changed }: SettleProps) {
               action={settleCase}
               given={{
                 caseId: id,
-                assets: offer.assets > 0n ? `${offer.assets}` : '',
+                assets: offer.assets > 0n ? baseUnitsText(offer.assets) : '',
                 apology: `${offer.apology}`,
                 textHash: hashOf(offer.words),
                 expiresAt: formatUtcSeconds(offer.expiresAt),
@@ -117,7 +118,7 @@ function NewOffer({ complaint }: { complaint: ComplaintInFull }) {
     const typed = typedIn(form.current)
     return (
       typed && {
-        assets: BigInt(typed('assets')),
+        assets: parseAmount(typed('assets') || '0', complaint.asset),
         apology: typed('apology') === 'true',
         expiresAt: complaint.view.deadline,
         words: seal(typed('words')),

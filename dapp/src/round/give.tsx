@@ -1,3 +1,4 @@
+import { baseUnitsText } from '@nexus/actions/asset'
 import { giveToProjects } from '@nexus/funding/actions/gifts'
 import { unitsOf } from '@nexus/funding/chain/ledger'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
@@ -72,7 +73,7 @@ export function Give({ state, basket, names, isOpen, changed }: GiveProps) {
     setTried(account)
     if (round.phase !== 'contribution') throw new Impossible(phaseText(words, round))
     if (total === 0n) throw new Impossible(say('give.nothing'))
-    const texts = [...gifts].map(([projectId, assets]) => `${projectId}=${assets}`)
+    const texts = [...gifts].map(([projectId, assets]) => `${projectId}=${baseUnitsText(assets)}`)
     const input = { round: address, token: `${token}`, gifts: texts.join(' ') }
     return (await planAction(account, withNames(giveToProjects, names), input)).calls
   }

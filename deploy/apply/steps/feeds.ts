@@ -1,6 +1,6 @@
 /** Each feed of the file has a contract that answers as Chainlink's AggregatorV3Interface does. */
 import path from 'node:path'
-import { parseAmount } from '@nexus/actions/asset'
+import { parseStoredAmount } from '@nexus/actions/asset'
 import { createWiring } from '@nexus/actions/send-calls'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { generationOf } from '@nexus/chain/generations'
@@ -56,7 +56,7 @@ export const planFeeds: Step = async world => {
 
 function requireAmount({ fileName, asset }: World, name: string, { valueSecured }: FeedEntry): void {
   try {
-    if (valueSecured) parseAmount(valueSecured, asset)
+    if (valueSecured) parseStoredAmount(valueSecured, asset)
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     throw badNetwork(fileName, `feeds.${name}.valueSecured: ${error.message}`)

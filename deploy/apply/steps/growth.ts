@@ -1,5 +1,5 @@
 /** Deploys the contracts of added systems, asks for their roles, and writes them into the manifest. */
-import { amountText, parseAmount } from '@nexus/actions/asset'
+import { amountText, parseStoredAmount } from '@nexus/actions/asset'
 import { readManifest, writeManifest } from '@nexus/chain/manifest'
 import { listSystems } from '@nexus/chain/systems'
 import type { Call } from '@nexus/governance/call'
@@ -160,7 +160,10 @@ function foreseeOperators({ asset, bondAssets, disputeAssets, proposed }: World,
   if (!added.includes('oracle')) return { notes: [] }
   const count = BigInt(file.operators.filter(one => 'name' in one || one.sponsored).length)
   const { gas = file.funding.gas, ...totals } = file.payments?.funding ?? { gas: '0' }
-  const bridgeAssets = Object.values(totals).reduce((sum, total) => sum + (total ? parseAmount(total, asset) : 0n), 0n)
+  const bridgeAssets = Object.values(totals).reduce(
+    (sum, total) => sum + (total ? parseStoredAmount(total, asset) : 0n),
+    0n,
+  )
   const assets = count * ((proposed ? 0n : bondAssets) + disputeAssets * BigInt(file.funding.disputes)) + bridgeAssets
   const desks = file.payments?.premiums ? 1n : 0n
   const wei = (count + desks) * parseEther(file.funding.gas) + parseEther(gas)

@@ -1,6 +1,6 @@
 /** The bridge's secrets and tokens, and what would keep it from selling or paying. */
 
-import { amountText, parseAmount } from '@nexus/actions/asset'
+import { amountText, parseStoredAmount } from '@nexus/actions/asset'
 import { transferCall } from '@nexus/chain/token'
 import { findOpening } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
@@ -156,7 +156,7 @@ async function planTokens(world: World, { funding }: Payments): Promise<Item[]> 
 
   function parseTotal(text: string, purpose: string): bigint {
     try {
-      return parseAmount(text, asset)
+      return parseStoredAmount(text, asset)
     } catch (error) {
       throw error instanceof NexusError ? badNetwork(fileName, `payments.funding.${purpose}: ${error.message}`) : error
     }

@@ -1,4 +1,4 @@
-import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { findTwoReadings, scaleDecimal, spellDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, erc20Abi, getAddress, isAddress, isAddressEqual } from 'viem'
 import { type Readable, withChainErrors } from './reading.ts'
@@ -65,34 +65,75 @@ export const readBalance = ({ client }: Pick<Readable, 'client'>, token: Address
 export const amountText = (assets: bigint, { symbol, decimals }: Unit): string =>
   `${trimDecimal(unscaleDecimal(assets, decimals))} ${symbol}`
 
+/** An amount for a command that somebody will run. Unlike `amountText`, it never looks like thousands. */
+export const amountArgument = (assets: bigint, { symbol, decimals }: Unit): string =>
+  `${spellDecimal(unscaleDecimal(assets, decimals))} ${symbol}`
+
+/** An amount for a flag or a field, where the token's unit is not at hand. */
+export const baseUnitsText = (assets: bigint): string => `${assets} base units`
+
+const BASE_UNITS = /(?<=\d)\s*base(?: units?)?(?=\s|$)/g
+
+/** Records of interrupted sendings have base units as bare digits. A text takes that form before it names such a record. */
+export const toBareUnits = (text: string): string => text.replace(BASE_UNITS, '')
+
+/** The unit is a token's symbol, the words for base units, or undefined. */
+function splitAmount(text: string): { number: string | undefined; unit: string | undefined } {
+  const [, number, unit] = /^(\d+(?:\.\d+)?)(?:\s*(base units?|[A-Za-z]\S*))?$/.exec(text.trim()) ?? []
+  return { number, unit }
+}
+
+const isBaseUnits = (unit: string): boolean => /^base(?: units?)?$/.test(unit)
+
+/** The token that an amount names, if it names one. */
+export function findSymbol(text: string): string | undefined {
+  const { unit } = splitAmount(text)
+  return unit === undefined || isBaseUnits(unit) ? undefined : unit
+}
+
 /**
- * Amounts carry their unit: `1250000` are base units, `1.25 nxUSD` the asset's own.
+ * Refuses a typed amount that can mean two sums: `1000`, which has no unit, and `6.000 nxUSD`.
+ * @throws NexusError `bad-amount`
+ */
+export function requireClearAmount(text: string, symbol = 'USDC'): void {
+  const { number, unit } = splitAmount(text)
+  if (number === undefined || /^0+$/.test(number) || (unit !== undefined && isBaseUnits(unit))) return
+  const refuse = (problem: string) => inputError('bad-amount', `the amount "${text}" ${problem}`, { text })
+  const readings = findTwoReadings(number)?.map(one => `"${one} ${unit ?? symbol}"`)
+  if (readings) throw refuse(`can be ${readings.join(' or ')}: write one of these`)
+  if (unit !== undefined) return
+  const inBaseUnits = number.includes('.') ? '' : ` for whole tokens, or "${number} base units"`
+  throw refuse(`has no unit: write "${number} ${symbol}"${inBaseUnits}`)
+}
+
+/**
+ * Reads the amount of a flag, a field or an argument: `1.25 nxUSD`, `1250000 base units` or `0`.
  * @throws NexusError `bad-amount`, `wrong-unit`, `too-many-decimals`
  */
-export function parseAmount(text: string, asset: Asset | null): bigint {
-  const [, digits = '', fraction, unit] = /^(\d+)(\.\d+)?(?:\s*([A-Za-z]\S*))?$/.exec(text.trim()) ?? []
-  if (digits === '')
-    throw inputError(
-      'bad-amount',
-      `invalid amount "${text}": expected base units such as 1250000, or an amount with its token such as "1.25 ${asset?.symbol ?? 'USD'}"`,
-      { text },
-    )
-  if (!unit) {
-    if (fraction)
-      throw inputError(
-        'bad-amount',
-        `invalid amount "${text}": base units must be whole numbers; add the token's symbol for a decimal amount`,
-        { text },
-      )
-    return BigInt(digits)
-  }
-  if (unit !== asset?.symbol)
+export function parseAmount(text: string, asset: Unit | null): bigint {
+  requireClearAmount(text, asset?.symbol)
+  return parseStoredAmount(text, asset)
+}
+
+/**
+ * Reads the amount of a file. There, bare digits are base units, and a point always marks decimals.
+ * @throws NexusError `bad-amount`, `wrong-unit`, `too-many-decimals`
+ */
+export function parseStoredAmount(text: string, asset: Unit | null): bigint {
+  const { number, unit } = splitAmount(text)
+  const refuse = (problem: string) => inputError('bad-amount', `invalid amount "${text}": ${problem}`, { text })
+  if (number === undefined)
+    throw refuse(`expected one with its token, such as "1.25 ${asset?.symbol ?? 'USDC'}", or "1250000 base units"`)
+  if (asset && unit === asset.symbol) return scaleDecimal(number, asset.decimals)
+  if (unit !== undefined && !isBaseUnits(unit))
     throw inputError(
       'wrong-unit',
       asset
         ? `wrong token in "${text}": expected ${asset.symbol}`
-        : `cannot convert "${text}": give --rpc to look up the token, or write base units without a symbol`,
+        : `cannot convert "${text}": give --rpc to look up the token, or write base units, as in "1250000 base units"`,
       { text, unit },
     )
-  return scaleDecimal(`${digits}${fraction ?? ''}`, asset.decimals)
+  if (number.includes('.'))
+    throw refuse("base units must be whole numbers; add the token's symbol for a decimal amount")
+  return BigInt(number)
 }

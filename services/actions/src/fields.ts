@@ -117,7 +117,7 @@ export const choiceField = <Choice extends string>(
   },
 })
 
-/** Base units, or an amount with its token, such as `1.25 nxUSD`. */
+/** An amount with its unit, such as `1.25 nxUSD` or `1250000 base units`. */
 export const amountField = (label: Message, findAsset: FindAsset): ActionField<bigint> => ({
   type: 'amount',
   label,

@@ -25,6 +25,19 @@ export const tooManyDecimals = (text: string, decimals: number) =>
 /** Without the zeros that say nothing: '5.2500' is '5.25', '5.00' is '5'. For people; documents keep all digits. */
 export const trimDecimal = (text: string): string => (text.includes('.') ? text.replace(/\.?0+$/, '') : text)
 
+/** Many countries write six thousand as 6.000. No thousands start with 0, or have four digits before the point. */
+const LIKE_THOUSANDS = /^[1-9]\d{0,2}\.\d{3}$/
+
+/** As `trimDecimal`, for a number that is read again: a fourth decimal shows that three are no group of thousands. */
+export function spellDecimal(text: string): string {
+  const trimmed = trimDecimal(text)
+  return LIKE_THOUSANDS.test(trimmed) ? `${trimmed}0` : trimmed
+}
+
+/** The two numbers that a text such as `6.000` can mean, the larger first, each in a spelling that is clear. Null for other texts. */
+export const findTwoReadings = (text: string): [string, string] | null =>
+  LIKE_THOUSANDS.test(text) ? [text.replace('.', ''), spellDecimal(text)] : null
+
 /** Inverse of scaleDecimal, always with `decimals` digits behind the point: `unscaleDecimal(640n, 2)` is '6.40'. */
 export function unscaleDecimal(units: bigint, decimals: number): string {
   const digits = (units < 0n ? -units : units).toString().padStart(decimals + 1, '0')

@@ -174,7 +174,7 @@ export function describeResidentsRound(size: { residents: number; projects: numb
       }
       writeFileSync(world.file('terms.json'), JSON.stringify(terms))
       round = (await world.act(city, 'round', 'open', world.file('terms.json'))).json().effects.round
-      await world.act(city, 'round', 'fund', round, `${POOL}`)
+      await world.act(city, 'round', 'fund', round, `${POOL} base units`)
       for (const n of range(size.projects)) {
         const [project, text] = [projectAccount(n), `Dyke ${n}\n\nIt protects ward ${n}.`]
         await world.gas(project)

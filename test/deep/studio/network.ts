@@ -89,7 +89,7 @@ export async function startStudioNetwork(rainCsv: string, districtsCsv: string, 
   const [studioPort, observatoryPort, keeperPort, ...ports] = await freePorts(3 + OPERATORS.length)
   write('parameters.json', { version: 2, preset: 'testnet' })
   await run('deploy --parameters parameters.json --yes')
-  await run(`deploy mint ${PAYING.map(name => person(name).address).join(' ')} --amount 100000000000 --yes`)
+  await run(`deploy mint ${PAYING.map(name => person(name).address).join(' ')} --amount 100000000000base --yes`)
   writeFileSync(at('kisumu.csv'), rainCsv)
   writeFileSync(at('districts.csv'), districtsCsv)
   for (const [n, dir] of OPERATORS.entries())

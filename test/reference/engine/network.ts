@@ -11,7 +11,7 @@ import type { World } from './world.ts'
 
 export const CHALLENGE_HOURS = 24
 
-export const usdc = (units: number): string => `${units / 1e6} USDC`
+export const usdc = (units: number): string => `${(units / 1e6).toFixed(6).replace(/\.0+$/, '')} USDC`
 
 export function applyNetwork(world: World, changes: Settings = {}) {
   configure(world.network, 'network.json', changes)

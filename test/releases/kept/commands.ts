@@ -91,9 +91,9 @@ export function withChain({ poolId, aeps, policies: [policy], flood, governance,
   const dryRuns = [
     'pool offer pool.json',
     `pool collect ${poolId}`,
-    'commons fund 1 --origin donation',
-    'grievance bonds post 1',
-    'fiat deposit 1',
+    'commons fund "1 base unit" --origin donation',
+    'grievance bonds post "1 base unit"',
+    'fiat deposit "1 base unit"',
     'feed gateway',
     `round gate --attester ${ACCOUNT} --threshold 1`,
   ]

@@ -5,6 +5,9 @@ const RENAMED = [
   ['cover check ', 'cover verify '],
   ['distribution list ', 'distribution create '],
   ['pool withdraw ', 'pool collect '],
+  ['commons fund 1 ', 'commons fund "1 base unit" '],
+  ['grievance bonds post 1 ', 'grievance bonds post "1 base unit" '],
+  ['fiat deposit 1 ', 'fiat deposit "1 base unit" '],
 ] as const
 
 /** Rewrites a recorded command as its user types it today. @returns null if it made something new in a frozen contract */

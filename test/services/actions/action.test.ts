@@ -73,7 +73,8 @@ describe('a declared action on a network without pools', () => {
     ['decimals without a token', { assets: '1.25' }, 'bad-amount'],
     ['another token', { assets: '1 EUR' }, 'wrong-unit'],
     ['a part of a base unit', { assets: '1.0000001 USD' }, 'too-many-decimals'],
-    ['more than the balance', { assets: '1250001' }, 'not-enough'],
+    ['more than the balance', { assets: '1250001 base units' }, 'not-enough'],
+    ['digits without a unit', { assets: '1' }, 'bad-amount'],
   ] as const)
     it(`refuses ${what}`, async () => {
       expect(await plan(texts).catch(error => error)).to.have.property('code', code)

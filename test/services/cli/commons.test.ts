@@ -61,7 +61,7 @@ describe('nexus commons', () => {
       await world.act(sponsor, 'commons', 'fund', '100 nxUSD', '--source', 'fee', '--origin', asset)
     ).json()
     expect(effects).to.include({ source: 'fee', keptAssets: `${20n * UNIT}`, passedAssets: `${80n * UNIT}` })
-    await world.act(sponsor, 'commons', 'fund', `${1_000n * UNIT}`, '--origin', 'a gift of the harbour')
+    await world.act(sponsor, 'commons', 'fund', `${1_000n * UNIT} base units`, '--origin', 'a gift of the harbour')
     const view = (await world.look('commons', 'show')).json()
     expect(view.shares.map((one: { keptBps: number }) => one.keptBps)).to.deep.equal([2_000, 10_000, 5_000, 10_000])
     expect(view.assets[0]).to.include({ asset, held: `${1_020n * UNIT}`, due: `${80n * UNIT}`, grantable: '0' })
@@ -167,7 +167,7 @@ describe('nexus commons', () => {
   it('prints the calls of what a role decides, as the NVM and a rail take them', async () => {
     const run = await world.nexus(
       governor,
-      ...['commons', 'award', 'grant', '--to', heir.address, '--assets', '1', ...why('later'), '--as-calls'],
+      ...['commons', 'award', 'grant', '--to', heir.address, '--assets', '1 base unit', ...why('later'), '--as-calls'],
       ...world.on,
     )
     const terms = { decision: id('later'), part: 0, asset, to: heir.address, assets: '1' }
@@ -199,7 +199,7 @@ describe('nexus commons', () => {
       const run = await world.nexus(governor, 'commons', ...args, ...world.on, '--key-env', 'THE_KEY', '--yes')
       return [run.status, run.error().code]
     }
-    const to = ['--to', heir.address, '--assets', '1']
+    const to = ['--to', heir.address, '--assets', '1 base unit']
     const window = ['--feed', id('f'), '--from', '2026-01-01T00:00:00Z', '--to-time', '2026-02-01T00:00:00Z']
     const wrong: [string[], string][] = [
       [['fetch', 'tax'], 'bad-source'],
@@ -222,7 +222,7 @@ describe('nexus commons', () => {
     const { privateKeyToAccount } = await import('viem/accounts')
     await world.act(
       governor,
-      ...['commons', 'award', 'grant', '--to', household.address, '--assets', '5', ...why('signed for')],
+      ...['commons', 'award', 'grant', '--to', household.address, '--assets', '5 base units', ...why('signed for')],
     )
     const deadline = BigInt(await world.clock.nowSeconds()) + 1_000n
     const nonce = (await world.rpc.client.readContract({

@@ -205,7 +205,7 @@ describe('the page for donors, and for those who set up gates and pictures (long
     expect(code).to.equal('no-attestation')
     expect(message).to.match(/--direct.*not matched, and cannot be refunded/)
     expect((await follow(STRANGER, '--direct')).stderr).to.match(/"Three wells"\n.*not matched.*cannot be refunded/)
-    const repeated = await refusal(STRANGER, 'give', world.round, '1=2 nxUSD', `0=${5n * USD}`, '--direct')
+    const repeated = await refusal(STRANGER, 'give', world.round, '1=2 nxUSD', `0=${5n * USD} base units`, '--direct')
     expect(repeated.code).to.equal('already-donated')
     expect(repeated.message).to.match(/--again.*\n.*5 nxUSD.*, in 0x\w{64}$/)
     expect([await world.balanceOf(addressOf(WELLS)), await world.balanceOf(addressOf(STORE))]).to.deep.equal([

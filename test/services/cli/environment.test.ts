@@ -6,7 +6,7 @@ import { nexus } from '../../support/nexus.ts'
 const KEY = `0x${'11'.repeat(32)}`
 const env = { PATH: process.env['PATH'] ?? '', NEXUS_KEY_ENV: 'KEY', KEY }
 const out = path.join(tmpdir(), 'never-written.ballot')
-const sign = ['round', 'sign-ballot', `0x${'22'.repeat(20)}`, '0=1', '--deadline', '2026-03-20', '--out', out]
+const sign = ['round', 'sign-ballot', `0x${'22'.repeat(20)}`, '0=1 base unit', '--deadline', '2026-03-20', '--out', out]
 const refusal = async (args: string[], environment: NodeJS.ProcessEnv) =>
   JSON.parse((await nexus([...sign, ...args], { env: environment })).stderr).code
 

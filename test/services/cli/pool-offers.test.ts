@@ -420,7 +420,7 @@ describe('pools with fixed offers', () => {
     const other = await send('pool offer village.json --yes --json', sponsor, strangers)
     expect(other.poolId).not.to.equal(poolId)
 
-    const deposit = await type('pool deposit village --amount 100000000 --yes --json')
+    const deposit = await type('pool deposit village --amount 100nxUSD --yes --json')
     expect(deposit.stderr).to.include(`village is the pool ${poolId}, which names ${alice.address} as its seller`)
     expect(JSON.parse(deposit.stdout).sent).to.equal(true)
     const capital = async (id: `0x${string}`) =>
@@ -430,13 +430,13 @@ describe('pools with fixed offers', () => {
       0n,
     ])
 
-    const { facility } = await send('pool facility village=100 --cap 500000000 --yes --json')
+    const { facility } = await send('pool facility village=100 --cap 500nxUSD --yes --json')
     expect((await type('pool show village/facility')).stdout).to.include(facility)
-    expect(await refusal('pool deposit villag --amount 1 --yes')).to.equal('unknown-name')
+    expect(await refusal('pool deposit villag --amount 1nxUSD --yes')).to.equal('unknown-name')
 
     await world.clock.moveTo(seconds('2022-01-20') + 60)
     expect((await type('pool show village/facility')).stdout).to.match(/return and risk +none: nobody put money in/)
-    await type('pool buy village.json --offer 0 --amount 50000000 --yes')
+    await type('pool buy village.json --offer 0 --amount 50nxUSD --yes')
     expect(await refusal('dispute show village')).to.equal('not-disputed')
     copyFileSync(path.join(own, 'village.json'), path.join(own, 'maize-pool.json'))
     await type('pool offer maize-pool.json --yes')

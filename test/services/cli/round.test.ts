@@ -131,8 +131,9 @@ describe('nexus round', () => {
         ...['round', 'sign-ballot', round, ...gifts, '--manifest', world.manifestFile, '--key-env', 'THE_KEY'],
         ...['--nonce', `${nonce}`, '--deadline', time(2_000_000_000), '--out', world.file(out)],
       )
-    expect((await sign(0, 'first.ballot', `0=${5n * UNIT}`, `1=${UNIT}`)).status).to.equal(0)
-    expect((await sign(0, 'first.ballot', `0=${UNIT}`)).error().code).to.equal('file-exists')
+    expect((await sign(0, 'first.ballot', `0=${5n * UNIT} base units`, `1=${UNIT} base units`)).status).to.equal(0)
+    expect((await sign(0, 'first.ballot', `0=${UNIT} base units`)).error().code).to.equal('file-exists')
+    expect((await sign(0, 'bad.ballot', '0=5')).error().message).to.include('0="12500000 base units"')
     expect((await sign(0, 'bad.ballot', '0=5 nxUSD')).error().code).to.equal('bad-gift')
     // carried by somebody, paid by who signed, who has to let the round take it
     expect(await world.refused(stranger, 'round', 'relay', world.file('first.ballot'))).to.equal(
@@ -149,7 +150,7 @@ describe('nexus round', () => {
     expect(await world.refused(stranger, 'round', 'relay', world.file('permitted.ballot'))).to.equal(
       'Rounds_WrongNonce',
     )
-    await sign(1, 'second.ballot', `0=${UNIT}`)
+    await sign(1, 'second.ballot', `0=${UNIT} base units`)
     await world.act(ana, 'round', 'void', round)
     expect(await world.refused(stranger, 'round', 'relay', world.file('second.ballot'))).to.equal('Rounds_WrongNonce')
     await writeFile(world.file('torn.ballot'), '{"version":1}')
@@ -164,6 +165,7 @@ describe('nexus round', () => {
     expect(await tell('give', round, '0=1 nxUSD')).to.equal('no-attestation')
     expect(await tell('give', round, 'zero')).to.equal('bad-gift')
     expect(await tell('give', round, '0=1 nxUSD', '0=2 nxUSD')).to.equal('bad-gift')
+    for (const unclear of ['0=16', '0=6.000 nxUSD']) expect(await tell('give', round, unclear)).to.equal('bad-amount')
     expect(await tell('give', round, '0=1 EUR')).to.equal('no-such-token')
     expect(await tell('withdraw', round)).to.equal('nothing-given')
     const uid = await world.attest(ben)

@@ -208,7 +208,9 @@ describe("a rail's file, applied (long)", () => {
       const { status, stderr } = await type(line)
       expect([status, stderr.includes(told)], `${line}: ${stderr}`).to.deep.equal([0, true])
     }
-    expect((await type('rail fund --rail hill-town --amount 1 --yes')).stderr).to.include(`these names: ${name} (1)`)
+    expect((await type('rail fund --rail hill-town --amount 1nxUSD --yes')).stderr).to.include(
+      `these names: ${name} (1)`,
+    )
     await write({ year: 2019 })
     expect((await type('pool show flood')).stderr).to.include('rail.json has changed')
     expect((await type('pool show flood/2018')).stdout).to.include(poolId)

@@ -23,7 +23,7 @@ describe("the arguments of the SDK's declared actions", () => {
     const hold = { round, project: 0, until: 86_400, reason: ' Why ' }
     expect(toTexts('round.hold', hold)).to.deep.equal({ ...hold, project: '0', until: '1970-01-02T00:00:00Z' })
     const credits = toTexts('round.credits', { round, each: 5, worth: 10n ** 22n, fund: false })
-    expect(credits).to.include({ worth: '10000000000000000000000', fund: 'false' })
+    expect(credits).to.include({ worth: '10000000000000000000000 base units', fund: 'false' })
   })
 
   const refused: [string, string, object, string][] = [

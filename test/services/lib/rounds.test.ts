@@ -91,13 +91,20 @@ describe('the SDK for funding rounds and distributions', () => {
     expect(await refusalOf({ payoutUntil: 9_000 })).to.include(`payoutUntil is ${inDays(9_000)}`)
   })
 
-  it('warns that text without a token counts base units', async () => {
+  it('refuses an amount that can mean two sums, as the command does', async () => {
     const fund = (amount: string | bigint) =>
       prepareWriteAction(as(governor), { manifest: world.manifest, actionName: 'round.fund', args: { round, amount } })
-    const [bare, exact, named] = [await fund('5'), await fund(5n), await fund('5 nxUSD')]
-    expect(bare.calls).to.deep.equal(exact.calls)
-    expect([exact.warnings, named.warnings]).to.deep.equal([[], []])
-    expect(bare.warnings.join()).to.include('0.000005 nxUSD').and.include("'5 nxUSD'")
+    expect((await fund('5 base units')).calls).to.deep.equal((await fund(5n)).calls)
+    expect((await fund('5 nxUSD')).calls).to.deep.equal((await fund(5_000_000n)).calls)
+    for (const [amount, remedy] of [
+      ['5', '"5 nxUSD" for whole tokens, or "5 base units"'],
+      ['6.000 nxUSD', '"6000 nxUSD" or "6 nxUSD"'],
+    ]) {
+      const { code, message } = await fund(amount).catch(error => error)
+      expect(message).to.include(remedy)
+      const typed = ['round', 'fund', round, amount, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+      expect((await world.nexus(governor, ...typed)).error()).to.include({ code, message })
+    }
   })
 
   it('finds the attestation, and registers and donates in one transaction', async () => {

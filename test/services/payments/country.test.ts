@@ -47,7 +47,7 @@ describe('an amount', () => {
       expect(() => readTypedMoney(text, 'XOF'), text).to.throw('is no amount of XOF')
   })
 
-  it('keeps its decimal point in a command and a stored rule, with one warning', () => {
+  it('keeps its decimal point in a stored rule, with one warning', () => {
     const { warn } = console
     const warnings: string[] = []
     console.warn = text => warnings.push(text)
@@ -59,7 +59,7 @@ describe('an amount', () => {
     expect(warnings).to.deep.equal(['"10.000" is read as 10 KES: if you mean thousands, write it without the point'])
   })
 
-  it('keeps its decimal point in dinars on the command line, and in a bank file', () => {
+  it('keeps its decimal point in dinars in a setting, and in a bank file', () => {
     expect([parseMoney('45.125', 'TND'), readTypedMoney('45.1250', 'TND')]).to.deep.equal([45_125n, 45_125n])
     expect(sumCharges([{ amount: '250.000', currency: 'XOF' }])?.units).to.equal(250n)
   })

@@ -1,3 +1,4 @@
+import { baseUnitsText } from '@nexus/actions/asset'
 import { giveDirectly } from '@nexus/funding/actions/direct-donation'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
 import { useRef } from 'react'
@@ -66,7 +67,7 @@ function Transfer({
 
   async function plan(account: Address) {
     if (assets === 0n) throw new Impossible(say('give.nothing'))
-    const input = { round: address, token: `${basket.token}`, gifts: `${projectId}=${assets}` }
+    const input = { round: address, token: `${basket.token}`, gifts: `${projectId}=${baseUnitsText(assets)}` }
     const planned = await planAction(account, withNames(giveDirectly, names), input)
     warning.current = planned.warning
     return planned.calls

@@ -1,4 +1,4 @@
-import { type Asset, assetAt, parseAmount } from '@nexus/actions/asset'
+import { type Asset, assetAt, parseStoredAmount } from '@nexus/actions/asset'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
@@ -85,7 +85,7 @@ export async function insuredBy(network: CommandNetwork, cover: Hex): Promise<In
 }
 
 export const totalOf = ({ total }: Mandate, asset: Asset): bigint =>
-  total === undefined ? 0n : parseAmount(total, asset)
+  total === undefined ? 0n : parseStoredAmount(total, asset)
 
 /** The token of a mandate. One that buys nothing has any. @throws NexusError `several-assets` */
 export async function assetIn(network: CommandNetwork, covers: readonly { asset: Asset }[]): Promise<Asset> {

@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/actions/asset'
+import { amountText, parseAmount, parseStoredAmount } from '@nexus/actions/asset'
 import { createWiring } from '@nexus/actions/send-calls'
 import { transferCall } from '@nexus/chain/token'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
@@ -64,7 +64,7 @@ async function planSignature(deps: Deps, mandate: Mandate, fund: string | undefi
   )
   const asset = await assetIn(network, covers)
   const total = totalOf(mandate, asset)
-  const maxPremiums = buy.map(({ maxPremium }) => parseAmount(maxPremium, asset))
+  const maxPremiums = buy.map(({ maxPremium }) => parseStoredAmount(maxPremium, asset))
   const purse = purseOf(owner.address, agent.account)
   const pools = coverPoolsOf(network.manifest).address
   const { chainId } = network.manifest

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import { parseAmount } from '@nexus/actions/asset'
+import { parseStoredAmount } from '@nexus/actions/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { type Mandate, parseMandate } from '@nexus/governance/agents/mandate'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
@@ -26,7 +26,7 @@ export async function tryOut(file: string, options: TryOptions): Promise<void> {
     const asset = await assetIn(network, covers)
     const limits = {
       ...{ chainId, asset: asset.address, pools: coverPoolsOf(network.manifest).address },
-      maxPremiums: mandate.buy.map(({ maxPremium }) => parseAmount(maxPremium, asset)),
+      maxPremiums: mandate.buy.map(({ maxPremium }) => parseStoredAmount(maxPremium, asset)),
       totalAssets: totalOf(mandate, asset),
     }
     return onCopy(network, async copy => {

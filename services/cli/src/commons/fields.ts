@@ -3,7 +3,7 @@ import type { NamedCall } from '../shared/named-calls.ts'
 import { reasonOptions } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
 
-export const AMOUNT = 'Amount with its symbol, such as "12.50 nxUSD", or a whole number of base units'
+export const AMOUNT = 'Amount with its symbol, such as "12.50 nxUSD", or "12500000 base units"'
 
 export const assetOptions = {
   asset: optional('asset', "Symbol or address of the asset (default: the suite's only asset)"),

@@ -6,7 +6,7 @@ import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { printWarning } from '@nexus/kit/tables/list'
-import { currencyDecimals, moneyText, parseMoney } from '@nexus/payments/formats/currency'
+import { currencyDecimals, moneyText, readTypedMoney } from '@nexus/payments/formats/currency'
 import { isScoped, scopedId } from '@nexus/payments/people/register/identity'
 import { connectSales, type ListedPolicy, type PolicyClient } from '@nexus/payments/policies/premiums/client'
 import { suggestIdHeader } from '@nexus/payments/policies/premiums/members'
@@ -44,7 +44,7 @@ async function withBridge<T>(given: Partial<BridgeAccess>, use: (client: PolicyC
 const parseCoverOrPool = (text: string) => (isPoolId(text) ? parsePoolId(text) : parseCoverId(text))
 
 function parseSum(amount: string, currency: string): bigint {
-  const sumAmount = parseMoney(amount, currency)
+  const sumAmount = readTypedMoney(amount, currency)
   if (sumAmount === 0n) throw inputError('bad-amount', 'the sum insured must be above zero')
   return sumAmount
 }

@@ -13,7 +13,7 @@ import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { transaction } from '../shared/transaction.ts'
 
 export const CASE = 'Number of the case'
-export const AMOUNT = 'Amount with its symbol, such as "12.50 nxUSD", or a whole number of base units'
+export const AMOUNT = 'Amount with its symbol, such as "12.50 nxUSD", or "12500000 base units"'
 export const ADDRESS = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8'
 export const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
 

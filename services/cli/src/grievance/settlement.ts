@@ -52,7 +52,7 @@ async function readSettlement(file: string, caseId: bigint): Promise<SettlementF
 
 const termsOptions = {
   file: required('file', 'Settlement file; pass it to the other party to sign'),
-  pays: withDefault(optional('amount', 'Amount that the respondent pays, such as "300 nxUSD", or in base units'), '0'),
+  pays: withDefault(optional('amount', 'Amount that the respondent pays, such as "300 nxUSD"'), '0'),
   apology: flag('The respondent also has to publish an apology'),
   text: optional('file', 'Text of the agreement (UTF-8). Required for a new settlement'),
   expires: optional('time', 'Time by which the settlement must be on chain (UTC). Required for a new settlement'),

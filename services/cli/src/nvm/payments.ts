@@ -20,7 +20,7 @@ type Options = Input<typeof paymentOptions>
 export const namesPayments = ({ to, amount, table, repeat }: Options): boolean =>
   (to ?? amount ?? table ?? repeat) !== undefined
 
-/** A bare number would be base units here, but whole tokens in a table. So the symbol is required. */
+/** The symbol is required, because it chooses the token. */
 function parsePayment(text: string, tokens: readonly Asset[]) {
   const token = tokens.find(({ symbol }) => text.trim().replace(/^[\d.]+\s*/, '') === symbol)
   if (token) return { asset: token.address, assets: parseAmount(text, token) }

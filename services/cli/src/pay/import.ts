@@ -2,7 +2,7 @@ import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { printable } from '@nexus/kit/printable'
 import { printWarning } from '@nexus/kit/tables/list'
-import { currencyDecimals, moneyText, parseMoney } from '@nexus/payments/formats/currency'
+import { currencyDecimals, moneyText, readTypedMoney } from '@nexus/payments/formats/currency'
 import { findingText } from '@nexus/payments/formats/finding'
 import type { Problem } from '@nexus/payments/people/lists/people'
 import { differencesText } from '@nexus/payments/people/register/compare'
@@ -33,7 +33,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
     ...(currency === undefined ? {} : { currency: currency.toUpperCase() }),
     ...(options.providerCountry === undefined ? {} : { providerCountry: options.providerCountry.toUpperCase() }),
   })
-  const balance = options.balance === undefined ? null : parseMoney(options.balance, template.currency)
+  const balance = options.balance === undefined ? null : readTypedMoney(options.balance, template.currency)
   const { bytes, file } = await readList(given, options)
   keepHeapLean(bytes)
   const folder = folderOf(options)

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { amountText } from '@nexus/actions/asset'
+import { amountArgument, amountText } from '@nexus/actions/asset'
 import { parseMoney } from '@nexus/cover/backtest/money'
 import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import type { Plan } from '@nexus/cover/plan/schema'
@@ -126,5 +126,5 @@ const checkDeposit = (phases: Plan['phases'], account: string, options: PayeesOp
     const text = `${amountText(held, asset)} for bonds, and the plan needs ${amountText(needed, asset)}`
     return held >= needed
       ? good('deposit', text)
-      : bad('deposit', text, `nexus fiat deposit "${amountText(needed - held, asset)}"`)
+      : bad('deposit', text, `nexus fiat deposit "${amountArgument(needed - held, asset)}"`)
   })

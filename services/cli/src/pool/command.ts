@@ -106,7 +106,7 @@ export const poolCommands = {
     example: '0x0f…0000 --amount "5000 nxUSD"',
     args: { pool: orName(required('pool', 'ID of the pool, or address of a facility'), 'pool', 'facility') },
     options: {
-      amount: required('amount', 'amount with its token, such as "5000 nxUSD", or base units'),
+      amount: required('amount', 'amount with its token, such as "5000 nxUSD"'),
       layer: layerField,
       roll: flag('only for facilities: give a standing order, which rolls what returns into the next season'),
     },
@@ -138,7 +138,7 @@ export const poolCommands = {
     },
     options: {
       amount: {
-        ...optional('amount', 'amount to add, with its token, such as "2000 nxUSD", or base units'),
+        ...optional('amount', 'amount to add, with its token, such as "2000 nxUSD"'),
         conflicts: 'withdraw',
       },
       seller: {
@@ -160,7 +160,7 @@ export const poolCommands = {
       offer: required('number', 'number of the offer, from 0', parseOffer),
       amount: optional(
         'amount',
-        'sum insured, with its token, such as "1000 nxUSD", or base units; required unless the table of --members has the sums',
+        'sum insured, with its token, such as "1000 nxUSD"; required unless the table of --members has the sums',
       ),
       holder: asPayee(optional('address', 'account that payouts go to (default: yours)', parseAddress)),
       list: { ...optional('file', 'buy for the households of this list, and open it on chain'), conflicts: 'holder' },
@@ -182,7 +182,7 @@ export const poolCommands = {
     example: '0x0f…0002 "500 nxUSD"',
     args: {
       cover,
-      amount: required('amount', 'sum insured to give back, with its token, such as "500 nxUSD", or base units'),
+      amount: required('amount', 'sum insured to give back, with its token, such as "500 nxUSD"'),
     },
     plan: ({ cover, amount }, deps) => planCancel(deps, cover, amount),
   }),

@@ -1,4 +1,4 @@
-import { amountText } from '@nexus/actions/asset'
+import { amountText, parseAmount } from '@nexus/actions/asset'
 import { messageText } from '@nexus/actions/message'
 import { refundGift, warnOfOwed } from '@nexus/funding/actions/gifts'
 import type { Change } from '@nexus/funding/chain/changes'
@@ -44,7 +44,7 @@ const giftArguments = {
   round: roundArgument,
   gifts: requiredList(
     'donations',
-    'Donations as PROJECT=AMOUNT, such as 0="12.50 nxUSD", or 0=12500000 in base units. Each replaces your earlier donation to that project',
+    'Donations as PROJECT=AMOUNT, such as 0="12.50 nxUSD", or 0="12500000 base units". Each replaces your earlier donation to that project',
   ),
 }
 const giftOptions = {
@@ -196,14 +196,14 @@ async function signOffline(input: BallotInput, account: Account): Promise<Signed
       'a nonce is required to sign offline: add --nonce N, shown by `nexus round person`, or --rpc URL',
     )
   const gifts = input.gifts.map(text => {
-    const [, projectId, assets] = /^(\d{1,5})=(\d{1,34})$/.exec(text) ?? []
-    if (projectId === undefined || assets === undefined)
+    const [, projectId, amount] = /^(\d{1,5})=(0|\d{1,34} ?base(?: units?)?)$/.exec(text) ?? []
+    if (projectId === undefined || amount === undefined)
       throw inputError(
         'bad-gift',
-        `invalid donation "${text}": offline, expected PROJECT=AMOUNT in base units, such as 0=12500000`,
+        `invalid donation "${text}": offline, expected PROJECT=AMOUNT in base units, such as 0="12500000 base units"`,
         { text },
       )
-    return { projectId: Number(projectId), token: Number(input.token ?? 0), assets: BigInt(assets) }
+    return { projectId: Number(projectId), token: Number(input.token ?? 0), assets: parseAmount(amount, null) }
   })
   const deadline = parseUtcSeconds(input.deadline)
   const ballot = { contributor: account.address, nonce: BigInt(nonce), attestation, payer, deadline }

@@ -1,4 +1,4 @@
-import { amountText, parseAmount } from '@nexus/actions/asset'
+import { amountText, findSymbol, parseAmount } from '@nexus/actions/asset'
 import { checkDonations } from '@nexus/funding/chain/donation'
 import { type GiftWish, MAX_GIFT } from '@nexus/funding/chain/gift'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
@@ -6,7 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import { parseProject, tokenNamed } from './chain.ts'
 
 /**
- * `PROJECT=AMOUNT`: the amount in base units of `--token`, or with the symbol of a token of the round.
+ * `PROJECT=AMOUNT`: the amount has the symbol of a token of the round, or is in base units of `--token`.
  * @throws NexusError `bad-gift`
  */
 export function parseGift(tokens: RoundTokens, text: string, byDefault?: string): GiftWish {
@@ -18,8 +18,7 @@ export function parseGift(tokens: RoundTokens, text: string, byDefault?: string)
       { text },
     )
   const amount = text.slice(at + 1).trim()
-  const symbol = /\s*([A-Za-z]\S*)$/.exec(amount)?.[1]
-  const token = tokenNamed(tokens, symbol ?? byDefault)
+  const token = tokenNamed(tokens, findSymbol(amount) ?? byDefault)
   const assets = parseAmount(amount, getToken(tokens, token))
   if (assets > MAX_GIFT)
     throw inputError('bad-gift', `invalid donation "${text}": expected at most ${MAX_GIFT} base units`, { text })

@@ -38,7 +38,7 @@ export const fund = transaction({
   example: `${EXAMPLE_ROUND} "500 nxUSD"`,
   args: {
     round: roundArgument,
-    amount: required('amount', 'Amount in base units, or with its token, such as "12.50 nxUSD"'),
+    amount: required('amount', 'Amount with its token, such as "12.50 nxUSD"'),
   },
   plan: ({ round, amount }, deps) =>
     planStep(deps.network, round, async view => {

@@ -1,4 +1,4 @@
-import { amountText, findAsset, parseAmount } from '@nexus/actions/asset'
+import { amountArgument, amountText, findAsset, parseAmount } from '@nexus/actions/asset'
 import { prepareReturn } from '@nexus/funding/actions/pool'
 import { canReturnTransfers, type PlainTransfer } from '@nexus/funding/chain/plain-transfers'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
@@ -20,7 +20,7 @@ export const returnTransfer = transaction({
   args: {
     round: roundArgument,
     to: required('to', 'Address of the sender, who gets the tokens back', parseAddress),
-    amount: required('amount', 'Amount in base units, or with its token, such as "12.50 nxUSD"'),
+    amount: required('amount', 'Amount with its token, such as "12.50 nxUSD"'),
   },
   options: {
     token: optional('token', 'Address or symbol of any token (default: the main token of the round)'),
@@ -58,7 +58,7 @@ export const plainTransferRows = ({ address, tokens }: RoundTokens, transfers: r
     const label = n === 0 ? 'plain transfers' : ''
     const unit = tokens.find(one => isAddressEqual(one.address, token))
     if (assets === null || !unit) return [label, `unknown: the token ${token} does not tell its balance`]
-    const back = `the reviewer can return it: nexus round return ${address} SENDER ${assets} --token ${token}`
+    const back = `the reviewer can return it: nexus round return ${address} SENDER "${amountArgument(assets, unit)}" --token ${token}`
     const onward = `anyone can send it to the ${goesTo}: nexus round fund ${address} 0`
     const ways = [isReturnable ? back : CANNOT_RETURN, ...(goesTo ? [onward] : [])]
     return [label, `${amountText(assets, unit)}; ${ways.join('; ')}`]

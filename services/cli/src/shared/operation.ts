@@ -1,7 +1,9 @@
 /** Runs the plan of a command or an MCP tool as an operation, which its repetition resumes. */
+
 import { createHash } from 'node:crypto'
 import { accessSync, constants, createReadStream, existsSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { toBareUnits } from '@nexus/actions/asset'
 import { abandonOperation, type Operation, operationId, runOperation } from '@nexus/actions/operation'
 import { makeFolder } from '@nexus/kit/durable'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
@@ -35,6 +37,7 @@ function normalize(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(normalize)
   if (typeof value !== 'string' || value.includes('://')) return value
   if (/\.[a-z]\w+$/i.test(value)) return path.resolve(value)
+  if (/^(?:\w+=)?\d+\s*base(?: units?)?$/.test(value)) return toBareUnits(value)
   const [, whole, fraction = '', symbol] = /^(?!0x)(\d+)(?:\.(\d+))?\s*([a-z]\S*)$/i.exec(value.trim()) ?? []
   return whole ? `${BigInt(whole)}.${fraction.replace(/0+$/, '')} ${symbol}` : value
 }

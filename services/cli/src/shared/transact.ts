@@ -16,7 +16,6 @@ import { type CommandOperation, warnIfInterrupted, withOperation } from './opera
 import { emit } from './output.ts'
 import { asVerdict } from './refusal.ts'
 import { namesKey, noKeyError, type SignerOptions, signerOf, signerOptions } from './signer.ts'
-import { findThousands } from './thousands.ts'
 import { type ExportOptions, exportUnsigned, isExport, requireFrom, toKeyless } from './unsigned.ts'
 import { type ConsentOptions, consent, consentOptions, type Deps, type Plan, type SentCall } from './write.ts'
 
@@ -101,7 +100,6 @@ export function transact(
     await printCalls(from, await planKeyless({ ...deps, account: toKeyless(from) }), options)
   }
   const run = async () => {
-    for (const warning of findThousands(invocation.getStore()?.input)) process.stderr.write(`warning: ${warning}\n`)
     if (options.safeTx && !options.safe) throw inputError('usage', '--safe-tx needs --safe ADDRESS')
     if (options.safeTx && isExport(options))
       throw inputError(

@@ -1,3 +1,4 @@
+import { findTwoReadings } from '@nexus/kit/decimal'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
 
@@ -5,8 +6,8 @@ type Refuse = (problem: string) => Error
 
 /** One number as people type it, such as `12,5` or `1 200.50`, as exact decimal text. What can be two numbers is refused. */
 export function writtenNumber(text: string, refuse: Refuse, mark: DecimalMark = markOf(text, refuse)): string {
-  if (mark === '.' && /^[1-9]\d{0,2}\.\d{3}$/.test(text))
-    throw refuse(`"${text}" can be ${text.replace('.', '')} or ${Number(text)}: write it so`)
+  const readings = mark === '.' && findTwoReadings(text)
+  if (readings) throw refuse(`"${text}" can be ${readings.join(' or ')}: write it so`)
   const number = plainNumber(text, mark)
   if (number === null) throw refuse(`"${text}" is not a number such as 60 or 12.5`)
   return number

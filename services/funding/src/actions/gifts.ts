@@ -2,6 +2,7 @@
 
 import { type ActionContext, actionCall, planApprovalOf } from '@nexus/actions/action'
 import { isApproval } from '@nexus/actions/approval'
+import { parseAmount } from '@nexus/actions/asset'
 import { type ActionField, addressField, hashField, optionalField } from '@nexus/actions/fields'
 import { amountValue, type Message, refusal } from '@nexus/actions/message'
 import { withChainErrors } from '@nexus/actions/reading'
@@ -17,22 +18,25 @@ import { getStrikeDeadline, readRound } from '../chain/round.ts'
 import { getToken, type RoundTokens, readRoundTokens } from '../chain/tokens.ts'
 import { readRegistrations } from '../review/registrations.ts'
 import { defineRoundAction, nameProject, onRound } from './define.ts'
-import { ofProject, ofRound, readRoundToken, withToken } from './fields.ts'
+import { findRoundToken, ofProject, ofRound, readRoundToken, withToken } from './fields.ts'
 import { say } from './messages.ts'
 
-/** `PROJECT=AMOUNT` in base units, separated by spaces. */
+/** `PROJECT=AMOUNT`, separated by spaces. Each amount has its unit. */
 const giftsField: ActionField<Donation[]> = {
   type: 'code',
   label: say('gifts'),
-  parse: text =>
-    text
+  async parse(text, chain, texts) {
+    const asset = await findRoundToken(chain, texts)
+    return text
       .trim()
-      .split(/\s+/)
+      .split(/\s+(?=\d+=)/)
       .map(gift => {
-        const [, projectId, assets] = /^(\d{1,5})=([1-9]\d{0,33})$/.exec(gift) ?? []
-        if (!assets) throw refusal('bad-gift', say('badGifts'), { text })
-        return { projectId: Number(projectId), assets: BigInt(assets) }
-      }),
+        const [, projectId, amount] = /^(\d{1,5})=(.+)$/.exec(gift) ?? []
+        const assets = amount ? parseAmount(amount, asset) : 0n
+        if (assets === 0n) throw refusal('bad-gift', say('badGifts'), { text })
+        return { projectId: Number(projectId), assets }
+      })
+  },
 }
 
 /** Splits in halves, so that a long list does not nest deeply. */

@@ -15,7 +15,7 @@ export const say = defineMessages('round', {
   reason: 'Your reason',
   dossier: 'Hash of the application',
   attestation: 'ID of the attestation',
-  gifts: 'Donations, as PROJECT=AMOUNT in base units',
+  gifts: 'Donations, as PROJECT=AMOUNT',
   batch: 'Projects in one transaction',
   until: 'Until',
   name: 'Name of the round',
@@ -58,7 +58,7 @@ export const say = defineMessages('round', {
   tooLate: 'This was possible until {time}.',
   badHold: 'A hold must end in the future, and by {time}.',
   badDates: 'The dates are not in this order, or the first one is over.',
-  badGifts: 'Expected donations such as 0=12500000, each above 0.',
+  badGifts: 'Expected donations such as 0=25 USDC, each above 0.',
   badCredits:
     'These credits cannot be offered. The register must have residents, and your account enough money. After the first ballot, the offer stays as it is.',
   creditsOffered: 'These credits are offered already.',

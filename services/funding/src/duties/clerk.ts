@@ -1,4 +1,5 @@
 /** What waits for the clerk of a register that is a round's gate. */
+import { baseUnitsText } from '@nexus/actions/asset'
 import type { Duty } from '@nexus/actions/duty'
 import { isAddressEqual } from 'viem'
 import { say } from '../actions/messages.ts'
@@ -22,7 +23,7 @@ export async function findClerkDuties(context: RoundContext): Promise<Duty[]> {
   }
   if (isFunded && missingAssets === 0n) return []
   const task = say(creditsEach > 0 ? 'fundCreditsTask' : 'creditsTask')
-  const input = creditsEach > 0 ? { each: `${creditsEach}`, worth: `${creditAssets}`, fund: 'true' } : {}
+  const input = creditsEach > 0 ? { each: `${creditsEach}`, worth: baseUnitsText(creditAssets), fund: 'true' } : {}
   return [
     roundDuty(context, kinds.credits, { task, ifSilent: say('creditsSilent'), deadline: terms.contributeUntil, input }),
   ]

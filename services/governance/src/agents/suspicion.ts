@@ -1,4 +1,4 @@
-import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
+import { amountText, assetAt, parseStoredAmount } from '@nexus/actions/asset'
 import type { Readable } from '@nexus/actions/reading'
 import { DAY } from '@nexus/kit/time'
 import { type ReadItem, readOrThrow } from '@nexus/runtime/alerts/watcher'
@@ -72,7 +72,7 @@ async function overspending(
   const asset = await assetAt(network, signed.asset)
   const purse = purseOf(signed.owner, agent.account)
   const total = await readSpending(network, asset.address, purse, await ofLastDay(network, mandate, purchases))
-  return total > parseAmount(perDay, asset)
+  return total > parseStoredAmount(perDay, asset)
     ? `it spent ${amountText(total, asset)} in 24 hours, and ${perDay} are usual`
     : null
 }

@@ -1,4 +1,4 @@
-import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
+import { amountText, assetAt, parseStoredAmount } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
@@ -30,7 +30,7 @@ export async function planPoolBond(
   if (!network.manifest.grievance || !isAddressEqual(sender, terms.manager)) return raise
   // A pool that says "0" promises no bond, so it does not lock one that the seller has for other reasons.
   const { token } = await readGrievanceToken(network)
-  if (complaintBond !== undefined && parseAmount(complaintBond, token) === 0n) return raise
+  if (complaintBond !== undefined && parseStoredAmount(complaintBond, token) === 0n) return raise
   const deadline = Math.max(
     ...offers.flatMap(({ parts }) => parts.map(({ to, product }) => to + product.reportSeconds)),
   )
@@ -88,7 +88,7 @@ export async function planSellerBond(
       { manager },
     )
   const token = await assetAt(network, asset)
-  const missing = wanted === undefined ? 0n : parseAmount(wanted, token) - bondAssets
+  const missing = wanted === undefined ? 0n : parseStoredAmount(wanted, token) - bondAssets
   if (missing <= 0n) return []
   return [
     {

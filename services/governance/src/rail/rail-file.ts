@@ -1,6 +1,6 @@
 /** The file from which a rail is opened, in its second version. It has no setting without an effect. */
 
-import { findAsset, parseAmount } from '@nexus/actions/asset'
+import { findAsset, parseStoredAmount } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { featuresOf, RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
@@ -82,7 +82,7 @@ export async function parseBudget(network: GovernedNetwork, amount: string, peri
       `invalid budget "${amount}": expected an amount with its token, such as "50000 nxUSD"`,
     )
   const asset = await findAsset(network, symbol)
-  const assets = parseAmount(amount, asset)
+  const assets = parseStoredAmount(amount, asset)
   if (assets > MAX_BUDGET_ASSETS) throw inputError('bad-amount', `the budget "${amount}" is too large`)
   return { asset: asset.address, assets, periodSeconds: periodDays * DAY }
 }

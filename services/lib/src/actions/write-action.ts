@@ -4,7 +4,7 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Client } from 'viem'
 import type { NexusActions } from '../../generated/actions.ts'
 import type { NetworkParameters } from '../connect.ts'
-import { toFieldTexts, warnOfBaseUnits } from '../declared/args.ts'
+import { toFieldTexts } from '../declared/args.ts'
 import { findAction, listActions } from '../declared/catalogue.ts'
 import type { ActionMethod, WriteActionReturnType } from '../declared/types.ts'
 import type { SendErrorCode } from '../errors.ts'
@@ -58,8 +58,7 @@ export async function prepareWriteAction<Name extends string>(
   const chain = { ...sender.network, manifest: await findManifestOf(sender.network, Object.values(texts)) }
   const context = { chain, account: sender.account.address, signer: createSigner(sender) }
   const { calls, effects = {}, warnings = [] } = await planDeclared(context, action, texts)
-  const unitWarnings = await warnOfBaseUnits(chain, action, args)
-  return { calls: [...calls], effects, warnings: [...unitWarnings, ...warnings.map(messageText)] }
+  return { calls: [...calls], effects, warnings: warnings.map(messageText) }
 }
 
 /**

@@ -1,11 +1,9 @@
 /** A program passes values, and the fields of a declared action parse text. */
 import type { DeclaredAction } from '@nexus/actions/action'
-import { amountText } from '@nexus/actions/asset'
+import { baseUnitsText } from '@nexus/actions/asset'
 import type { ActionField, FieldTexts } from '@nexus/actions/fields'
-import { withChainErrors } from '@nexus/actions/reading'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { parseTime } from '../time.ts'
 
 const EXPECTED: Record<ActionField['type'], string> = {
@@ -25,7 +23,7 @@ const EXPECTED: Record<ActionField['type'], string> = {
 function toText({ type }: ActionField, value: unknown): string | undefined {
   if (typeof value === 'string') return value
   if (type === 'flag') return typeof value === 'boolean' ? `${value}` : undefined
-  if (type === 'amount') return typeof value === 'bigint' ? `${value}` : undefined
+  if (type === 'amount') return typeof value === 'bigint' ? baseUnitsText(value) : undefined
   if (type === 'addresses') return Array.isArray(value) ? value.map(String).join(' ') : undefined
   if (typeof value !== 'bigint' && !Number.isSafeInteger(value)) return undefined
   if (type === 'time') return formatUtcSeconds(parseTime(Number(value)))
@@ -50,19 +48,4 @@ export function toFieldTexts({ name: action, fields }: DeclaredAction, args: obj
   const missing = Object.keys(fields).find(name => !fields[name]?.isOptional && !texts[name]?.trim())
   if (missing) throw inputError('usage', `${action} needs the argument "${missing}"`, { field: missing })
   return texts
-}
-
-/** Says what each amount means that was given as text without a token, since `'5'` looks like 5 tokens. */
-export async function warnOfBaseUnits(chain: ChainReader, action: DeclaredAction, args: object): Promise<string[]> {
-  const warnings: string[] = []
-  for (const [name, value] of Object.entries(args)) {
-    const field = action.fields[name]
-    if (field?.type !== 'amount' || typeof value !== 'string' || !/^\d+$/.test(value.trim())) continue
-    const assets = BigInt(value)
-    const asset = await withChainErrors(() => field.findAsset(chain, toFieldTexts(action, args)))
-    warnings.push(
-      `"${name}" has no token, so it counts base units: ${amountText(assets, asset)}. Write '${assets} ${asset.symbol}' for whole tokens, or ${assets}n for base units.`,
-    )
-  }
-  return warnings
 }

@@ -1,10 +1,7 @@
 import type { SentCall } from '@nexus/actions/send-calls'
 import type { WriteParameters } from '../write.ts'
 
-/**
- * A `bigint` of base units, or text with its token, such as `'1.25 USDC'`.
- * Text without a token counts base units: `'5'` is 0.000005 USDC, and the result has a warning.
- */
+/** A `bigint` of base units, or text with its unit, such as `'1.25 USDC'`. Text without a unit is refused. */
 export type Amount = bigint | string
 
 /** An ID, a hash or a name. */

@@ -1,4 +1,4 @@
-import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { scaleDecimal, spellDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { type DecimalMark, plainNumber } from '@nexus/kit/tables/numbers'
 import { splitAmount } from './currency-signs.ts'
@@ -64,8 +64,7 @@ export function readTypedMoney(text: string, currency: string): bigint {
   const [units, other] = listReadings(text, currency)
   if (units === undefined || units < 0n)
     throw refuse(`is no amount of ${currency}, such as 181200000${decimals > 0 ? ' or 12.50' : ''}`)
-  // A fourth decimal shows that three are no group of thousands.
-  const spell = (one: bigint) => trimDecimal(unscaleDecimal(one, decimals)).replace(/\.\d{3}$/, found => `${found}0`)
+  const spell = (one: bigint) => spellDecimal(unscaleDecimal(one, decimals))
   if (other !== undefined) throw refuse(`can be ${spell(units)} or ${spell(other)} ${currency}: write one of these`)
   if (decimals > 0 && readUnits(text, currency, '.') === 'too-exact')
     throw refuse(`has more than ${decimals} decimals: round it, or write ${spell(units)}`)
@@ -75,7 +74,7 @@ export function readTypedMoney(text: string, currency: string): bigint {
 /** A stored rule is read for each payment, and warns once. */
 const warned = new Set<string>()
 
-/** As `readTypedMoney`, for commands and settings. There, a point marks a currency's decimals: `10.000` shillings are 10, with a warning. */
+/** As `readTypedMoney`, for stored rules and settings. There, a point marks a currency's decimals: `10.000` shillings are 10, with a warning. */
 export function parseMoney(text: string, currency: string): bigint {
   const decimals = currencyDecimals(currency)
   const units = decimals > 0 && readUnits(text, currency, '.')

@@ -1,5 +1,5 @@
 /** What rests on a network's repeating feeds. The chain does not know who reads a feed, so only its owner can say. */
-import { type Asset, parseAmount } from '@nexus/actions/asset'
+import { type Asset, parseStoredAmount } from '@nexus/actions/asset'
 import type { StatedFeed } from '@nexus/evidence/scope/feeds/stated'
 import { max } from '@nexus/kit/bigint'
 import { NexusError } from '@nexus/kit/errors'
@@ -14,7 +14,7 @@ export const listSecuredFeeds = (feeds: readonly StatedFeed[], asset: Asset): Se
   feeds.map(({ feedId, name, valuesSecured }) => {
     const amounts = valuesSecured.flatMap(text => {
       try {
-        return parseAmount(text, asset)
+        return parseStoredAmount(text, asset)
       } catch (error) {
         if (error instanceof NexusError) return []
         throw error

@@ -145,11 +145,12 @@ describe('the duties of a funding round', () => {
 
   it('let a revoked donor come back, have a removed one refunded, and refund a gift to an excluded project', async () => {
     await world.clock.moveTo(day(2))
-    expect(await refusal(ana, 'give', { gifts: '0=1' })).to.include('This account is not confirmed')
+    expect(await refusal(ana, 'give', { gifts: '0=1 nxUSD' })).to.include('This account is not confirmed')
+    expect(await refusal(ana, 'give', { gifts: '0=1 nxUSD 1=16' })).to.include('"16 base units"')
     const uids: Hex[] = []
     for (const person of [ana, ben, cem]) {
       uids.push(await world.attest(person))
-      await act(person, 'give', { gifts: `0=${4n * UNIT} 1=${UNIT} 2=${9n * UNIT}` })
+      await act(person, 'give', { gifts: `0=4 nxUSD 1=${UNIT} base units 2=9 nxUSD` })
     }
     await act(cem, 'withdraw', { project: '1' })
     await act(cem, 'withdraw', { project: '2' })

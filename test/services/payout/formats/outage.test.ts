@@ -156,7 +156,7 @@ describe('an outage cover in the formats of others (long)', () => {
       year: 2025,
     })
     const [, dataset = ''] = /"dataset":"([^"]+)"/.exec(JSON.stringify(offers)) ?? []
-    await w.run(`deploy mint ${deployer.address} --amount ${10n * PAYOUT} --yes`)
+    await w.run(`deploy mint ${deployer.address} --amount ${10n * PAYOUT}base --yes`)
     const manager = await openRail()
     const pool = {
       asset: 'nxUSD',

@@ -1,4 +1,5 @@
 import { basename, dirname, extname, join } from 'node:path'
+import { requireClearAmount } from '@nexus/actions/asset'
 import { moneyText } from '@nexus/cover/backtest/money'
 import { percent } from '@nexus/cover/backtest/report'
 import { MAX_OFFERS } from '@nexus/cover/design/offers'
@@ -37,6 +38,7 @@ function parseSponsor(text: string | undefined) {
 
 export async function writePoolFile(input: PoolInput): Promise<void> {
   const { design, more = [], asset, complaintBond, manager, startsAt, sponsor, upgrade, out, json, ...sale } = input
+  if (complaintBond !== undefined) requireClearAmount(complaintBond, asset)
   const file = out ?? join(dirname(design), `${stem(design)}-${sale.year}-pool.json`)
   const pool = {
     file,

@@ -35,7 +35,7 @@ export const earlierPoolCommands = {
     legacy: true,
     args: { pool },
     options: {
-      amount: optional('amount', 'amount with its token, such as "1000 nxUSD", or base units (default: all of it)'),
+      amount: optional('amount', 'amount with its token, such as "1000 nxUSD" (default: all of it)'),
       layer: layerField,
     },
     plan: (input, deps) => planLeave(deps, poolOf(deps.network.manifest, input.pool), input),

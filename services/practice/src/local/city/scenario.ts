@@ -1,8 +1,9 @@
 /** The people, files and weather of `--story city`. All are invented. */
+import { amountArgument } from '@nexus/actions/asset'
 import { RAIL_FILE_VERSION } from '@nexus/actions/rail-features'
 import { csvText } from '@nexus/kit/csv'
 import { DAY } from '@nexus/kit/time'
-import { type Address, formatUnits, keccak256, stringToHex } from 'viem'
+import { type Address, keccak256, stringToHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { formatDay, parseDay } from '../../../../../oracles/shared/calendar.ts'
 import { type Account, accounts } from '../accounts.ts'
@@ -33,7 +34,7 @@ export const cast = {
 }
 
 /** As commands take and print an amount. */
-export const money = (assets: bigint): string => `${formatUnits(assets, 6)} ${ASSET}`
+export const money = (assets: bigint): string => amountArgument(assets, { symbol: ASSET, decimals: 6 })
 
 export const YEARS = { first: 2027, flood: 2028 }
 export const FEE_PERCENT = 5

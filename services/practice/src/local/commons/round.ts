@@ -6,7 +6,7 @@ import { csvText } from '@nexus/kit/csv'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Hex, keccak256, parseEventLogs, stringToHex } from 'viem'
 import { type Account, accounts } from '../accounts.ts'
-import { testToken } from '../faucet.ts'
+import { amount, testToken } from '../faucet.ts'
 import { type GovernanceDeps, must } from '../governance/deps.ts'
 import { slug } from '../layout.ts'
 import type { CommonsOutcome } from '../outcome.ts'
@@ -51,7 +51,7 @@ export async function fundProjects(
     await shell.send(reviewer, `round accept ${round} ${account.address}`, { dossier, reason: 'it is what it says' })
   }
   await token.mint(sponsor.address, POOL)
-  await shell.send(sponsor, `round fund ${round} ${POOL}`)
+  await shell.send(sponsor, ['round', 'fund', round, amount(POOL)])
 
   say('people donate')
   await clock.moveTo(terms.contributeFrom)
@@ -91,7 +91,7 @@ export async function fundProjects(
     })
   }
   await receives(sponsor, sponsorHad + derived.leftover, 'the sponsor what is left over')
-  await shell.send(sponsor, `commons fund ${derived.leftover}`, { source: 'gift', origin: round })
+  await shell.send(sponsor, ['commons', 'fund', `${derived.leftover} base units`], { source: 'gift', origin: round })
   say(
     `${results.map(({ matched }) => `${BigInt(matched) / USD}`).join(' + ')} matched, the same as computed from the donations; ${derived.leftover / USD} went back to the sponsor, who gave it to the shared fund`,
   )
@@ -118,10 +118,10 @@ async function donate(deps: GovernanceDeps, { round, gate }: Omit<Round, 'terms'
   for (const [index, person] of people.entries()) {
     const gifts = wishes.flatMap(({ gifts: each }, projectId) => {
       const assets = (each[index] ?? 0n) * USD
-      return assets > 0n ? [`${projectId}=${assets}`] : []
+      return assets > 0n ? [`${projectId}=${amount(assets)}`] : []
     })
     await testToken(deps).mint(person.address, 1_000n * USD)
-    await shell.send(person, `round give ${round} ${gifts.join(' ')}`, {
+    await shell.send(person, ['round', 'give', round, ...gifts], {
       attestation: attested[index]?.attestation ?? '',
     })
   }

@@ -1,6 +1,7 @@
 /** The story's money on chain: a trader advances the cash, and the escrow reimburses it. */
 
 import { readFileSync } from 'node:fs'
+import { baseUnitsText } from '@nexus/actions/asset'
 import { getAddress } from 'viem'
 import { accounts } from '../accounts.ts'
 import { endow } from '../commons/endow.ts'
@@ -54,7 +55,7 @@ export function openEscrow(network: NetworkDeps, { shell, office }: Field) {
       const bonds = VOUCHER_ASSETS * BigInt(HOUSEHOLDS)
       await endow(rpc, [manager, trader.account])
       await token.mint(trader.account.address, bonds)
-      await shell.send(trader.account, `fiat deposit ${bonds}`)
+      await shell.send(trader.account, ['fiat', 'deposit', baseUnitsText(bonds)])
       const payees = shell.relative(layout.files('payees.csv'))
       await office('pay cash escrow 1', { payees, out })
       await shell.run(`fiat import ${payees}`, {

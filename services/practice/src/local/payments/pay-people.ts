@@ -12,7 +12,7 @@ import type { ChainClock } from '@nexus/runtime/localchain/clock'
 import { accounts } from '../accounts.ts'
 import { endow } from '../commons/endow.ts'
 import type { ChainEvents } from '../events.ts'
-import { testToken } from '../faucet.ts'
+import { amount, testToken } from '../faucet.ts'
 import type { RunLayout } from '../layout.ts'
 import type { PaymentsOutcome } from '../outcome.ts'
 import type { Progress } from '../progress.ts'
@@ -64,7 +64,7 @@ export async function preparePayments(deps: PaymentsDeps) {
 async function enrolEverybody(deps: PaymentsDeps, byPhone: Provider, byBank: Provider) {
   for (const { account } of [byPhone, byBank]) {
     await testToken(deps).mint(account.address, PROVIDER_BONDS)
-    await openShell(deps).send(account, `fiat deposit ${PROVIDER_BONDS}`)
+    await openShell(deps).send(account, ['fiat', 'deposit', amount(PROVIDER_BONDS)])
   }
   const groups = [
     { provider: byPhone, people: [household], assets: HOUSEHOLD_ASSETS },

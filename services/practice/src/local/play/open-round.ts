@@ -1,4 +1,5 @@
 /** The season's funding round: the city opens it, five projects apply, and the households give. */
+
 import { roundCall } from '@nexus/funding/chain/contribution'
 import { formatDossier, publishProjectText } from '@nexus/funding/chain/dossier'
 import { relayed, signNextBallot } from '@nexus/funding/chain/signed-ballot'
@@ -9,6 +10,7 @@ import { type Address, getAddress, type Hex, keccak256, stringToHex } from 'viem
 import { privateKeyToAccount } from 'viem/accounts'
 import { accounts } from '../accounts.ts'
 import { endow } from '../commons/endow.ts'
+import { amount } from '../faucet.ts'
 import { USD } from '../scenario.ts'
 import { ASSET } from '../suite.ts'
 import { players } from './cast.ts'
@@ -47,7 +49,7 @@ export async function openRound(deps: PlayDeps, startsAt: number): Promise<OpenR
   const opened = transactions.flatMap(({ events }) => events).find(({ event }) => event === 'RoundOpened')
   const address = getAddress(`${opened?.args['round']}`)
   await mintQuickly(deps, city.address, MATCHING_ASSETS)
-  await shell.send(city, `round fund ${address} ${MATCHING_ASSETS}`)
+  await shell.send(city, ['round', 'fund', address, amount(MATCHING_ASSETS)])
   const reasonHash = keccak256(stringToHex('It serves the valley'))
   for (const { account, name, about } of projects) {
     const { hash, uri } = publishProjectText(formatDossier(name, [about]))
