@@ -3,7 +3,7 @@
 import type { DeclaredAction } from '@nexus/actions/action'
 import { toBareUnits } from '@nexus/actions/asset'
 import type { FieldTexts } from '@nexus/actions/fields'
-import { Fragment, lazy, type ReactNode, Suspense, useRef } from 'react'
+import { Fragment, lazy, type ReactNode, Suspense, useRef, useState } from 'react'
 import { isAddressEqual, type Log } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Dialog } from '../ui/dialog.tsx'
@@ -36,7 +36,11 @@ export function ActionForm({ action, given = {}, controls = {}, children, ...sen
   const say = useSay()
   const plan = usePlanner()
   const warning = useRef<string | null>(null)
-  const asked = Object.entries(action.fields).filter(([name]) => given[name] === undefined)
+  // The box of a risk appears only with its refusal, so that nobody ticks it unread.
+  const [risks, setRisks] = useState<readonly string[]>([])
+  const asked = Object.entries(action.fields).filter(
+    ([name, { isRisk }]) => given[name] === undefined && (!isRisk || risks.includes(name)),
+  )
   const about = `${say(action.about)} ${say(action.who)}`
   const nvm = useSuite().manifest.governance?.nvm
   const done = say(action.done)
@@ -55,10 +59,14 @@ export function ActionForm({ action, given = {}, controls = {}, children, ...sen
         {...sending}
         name={sendingName(action, given)}
         result={result}
+        done={() => {
+          setRisks([])
+          sending.done?.()
+        }}
         warning={() => warning.current}
         plan={async (account, typed, wallet) => {
           const texts = { ...given, ...Object.fromEntries(asked.map(([name]) => [name, typed(name)])) }
-          const planned = await plan(account, action, texts, wallet)
+          const planned = await plan(account, action, texts, wallet, risk => setRisks(shown => [...shown, risk]))
           warning.current = planned.warning
           return planned.calls
         }}

@@ -1,9 +1,12 @@
 /** Turns the plan of a declared action into calls for a wallet. */
 import { type ActionPlan, type ActionSigner, type DeclaredAction, planDeclared } from '@nexus/actions/action'
 import { isApproval } from '@nexus/actions/approval'
+import { checkAgain } from '@nexus/actions/check-again'
 import type { FieldTexts } from '@nexus/actions/fields'
 import { type Message, Refusal } from '@nexus/actions/message'
+import { say as sayCommon } from '@nexus/actions/messages'
 import { hashReason } from '@nexus/actions/reasons'
+import { RiskRefusal } from '@nexus/actions/risk'
 import { connect } from '@nexus/lib/connect'
 import { type Address, type Hex, hexToString, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -54,17 +57,29 @@ export function usePlanner() {
     return (await Promise.all(steps)).flat()
   }
 
-  return async function plan(account: Address, action: DeclaredAction, texts: FieldTexts, wallet?: Wallet) {
-    try {
-      const chain = await connect(suite.base, suite.manifest)
-      const planned = await planDeclared({ chain, account, signer: wallet && signerOf(wallet, account) }, action, texts)
-      const warnings: readonly Message[] = planned.warnings ?? []
-      return { calls: await toWalletCalls(account, planned), warning: warnings.map(say).join(' ') || null }
-    } catch (error) {
+  /** @param onRisk shows the box that lifts a refusal. Without it, the refusal names no box */
+  return async function plan(
+    account: Address,
+    action: DeclaredAction,
+    texts: FieldTexts,
+    wallet?: Wallet,
+    onRisk?: (name: string) => void,
+  ) {
+    async function translate(error: unknown): Promise<never> {
       if (!(error instanceof Refusal)) throw error
-      const text = say(await nameSubjects(suite, words, error.reason, texts['round']))
+      const reason = await nameSubjects(suite, words, error.reason, texts['round'])
+      const box = error instanceof RiskRefusal && onRisk && action.fields[error.risk]?.label
+      if (box) onRisk(error.risk)
+      const text = say(box ? sayCommon('tickRisk', { reason, box }) : reason)
       const refusal = CATCH_ALLS.includes(error.reason.key) && refusalIn(error)
       throw refusal ? new Refused(text, refusal) : new Impossible(text)
     }
+    const chain = await connect(suite.base, suite.manifest)
+    const signer = wallet && signerOf(wallet, account)
+    const planned = await planDeclared({ chain, account, signer }, action, texts).catch(translate)
+    const check = () => checkAgain(planned.calls).catch(translate)
+    const calls = (await toWalletCalls(account, planned)).map((call): WordedCall => ({ ...call, checkAgain: check }))
+    const warnings: readonly Message[] = planned.warnings ?? []
+    return { calls, warning: warnings.map(say).join(' ') || null }
   }
 }

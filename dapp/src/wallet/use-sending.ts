@@ -210,6 +210,8 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     const isPasskey = wallet.order !== undefined
     await review.ask({ kind: 'calls', summary: frozen, warning: warning?.(account) ?? null, doubtful, isPasskey })
     setSummary(frozen)
+    if (resume()) return // another window was faster
+    for (const check of new Set(calls.map(call => call.checkAgain))) await check?.()
     if (wallet.order) {
       const sent = { hash: null, isLast: true, summary: frozen, order: await wallet.order(calls) }
       if (resume()) return // another window was faster

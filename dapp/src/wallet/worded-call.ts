@@ -6,7 +6,10 @@ declare const isDecoded: unique symbol
 
 export type DecodedCall = Call & { readonly [isDecoded]: true }
 
-export type WordedCall = DecodedCall | (Call & { sentence: Message })
+export type WordedCall = (DecodedCall | (Call & { sentence: Message })) & {
+  /** Repeats the checks of its plan after the review. Calls of one plan share it. @throws Impossible */
+  checkAgain?: () => Promise<void>
+}
 
 /** For calls that `describe.ts` reads from their bytes. It refuses one that it does not know. */
 export const asDecoded = (calls: readonly Call[]): DecodedCall[] => calls as DecodedCall[] // the mark is only a type

@@ -2,6 +2,7 @@
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address, Hex, TypedDataDefinition } from 'viem'
 import { type Payment, paymentOf } from './approval.ts'
+import { planChecked } from './check-again.ts'
 import { type ActionFields, type ActionInput, type FieldTexts, parseFields } from './fields.ts'
 import { amountValue, type Message, messageText, refusal } from './message.ts'
 import { say } from './messages.ts'
@@ -50,7 +51,7 @@ export interface DeclaredAction<Fields extends ActionFields = ActionFields, Plan
   /** Shown once its calls are mined. */
   done: Message
   fields: Fields
-  /** Checks the account and the chain's state, and sends nothing. @throws Refusal */
+  /** Checks the account and the chain's state, and changes nothing: it runs again after the confirmation. @throws Refusal */
   plan(context: ActionContext, input: ActionInput<Fields>): Promise<Plan>
 }
 
@@ -58,13 +59,34 @@ export const defineAction = <Fields extends ActionFields, Plan extends ActionPla
   action: DeclaredAction<Fields, Plan>,
 ): DeclaredAction<Fields, Plan> => action
 
-/** Parses the fields, and plans the calls. @throws Refusal, and the errors of `reading` */
+/** Parses the fields, and plans the calls. @throws Refusal, and the errors of `withChainErrors` */
 export const planDeclared = <Fields extends ActionFields, Plan extends ActionPlan>(
   context: ActionContext,
   action: DeclaredAction<Fields, Plan>,
   texts: FieldTexts,
 ): Promise<Plan> =>
-  withChainErrors(async () => action.plan(context, await parseFields(context.chain, action.fields, texts)))
+  withChainErrors(async () => planParsed(context, action, await parseFields(context.chain, action.fields, texts)))
+
+/** Plans calls that `checkAgain` can check. Nobody signs twice, so that check ends where the plan asks for a signature. */
+export function planParsed<Fields extends ActionFields, Plan extends ActionPlan>(
+  context: ActionContext,
+  action: DeclaredAction<Fields, Plan>,
+  input: ActionInput<Fields>,
+): Promise<Plan> {
+  const plan = (signer: ActionSigner | undefined) => withChainErrors(() => action.plan({ ...context, signer }, input))
+  async function planUnsigned(): Promise<Plan | null> {
+    let isAtSignature = false
+    async function stop(): Promise<never> {
+      isAtSignature = true
+      throw new Error('the second plan signs nothing')
+    }
+    return plan(context.signer && { signMessage: stop, signTypedData: stop }).catch(error => {
+      if (isAtSignature) return null
+      throw error
+    })
+  }
+  return planChecked(() => plan(context.signer), planUnsigned)
+}
 
 /** A call with its sentence. */
 export const actionCall = (sentence: Message, call: Omit<ActionCall, 'sentence' | 'label'>): ActionCall => ({

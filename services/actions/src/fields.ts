@@ -27,6 +27,8 @@ export type ActionField<Value = unknown> = FieldControl & {
   label: Message
   hint?: Message
   isOptional?: true
+  /** The flag lifts a refusal: see risk.ts. */
+  isRisk?: true
   /** @throws NexusError that names the field */
   parse(text: string, chain: ChainReader, texts: FieldTexts): Value | Promise<Value>
 }

@@ -9,6 +9,8 @@ export const say = defineMessages('common', {
   badChoice: '{field}: expected one of {choices}.',
   zero: '{field}: the amount must be above 0.',
   tooLong: '{field}: the text is longer than {max} characters. Shorten it, and link to the rest.',
+  changed: 'Things have changed since you saw this, so nothing was sent. Start again, to see what holds now.',
+  tickRisk: '{reason} To go on anyway, tick “{box}”.',
   named: '“{name}”',
   approve: 'Allow {spender} to take {amount}.',
   lacksMoney: 'This needs {amount}, and the account has {balance}.',

@@ -1,3 +1,4 @@
+import { checkAgain } from '@nexus/actions/check-again'
 import { callsId, type Operation, operationId, runOperation } from '@nexus/actions/operation'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Sender, type SentCall, sendPlan } from '@nexus/actions/send-calls'
@@ -42,7 +43,8 @@ async function describeRevert(errorName: string, args: readonly string[]): Promi
 
 /**
  * Sends the calls that a `prepare…` action returned, and waits until each is mined. After `unknown`, the same calls resume.
- * @throws NexusError with a `SendErrorCode`
+ * Calls that this process prepared from a declared action or a duty are checked again first.
+ * @throws NexusError with a `SendErrorCode`, `plan-changed`, or the code of the action's refusal
  * @example
  * const { calls } = await prepareDeposit(client, { manifest, poolId, assets: 1_000_000_000n })
  * console.log(calls.map(call => call.label))
@@ -54,6 +56,7 @@ export async function sendPrepared(client: Client, parameters: WriteParameters &
   const id = callsId(parameters.manifest, sender.account.address, calls)
   return runOperation(id, readOptions(parameters), async sending => {
     await sending.resume(sender)
+    if (sending.done.length === 0) await checkAgain(calls)
     return sendPlan({ ...sender, sending }, calls)
   })
 }

@@ -1,7 +1,9 @@
 import { actionCall, defineAction, planApprovalOf, planDeclared } from '@nexus/actions/action'
+import { checkAgain } from '@nexus/actions/check-again'
 import { addressField, amountField, type FieldTexts, optionalField, reasonField } from '@nexus/actions/fields'
 import { amountValue, defineMessages } from '@nexus/actions/message'
 import { planReason } from '@nexus/actions/reasons'
+import { requireRiskAccepted, riskField } from '@nexus/actions/risk'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { expect } from 'chai'
 import { parseAbi, zeroAddress } from 'viem'
@@ -79,4 +81,60 @@ describe('a declared action on a network without pools', () => {
     it(`refuses ${what}`, async () => {
       expect(await plan(texts).catch(error => error)).to.have.property('code', code)
     })
+})
+
+describe('an action whose chain changes before the sending', () => {
+  function start(step = () => ({})) {
+    const state = { isGiven: false, plans: 0, signatures: 0 }
+    const action = defineAction({
+      ...give,
+      fields: { again: riskField(say('title')) },
+      async plan({ signer }, { again }) {
+        state.plans++
+        const warnings = state.isGiven ? [requireRiskAccepted({ again }, 'repeated', say('fund'))] : []
+        await signer?.signMessage({ message: 'gift' })
+        const call = { address: FUND, abi, functionName: 'give', args: [BigInt(state.plans)], ...step(state) }
+        return { calls: [actionCall(say('title'), call)], warnings }
+      },
+    })
+    return { state, plan: (texts = {}, signer) => planDeclared({ chain: {}, account: DONOR, signer }, action, texts) }
+  }
+  const outcomeOf = calls =>
+    checkAgain(calls).then(
+      () => 'sent',
+      error => error.code,
+    )
+
+  it('is refused by a risk that has arisen, also for copies of its calls, and names what lifts it', async () => {
+    const { state, plan } = start()
+    const { calls } = await plan()
+    expect(await outcomeOf(calls)).to.equal('sent')
+    state.isGiven = true
+    const error = await checkAgain(calls.map(call => ({ ...call }))).catch(error => error)
+    expect(error).to.deep.include({ code: 'repeated', exitCode: 2, details: { risk: 'again' } })
+    expect(error.message).to.equal('Fund To go on anyway, pass `again: true`.')
+    const accepted = await plan({ again: 'true' })
+    expect(accepted.warnings.map(({ key }) => key)).to.deep.equal(['gift.fund'])
+    expect(await outcomeOf(accepted.calls)).to.equal('sent')
+  })
+
+  it('is refused if it would now make another call, or make up another difference', async () => {
+    for (const step of [({ plans }) => ({ address: plans === 1 ? FUND : DONOR }), () => ({ isDifference: true })])
+      expect(await outcomeOf((await start(step).plan()).calls)).to.equal('plan-changed')
+  })
+
+  it('asks for no second signature, and makes the checks before it', async () => {
+    const { state, plan } = start()
+    const { calls } = await plan({}, { signMessage: async () => state.signatures++ })
+    expect(await outcomeOf(calls)).to.equal('sent')
+    state.isGiven = true
+    expect([await outcomeOf(calls), state.signatures]).to.deep.equal(['repeated', 1])
+  })
+
+  it('does not check the stored calls of an interrupted run', async () => {
+    const { state, plan } = start()
+    const stored = structuredClone((await plan()).calls)
+    state.isGiven = true
+    expect([await outcomeOf(stored), state.plans]).to.deep.equal(['sent', 1])
+  })
 })

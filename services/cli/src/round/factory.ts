@@ -47,7 +47,7 @@ export const open = transaction({
     if (input.safe || input.asCalls || isExport(input)) await requireResults(network, terms)
     const missing = await findMissingResults(network, terms)
     const plan: NamedPlan = {
-      ...(missing && { before: () => ensureResults(deps, missing), needsBefore: true }),
+      ...(missing && { before: () => ensureResults(deps, missing), skipsSimulation: true }),
       title: 'Open a round',
       calls: namedCalls(prepareOpening(contextOf(deps), terms)),
       effects: { terms },
@@ -107,7 +107,7 @@ async function addFunding(
   const assets = parseAmount(input.fund, asset)
   if (assets === 0n) throw inputError('usage', '--fund needs an amount above 0')
   // Only a Safe needs the round's address in advance, and its teller's contract is there by now.
-  const [predicted] = opening.needsBefore
+  const [predicted] = opening.skipsSimulation
     ? [terms.results]
     : await Promise.all(prepareOpening(contextOf(deps), terms).calls.map(call => simulateCall(deps, call)))
   const round = getAddress(`${predicted}`)

@@ -4,7 +4,7 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { looksLikeId } from '@nexus/kit/looks-like-id'
 import { Argument, Command, Option, type OptionValues } from 'commander'
 import { shownPath } from '../aliases.ts'
@@ -28,7 +28,12 @@ export interface Spec<A extends Fields, O extends Fields> {
   /** Text at the end of the help, before the example. */
   moreHelp?: string
   commands?: Record<string, Definition>
+  /** The declared actions that check and plan what the command sends. */
+  actions?: readonly { name: string }[]
 }
+
+/** The names of the declared actions of each command that has some. */
+export const actionsOf = new WeakMap<Command, readonly string[]>()
 
 export const LEGACY_HEADING = 'For earlier contracts:'
 
@@ -68,6 +73,11 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
     const command = group(spec.description, spec.commands ?? {})(path)
     for (const field of Object.values(args)) command.addArgument(toArgument(field))
     addOptions(command, options)
+    if (spec.actions)
+      actionsOf.set(
+        command,
+        spec.actions.map(({ name }) => name),
+      )
     if (spec.legacy) command.helpGroup(LEGACY_HEADING)
     if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
     withExample(command, [...shownPath(path), spec.example].join(' ').trim())
@@ -84,12 +94,27 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
       await invocation.run({ path, input, publisher, notices: [] }, async () => {
         try {
           await spec.run(input as Input<A> & Input<O>, command) // the fields have parsed it
+        } catch (error) {
+          throw await withRiskFlag(error, options)
         } finally {
           writeNotices()
         }
       })
     })
   }
+}
+
+/** Rewords the refusal of a risk, so that it names this command's way to accept it. */
+async function withRiskFlag(error: unknown, options: Fields): Promise<unknown> {
+  if (!(error instanceof NexusError) || !('risk' in error)) return error
+  const [{ RiskRefusal }, { messageText }] = await Promise.all([
+    import('@nexus/actions/risk'),
+    import('@nexus/actions/message'),
+  ])
+  if (!(error instanceof RiskRefusal)) return error
+  const { risk, reason, code, details } = error
+  const words = risk in options ? flagName(risk) : 'set' in options && `--set ${risk}=true`
+  return inputError(code, `${messageText(reason)}${words ? ` To go on anyway, add ${words}.` : ''}`, details)
 }
 
 /** The parser gives an option to the parent if both have it, such as `--json` in `observatory init --json`. */

@@ -1,5 +1,7 @@
 /** Plans whose calls name their contracts as the manifest does. The NVM can decide on such calls: see `--as-calls`. */
 
+import type { ActionCall } from '@nexus/actions/action'
+import { messageText } from '@nexus/actions/message'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
@@ -10,7 +12,7 @@ import { contractNamed, contractsOf, type Named } from '@nexus/governance/contra
 import { classNeeded } from '@nexus/governance/decisions'
 import { getRequiredRole } from '@nexus/governance/required-role'
 import { inputError } from '@nexus/kit/errors'
-import { type Abi, type Address, encodeFunctionData, type Hex, slice } from 'viem'
+import { type Abi, type Address, encodeFunctionData, type Hex, isAddressEqual, slice } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { flag } from './fields.ts'
 import { type CommandNetwork, withChainErrors } from './network.ts'
@@ -40,9 +42,10 @@ export interface NamedCall {
 export const toNamedCalls = (contract: ContractName, calls: readonly PlannedCall[]): NamedCall[] =>
   calls.map(({ functionName, args }) => ({ contract, function: functionName, args }))
 
-export interface NamedPlan {
+export interface NamedPlan
+  extends Pick<Plan, 'json' | 'followUp' | 'nextStep' | 'readTypedData' | 'isReplanned' | 'verify'> {
   title: string
-  calls: readonly NamedCall[]
+  calls: readonly (NamedCall | ActionCall)[]
   /** They precede the others in a Safe's batch, and need no role. */
   firstCalls?: readonly PlannedCall[]
   /** They follow the others, and need no role. */
@@ -51,6 +54,8 @@ export interface NamedPlan {
   effects: Record<string, unknown>
   /** The same for people. */
   rows: readonly Row[]
+  /** Replaces the title and all rows. */
+  text?: string
   /** Says that the calls would change nothing. They are then not sent, and `--as-calls` prints them with a warning. */
   alreadyDone?: string | undefined
   /** The only account that may send, if the contract itself names one. */
@@ -59,8 +64,8 @@ export interface NamedPlan {
   result?: (value: unknown) => { effects: Record<string, unknown>; rows: readonly Row[] }
   /** The first step after the user has agreed. */
   before?: () => Promise<void>
-  /** The first call succeeds only after `before`, so it is simulated when it is sent. */
-  needsBefore?: boolean
+  /** The first call is simulated only when it is sent, as one that succeeds only after `before`. */
+  skipsSimulation?: boolean
   execute?: Plan['execute']
   notes?: Plan['notes']
   /** A note for people after the calls were sent: the outcome, and the next step. */
@@ -82,11 +87,17 @@ function findContract({ manifest }: CommandNetwork, { contract: name, address }:
   return contract
 }
 
-function toPlannedCall(network: CommandNetwork, call: NamedCall, index: number): PlannedCall {
+function toPlannedCall(network: CommandNetwork, call: NamedCall | ActionCall, index: number): PlannedCall {
+  if ('sentence' in call) return call
   const { address, abi } = findContract(network, call)
   const planned = { label: call.function, address, abi, functionName: call.function, args: call.args }
   return index === 0 ? planned : { ...planned, afterOthers: true }
 }
+
+export const callRow = (call: NamedCall | ActionCall, index: number): Row => [
+  `call ${index + 1}`,
+  'sentence' in call ? messageText(call.sentence) : `${call.contract}.${call.function}`,
+]
 
 const encode = (call: PlannedCall): Call & { data: Hex } => ({
   to: call.address,
@@ -105,7 +116,8 @@ export async function resolveNamedPlan(
   needsRole: boolean,
 ): Promise<{ plan?: Plan; deps: Deps }> {
   const { network, abi, sending } = opened
-  const { title, only, before, after, alreadyDone } = named
+  const { title, only, before, after, alreadyDone, json, followUp, nextStep, readTypedData, isReplanned, verify } =
+    named
   const calls = named.calls.map((call, index) => toPlannedCall(network, call, index))
   const [first] = calls
   if (!first) throw new Error(`${title}: a plan without a call`)
@@ -121,7 +133,7 @@ export async function resolveNamedPlan(
       { role: gate?.role },
     )
   const deps = { network, abi, sending, account: simulatesAsHolder && holder ? toAccount(holder) : opened.account }
-  const isSimulated = !(options.asCalls && options.later) && !named.needsBefore && !alreadyDone
+  const isSimulated = !(options.asCalls && options.later) && !named.skipsSimulation && !alreadyDone
   const returned = isSimulated ? await simulate(deps, first) : undefined
   const result = isSimulated ? named.result?.(returned) : undefined
   const needs = gate && { ...gate, class: await withChainErrors(() => classNeeded(network, calls.map(encode))) }
@@ -133,8 +145,8 @@ export async function resolveNamedPlan(
       lines.push(['NVM class', `${needs.class}, if the seats decide this`])
   }
   if (only) lines.push(['only by', `${only}, the account set in the contract`])
-  for (const [n, call] of named.calls.entries()) lines.push([`call ${n + 1}`, `${call.contract}.${call.function}`])
-  const text = rows(title, lines)
+  const lastWorded = (named.lastCalls ?? []).filter((call): call is ActionCall => 'sentence' in call)
+  const text = named.text ?? rows(title, [...lines, ...[...named.calls, ...lastWorded].map(callRow)])
 
   if (options.asCalls) {
     process.stderr.write(`${text}\n`)
@@ -150,17 +162,28 @@ export async function resolveNamedPlan(
     notes: named.notes,
     text,
     effects,
+    followUp,
+    nextStep,
+    ...(json && { json }),
+    ...(readTypedData && { readTypedData }),
+    ...(isReplanned && { isReplanned }),
+    ...(verify && { verify }),
   }
   if (named.execute) plan.execute = named.execute
   if (before) plan.before = before
-  if (after && !options.json) plan.after = sent => withChainErrors(() => after(sent))
+  if (after && (followUp || !options.json)) plan.after = sent => withChainErrors(() => after(sent))
   return { plan, deps }
 }
 
 /** A contract that the manifest does not name goes by its address. */
-function printCallsFile(network: CommandNetwork, calls: readonly NamedCall[]): void {
+function printCallsFile(network: CommandNetwork, calls: NamedPlan['calls']): void {
+  const contracts = contractsOf(network.manifest).filter(({ name }) => !name.includes(':'))
   const file = calls.map(call => {
-    if (!call.address) return { contract: call.contract, function: call.function, args: call.args }
+    if ('sentence' in call) {
+      const contract = contracts.find(({ address }) => isAddressEqual(address, call.address))
+      const namesakes = contract?.abi.filter(item => item.type === 'function' && item.name === call.functionName)
+      if (namesakes?.length === 1) return { contract: contract?.name, function: call.functionName, args: call.args }
+    } else if (!call.address) return { contract: call.contract, function: call.function, args: call.args }
     const { to, data } = encode(toPlannedCall(network, call, 0))
     return { to, data }
   })

@@ -52,6 +52,7 @@ export async function planAsOwner(
   const own: Plan = {
     // The mark comes first, so that no interruption leaves a payment unmarked.
     calls: sent ? [...marking, sent] : [],
+    mainCalls: plan.mainCalls ?? plan.calls,
     effects: plan.effects,
     text: `${plan.text}\n${about}`,
     json: { ...plan.json, safe: facts },

@@ -1,5 +1,6 @@
 /** The one way in which a command writes to a chain: plan, show, ask, send, print. */
 
+import { checkAgain } from '@nexus/actions/check-again'
 import { sendPlan } from '@nexus/actions/send-calls'
 import type { Manifest } from '@nexus/chain/manifest'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
@@ -187,6 +188,7 @@ async function runPlan(options: ConsentOptions, plan: Plan, sendAll: (calls: Pla
   const { calls, effects, text, before, execute } = plan
   const hasWork = calls.length > 0 || execute !== undefined
   const go = hasWork && (await consent(options, text))
+  if (go && !options.yes) await checkAgain([...calls, ...(plan.mainCalls ?? [])])
   if (go) await before?.()
   const sent = go ? await sendAll(calls) : []
   const executed = go && execute ? await withChainErrors(() => execute(sent)) : undefined

@@ -31,7 +31,7 @@ export type FollowUp = { file: string; document: object } | { file: string; epis
 /** The calls that will be sent, and their effects. */
 export interface Plan {
   calls: readonly PlannedCall[]
-  /** The calls by which a repetition is known, if the others change once they are sent. */
+  /** The calls by which a repetition is known and the plan is checked again, if `calls` has others or wraps them. */
   mainCalls?: readonly PlannedCall[]
   /** Decoded, for machines. */
   effects: Record<string, unknown>
