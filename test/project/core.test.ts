@@ -129,6 +129,6 @@ describe('events', () => {
     })
     const asksItself =
       /(?<!function )\b(getLogs|getContractEvents|watchEvent|watchContractEvent)[(<]|\.getEvents\.|'eth_getLogs'/
-    expect(files.filter(file => asksItself.test(readFileSync(file, 'utf8'))).sort()).to.deep.equal(allowed)
+    expect(files.filter(file => asksItself.test(readFileSync(file, 'utf8'))).sort()).to.deep.equal(allowed.toSorted())
   })
 })

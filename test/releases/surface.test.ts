@@ -7,9 +7,12 @@ import { kinds } from './surface/kinds.ts'
 const root = path.resolve(import.meta.dirname, '../..')
 
 describe('the formats and addresses of every release still hold', () => {
-  for (const [kind, { title, factsOf, advice }] of Object.entries(kinds))
+  for (const [kind, { title, factsOf, advice, retired }] of Object.entries(kinds))
     it(title, async () => {
-      const surfaces = releases.map(release => ({ release, was: recorded<Facts>(release, `surface/${kind}.json`) }))
+      const surfaces = releases.map(release => {
+        const facts = Object.entries(recorded<Facts>(release, `surface/${kind}.json`))
+        return { release, was: Object.fromEntries(facts.filter(([name]) => !retired?.test(name))) }
+      })
       const names = new Set(surfaces.flatMap(({ was }) => Object.keys(was)))
       const now = await factsOf({ root, recorded: [...names] })
       const found = surfaces.flatMap(({ release, was }) =>

@@ -10,7 +10,7 @@ const databases = {
   keeper: ['@nexus/payout/keeper/keeper', 'migrations'],
   'fund-watch': ['@nexus/funding/legacy/watch/watcher', 'migrations'],
   'edge-bridge': ['@nexus/edge-bridge/schema', 'schema'],
-  'fiat-bridge': ['@nexus/payments/bridge/bridge', 'bridgeMigrations'],
+  'fiat-bridge': ['@nexus/payments/bridge/migrations', 'bridgeMigrations'],
   'fiat-member': ['@nexus/payments/bridge/member', 'memberMigrations'],
   payments: ['@nexus/payments/store/ledger', 'migrations'],
   sms: ['@nexus/payments/store/outbox', 'outboxMigrations'],

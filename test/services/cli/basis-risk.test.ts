@@ -110,7 +110,7 @@ describe('basis risk and the map of a portfolio', () => {
     expect(certificate.losses.Gaya).to.deep.equal({ 2001: null, 2005: true })
     const check = (changes: object) => {
       writeFileSync(path.join(folder, 'all/changed.json'), JSON.stringify({ ...certificate, ...changes }))
-      return run('check', 'all/changed.json')
+      return run('verify', 'all/changed.json')
     }
     expect((await check({})).stdout).to.include('Basis risk: 3 of 5 losses went unpaid')
     const flattered = await check({ basisRisk: { ...TOGETHER, unpaid: 0 } })

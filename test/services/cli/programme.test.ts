@@ -104,7 +104,7 @@ describe('a programme of several designs', () => {
     )
     technicalPrice.oneIn200 = 0.01
     write('review/beans-certificate.json', certificate)
-    const differences = (await cover('check review/beans-certificate.json', 3)).match(/covers\.[\w.]+/g)
+    const differences = (await cover('verify review/beans-certificate.json', 3)).match(/covers\.[\w.]+/g)
     expect([...new Set(differences)]).to.deep.equal(['covers.0.technicalPrice.oneIn200'])
   })
 

@@ -77,7 +77,7 @@ describe('the versions of sealed code in a design', () => {
   it('repeat a certificate, name their known mistakes, and notice other code or rain', async () => {
     name('drought', { sources: { csv: '3.0.0' } })
     await cover('backtest named.json --out .')
-    const check = () => cover('check named-certificate.json')
+    const check = () => cover('verify named-certificate.json')
     expect((await check()).stdout)
       .to.contain('is right')
       .and.contain('csv 3.0.0 has a known mistake')

@@ -95,8 +95,8 @@ describe('the public log', () => {
       expect([early.status, JSON.parse(early.stderr).code]).to.deep.equal([3, 'not-countersigned'])
       await run('accept', log, line)
       const sha256 = '3b9e31a4a4e5bd8e3dc7a1a4c3c1e2ff' // of another package
-      expect(await run('check', url, ...logKey, '--witness', witness, '--find', sha256)).to.include('not found')
-      expect(await run('check', url, ...logKey, '--witness', witness, '--find', 'release')).to.match(
+      expect(await run('verify', url, ...logKey, '--witness', witness, '--find', sha256)).to.include('not found')
+      expect(await run('verify', url, ...logKey, '--witness', witness, '--find', 'release')).to.match(
         /entry 762 .*sha256/,
       )
     } finally {

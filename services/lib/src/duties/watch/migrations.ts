@@ -12,7 +12,7 @@ const dutiesMigration = `
 /**
  * Turns the news that the watcher's own `alerts` were told into duties that were told. `a` to `e` are the words of a
  * subject. One row of news can stand for several duties, and the first whole look drops those that are not open. News
- * has no deadline on record, which a `since` of 0 says.
+ * has no deadline on record, which a `since` of -1 says.
  *
  * Once a whole look has recorded the recipient's duties, one that is missing there was not told. Only the duties that
  * all seats share can then still come from news.
@@ -55,7 +55,7 @@ const newsToDutiesMigration = `
       UNION ALL SELECT 'nvm.consentToRecovery:' || a, 0 FROM told WHERE kind = 'recovery' AND b = 'requested'
       UNION ALL SELECT 'nvm.appeal:' || a, 0 FROM told WHERE kind = 'ruling'
       UNION ALL SELECT 'nvm.followAppeal:' || a || '-' || b, 0 FROM told WHERE kind = 'appeal')
-  INSERT INTO duties SELECT '', id, 0, NULL, max(reminders) FROM found WHERE true GROUP BY id
+  INSERT INTO duties SELECT '', id, -1, NULL, max(reminders) FROM found WHERE true GROUP BY id
     ON CONFLICT DO UPDATE SET reminders = max(reminders, excluded.reminders);
 
   UPDATE OR REPLACE alerts SET kind = 'hearing'

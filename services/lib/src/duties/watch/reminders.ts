@@ -3,7 +3,7 @@ import { DAY } from '@nexus/kit/time'
 
 /** What was told of a duty. Times are the chain's, in unix seconds. */
 export interface Told {
-  /** When this deadline was told first. It is 0 if the duty was told as news, whose deadline is not on record. */
+  /** When this deadline was told first. It is -1 if the duty was told as news, whose deadline is not on record. */
   since: number
   deadline: number | null
   reminders: number
@@ -35,7 +35,7 @@ export function nextNotice(
 ): { occasion?: Occasion; told: Told } {
   const fresh = { since: now, deadline, reminders: 0 }
   if (!told) return { occasion: 'began', told: fresh }
-  if (told.since === 0) return { told: { ...fresh, reminders: told.reminders } }
+  if (told.since < 0) return { told: { ...fresh, reminders: told.reminders } }
   if (hasMoved(told, deadline, now)) return { occasion: 'moved', told: fresh }
   if (deadline === null || told.deadline === null || told.deadline <= told.since || deadline <= now) return { told }
   const leads = listLeads(told.deadline - told.since)
