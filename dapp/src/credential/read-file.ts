@@ -11,7 +11,7 @@ export async function readFileText(file: File): Promise<string> {
     throw new Error(`${file.name} is too large`)
   if (isPicture) return scan(await loadImage(file))
   const { decodeText } = await import('@nexus/kit/tables/text')
-  return decodeText(new Uint8Array(await file.arrayBuffer())).text
+  return decodeText(new Uint8Array(await file.arrayBuffer()))
 }
 
 /** The page's policy allows pictures from `data:` only. An SVG in an image runs no script. */

@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
 import { maskAccount } from '@nexus/payments/formats/same-person'
 

@@ -3,10 +3,10 @@ import { getHeapStatistics } from 'node:v8'
 import { inputError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { tableText } from '@nexus/kit/tables/table-text'
 import { workbookText } from '@nexus/kit/tables/workbook'
 import { type AmountForm, BASE_UNITS } from './amounts.ts'
-import { utf8Pieces } from './encoding.ts'
-import { csvRoundReader, type RoundRead, readJsonRound, type TableRead } from './input.ts'
+import { csvRoundReader, type RoundRead, readJsonRound, type TableRead, withInputErrors } from './input.ts'
 import type { Round, RoundLimits } from './round.ts'
 
 export interface FileLimits extends RoundLimits {
@@ -28,6 +28,8 @@ export interface FileOptions {
   readonly limits?: FileLimits
   /** Default: whole base units. */
   readonly amounts?: AmountForm
+  /** That of a text file, such as `windows-1250`. The default is UTF-8. */
+  readonly encoding?: string | undefined
   /** Told in the end what was understood. */
   readonly onRead?: (table: TableRead, round: Round) => void
   readonly onProgress?: (bytes: number, of: number) => void
@@ -50,7 +52,7 @@ export function readRoundFile(path: string, options: FileOptions = {}): Promise<
 
 async function readOnce(
   path: string,
-  { limits = FILE_LIMITS, amounts = BASE_UNITS, onProgress, onRead }: FileOptions,
+  { limits = FILE_LIMITS, amounts = BASE_UNITS, encoding, onProgress, onRead }: FileOptions,
 ): Promise<Round> {
   const unreadable = (cause: unknown): never => {
     throw inputError('cannot-read', `cannot read ${path}: ${(cause as Error).message}`, { path }, cause)
@@ -66,25 +68,27 @@ async function readOnce(
       piece.subarray(0, (await file.read(piece, 0, piece.length, null).catch(unreadable)).bytesRead)
     let bytes = await read()
     const isWorkbook = isZip(bytes)
-    const decode = isWorkbook ? (raw: Buffer) => raw : utf8Pieces()
-    let decoded = decode(bytes)
-    const isJson = !isWorkbook && /^\uFEFF?\s*[[{]/.test(decoded.toString('utf8', 0, 4096))
+    const csv = csvRoundReader(limits, amounts, encoding)
+    const isJson = !isWorkbook && /^\s*[[{]/.test(new TextDecoder(encoding).decode(bytes.subarray(0, 4096)))
     const isWhole = isWorkbook || isJson
     const most = isWhole ? limits.mostJsonBytes : limits.mostCsvBytes
-    const csv = csvRoundReader(limits, amounts)
     const pieces: Buffer[] = []
-    for (let done = 0; bytes.length > 0; bytes = await read(), decoded = decode(bytes)) {
+    for (let done = 0; bytes.length > 0; bytes = await read()) {
       done += bytes.length
       if (Math.max(size, done) > most) throw tooLarge(path, Math.max(size, done), most)
-      if (isWhole) pieces.push(Buffer.from(decoded))
-      else csv.push(decoded)
+      if (isWhole) pieces.push(Buffer.from(bytes))
+      else csv.push(bytes)
       onProgress?.(done, size)
     }
     const whole = Buffer.concat(pieces)
     const { table, round } = isWorkbook
       ? readWorkbook(path, whole, limits, amounts)
       : isJson
-        ? readJsonRound(jsonText(whole), limits, amounts)
+        ? readJsonRound(
+            withInputErrors(() => tableText(whole, encoding)),
+            limits,
+            amounts,
+          )
         : csv.finish()
     onRead?.(table, round)
     return round
@@ -111,12 +115,4 @@ function readWorkbook(path: string, bytes: Buffer, limits: RoundLimits, amounts:
     throw inputError(cause.code, `${path}: ${cause.message}`, { path }, cause)
   }
   return reader.finish()
-}
-
-function jsonText(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
-  } catch (cause) {
-    throw inputError('not-utf8', 'the document is not UTF-8 text', {}, cause)
-  }
 }

@@ -1,12 +1,15 @@
 import { inputError } from '@nexus/kit/errors'
-import { dialectOf } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
+import { createRecordReader } from '@nexus/kit/tables/records'
+import { Refusal } from '@nexus/kit/tables/refusal'
+import { createTableDecoder } from '@nexus/kit/tables/table-text'
 import { type AmountForm, BASE_UNITS, type Refuse } from './amounts.ts'
 import { FORMS, type Header, headerOf, isHeader, isPartOfHeader } from './columns.ts'
-import { csvReader } from './csv.ts'
 import { lineOfEntry, parseList } from './json.ts'
 import { ROUND_LIMITS, type Round, type RoundLimits } from './round.ts'
-import { type Span, spanOf, textOf } from './span.ts'
-import { isBlank, type Taking, takingOf } from './takings.ts'
+import { type Span, spanOf } from './span.ts'
+import { tidyName } from './spellings.ts'
+import { type Taking, takingOf } from './takings.ts'
 
 /** The result of reading a table. */
 export interface TableRead {
@@ -25,7 +28,6 @@ export interface RoundRead {
   readonly table: TableRead
 }
 
-const [LF, CR] = [0x0a, 0x0d]
 /** The header must begin within so many bytes. */
 const START_BYTES = 131_072
 
@@ -51,69 +53,76 @@ function checkCurrency(header: Header, taking: Taking, cellAt: (place: number) =
 
 const amountColumnOf = (header?: Header) => (header?.amountColumn ? { amountColumn: header.amountColumn } : {})
 
+const isBlank = (field: string): boolean => tidyName(field) === ''
+
 /** How many fields there are up to the last that is not blank, but no fewer than `least`, if there are so many. */
-function lengthWithoutBlanks(fields: readonly Span[], least: number): number {
+function lengthWithoutBlanks(fields: readonly string[], least: number): number {
   let length = fields.length
-  for (let last = fields[length - 1]; length > least && last && isBlank(last); last = fields[length - 1]) length--
+  while (length > least && isBlank(fields[length - 1] ?? '')) length--
   return length
 }
 
+/** Gives a refusal of the table's reader an exit code. */
+export function withInputErrors<T>(read: () => T): T {
+  try {
+    return read()
+  } catch (cause) {
+    throw cause instanceof Refusal ? inputError(cause.code, cause.message, cause.details, cause) : cause
+  }
+}
+
 /**
- * Reads a round from a table as text in UTF-8 that comes in pieces. Delimiter and header are found in its first lines.
+ * Reads a round from a table's text file that comes in pieces. Delimiter and header are found in its first lines.
  * @throws NexusError (exit 2) with the line
  */
-export function csvRoundReader(limits: RoundLimits = ROUND_LIMITS, amounts: AmountForm = BASE_UNITS) {
-  let start: Buffer | null = Buffer.alloc(0)
-  let hasCarriageReturnsOnly = false
-  let reader: ReturnType<typeof csvReader> | undefined
+export function csvRoundReader(
+  limits: RoundLimits = ROUND_LIMITS,
+  amounts: AmountForm = BASE_UNITS,
+  encoding?: string,
+) {
+  const decode = withInputErrors(() => createTableDecoder(encoding))
+  /** The first bytes, until there are enough to find the header. */
+  let start = Buffer.alloc(0)
+  let readRecords: ReturnType<typeof createRecordReader> | undefined
   let delimiter = ','
   let header: Header | undefined
   let taking: Taking | undefined
   let [columns, rows] = [0, 0]
 
-  function takeRecord(fields: readonly Span[], line: number): void {
-    const refuse: Refuse = (code, what) => refuseAt(line)(code, what)
+  function takeRecord(fields: readonly string[], line: number): void {
+    const refuse = refuseAt(line)
+    if (fields.every(isBlank)) return
     if (header === undefined || taking === undefined) {
       columns = lengthWithoutBlanks(fields, 0)
-      header = headerOf(fields.map(textOf), refuse, amounts.column)
+      header = headerOf(fields, refuse, amounts.column)
       taking = takingOf(header.form, { limits, amounts: amountsOf(header, amounts), rowText: 'on line' })
       return
     }
-    const { places } = header
-    const [a, b, c] = [fields[places[0]], fields[places[1]], fields[places[2]]]
-    const count = fields.length === columns ? columns : lengthWithoutBlanks(fields, columns)
-    if (count !== columns || a === undefined || b === undefined || c === undefined) {
-      if (fields.every(isBlank)) return
-      throw refuse('wrong-field-count', `${count} fields where the header has ${columns}`)
-    }
-    if (isBlank(a) && fields.every(isBlank)) return
-    checkCurrency(header, taking, place => textOf(fields[place] ?? spanOf('')), refuse)
-    taking.take([a, b, c], line, refuse)
+    const count = lengthWithoutBlanks(fields, columns)
+    if (count !== columns) throw refuse('wrong-field-count', `${count} fields where the header has ${columns}`)
+    const cellAt = (place: number) => fields[place] ?? ''
+    const [a, b, c] = header.places
+    checkCurrency(header, taking, cellAt, refuse)
+    taking.take([spanOf(cellAt(a)), spanOf(cellAt(b)), spanOf(cellAt(c))], line, refuse)
     rows++
   }
 
-  /** Looks at the first lines and has the rest read accordingly. */
-  function begin(bytes: Buffer): void {
-    start = null
-    hasCarriageReturnsOnly = bytes.includes(CR) && !bytes.includes(LF)
-    const first = Buffer.from(withLineFeeds(bytes))
-    const text = first.toString('utf8', 0, START_BYTES).replace(/\r(?!\n)/g, ' ')
-    const dialect = dialectOf(text, isHeader) ?? dialectOf(text, isPartOfHeader)
-    const firstLine = dialect?.headerLine ?? 1
-    let at = 0
-    for (let line = 1; line < firstLine; line++) at = first.indexOf(LF, at) + 1
-    delimiter = dialect?.delimiter ?? ','
-    reader = csvReader(takeRecord, { delimiter, firstLine, isLoose: true })
-    reader.push(first.subarray(at))
+  function read(piece: Uint8Array, isLast: boolean): void {
+    if (readRecords) {
+      readRecords(decode(piece, isLast), isLast)
+      return
+    }
+    start = Buffer.concat([start, piece])
+    if (start.length < START_BYTES && !isLast) return
+    const text = decode(start, isLast)
+    const dialect = dialectOf(text, isHeader) ?? dialectOf(text, isPartOfHeader) ?? { delimiter: ',', headerLine: 1 }
+    delimiter = dialect.delimiter
+    readRecords = createRecordReader(dialect, takeRecord)
+    readRecords(text, isLast)
   }
 
-  /** Old spreadsheets for the Mac end lines so. */
-  const withLineFeeds = (bytes: Uint8Array): Uint8Array =>
-    hasCarriageReturnsOnly ? bytes.map(byte => (byte === CR ? LF : byte)) : bytes
-
   function finish(): RoundRead {
-    if (start !== null) begin(start)
-    reader?.end()
+    withInputErrors(() => read(new Uint8Array(), true))
     if (taking === undefined) throw refuseAt(1)('no-header', 'the file is empty, a header is needed')
     return {
       round: taking.round(),
@@ -123,14 +132,7 @@ export function csvRoundReader(limits: RoundLimits = ROUND_LIMITS, amounts: Amou
 
   return {
     /** The piece may be filled again afterwards. */
-    push(piece: Uint8Array): void {
-      if (start === null) {
-        reader?.push(withLineFeeds(piece))
-        return
-      }
-      start = Buffer.concat([start, piece])
-      if (start.length >= START_BYTES) begin(start)
-    },
+    push: (piece: Uint8Array): void => withInputErrors(() => read(piece, false)),
     finish,
     end: (): Round => finish().round,
   }

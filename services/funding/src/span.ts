@@ -1,4 +1,4 @@
-/** Text as it stands in UTF-8 bytes, so that a million of them need not become strings. */
+/** Text as it stands in UTF-8 bytes, which the table of names hashes and compares. */
 export interface Span {
   readonly bytes: Buffer
   readonly from: number

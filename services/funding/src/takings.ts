@@ -88,7 +88,7 @@ function checkName(column: string, name: Span, refuse: Refuse): void {
 }
 
 /** Whether nothing is seen of a text. */
-export function isBlank(span: Span): boolean {
+function isBlank(span: Span): boolean {
   if (span.from === span.to) return true
   const first = span.bytes[span.from] ?? 0
   return (first <= 0x20 || first >= 0x80) && tidyName(textOf(span)) === ''

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { decodeText } from '@nexus/kit/tables/text'
 
 /** PDF and zipped office files, whose text cannot be checked here. */
 const DOCUMENT = /^(?:%PDF|PK)/
@@ -14,7 +14,7 @@ export function requireFilledIn(bytes: Uint8Array, file: string): void {
   const refuse = (what: string) =>
     inputError('empty-assessment', `${file}: ${what}. Fill in the form of docs/how-to/seats.md`, { file })
   const linesOf = (text: string) => text.split(/\r\n?|\n/).map(line => line.trim())
-  const text = bytes.length === 0 ? '' : tableText(bytes)
+  const text = decodeText(bytes)
   const blank = linesOf(text).findIndex(line => BLANK.test(line))
   if (blank >= 0) throw refuse(`line ${blank + 1} still has a blank`)
   if (!linesOf(text).some(isAnswer)) throw refuse('the assessment has no answers')

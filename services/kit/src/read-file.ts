@@ -33,6 +33,5 @@ export function readLimited(file: string, maxBytes = MAX_FILE_BYTES): Buffer {
   }
 }
 
-/** Reads settings in any usual encoding. @throws as `readLimited`, `decodeText` and `parseLimitedJson` */
-export const readJsonFile = (file: string): unknown =>
-  parseLimitedJson(decodeText(readLimited(file)).text, MAX_FILE_ENTRIES)
+/** Reads settings. @throws as `readLimited`, `decodeText` and `parseLimitedJson` */
+export const readJsonFile = (file: string): unknown => parseLimitedJson(decodeText(readLimited(file)), MAX_FILE_ENTRIES)

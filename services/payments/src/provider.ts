@@ -26,4 +26,3 @@ export {
   type Outcome,
   statusReport,
 } from './transfers/connections/status-report.ts'
-export { replyText } from './transfers/replies/table.ts'

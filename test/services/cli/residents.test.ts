@@ -30,7 +30,7 @@ describe("a letter's code", () => {
 })
 
 describe("a city's list", () => {
-  const read = (text: string) => readRegisterList(Buffer.from(text, 'latin1')).residents
+  const read = (text: string) => readRegisterList(Buffer.from(text, 'latin1'), { encoding: 'windows-1252' }).residents
 
   it('may have a title, and names and addresses in parts', () => {
     const rows =

@@ -7,7 +7,6 @@ import { addFolder, bridgeFiles, readDevices, writeBridge } from '@nexus/edge-br
 import { instrumentTable, instrumentText } from '@nexus/evidence/stations/instrument'
 import { columnsOf, readingsIn, tipsIn } from '@nexus/evidence/stations/instrument-readings'
 import type { Batch } from '@nexus/evidence/stations/signed/batch'
-import { tableText } from '@nexus/kit/tables/table-text'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
 import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
@@ -115,7 +114,7 @@ describe('Files of loggers', () => {
       return this.skip()
     }
     const read = (name: string, map: Parameters<typeof readingsIn>[1]) => {
-      const table = instrumentTable(tableText(readFileSync(path.join(real, 'loggers', name))))
+      const table = instrumentTable(instrumentText(readFileSync(path.join(real, 'loggers', name))))
       return table ? readingsIn(table, map).readings : []
     }
     const [from, to] = [Date.parse('2018-12-01T00:00Z') / 1_000, Date.parse('2018-12-02T00:00Z') / 1_000]

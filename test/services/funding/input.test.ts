@@ -157,9 +157,9 @@ describe('a round that cannot be read', () => {
     ['a project twice among tallies', `${TALLIES}\np,1,1\nq,1,1\np,2,2\n`, 'duplicate-project', 4],
     ['an address twice among tallies', `${TALLIES}\n0xAb,1,1\n0xaB,1,1\n`, 'duplicate-project', 3],
     ['a negative tally', `${TALLIES}\np,-1,1\n`, 'negative-amount', 2],
-    ['a quote that does not end', row('p,"x,1'), 'bad-quoting', 4],
-    ['a quote within a bare field', row('p"q,x,1'), 'bad-quoting', 3],
-    ['a carriage return alone', row('p,x,1\rq,x,1'), 'bare-cr', 3],
+    ['a quote that does not end', row('p,"x,1'), 'bad-quoting', 3],
+    ['text after a closing quote', row('"p"q,x,1'), 'bad-quoting', 3],
+    ['a carriage return alone', row('p,x,1\rq,x,1'), 'wrong-field-count', 3],
     ['a line number behind a quoted line end', row('"p\nq",x,1\nr,x,no'), 'bad-amount', 5],
   ]
   for (const [what, text, code, line] of refused)
@@ -295,6 +295,8 @@ describe('a file of a round', () => {
   it('is refused where it is neither text nor a table', async () => {
     const file = path.join(folder, 'photo.csv')
     await writeFile(file, Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0x00, 0x00, 0x00, 0x0d]))
+    expect(await refusal(file)).to.equal('which-encoding')
+    await writeFile(file, Buffer.from('GIF89a\x01\x00\x01\x00'))
     expect(await refusal(file)).to.equal('not-text')
   })
 })

@@ -205,27 +205,28 @@ describe('the encoding of a file', () => {
 
   const utf16 = (text: string) => Buffer.from(text, 'utf16le')
   const text = `${HEADER}\nCafé,Zoë,9\n`
-  const encodings: [name: string, bytes: Buffer][] = [
-    ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${text}`)],
-    ['UTF-16, little-endian', utf16(`\uFEFF${text}`)],
-    ['UTF-16, big-endian', utf16(`\uFEFF${text}`).swap16()],
-    ['UTF-16 without a mark', utf16(text)],
-    ['Windows-1252', Buffer.from(text, 'latin1')],
+  const encodings: [encoding: string | undefined, bytes: Buffer][] = [
+    [undefined, Buffer.from(`\uFEFF${text}`)],
+    ['utf-16le', utf16(`\uFEFF${text}`)],
+    ['utf-16be', utf16(`\uFEFF${text}`).swap16()],
+    ['utf-16le', utf16(text)],
+    ['windows-1252', Buffer.from(text, 'latin1')],
   ]
-  for (const [name, bytes] of encodings)
-    it(`is found: ${name}`, async () => {
+  it('is UTF-8, or the one that is named', async () => {
+    for (const [encoding, bytes] of encodings) {
       await writeFile(file, bytes)
-      const { tallies, contributions } = await readRoundFile(file)
+      const { tallies, contributions } = await readRoundFile(file, { encoding })
       expect([tallies[0]?.project, contributions?.contributors[0]]).to.deep.equal(['Café', 'Zoë'])
-    })
+      if (encoding) expect(await readRoundFile(file).catch(String)).to.include('or give --encoding')
+    }
+  })
 
-  it('is found where the first letter beyond ASCII comes late', async () => {
-    const rows = Array.from({ length: 120_000 }, (_, n) => `Well,person ${n % 10},1`).join('\n')
-    const late = `${HEADER}\n${rows}\n€ Café,Zoë,9\n`
-    for (const bytes of [Buffer.from(late), Buffer.from(late.replace('€', '\x80'), 'latin1'), utf16(`\uFEFF${late}`)]) {
-      await writeFile(file, bytes)
-      const { tallies } = await readRoundFile(file)
-      expect(tallies[1]).to.deep.equal({ project: '€ Café', sqrtSum: 3n, contributed: 9n })
+  it('is never guessed: a pasted row that would split a project is refused, also where it comes late', async () => {
+    for (const count of [1, 60_000]) {
+      const rows = Array.from({ length: count }, (_, n) => `Café,person number ${n % 10},1\n`).join('')
+      await writeFile(file, Buffer.concat([Buffer.from(`${HEADER}\n${rows}`), Buffer.from('Café,Zoë,9', 'latin1')]))
+      const error = await readRoundFile(file).catch(cause => cause)
+      expect([error.code, error.exitCode, error.details?.line]).to.deep.equal(['which-encoding', 2, count + 2])
     }
   })
 

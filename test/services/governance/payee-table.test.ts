@@ -17,7 +17,7 @@ describe('a table of payees', () => {
     plain: `name,address,amount\nAna,${ana},1200.5\nBen,${ben},80\n`,
     'with a title, groups and a total': `Wages\n\nPayee,Wallet,Amount (USDC)\nAna,${ana},"1,200.50"\n\nBen,${ben},80.00\nTotal,,"1,280.50"`,
     'by a German spreadsheet': `Name;Address;AMOUNT\r\nJürgen;${ana};1.200,50\r\nBen;${ben};80`,
-    'in UTF-16': Buffer.from(`\ufeffaddress\tamount\n${ana}\t1200.50 USDC\n${ben}\tUSDC 80`, 'utf16le'),
+    'with tabs and a byte order mark': `\ufeffaddress\tamount\n${ana}\t1200.50 USDC\n${ben}\tUSDC 80`,
     'as a workbook': workbook({
       Wages: [
         ['Name', 'Address', 'Amount'],

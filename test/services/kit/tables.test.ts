@@ -34,7 +34,7 @@ describe('The reader of tables that are no evidence', () => {
       { numRuns: 100, seed: 1 },
     )
     const text = Buffer.from('\x80 5, l\x92\xe9t\xe9 \xe0 25 \xb0C\r1', 'latin1')
-    expect(tableText(text)).to.equal(tableTextOfEvidence(text)).and.to.equal('€ 5, l’été à 25 °C\n1')
+    expect(tableText(text, 'windows-1252')).to.equal(tableTextOfEvidence(text)).and.to.equal('€ 5, l’été à 25 °C\n1')
   })
 
   it('reads numbers and dates as the reader of evidence does', () => {

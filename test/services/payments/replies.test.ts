@@ -49,8 +49,10 @@ describe("any provider's reply (INV-PAY-41)", () => {
           `712000003;En cours;-4 500,00;;${day} 10:16`,
           'Total;;-9 000,00;;',
         ].join('\r\n'),
-        'latin1',
       )
+    const saved = Buffer.from(`${file('20/04/2026')}`, 'latin1')
+    expect(() => read(1, saved)).to.throw('line 1 is not UTF-8 text')
+    expect(ask(1, saved, { encoding: 'windows-1252' }).choice).to.include({ key: 'Téléphone' })
     const first = ask(1, file('20/04/2026'))
     expect(first.about).to.equal('columns')
     expect(first.choice).to.deep.include({ matchBy: 'number', key: 'Téléphone', status: 'Statut', fee: 'Frais' })

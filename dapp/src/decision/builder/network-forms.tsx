@@ -56,7 +56,7 @@ export function CallsForm() {
   }
   return (
     <DecisionForm kind="calls" action={action} hasAssessment>
-      <OpenFile label={say('form.calls-file')} opened={(_, bytes) => setText(decodeText(bytes).text)} />
+      <OpenFile label={say('form.calls-file')} opened={(_, bytes) => setText(decodeText(bytes))} />
       <Field label={say('form.calls')} rows={6} isCode required value={text} changed={setText} />
     </DecisionForm>
   )

@@ -85,7 +85,7 @@ export function AddressBook() {
   /** A file with a wrong line is not read at all, so that the reader can correct it and try again. */
   function open(_: string, bytes: Uint8Array): void {
     setReport('')
-    const file = parseAddressFile(decodeText(bytes).text, chainId)
+    const file = parseAddressFile(decodeText(bytes), chainId)
     if (!file) throw new Error(say('book.no-header'))
     const lines = file.badLines.slice(0, MAX_NAMED_LINES).join(', ')
     if (lines) throw new Error(say('book.bad-lines', { lines }))

@@ -1,7 +1,8 @@
 /** An address book as the CSV file that Safe imports and exports: `address,name,chainId`. */
 import { csvLines } from '@nexus/kit/csv'
 import { printable } from '@nexus/kit/printable'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
 import { getAddress, isAddress } from 'viem'
 import { hasWrongChecksum } from '../../ui/checksum.ts'

@@ -22,7 +22,7 @@ export function CallsForm(props: FormProps) {
   }
   return (
     <ActionForm {...props} action={() => ({ kind: 'calls', calls: readCallsFile(parseJson(), manifest, props.rail) })}>
-      <OpenFile label={say('form.calls-file')} opened={(_, bytes) => setText(decodeText(bytes).text)} />
+      <OpenFile label={say('form.calls-file')} opened={(_, bytes) => setText(decodeText(bytes))} />
       <Field label={say('form.calls')} rows={6} isCode required value={text} changed={setText} />
     </ActionForm>
   )

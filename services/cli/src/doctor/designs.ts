@@ -36,7 +36,7 @@ async function readIfDesign(file: string): Promise<{ text: string; isRail: boole
   try {
     const found = await stat(file)
     if (!found.isFile() || found.size > MAX_DESIGN_BYTES) return null
-    const { text } = decodeText(await readFile(file))
+    const text = decodeText(await readFile(file))
     const { name, limit, station, places, playbooks, founders } = JSON.parse(text)
     const isRail = Boolean(playbooks && founders)
     return isRail || (name && limit && (station || places)) ? { text, isRail } : null

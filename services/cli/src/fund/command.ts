@@ -7,6 +7,7 @@ import { writeFileDurably } from '@nexus/kit/durable'
 import type { Command } from 'commander'
 import { postedCommands } from '../legacy/fund/commands.ts'
 import { action, build, group } from '../shared/define.ts'
+import { encodingOption } from '../shared/encoding.ts'
 import { jsonOption, optional, optionalRepeated, required, withDefault } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { amountFormOf, countFlag, moneyFlag, settingsOf } from './options.ts'
@@ -41,6 +42,7 @@ const roundOptions = {
   ),
   decimals: optional('n', 'Read amounts as decimals such as 12.50, of a token with this many decimal places'),
   decimalMark: optional('mark', 'Decimal separator in the file, point or comma, if the amounts do not show which'),
+  ...encodingOption,
   amountColumn: optional('name', 'Column of the amounts, if the file has several, such as amountUSD'),
   capBps: optional('n', 'Highest match of one project, in basis points of the budget: 500 is 5 %'),
   creditFactor: optional('g', 'For clr-fund: number of base units in one voice credit'),
@@ -57,7 +59,7 @@ const match = action({
     ...jsonOption,
   },
   moreHelp: `Variants (c is what one person gave to a project):\n${variantList()}`,
-  async run({ variant: name, input, html, json, ...flags }) {
+  async run({ variant: name, input, encoding, html, json, ...flags }) {
     const settings = settingsOf(flags, [name]) // wrong flags are reported before the file is read
     const amounts = amountFormOf(flags)
     const decimals = amounts.decimals ?? undefined
@@ -65,7 +67,7 @@ const match = action({
     const onAmountColumn = (column: string) => {
       amountColumn = column
     }
-    const round = await readRound(input, now, say, { amounts, isExplained: !json, onAmountColumn })
+    const round = await readRound(input, now, say, { amounts, encoding, isExplained: !json, onAmountColumn })
     const matching = matchRound(name, round, settings)
     const includes = variantFor(name).contained(settings) > 0n
     if (html !== undefined)
@@ -100,14 +102,14 @@ const collusion = action({
     ),
     ...jsonOption,
   },
-  async run({ variant, input, json, ...options }) {
+  async run({ variant, input, encoding, json, ...options }) {
     const typed = settingsOf(options, variant ?? Object.keys(variants))
     const amounts = amountFormOf(options)
     const decimals = amounts.decimals ?? undefined
     const identities = countFlag('--identities', options.identities, MAX_IDENTITIES)
     const mostProjects = countFlag('--projects', options.projects, MAX_PROJECTS)
     const capital = options.capital === undefined ? null : moneyFlag('--capital', options.capital, amounts.decimals)
-    const round = await readRound(input, now, say, { amounts, isExplained: !json })
+    const round = await readRound(input, now, say, { amounts, encoding, isExplained: !json })
     const report = collusionReport({
       round,
       settings: typed,

@@ -9,6 +9,7 @@ const QUIET_MS = 2_000
 
 export interface ReadOptions {
   amounts?: AmountForm
+  encoding?: string | undefined
   /** Also say in one line what was understood. */
   isExplained?: boolean
   /** Gets the column of amounts, if the file had a choice. */
@@ -20,7 +21,7 @@ export function readRound(
   file: string,
   now: () => number,
   say: (line: string) => void,
-  { amounts, isExplained = false, onAmountColumn }: ReadOptions = {},
+  { amounts, encoding, isExplained = false, onAmountColumn }: ReadOptions = {},
 ): Promise<Round> {
   let next = now() + QUIET_MS
   const onProgress: NonNullable<FileOptions['onProgress']> = (bytes, of) => {
@@ -30,6 +31,7 @@ export function readRound(
   }
   return readRoundFile(file, {
     onProgress,
+    encoding,
     ...(amounts === undefined ? {} : { amounts }),
     onRead(table, round) {
       if (isExplained) say(understood(table, round))

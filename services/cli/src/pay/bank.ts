@@ -20,12 +20,20 @@ function naming<T>(work: () => T): T {
 }
 
 /** Takes over answers of banks and providers, and decisions: all of them, or none if one cannot be read. They can be about payments of several imports. */
-export async function readBankFiles(files: readonly string[], options: TrialOptions): Promise<void> {
+export async function readBankFiles(
+  files: readonly string[],
+  options: TrialOptions & { encoding?: string },
+): Promise<void> {
   for (const file of files) await sizeOf(file)
   // Only this command needs the XML parser.
   const { readAnswerFiles } = await import('@nexus/payments/transfers/replies/answer-files')
   const { chunksOf } = await import('@nexus/payments/formats/iso20022/xml')
-  const answers = files.map(name => ({ name, chunks: () => chunksOf(name), savedAt: statSync(name).mtimeMs }))
+  const answers = files.map(name => ({
+    name,
+    encoding: options.encoding,
+    chunks: () => chunksOf(name),
+    savedAt: statSync(name).mtimeMs,
+  }))
   const { read, imports, advice, rejected } = withLedgerOf(options, store =>
     attempt(store, options.dryRun === true, () => {
       const read = naming(() => readAnswerFiles(store, answers)).map((one, n) => ({ file: files[n] ?? '', ...one }))

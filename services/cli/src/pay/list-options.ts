@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
-import { windowsEncodings } from '@nexus/kit/tables/windows'
 import { COLUMNS, type Column, headerKey, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
 import type { Mapping } from '@nexus/payments/people/lists/header'
+import { encodingOption } from '../shared/encoding.ts'
 import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
 
 function parseColumn(text: string): [Column, string] {
@@ -26,11 +26,7 @@ export const listOptions = {
   amount: optional('amount', 'One amount for everybody, if the list has none, such as 4500'),
   sheet: optional('name', 'Sheet of the workbook, if several could have the people'),
   decimalMark: optional('mark', 'What stands before the decimals of amounts, if that is not clear', oneOf(['.', ','])),
-  encoding: optional(
-    'name',
-    'How a text file that is not Unicode was saved, if that is not clear',
-    oneOf<string>(windowsEncodings),
-  ),
+  ...encodingOption,
 }
 
 export const listChoices = ({

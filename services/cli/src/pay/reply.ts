@@ -10,6 +10,7 @@ import {
   type ReplyQuestion,
   readReply,
 } from '@nexus/payments/transfers/replies/replies'
+import { encodingOption } from '../shared/encoding.ts'
 import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
@@ -45,6 +46,7 @@ export const replyOptions = {
   receiptColumn: column("Column with the provider's own number of the payment"),
   dates: optional('order', 'Whether 03/04/2026 begins with the day or the month', oneOf(['dmy', 'mdy'])),
   day: optional('date', 'When the provider paid, if you match by number or person and the file has no dates'),
+  ...encodingOption,
   by: byField,
 }
 export type ReplyOptions = Input<typeof replyOptions> & TrialOptions
@@ -71,11 +73,11 @@ export function choiceIn(options: ReplyOptions): Partial<ReplyChoice> {
 
 /** Reconciles an import with one table of its provider. */
 export async function readReplyFile(number: number, file: string, options: ReplyOptions): Promise<void> {
-  const { day, dryRun = false } = options
+  const { day, encoding, dryRun = false } = options
   const bytes = await readBytes(file, MAX_BYTES)
   const choice = choiceIn(options)
   const by = Object.keys(choice).length > 0 ? nameOf(options.by) : (options.by ?? '')
-  const request = { number, bytes, by, at: now(), choice, day }
+  const request = { number, bytes, encoding, by, at: now(), choice, day }
   const { outcome, advice } = withLedgerOf(options, store =>
     attempt(store, dryRun, () => ({
       outcome: withFileErrors(file, () => readReply(store, request)),

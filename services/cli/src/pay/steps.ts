@@ -96,13 +96,13 @@ export async function readResults(text: string, files: readonly string[], option
   if (file === undefined || !/^\d+$/.test(text)) return readBankFiles([text, ...files], options)
   const number = numberOf(text)
   const isOfBank = withLedgerOf(options, store => isBank(importOf(store, number).layout))
-  const isReply = isOneReply && (!isOfBank || (await isReplyTable(file)))
+  const isReply = isOneReply && (!isOfBank || (await isReplyTable(file, options.encoding)))
   return isReply ? readReplyFile(number, file, options) : readBankFiles(files, options)
 }
 
 /** A bank can answer with a table too, but the table may be one of decisions. */
-async function isReplyTable(file: string): Promise<boolean> {
+async function isReplyTable(file: string, encoding: string | undefined): Promise<boolean> {
   if (!/\.(csv|xlsx)$/i.test(file)) return false
   const bytes = await readBytes(file, MAX_BYTES)
-  return !isDecisions(withFileErrors(file, () => tableText(bytes, 'windows-1252')))
+  return !isDecisions(withFileErrors(file, () => tableText(bytes, encoding)))
 }

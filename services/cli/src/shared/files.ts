@@ -8,7 +8,7 @@ import { decodeText } from '@nexus/kit/tables/text'
 /** Documents are small; a mistaken path to a raw data file must not fill the memory. */
 const MAX_BYTES = 16 * 1024 * 1024
 
-/** Reads a JSON document in any usual encoding. @throws NexusError `no-such-file`, `file-too-large`, `bad-json`. */
+/** Reads a JSON document. @throws NexusError `no-such-file`, `file-too-large`, `bad-json`. */
 export const readJson = async (file: string): Promise<unknown> => parseJson(file, await readDocument(file))
 
 export function parseJson(file: string, text: string): unknown {
@@ -19,13 +19,13 @@ export function parseJson(file: string, text: string): unknown {
   }
 }
 
-/** A file's text, whatever program saved it: UTF-8, UTF-16 or Windows-1252, without its byte-order mark. */
+/** Reads a document as `decodeText` does. */
 export async function readDocument(file: string): Promise<string> {
   const bytes = await readBytes(file)
   try {
-    return decodeText(bytes).text
+    return decodeText(bytes)
   } catch (cause) {
-    throw inputError('bad-json', `${file} is not a text file: save it as UTF-8`, { file }, cause)
+    throw inputError('bad-json', `${file}: ${(cause as Error).message}`, { file }, cause)
   }
 }
 

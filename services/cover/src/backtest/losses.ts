@@ -1,4 +1,5 @@
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'

@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
 import { coordinatesSchema } from '../terms/offer-document.ts'

@@ -1,6 +1,7 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
 

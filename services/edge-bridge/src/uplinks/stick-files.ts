@@ -75,7 +75,7 @@ async function read<T>(file: string, schema: z.ZodType<T>): Promise<T> {
   const bytes = await readFile(file)
   let json: unknown
   try {
-    json = JSON.parse(decodeText(bytes).text)
+    json = JSON.parse(decodeText(bytes))
   } catch {
     throw refuse('it is not JSON: it was cut off or damaged')
   }

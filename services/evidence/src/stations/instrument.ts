@@ -2,7 +2,8 @@ import { isUtf8 } from 'node:buffer'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { tableText } from '../../../../oracles/shared/intake/table-text.ts'
+import { Refusal as SealedRefusal } from '../../../../oracles/shared/refusal.ts'
 import { isUnit, locationAbove, unitInLine, unitsAbove } from './instrument-head.ts'
 import { indexLines, LazyRow, PIECE_ROWS } from './long-table.ts'
 
@@ -38,24 +39,21 @@ const MAX_LOOKED_AT = 2_000
 const START_BYTES = 64
 const LONG_BYTES = 1_024 ** 2
 const LINE_FEED = 10
-const WESTERN = 'windows-1252'
 
-/** The text of an instrument's file. Where its power failed, it can have zeros. @throws Refusal */
+/**
+ * The text of an instrument's file, as the operators' sealed reader decodes that of any logger. Where its power failed, it can have zeros.
+ * @throws Refusal
+ */
 export function instrumentText(bytes: Uint8Array): string {
   // finding the encoding makes several copies
   if (bytes.length > LONG_BYTES && !bytes.includes(0) && bytes.includes(LINE_FEED) && isUtf8(bytes))
     return new TextDecoder().decode(bytes)
   const sound =
     bytes.subarray(0, START_BYTES).includes(0) || !bytes.includes(0) ? bytes : bytes.filter(byte => byte !== 0)
-  // m² and m³ would be taken for words of other languages
-  const western = tableText(sound, WESTERN)
-  if (/(?<!\p{L})[cdk]?m[²³](?!\p{L})/u.test(western)) return western
   try {
     return tableText(sound)
   } catch (error) {
-    // a header has too few words to tell, and the numbers are the same in each encoding
-    if (error instanceof Refusal && String(error.details['encodings']).includes(WESTERN)) return western
-    throw error
+    throw error instanceof SealedRefusal ? new Refusal(error.code, error.message, error.details) : error
   }
 }
 

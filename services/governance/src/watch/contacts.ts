@@ -155,7 +155,7 @@ export function tryReadContacts(file: string, names = NO_NAMES) {
   }
   try {
     const bytes = readLimited(file, MAX_BYTES)
-    if (/\.json$/i.test(file)) visitJson(decodeText(bytes).text, names, take)
+    if (/\.json$/i.test(file)) visitJson(decodeText(bytes), names, take)
     else visitTable(bytes, names, take)
     return { contacts: [...found.values()], problems, isWhole: true }
   } catch (error) {

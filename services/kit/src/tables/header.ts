@@ -4,6 +4,7 @@ import { recordAt } from './records.ts'
 import { excerpt, Refusal } from './refusal.ts'
 
 const DELIMITERS = [',', ';', '\t', '|'] as const
+const ALL_DELIMITERS = [...DELIMITERS, ' '] as const
 /** A title above the header is not longer than this, in lines and in characters. */
 const MAX_TITLE_LINES = 1_000
 const MAX_TITLE = 131_072
@@ -16,12 +17,15 @@ export interface ListHeader extends Dialect {
 }
 
 /** Each way to read each of the first lines. `title` is the text above it. */
-export function* headerCandidates(text: string): Generator<Dialect & { fields: readonly string[]; title: string }> {
+export function* headerCandidates(
+  text: string,
+  delimitersOf = possibleDelimiters,
+): Generator<Dialect & { fields: readonly string[]; title: string }> {
   let at = 0
   for (let headerLine = 1; at < Math.min(text.length, MAX_TITLE) && headerLine <= MAX_TITLE_LINES; headerLine++) {
     const end = text.indexOf('\n', at) + 1 || text.length
-    for (const delimiter of possibleDelimiters(text.slice(at, Math.min(end, MAX_TITLE)))) {
-      const fields = recordAt(text.slice(0, 2 * MAX_TITLE), at, delimiter)
+    for (const delimiter of delimitersOf(text.slice(at, Math.min(end, MAX_TITLE)))) {
+      const fields = recordAt(text, at, delimiter)
       if (fields) yield { delimiter, headerLine, fields, title: text.slice(0, at) }
     }
     at = end
@@ -31,8 +35,18 @@ export function* headerCandidates(text: string): Generator<Dialect & { fields: r
 function possibleDelimiters(line: string): readonly Dialect['delimiter'][] {
   const present = DELIMITERS.filter(mark => line.includes(mark))
   // A quoted name can go over several lines, so that the first has no delimiter.
-  if (line.includes('"')) return present.length > 0 ? DELIMITERS : [...DELIMITERS, ' ']
+  if (line.includes('"')) return present.length > 0 ? DELIMITERS : ALL_DELIMITERS
   return present.length > 0 ? present : [' ', ',']
+}
+
+/**
+ * Finds the header of a table by a question to the caller: are these the names of your columns? The names are given as `plainName` makes
+ * them. Null if no line is one. Blanks are tried last, because names may hold some.
+ */
+export function dialectOf(text: string, isHeader: (names: readonly string[]) => boolean): Dialect | null {
+  for (const { delimiter, headerLine, fields } of headerCandidates(text, line => (line.trim() ? ALL_DELIMITERS : [])))
+    if (isHeader(fields.map(plainName))) return { delimiter, headerLine }
+  return null
 }
 
 export interface ColumnSpec {

@@ -14,6 +14,8 @@ const MAX_BAD_ROWS = 1_000
 export interface ListOptions {
   /** The sheet of a workbook, if several have a list. */
   sheet?: string | undefined
+  /** That of a text file, such as `windows-1256`. The default is UTF-8. */
+  encoding?: string | undefined
   /** Refuses a workbook in which several sheets have a list, unless `sheet` names one. By default the first is read. */
   asksForSheet?: boolean | undefined
   /** The headers of columns that look like a status, and mean something else. */
@@ -60,13 +62,13 @@ export const hasExtraCells = (fields: readonly string[], { names }: ListHeader):
 export function openList<Column extends string>(
   source: Uint8Array | Table,
   spec: ListSpec<Column>,
-  { sheet, asksForSheet, ignoreColumn, onExcluded, onWarning = printWarning }: ListOptions = {},
+  { sheet, encoding, asksForSheet, ignoreColumn, onExcluded, onWarning = printWarning }: ListOptions = {},
 ) {
   const findHeader = (text: string) => findColumns(text, spec.columns)
   const chosen =
     'visitRecords' in source
       ? { text: source.start, header: findHeader(source.start), hiddenRows: new Set<number>(), warnings: [] }
-      : chooseSheet(source, { findHeader, sheet, asksForSheet })
+      : chooseSheet(source, { findHeader, sheet, encoding, asksForSheet })
   const table = 'visitRecords' in source ? source : textTable(chosen.text)
   const header = requireColumns(chosen.header, spec.columns)
 

@@ -27,8 +27,8 @@ export interface SheetOptions<Header> {
   sheet?: string | undefined
   /** Asks if several sheets have a list. Otherwise a list on the first sheet is read, with a warning. */
   asksForSheet?: boolean | undefined
-  /** Reads a file that is no workbook. */
-  decode?: (bytes: Uint8Array) => string
+  /** That of a text file, such as `windows-1256`. The default is UTF-8. */
+  encoding?: string | undefined
   /** As for `workbookSheets`. */
   isUnit?: (text: string) => boolean
 }
@@ -83,11 +83,11 @@ export function chooseSheet<Header extends ListHeader>(
   return open(chosen, describeOthers(chosen, surveyed))
 }
 
-function listSheets(bytes: Uint8Array, { decode = tableText, isUnit }: SheetOptions<unknown>) {
+function listSheets(bytes: Uint8Array, { encoding, isUnit }: SheetOptions<unknown>) {
   const asSheet = (name: string, content: () => Uint8Array): Sheet => ({
     name,
     isHidden: false,
-    read: () => ({ text: decode(content()), hiddenRows: new Set() }),
+    read: () => ({ text: tableText(content(), encoding), hiddenRows: new Set() }),
   })
   if (!isZip(bytes)) return { sheets: [asSheet('', () => bytes)], isWorkbook: false }
   const files = zipNames(bytes).filter(name => /^[^/]+\.csv$/i.test(name))

@@ -1,48 +1,37 @@
 /** Reads a large table from its file piece by piece, in Node. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
-import { MAX_RECORD_LENGTH, readRecords } from './records.ts'
+import { isZip } from './archive.ts'
+import { createRecordReader } from './records.ts'
 import type { Table } from './table.ts'
+import { createTableDecoder } from './table-text.ts'
 
-/** No line of a piece is too long for a record. */
-const PIECE_BYTES = MAX_RECORD_LENGTH / 2
-/** As much as the search for a header looks at. */
-const START_LENGTH = 131_072
+/** The first piece is as much as the search for a header looks at. */
+const PIECE_BYTES = 262_144
 const MAX_BYTES = 512 * 1024 * 1024
 
-/** @returns undefined unless the file is ASCII without quotes, as programs write accounts: only then is each line a record */
-export function openPlainTable(file: string): Table | undefined {
+/** @returns undefined for a workbook or a pipe, which must be read whole @throws Refusal */
+export function openPlainTable(file: string, encoding?: string): Table | undefined {
   const stats = statSync(file)
   if (!stats.isFile() || stats.size > MAX_BYTES) return undefined
-  let start = ''
-  for (const piece of readPieces(file)) {
-    if (!piece.endsWith('\n') || /[^\t\r\n !#-~]|\r(?!\n)/.test(piece)) return undefined
-    if (start.length < START_LENGTH) start += piece
-  }
+  const [first = new Uint8Array()] = readPieces(file)
+  if (isZip(first)) return undefined
   return {
-    start,
-    visitRecords({ delimiter, headerLine }, visit) {
-      let before = 0
-      for (const piece of readPieces(file)) {
-        readRecords(piece, { delimiter, headerLine: headerLine - before }, (fields, n) => visit(fields, before + n))
-        before += piece.split('\n').length - 1
-      }
+    start: createTableDecoder(encoding)(first, first.length < PIECE_BYTES),
+    visitRecords(dialect, visit) {
+      const [decode, read] = [createTableDecoder(encoding), createRecordReader(dialect, visit)]
+      for (const piece of readPieces(file)) read(decode(piece, false), false)
+      read(decode(new Uint8Array(), true), true)
     },
   }
 }
 
-/** Whole lines, without a byte order mark. Only a piece of an overlong line has no line end. */
-function* readPieces(file: string): Generator<string> {
+/** Each piece overwrites the one before it. */
+function* readPieces(file: string): Generator<Uint8Array> {
   const descriptor = openSync(file, 'r')
   try {
     const bytes = Buffer.alloc(PIECE_BYTES)
-    for (let at = 0; ; ) {
-      const text = bytes.toString('latin1', 0, readSync(descriptor, bytes, 0, PIECE_BYTES, at))
-      const isLast = text.length < PIECE_BYTES
-      const piece = isLast ? `${text}\n` : text.slice(0, text.lastIndexOf('\n') + 1 || undefined)
-      yield at === 0 ? piece.replace(/^\xef\xbb\xbf/, '') : piece
-      if (isLast) return
-      at += piece.length
-    }
+    for (let count = readSync(descriptor, bytes); count > 0; count = readSync(descriptor, bytes))
+      yield bytes.subarray(0, count)
   } finally {
     closeSync(descriptor)
   }

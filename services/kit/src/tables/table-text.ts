@@ -1,7 +1,6 @@
 import { isZip } from './archive.ts'
 import { Refusal } from './refusal.ts'
-import { decodeText } from './text.ts'
-import { windowsEncodingOf } from './windows.ts'
+import { createDecoder, type Decode } from './text.ts'
 import { workbookText } from './workbook.ts'
 
 /** How files begin that hold tables in a form that is not read, and what to do with them. */
@@ -12,21 +11,26 @@ const OTHERS: readonly { begins: readonly number[]; advice: string }[] = [
 ]
 
 /**
- * The text of a table, from a text file of any usual encoding or the first sheet of a workbook. Lines end with LF or CRLF.
- * @param windowsEncoding how to read a text that is not Unicode, such as `windows-1250`; found out by its words if left out
+ * The text of a table, from a text file or the first sheet of a workbook. Lines end with LF or CRLF.
+ * @param encoding that of a text file, such as `windows-1250`; UTF-8 if left out
  * @throws Refusal
  */
-export function tableText(bytes: Uint8Array, windowsEncoding?: string): string {
-  if (isZip(bytes)) return workbookText(bytes)
-  const other = OTHERS.find(({ begins }) => begins.every((byte, i) => bytes[i] === byte))
-  if (other !== undefined) throw new Refusal('not-a-table', other.advice)
-  const text = plainText(bytes, windowsEncoding)
-  return text.includes('\n') ? text : text.replaceAll('\r', '\n')
-}
+export const tableText = (bytes: Uint8Array, encoding?: string): string =>
+  isZip(bytes) ? workbookText(bytes) : createTableDecoder(encoding)(bytes, true)
 
-function plainText(bytes: Uint8Array, windowsEncoding: string | undefined): string {
-  const { text, encoding } = decodeText(bytes)
-  if (encoding !== 'windows-1252') return text
-  const found = windowsEncoding ?? windowsEncodingOf(bytes) ?? encoding
-  return found === encoding ? text : new TextDecoder(found).decode(bytes).normalize('NFC') // Vietnamese accents are characters of their own
+/** Converts a table's file to UTF-8, for a reader that takes bytes. A workbook stays as it is. @throws Refusal */
+export const toUtf8 = (bytes: Uint8Array, encoding: string | undefined): Uint8Array =>
+  encoding === undefined || isZip(bytes) ? bytes : new TextEncoder().encode(tableText(bytes, encoding))
+
+/** Creates the decoder of a table's text file. Its first piece must have the end of the first line. */
+export function createTableDecoder(encoding?: string): Decode {
+  const decode = createDecoder(encoding, 'save the table as CSV UTF-8 or as a workbook, or give --encoding')
+  let endsLinesWithCr: boolean | undefined // as old spreadsheets for the Mac do
+  return (piece, isLast) => {
+    const other = endsLinesWithCr === undefined && OTHERS.find(({ begins }) => begins.every((b, i) => piece[i] === b))
+    if (other) throw new Refusal('not-a-table', other.advice)
+    const text = decode(piece, isLast)
+    endsLinesWithCr ??= !text.includes('\n')
+    return endsLinesWithCr ? text.replaceAll('\r', '\n') : text
+  }
 }

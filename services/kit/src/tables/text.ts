@@ -1,98 +1,75 @@
-import { Refusal } from './refusal.ts'
+/** Turns bytes into text: UTF-8, or the encoding that the user names. No encoding is guessed. */
+import { excerpt, Refusal } from './refusal.ts'
 
-export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252'
+/** The encodings that a page offers. Commands and settings take every label of `TextDecoder`. */
+export const USUAL_ENCODINGS: readonly string[] = [
+  ...[1252, 1250, 1251, 1253, 1254, 1255, 1256, 1257, 1258, 874].map(number => `windows-${number}`),
+  ...['gbk', 'big5', 'shift_jis', 'euc-kr', 'macintosh', 'utf-16le', 'utf-16be', 'utf-8'],
+]
 
-/** So many bytes at the start show whether every other byte is zero, as in Latin text of UTF-16. */
-const PATTERN_BYTES = 1024
+/** Decodes the next piece of a file. A character may be cut between two pieces. @throws Refusal `which-encoding`, `not-text` */
+export type Decode = (piece: Uint8Array, isLast: boolean) => string
 
-/** Windows-1252 from 0x80 to 0x9f; the other bytes are the same in ISO 8859-1. The five bytes that it leaves free stay controls. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
-
-/** The encoding of a text by its first bytes: a byte order mark, zeros at every other place, else whether they are UTF-8. */
-export function encodingOf(start: Uint8Array): Encoding {
-  return markedEncoding(start) ?? (isUtf8(start) ? 'utf-8' : 'windows-1252')
-}
-
-/** A text without its byte order mark. @throws Refusal `not-text`, `not-utf8` */
-export function decodeText(bytes: Uint8Array): { text: string; encoding: Encoding } {
-  const encoding = encodingOf(bytes)
-  const text = decode(bytes, encoding)
-  const at = text.indexOf('\0') // no table has this character
-  if (at < 0) return { text: text.startsWith('\uFEFF') ? text.slice(1) : text, encoding }
-  const line = text.slice(0, at).split('\n').length
-  throw new Refusal('not-text', `line ${line}: this is no text file; save the table as CSV UTF-8`, { line })
-}
-
-function markedEncoding(start: Uint8Array): Encoding | null {
-  const [a, b, c] = start
-  if (a === 0xef && b === 0xbb && c === 0xbf) return 'utf-8'
-  if (a === 0xff && b === 0xfe) return 'utf-16le'
-  if (a === 0xfe && b === 0xff) return 'utf-16be'
-  const pairs = Math.floor(Math.min(start.length, PATTERN_BYTES) / 2)
-  let [first, second] = [0, 0]
-  for (let i = 0; i < pairs; i++) {
-    if (start[2 * i] === 0) first += 1
-    if (start[2 * i + 1] === 0) second += 1
-  }
-  if (second * 2 > pairs && first * 10 < pairs) return 'utf-16le'
-  if (first * 2 > pairs && second * 10 < pairs) return 'utf-16be'
-  return null
-}
-
-/** A character that is cut at the end does not count against it. */
-function isUtf8(bytes: Uint8Array): boolean {
+/** Returns the standard name of an encoding, such as `windows-1252` for `latin1`. @throws Refusal `unknown-encoding` */
+export function parseEncoding(label: string): string {
   try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: true })
-    return true
+    return new TextDecoder(label).encoding
   } catch {
-    return false
+    throw new Refusal(
+      'unknown-encoding',
+      `unknown encoding "${excerpt(label)}": use a name such as windows-1252, macintosh or utf-16le`,
+    )
   }
 }
 
-function decode(bytes: Uint8Array, encoding: Encoding): string {
-  if (encoding === 'utf-8') return decodeUtf8(bytes)
-  if (encoding === 'windows-1252') return decodeWindows1252(bytes)
-  try {
-    return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch {
-    throw new Refusal('not-text', 'line 1: this is neither UTF-8 nor UTF-16; save the table as CSV UTF-8', { line: 1 })
+/** Whether an error is a decoder's refusal, which the right encoding may end. */
+export const isUndecodable = (error: unknown): error is Refusal & { details: { problem: string } } =>
+  error instanceof Refusal && 'problem' in error.details && ['which-encoding', 'not-text'].includes(error.code)
+
+/** Creates the decoder of one file. It drops a byte order mark. @param advice ends each refusal */
+export function createDecoder(label: string | undefined, advice: string): Decode {
+  const encoding = parseEncoding(label ?? 'utf-8')
+  const decoder = new TextDecoder(encoding, { fatal: true })
+  let [firstLine, isFirst] = [1, true]
+
+  function refuse(code: string, before: string, what: string): Refusal {
+    const line = firstLine + countLineFeeds(before)
+    const problem = `line ${line} ${what}`
+    return new Refusal(code, `${problem}: ${advice}`, { line, problem })
   }
-}
 
-/** By its own table: runtimes differ in what they take `windows-1252` for. */
-function decodeWindows1252(bytes: Uint8Array): string {
-  const pieces: string[] = []
-  for (let at = 0; at < bytes.length; at += 8192) pieces.push(String.fromCharCode(...bytes.subarray(at, at + 8192)))
-  return pieces.join('').replace(/[\x80-\x9f]/g, c => WINDOWS_1252[c.charCodeAt(0) - 0x80] ?? c)
-}
-
-/** Strict UTF-8: what is not text is refused, never replaced. */
-function decodeUtf8(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch {
-    const line = lineOfFirstInvalidByte(bytes)
-    throw new Refusal('not-utf8', `line ${line} is not UTF-8 text`, { line })
-  }
-}
-
-/** The 1-based line of the first byte that is no UTF-8: the longest prefix that decodes ends before it. */
-function lineOfFirstInvalidByte(bytes: Uint8Array): number {
-  const decodes = (length: number): boolean => {
+  return (piece, isLast) => {
+    let text: string
     try {
-      new TextDecoder('utf-8', { fatal: true }).decode(bytes.subarray(0, length), { stream: true })
-      return true
+      // Unless they stream, early releases of Node 24 read Windows-1252 as ISO 8859-1, and so lose € and Œ.
+      text = decoder.decode(piece, { stream: !isLast || encoding === 'windows-1252' })
     } catch {
-      return false
+      // A later piece can begin with up to three bytes of a character that was cut.
+      const marked = new TextDecoder(encoding).decode(piece)
+      const at = Math.max(marked.indexOf('\uFFFD', isFirst ? 0 : 3), 0)
+      throw refuse('which-encoding', marked.slice(0, at), `is not ${encoding.toUpperCase()} text`)
     }
+    // UTF-16 without a byte order mark is valid UTF-8, with a zero at every other place.
+    const zero = text.indexOf('\0')
+    if (zero >= 0) throw refuse('not-text', text.slice(0, zero), 'has a zero character, so it is UTF-16 or no text')
+    if (!isLast) firstLine += countLineFeeds(text)
+    isFirst = false
+    return encoding === 'windows-1258' ? text.normalize('NFC') : text // its accents are characters of their own
   }
-  let [good, bad] = [0, bytes.length + 1]
-  while (bad - good > 1) {
-    const middle = Math.floor((good + bad) / 2)
-    if (decodes(middle)) good = middle
-    else bad = middle
-  }
-  let line = 1
-  for (let i = 0; i < good; i++) if (bytes[i] === 0x0a) line += 1
-  return line
+}
+
+/**
+ * Decodes a document, such as settings in JSON. No option names its encoding, so it is UTF-8, unless its byte order mark names UTF-16, as
+ * in the files that PowerShell writes. Tables go through `tableText`.
+ * @throws Refusal `which-encoding`, `not-text`
+ */
+export const decodeText = (bytes: Uint8Array): string =>
+  createDecoder(MARKED[bytes.subarray(0, 2).join()], 'save the file as UTF-8')(bytes, true)
+
+const MARKED: Readonly<Record<string, string>> = { '255,254': 'utf-16le', '254,255': 'utf-16be' }
+
+export function countLineFeeds(text: string): number {
+  let count = 0
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++
+  return count
 }

@@ -64,7 +64,7 @@ export function applyPawaPayReport(
   reasonOf: (reason: string) => string,
 ) {
   const { number } = found
-  const rows = sentRows(Buffer.from(tableText(bytes, 'windows-1252')))?.map(
+  const rows = sentRows(Buffer.from(tableText(bytes)))?.map(
     (cell): Cell =>
       column =>
         cell(column).trim(),

@@ -2,6 +2,7 @@
  * The columns and types of https://docs.pawapay.io/dashboard/finances/statements. That page gives no format of dates, and does not say
  * whether debits have a sign, so the usual forms are read.
  */
+
 import { gunzipSync } from 'node:zlib'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { type DateOrder, dateOrderOf, readDate } from '@nexus/kit/tables/dates'
@@ -10,7 +11,8 @@ import { tidy } from '@nexus/kit/tables/list'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { type MovementKind, replyText, type Statement } from '@nexus/payments/provider'
+import { tableText } from '@nexus/kit/tables/table-text'
+import type { MovementKind, Statement } from '@nexus/payments/provider'
 
 export const MAX_STATEMENT_BYTES = 256 * 1024 * 1024
 /** Of `change` and `balance`: a fee can be a fraction of a cent. */
@@ -64,7 +66,7 @@ const DEBITS: readonly MovementKind[] = ['payout', 'refund', 'fee', 'withdrawal'
 
 /** @throws Refusal */
 export function readRows(bytes: Uint8Array, currency: string): Rows {
-  const cells = readCells(replyText(unpack(bytes)))
+  const cells = readCells(tableText(unpack(bytes)))
   if (cells.length > 0 && !cells.some(one => one.currency === currency))
     throw new Refusal('no-statement', `no row is in ${currency}: export the statement of that wallet`)
   const order = dateOrderOf(cells)

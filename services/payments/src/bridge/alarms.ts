@@ -104,6 +104,13 @@ export function reportDecisions(file: string, unusable: readonly string[]): void
   setAlarm({ account: file }, 'decision-unusable', unusable.length > 0 ? message : null)
 }
 
+/** Raises an alarm while a provider's replies cannot be decoded. */
+export function reportUnreadable(folder: string, problems: readonly string[]): void {
+  const rest = problems.length > MAX_NAMED ? `; and ${problems.length - MAX_NAMED} more` : ''
+  const message = `${folder}: ${problems.slice(0, MAX_NAMED).join('; ')}${rest}`
+  setAlarm({ account: folder }, 'reply-unreadable', problems.length > 0 ? message : null)
+}
+
 interface Pass {
   lateCount: number
   /** Open hits of the sanctions check. */

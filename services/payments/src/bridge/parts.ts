@@ -26,7 +26,7 @@ import { railView } from '../store/transfers.ts'
 import { voucherRail } from '../transfers/cash/rail.ts'
 import { openDelivery } from '../transfers/rail/delivery.ts'
 import { fileRail } from '../transfers/rail/files.ts'
-import { reportDecisions } from './alarms.ts'
+import { reportDecisions, reportUnreadable } from './alarms.ts'
 import { bookRail } from './book/rail.ts'
 import { guardBook } from './payees/bridge.ts'
 import { openWitness } from './payees/witness.ts'
@@ -49,7 +49,7 @@ function openRail({ keep }: Keeper, config: BridgeConfig, { store, vault, terms 
     return known && vault.get(known.order.payee)?.to
   }
   const exchange = { template, purpose: config.purpose, folder, accountOf }
-  const watched = { ...exchange, onDecisions: reportDecisions }
+  const watched = { ...exchange, onDecisions: reportDecisions, onUnreadable: reportUnreadable }
   if (!terms) {
     const rail = paysVouchers(template) ? voucherRail(store, watched) : fileRail(store, watched)
     return { rail, history: ledgerHistory(store), witness: undefined }

@@ -134,7 +134,7 @@ export async function openSealed(
   try {
     const isArmored = startOf(bytes).startsWith(ARMOR)
     return await decrypter.decrypt(
-      isArmored ? armor.decode(decodeText(bytes).text.replace(/[ \t]*(\r\n?|\n)/g, '\n')) : bytes,
+      isArmored ? armor.decode(decodeText(bytes).replace(/[ \t]*(\r\n?|\n)/g, '\n')) : bytes,
     )
   } catch (cause) {
     if (cause instanceof Error && cause.message.startsWith('no identity matched'))

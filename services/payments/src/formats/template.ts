@@ -5,6 +5,7 @@ import { scaleDecimal } from '@nexus/kit/decimal'
 import { phoneCountries } from '@nexus/kit/destination'
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
+import { encodingSchema } from '@nexus/kit/tables/encoding-schema'
 import { parseConfig, resolveFrom } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 import { describeCountry, usesCurrency } from './country.ts'
@@ -76,6 +77,8 @@ const schema = z.strictObject({
     paid: codes,
     refused: codes,
     returned: codes.optional(),
+    /** That of the provider's CSV files, if it is not UTF-8. */
+    encoding: encodingSchema.optional(),
   }),
 })
 /** A provider that takes a spreadsheet. */
@@ -84,6 +87,10 @@ export type Template = TableTemplate | BankSettings
 export type ColumnValue = Extract<TableTemplate['file']['columns'][number], { value: string }>['value']
 
 export const isBank = (template: Template): template is BankSettings => 'kind' in template
+
+/** The encoding that a provider's settings name for its replies. A bank's XML declares its own. */
+export const replyEncoding = (template: Template): string | undefined =>
+  isBank(template) ? undefined : template.results.encoding
 
 export const paysPhones = (template: TableTemplate): boolean =>
   usesValue(template, 'phone') || usesValue(template, 'internationalPhone')

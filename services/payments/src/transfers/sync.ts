@@ -3,6 +3,7 @@ import { Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import { type AnswerFile, type Balance, type Counterpart, describeHeldPayments } from '../formats/counterpart.ts'
+import { replyEncoding } from '../formats/template.ts'
 import {
   beginHandover,
   fetchedAnswers,
@@ -284,6 +285,12 @@ async function fetchAnswers(run: Run): Promise<void> {
   for (const { file, problem } of counterpart.skipped?.() ?? []) done.problems.push(`${file} at the bank: ${problem}`)
 }
 
+/** The encoding of a connection's replies is in the template of its latest import. */
+function findEncoding(store: Store, connection: string): string | undefined {
+  const latest = handoversIn(store, connection).reduce((last, one) => Math.max(last, one.import), 0)
+  return latest === 0 ? undefined : replyEncoding(importOf(store, latest).layout)
+}
+
 /** An answer that cannot be read is named, and fetched again next time. */
 function takeAnswer(
   { store, name: connection, now, answered, done }: Run,
@@ -293,7 +300,7 @@ function takeAnswer(
   try {
     const { imports, problems, problemCount } = store.atomically(() => {
       keepFetched(store, connection, { name, source, fetchedAt: now() })
-      return readAnswerFile(store, { name, chunks: () => [bytes] })
+      return readAnswerFile(store, { name, chunks: () => [bytes], encoding: findEncoding(store, connection) })
     })
     done.received.push(name)
     for (const number of imports) answered.add(number)

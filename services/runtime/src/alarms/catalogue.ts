@@ -379,6 +379,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         "Correct or delete it, also in the members' files. A payment's ID begins with N: alarms and `nexus fiat reconcile` name it.",
     },
+    'reply-unreadable': {
+      when: "A file in the provider's `out/` is not text in the expected encoding. It stays there, and its payments stay open.",
+      remedy:
+        "Name the encoding in `results.encoding` of the provider's template, and restart. Or replace the file with a copy in CSV UTF-8.",
+    },
     'refusal-unproven': {
       when: "The book calls a payout refused, and the provider's files do not. The bridge does not give it back.",
       remedy:

@@ -126,7 +126,7 @@ describe('a plan for results', () => {
     const [ana, ben] = [toHex(1, { size: 20 }), toHex(2, { size: 20 })]
     const rows = [ana, ben, '', ana].map((payee, n) => `roof${n};${siteId(n)};${payee};x`)
     const ignored: string[] = []
-    const sites = readSitesTable(Buffer.from(['Name;Site;Payee account;Owner', ...rows].join('\n')), one =>
+    const sites = readSitesTable(Buffer.from(['Name;Site;Payee account;Owner', ...rows].join('\n')), undefined, one =>
       ignored.push(one),
     )
     expect(ignored).to.deep.equal(['Owner'])
@@ -148,8 +148,8 @@ describe('a plan for results', () => {
 
   it('takes its sites from a table as people save it', () => {
     const rows = `Name;Site ID;Rated\r\nMwingi é;${siteId(0)};\r\nGrid;${siteId(1)};30 kW\r\n`
-    for (const encoding of ['utf8', 'utf16le'] as const)
-      expect(readSitesTable(Buffer.from(`\ufeff${rows}`, encoding))).to.deep.equal([
+    for (const encoding of ['utf-8', 'utf-16le'] as const)
+      expect(readSitesTable(Buffer.from(`\ufeff${rows}`, encoding), encoding)).to.deep.equal([
         { name: 'Mwingi é', site: siteId(0) },
         { name: 'Grid', site: siteId(1), rated: '30 kW' },
       ])

@@ -9,7 +9,9 @@ const removed = (...lines: string[]) => readRemovals(bytesOf(...lines)).map(({ a
 describe('a list of decisions', () => {
   it('is read as a spreadsheet saves it, without its undecided rows', () => {
     const text = `Spring round\n\nName;Applicant;Decision;Reason\nCafé;${A};ACCEPT;Très bien\n;;;\nx;${B};;\ny;${C?.toLowerCase()};Rejected;`
-    expect(readDecisions(Buffer.from(text, 'latin1'), { reason: 'See the minutes' })).to.deep.equal([
+    expect(
+      readDecisions(Buffer.from(text, 'latin1'), { reason: 'See the minutes', encoding: 'windows-1252' }),
+    ).to.deep.equal([
       { line: 4, applicant: A, isAccepted: true, reason: 'Très bien', dossierHash: null },
       { line: 7, applicant: C, isAccepted: false, reason: 'See the minutes', dossierHash: null },
     ])

@@ -54,6 +54,23 @@ describe('a bridge whose provider changes its mind', () => {
     return world.calls.slice(1).join(', ') // the first is `markSent`
   }
 
+  it('keeps a reply that is not UTF-8 and raises an alarm, until the template names its encoding', async () => {
+    const template = readTemplate('mobile-money')
+    const readAlarm = () =>
+      listAlarms().find(({ code, subject }) => code === 'reply-unreadable' && subject?.startsWith(folder))?.message
+    await start(template)
+    const reply = `Reference,Status,Amount,Reason\n${ID},Completed,1.01,Réussi`
+    writeFileSync(path.join(bankFolder(folder), 'out/monday.csv'), reply, 'latin1')
+    expect(await calls()).to.equal('')
+    expect(readAlarm()).to.include('monday.csv: line 2 is not UTF-8 text')
+    expect(world.rail.ask(ID).kind).to.equal('unknown')
+
+    world.close()
+    world = openWorld(folder, { ...template, results: { ...template.results, encoding: 'windows-1252' } })
+    await world.rail.refresh()
+    expect([world.rail.ask(ID).kind, readAlarm()]).to.deep.equal(['paid', undefined])
+  })
+
   it('gives money back only after a second report, and a copy of the first is none', async () => {
     await start(readTemplate('mobile-money'))
     report('monday.csv', 'Failed,1.01,no answer')

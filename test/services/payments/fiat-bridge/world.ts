@@ -8,7 +8,7 @@ import { openVault } from '@nexus/payments/people/vault/vault'
 import { addOrder, applyEvent, orderOfPayment } from '@nexus/payments/store/orders'
 import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { silentLog } from '@nexus/runtime/service/log'
-import { reportDecisions } from '../../../../services/payments/src/bridge/alarms.ts'
+import { reportDecisions, reportUnreadable } from '../../../../services/payments/src/bridge/alarms.ts'
 import { voucherRail } from '../../../../services/payments/src/transfers/cash/rail.ts'
 import { fileRail } from '../../../../services/payments/src/transfers/rail/files.ts'
 import { settings } from '../iso20022/bank-world.ts'
@@ -45,6 +45,7 @@ export function openWorld(
   const openRail = paysVouchers(template) ? voucherRail : fileRail
   const rail = openRail(store, {
     onDecisions: reportDecisions,
+    onUnreadable: reportUnreadable,
     template,
     purpose: 'flood',
     folder: bankFolder(folder),

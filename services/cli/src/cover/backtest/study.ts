@@ -65,7 +65,7 @@ export async function readDesignStudy(file: string): Promise<Study> {
 
 /** Only what can be JSON is decoded: a history may be large, or a workbook. */
 const designTextOrEmpty = (file: string, bytes: Uint8Array): string =>
-  bytes[0] === BRACE || bytes[0] === BOM || /\.json$/i.test(file) ? decodeText(bytes).text : ''
+  bytes[0] === BRACE || bytes[0] === BOM || /\.json$/i.test(file) ? decodeText(bytes) : ''
 
 const BRACE = 0x7b
 /** First byte of the byte-order mark of UTF-8. */

@@ -20,7 +20,7 @@ async function upgrade(file: string): Promise<string> {
     return 'stays as it is: only a term sheet has the exact reader, so write its index as an expression'
   if (canonicalJson(changes.versions) === canonicalJson(study.design.versions ?? {}))
     return 'has the newest reader already'
-  const written: WrittenDesign = JSON.parse(decodeText(await readBytes(file)).text) // the study has checked it
+  const written: WrittenDesign = JSON.parse(decodeText(await readBytes(file))) // the study has checked it
   await writeFileDurably(file, new TextEncoder().encode(designText({ ...written, ...changes })))
   return `now has the exact reader${changes.gaps ? ' and the rule for gaps' : ''}. Covers that are sold keep their code`
 }

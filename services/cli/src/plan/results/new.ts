@@ -6,6 +6,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { printable } from '@nexus/kit/printable'
+import { encodingOption } from '../../shared/encoding.ts'
 import { type Input, optional } from '../../shared/fields.ts'
 import { readBytes } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
@@ -16,6 +17,7 @@ export const resultsOptions = {
   sites: optional('file', 'for results: table with the columns name and site, and maybe payee, pays and rated'),
   from: optional('date', 'for results: first day of the first quarter'),
   pays: optional('formula', 'for results: "150 nxUSD from 96 %", or "0.25 nxUSD per kWh up to 12000 kWh"'),
+  ...encodingOption,
 }
 
 type Given = Input<typeof resultsOptions> & { name?: string; place?: string; json?: true }
@@ -23,11 +25,14 @@ type Given = Input<typeof resultsOptions> & { name?: string; place?: string; jso
 export async function newResultsPlan(file: string, given: Given): Promise<void> {
   const questions = terminalQuestions(process.stdin, process.stderr)
   try {
-    const ask = (name: Exclude<keyof Given, 'json'>, text: string) =>
+    const ask = (name: Exclude<keyof Given, 'json' | 'encoding'>, text: string) =>
       questions.ask(given[name], { flag: `--${name}`, text, read: answer => answer })
     const name = await ask('name', 'What is the plan called?')
     const place = await ask('place', 'Where are the sites?')
-    const { sites, warnings } = await readSites(await ask('sites', 'Which file has the table of sites?'))
+    const { sites, warnings } = await readSites(
+      await ask('sites', 'Which file has the table of sites?'),
+      given.encoding,
+    )
     const plan = createResultsPlan(loadCatalogue(), {
       name,
       place,
@@ -50,11 +55,11 @@ export async function newResultsPlan(file: string, given: Given): Promise<void> 
   }
 }
 
-async function readSites(file: string) {
+async function readSites(file: string, encoding: string | undefined) {
   const bytes = await readBytes(file)
   try {
     const warnings: string[] = []
-    const sites = readSitesTable(bytes, column =>
+    const sites = readSitesTable(bytes, encoding, column =>
       warnings.push(`${file}: the column "${column}" is ignored. Only a column "payee" says who is paid`),
     )
     return { sites, warnings }

@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { currentVersions } from '@nexus/evidence/packs/versions'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
@@ -55,8 +56,12 @@ const columnOf = (name: string): string =>
  * @param onIgnored gets the name of each other column
  * @throws Refusal
  */
-export function readSitesTable(bytes: Uint8Array, onIgnored: (column: string) => void = () => {}): WrittenSite[] {
-  const text = tableText(bytes)
+export function readSitesTable(
+  bytes: Uint8Array,
+  encoding?: string,
+  onIgnored: (column: string) => void = () => {},
+): WrittenSite[] {
+  const text = tableText(bytes, encoding)
   const dialect = dialectOf(text, names => names.includes('name') && names.some(name => SITE_COLUMNS.includes(name)))
   if (!dialect) throw new Refusal('no-column', 'the header needs the columns "name" and "site"')
   const sites: WrittenSite[] = []

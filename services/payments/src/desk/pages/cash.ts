@@ -135,7 +135,7 @@ export function addCash(routes: Routes): void {
     )
 
   step('cell', ({ store, sent, user, at, change }) => {
-    const document = decodeText(sent.upload().bytes).text
+    const document = decodeText(sent.upload().bytes)
     const { cell, phoneId } = change("added a cell's phone", () =>
       addCell(store, sent.required('cell', 'the place'), document, { by: user.name, at }),
     )
@@ -196,7 +196,7 @@ export function addCash(routes: Routes): void {
   step('report', ({ store, sent, at, change }) => {
     const { name, bytes } = sent.upload()
     const { taken, incomplete, refused } = change("read a cell's report", () =>
-      takeFiles(store, [{ name, text: decodeText(bytes).text }], at),
+      takeFiles(store, [{ name, text: decodeText(bytes) }], at),
     )
     if (refused[0]) throw inputError('bad-document', refused[0].problem)
     if (incomplete[0]) return `The report waits for its QR codes ${incomplete[0].missing.join(', ')}.`

@@ -2,6 +2,7 @@
 
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
+import { USUAL_ENCODINGS } from '@nexus/kit/tables/text'
 import { sourceOf } from '../../store/heard.ts'
 import { attempt, countStates, type Payment } from '../../store/ledger.ts'
 import { readAnswerFile } from '../../transfers/replies/answer-files.ts'
@@ -35,6 +36,7 @@ interface Pending extends Upload {
   number: number
   choice: Partial<ReplyChoice>
   day?: string | undefined
+  encoding?: string | undefined
   /** How the last preview read it, which can come from an earlier file. */
   readAs?: ReplyChoice | null
 }
@@ -45,6 +47,10 @@ const KEYS: readonly Choice[] = [
   ['reference', 'Our reference of the payment'],
   ['number', 'The phone or account'],
   ['person', "The person's ID"],
+]
+const ENCODINGS: readonly Choice[] = [
+  ['', "As the provider's settings say"],
+  ...USUAL_ENCODINGS.map((name): Choice => [name, name]),
 ]
 const DATE_ORDERS = [
   ['', 'As the file shows'],
@@ -223,6 +229,7 @@ export function addReply(routes: Routes): void {
       const form = forms.uploadForm(
         path,
         forms.field('file', 'Reply file', { type: 'file', hint }),
+        folded('The file is not UTF-8', forms.select('encoding', 'How was the file saved?', ENCODINGS)),
         actions(button('Read the file', true)),
       )
       return one.page('Follow', card("Upload the provider's reply", form))
@@ -243,7 +250,8 @@ export function addReply(routes: Routes): void {
     ['officer'],
     visit => {
       const { number, path } = openImport(visit)
-      uploads.set(visit.user.number, { ...visit.sent.upload(), number, choice: {} })
+      const encoding = visit.sent.text('encoding') || undefined
+      uploads.set(visit.user.number, { ...visit.sent.upload(), number, encoding, choice: {} })
       visit.log('changed', `uploaded a reply for import ${number}`)
       return { to: `${path}/reply` }
     },

@@ -57,7 +57,7 @@ export function addSealing(routes: Routes): void {
     ['officer'],
     async ({ store, sent, log }) => {
       const number = readNumber(sent.text('import'))
-      const recipients = readRecipients(decodeText(sent.upload().bytes).text, 'the file')
+      const recipients = readRecipients(decodeText(sent.upload().bytes), 'the file')
       const body = await sealList(Buffer.from(importAsList(store, number)), recipients)
       log('downloaded', `sealed import ${number} for the key ${recipients.map(fingerprint).join(' and ')}`)
       return { name: `import-${number}.csv.age`, body }

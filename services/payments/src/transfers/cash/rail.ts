@@ -30,7 +30,7 @@ function readProof(file: string): CashDocument | null {
   const info = statSync(file)
   if (!info.isFile() || info.size > MAX_DOCUMENT_BYTES) return null
   try {
-    return readDocument(decodeText(readLimited(file)).text)
+    return readDocument(decodeText(readLimited(file)))
   } catch (error) {
     if (error instanceof NexusError || error instanceof Refusal) return null
     throw error

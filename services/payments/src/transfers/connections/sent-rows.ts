@@ -1,4 +1,5 @@
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
 
 /** The payments in a file of ours, by the plain names of its columns, or null for another file. Cells that it does not have are empty. */

@@ -4,10 +4,12 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { csvLines } from '@nexus/kit/csv'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { tableText } from '@nexus/kit/tables/table-text'
+import { isUndecodable } from '@nexus/kit/tables/text'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { isReason } from '../../formats/iso20022/reasons.ts'
 import { chunksOf } from '../../formats/iso20022/xml.ts'
-import { isBank, type Template } from '../../formats/template.ts'
+import { isBank, replyEncoding, type Template } from '../../formats/template.ts'
 import { contradictionsIn, heardOf } from '../../store/heard.ts'
 import type { Payment } from '../../store/ledger.ts'
 import { verdictOf } from '../../store/verdict.ts'
@@ -32,6 +34,8 @@ export interface Exchange {
   paymentFor?: (account: string) => string | undefined
   /** Told after each look at `decisions.csv` what in it cannot be used. */
   onDecisions?: (file: string, unusable: readonly string[]) => void
+  /** Told after each look at `out/` which replies cannot be decoded. They stay there, and are read again. */
+  onUnreadable?: (folder: string, problems: readonly string[]) => void
   /** Told of the payments of each file, before it is written. */
   beforeFile?: (payments: readonly Pick<Payment, 'id' | 'amount' | 'destination'>[]) => void
 }
@@ -55,7 +59,7 @@ export const lastPart = (store: Store): number =>
 /** A provider's answers, in a ledger without names and account numbers. */
 export function providerAnswers(
   store: Store,
-  { template, purpose, folder, accountOf, paymentFor, onDecisions }: Exchange,
+  { template, purpose, folder, accountOf, paymentFor, onDecisions, onUnreadable }: Exchange,
 ): ProviderAnswers {
   const layout = canonicalJson(template)
   const importNumber = (): number => {
@@ -76,9 +80,11 @@ export function providerAnswers(
     importNumber()
     // A changed template begins another import. The payments of both can be in one report.
     const bytes = readFileSync(file)
+    const encoding = replyEncoding(template) ?? 'utf-8'
+    tableText(bytes, encoding) // its refusal is about the file, and must not pass for one about an import
     const found = store.all<{ number: number }>('SELECT number FROM imports').flatMap(({ number }) => {
       try {
-        return [new Set(applyResults(store, number, bytes, codeOf).unmatched)]
+        return [new Set(applyResults(store, number, bytes, codeOf, encoding).unmatched)]
       } catch (error) {
         if (error instanceof Refusal) return [] // of another provider, or of another form
         throw error
@@ -99,12 +105,12 @@ export function providerAnswers(
       ...[name, version],
     )
   /** @returns how many problems there are, or 1 if it cannot be read: cut off, or still being written */
-  const reading = (work: () => number, onRefused?: (problem: string) => void): number => {
+  const reading = (work: () => number, onRefused: (refusal: Refusal) => void): number => {
     try {
       return store.atomically(work)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      onRefused?.(error.message)
+      onRefused(error)
       return 1
     }
   }
@@ -113,7 +119,11 @@ export function providerAnswers(
     const unusable: string[] = []
     const note = (problem: string) => unusable.push(problem)
     const take = () => takeDecisions(store, readFileSync(file), codeOf, paymentFor, note).problems.length
-    const problems = existsSync(file) ? reading(take, note) : 0
+    const problems = existsSync(file)
+      ? reading(take, refusal =>
+          note(isUndecodable(refusal) ? `${refusal.details['problem']}: save the table as CSV UTF-8` : refusal.message),
+        )
+      : 0
     onDecisions?.(file, unusable)
     return problems
   }
@@ -128,19 +138,24 @@ export function providerAnswers(
     },
     refresh() {
       let problems = 0
+      const unreadable: string[] = []
       const names = existsSync(outgoing) ? readdirSync(outgoing).sort() : []
       for (const name of names) {
         if (!ending.test(name)) continue
         const file = path.join(outgoing, name)
         const version = versionOf(file) // before it is read: a change in between is read next time
         if (isRead(name, version)) continue
-        problems += reading(() => {
-          const found = take(file)
-          // A file that names an unknown payment is read again: its order may not have been seen yet.
-          if (found === 0) keepVersion(name, version)
-          return found
-        })
+        problems += reading(
+          () => {
+            const found = take(file)
+            // A file that names an unknown payment is read again: its order may not have been seen yet.
+            if (found === 0) keepVersion(name, version)
+            return found
+          },
+          refusal => isUndecodable(refusal) && unreadable.push(`${name}: ${refusal.details['problem']}`),
+        )
       }
+      onUnreadable?.(outgoing, unreadable)
       problems += readDecisions()
       return (
         problems + contradictionsIn(store).filter(id => store.get('SELECT id FROM payments WHERE id = ?', id)).length

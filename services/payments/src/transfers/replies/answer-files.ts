@@ -1,5 +1,5 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { tableText, toUtf8 } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { paymentIdsIn } from '../../store/history.ts'
 import type { Payment } from '../../store/ledger.ts'
@@ -12,6 +12,8 @@ import { applyResults } from './results.ts'
 export interface Answers {
   name: string
   chunks(): Iterable<Uint8Array>
+  /** That of a table. The default is UTF-8. */
+  encoding?: string | undefined
   /** When it was saved, in milliseconds. It orders results that have no time in them. */
   savedAt?: number
 }
@@ -20,11 +22,10 @@ const MAX_PROBLEMS = 100
 const isTable = ({ name }: Answers): boolean => /\.(csv|xlsx)$/i.test(name)
 /** A reader may use one buffer for all chunks. */
 const bytesIn = (file: Answers): Uint8Array => Buffer.concat(Array.from(file.chunks(), chunk => Buffer.from(chunk)))
-const textIn = (bytes: Uint8Array): string => tableText(bytes, 'windows-1252') // no name counts here
 
 /** Takes over one answer of a bank or provider, whichever imports it is about. Decisions are no such answer. @throws Refusal */
 export const readAnswerFile = (store: Store, file: Answers): BankResults =>
-  isTable(file) ? readResults(store, bytesIn(file)) : applyBankFile(store, file.chunks())
+  isTable(file) ? readResults(store, bytesIn(file), file.encoding) : applyBankFile(store, file.chunks())
 
 /**
  * Takes over answers and decisions. A provider's results are read in the order of time, because the later word counts. Call it in a transaction.
@@ -48,7 +49,7 @@ export function readAnswerFiles(store: Store, files: readonly Answers[]): BankRe
 
 function describe(file: Answers): { kind: 'bank' | 'decisions' | 'results'; at: number } {
   if (!isTable(file)) return { kind: 'bank', at: 0 }
-  const text = textIn(bytesIn(file))
+  const text = tableText(bytesIn(file), file.encoding)
   if (isDecisions(text)) return { kind: 'decisions', at: 0 }
   const [, asked] = /\basked\b.*\r?\n.*(\d{4}-\d\d-\d\dT[\d:.]+Z)/.exec(text.slice(0, 2_000)) ?? [] // see `statusReport`
   return { kind: 'results', at: asked === undefined ? (file.savedAt ?? 0) : Date.parse(asked) }
@@ -63,24 +64,24 @@ function naming<T>({ name }: Answers, work: () => T): T {
 }
 
 function readDecisions(store: Store, file: Answers): BankResults {
-  const { problems, ...decided } = takeDecisions(store, bytesIn(file))
+  const { problems, ...decided } = takeDecisions(store, toUtf8(bytesIn(file), file.encoding))
   return { ...decided, others: 0, problems: problems.slice(0, MAX_PROBLEMS), problemCount: problems.length }
 }
 
-function readResults(store: Store, bytes: Uint8Array): BankResults {
+function readResults(store: Store, bytes: Uint8Array, encoding: string | undefined): BankResults {
   const find = (id: string) =>
     store.get<Pick<Payment, 'id' | 'import' | 'state' | 'answer'>>(
       'SELECT id, import, state, answer FROM payments WHERE id = ? AND part IS NOT NULL',
       id,
     )
-  const named = [...paymentIdsIn(textIn(bytes))].flatMap(id => find(id) ?? [])
+  const named = [...paymentIdsIn(tableText(bytes, encoding))].flatMap(id => find(id) ?? [])
   const imports = [...new Set(named.map(payment => payment.import))].sort((a, b) => a - b)
   if (imports.length === 0)
     throw new Refusal(
       'no-match',
       'no row has the reference of a payment that this ledger sent: check the ledger, or give the number of the import before the file',
     )
-  const applied = imports.map(number => applyResults(store, number, bytes))
+  const applied = imports.map(number => applyResults(store, number, bytes, undefined, encoding))
   const [first, ...others] = applied.map(({ unmatched }) => new Set(unmatched))
   const foreign = [...(first ?? [])].filter(row => others.every(rows => rows.has(row)))
   const problems = [

@@ -1,4 +1,5 @@
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
@@ -42,7 +43,7 @@ export function takeDecisions(
   paymentFor?: (account: string) => string | undefined,
   onUnusable?: (problem: string) => void,
 ): Decided {
-  const text = tableText(bytes, 'windows-1252') // the names of staff are only compared
+  const text = tableText(bytes)
   const dialect = dialectOf(text, names => COLUMNS.every(name => names.includes(name)))
   if (!dialect) throw new Refusal('no-column', `decisions need the columns ${COLUMNS.join(', ')}`)
   const decided: Decided = { changed: 0, known: 0, problems: [], imports: [] }

@@ -3,10 +3,11 @@ import { type DateOrder, dateOrderOf, readDate } from '@nexus/kit/tables/dates'
 import { formatDay } from '@nexus/kit/tables/days'
 import { type Dialect, plainName } from '@nexus/kit/tables/dialect'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { tableText, toUtf8 } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { requireDay } from '../../formats/day.ts'
 import { latinDigits } from '../../formats/letters.ts'
-import { isBank, type Template } from '../../formats/template.ts'
+import { isBank, replyEncoding, type Template } from '../../formats/template.ts'
 import { sourceOf } from '../../store/heard.ts'
 import { attempt, countStates, importOf, type PaymentState } from '../../store/ledger.ts'
 import { amountReader } from './amounts.ts'
@@ -24,7 +25,6 @@ import {
   OPTIONAL_COLUMNS,
   plainWord,
   replyRows,
-  replyText,
   sampleColumns,
 } from './table.ts'
 import { byReference, type Taken, takeReply } from './take.ts'
@@ -34,6 +34,8 @@ export type { ReplyChoice } from './choice.ts'
 export interface ReplyRequest {
   number: number
   bytes: Uint8Array
+  /** That of the file. By default, the one in the import's template, or UTF-8. */
+  encoding?: string | undefined
   by: string
   at: string
   /** What the officer chose. It is added to what is known of this provider, and kept. */
@@ -80,9 +82,10 @@ export function readReply(store: Store, request: ReplyRequest): ReplyOutcome {
         choice,
       }
     }
-    const reported = applyOwnReport(store, number, bytes)
+    const encoding = request.encoding ?? replyEncoding(layout)
+    const reported = applyOwnReport(store, number, toUtf8(bytes, encoding))
     if (reported) return applied(reported, null)
-    const text = replyText(bytes)
+    const text = tableText(bytes, encoding)
     const known = knownChoice(store, layout, text)
     const isChosen = Object.keys(given).length > 0
     if (known?.isTemplate && !isChosen) return applied(takeResults(store, number, bytes, { text }), null)

@@ -1,6 +1,7 @@
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { tableText, toUtf8 } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/database/sqlite'
-import { isBank } from '../../formats/template.ts'
+import { isBank, replyEncoding } from '../../formats/template.ts'
 import { sourceOf } from '../../store/heard.ts'
 import { importOf } from '../../store/ledger.ts'
 import { templateProvider } from '../connections/provider-kind.ts'
@@ -8,12 +9,13 @@ import { isStatusReport, REPORT_COLUMNS } from '../connections/status-report.ts'
 import { amountReader } from './amounts.ts'
 import type { Applied } from './applied.ts'
 import { usualColumn } from './choice.ts'
-import { findHeader, readHeader, replyRows, replyText } from './table.ts'
+import { findHeader, readHeader, replyRows } from './table.ts'
 import { byReference, type Taken, takeReply } from './take.ts'
 
 /**
  * INV-PAY-3: takes over what the provider answered, in the form of its template. Only a clear "refused" makes room for another payment.
  * @param reasonOf how much of a reason the ledger may keep
+ * @param encoding that of the file; by default, the one in the import's template
  * @throws Refusal
  */
 export function applyResults(
@@ -21,10 +23,14 @@ export function applyResults(
   number: number,
   bytes: Uint8Array,
   reasonOf = (reason: string): string => reason,
+  encoding = replyEncoding(importOf(store, number).layout),
 ): Applied {
-  const reported = applyOwnReport(store, number, bytes, reasonOf)
+  const reported = applyOwnReport(store, number, toUtf8(bytes, encoding), reasonOf)
   if (reported) return reported
-  const { unmatched, unanswered, contradictions, problems } = takeResults(store, number, bytes, { reasonOf })
+  const { unmatched, unanswered, contradictions, problems } = takeResults(store, number, bytes, {
+    text: tableText(bytes, encoding),
+    reasonOf,
+  })
   return { unmatched, unanswered, contradictions, problems }
 }
 
@@ -38,17 +44,17 @@ const listNeeded = ({
   amount?: string | undefined
 }) => (amount === undefined ? [reference, status] : [reference, status, amount])
 
-/** The same, with all that was found. @param options.text the decoded file, if the caller has it */
+/** The same, with all that was found. @param options.text the decoded file */
 export function takeResults(
   store: Store,
   number: number,
   bytes: Uint8Array,
-  options: { text?: string; reasonOf?: (reason: string) => string },
+  options: { text: string; reasonOf?: (reason: string) => string },
 ): Taken {
   const { layout } = importOf(store, number)
   if (isBank(layout))
     throw new Refusal('not-a-bank-file', `import ${number} was paid by a bank: give its answers, which are XML files`)
-  const { text = replyText(bytes), reasonOf = reason => reason } = options
+  const { text, reasonOf = reason => reason } = options
   const { currency } = layout
   // A provider's code writes these reports with our names, whatever its template calls the provider's own columns.
   const isOurs = isStatusReport(text) && !findHeader(text, listNeeded(layout.results))

@@ -1,8 +1,8 @@
-import { type Dialect, dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { type Dialect, plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { tidy } from '@nexus/kit/tables/list'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
 import { plainWords } from '../../formats/letters.ts'
 
 export const OPTIONAL_COLUMNS = ['amount', 'fee', 'date', 'reason', 'receipt'] as const
@@ -22,16 +22,6 @@ export type ReplyRow = Record<(typeof COLUMNS)[number] | 'currency' | 'phone', s
 }
 /** Visits each row. It can be called again, so nobody needs to keep them. */
 export type EachRow = (visit: (row: ReplyRow) => void) => void
-
-/** @throws Refusal */
-export function replyText(bytes: Uint8Array): string {
-  try {
-    return tableText(bytes)
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.code !== 'which-encoding') throw error
-    return tableText(bytes, 'windows-1252') // no name counts here, and a misread status is an unknown one
-  }
-}
 
 const hasAll = (names: readonly string[], needed: readonly string[]): boolean =>
   needed.every(name => names.includes(plainName(name)))

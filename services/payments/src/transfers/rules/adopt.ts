@@ -24,7 +24,7 @@ export function adoptRules(
 ): AdoptedRules {
   if (bytes.length > MAX_RULES_BYTES)
     throw inputError('bad-rules', `${file} has more than ${MAX_RULES_BYTES} bytes: is it the file of rules?`, { file })
-  const { text } = decodeText(bytes)
+  const text = decodeText(bytes)
   const environment = ruleEnvironment(() => 0n) // nothing is evaluated
   const sentences = splitRules(text, file).map(rule => compileRule(environment, rule, file).sentence)
   const hash = createHash('sha256').update(bytes).digest('hex')

@@ -1,6 +1,7 @@
 import { csvText } from '@nexus/kit/csv'
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { dialectOf } from '@nexus/kit/tables/header'
 import { readRecords } from '@nexus/kit/tables/records'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { fileIdOf } from '@nexus/payments/formats/counterpart'

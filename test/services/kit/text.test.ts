@@ -1,4 +1,5 @@
 import { tableText } from '@nexus/kit/tables/table-text'
+import { decodeText } from '@nexus/kit/tables/text'
 import { expect } from 'chai'
 import { refusalOf } from '../../oracles/support/data.ts'
 
@@ -29,26 +30,37 @@ const lists = [
   ['windows-874', 'สมศักดิ์ แก้วมณี, มาลี สุขใจ'],
 ] as const
 
-describe('Lists that Windows saved without Unicode', () => {
-  for (const [encoding, names] of lists)
-    it(`keep their letters: ${names}`, () => {
-      const text = list(names).replaceAll('\r\n', '\n')
-      expect(tableText(saved(list(names), encoding)).replaceAll('\r\n', '\n')).to.equal(text)
+describe('Lists that are not UTF-8', () => {
+  for (const [encoding, names] of [...lists, ['macintosh', 'Thiès, Ségou']])
+    it(`are refused, and keep their letters once the encoding is named: ${names}`, () => {
+      const bytes = saved(list(names), encoding)
+      expect(refusalOf(() => tableText(bytes))).to.include({ code: 'which-encoding', line: 2 })
+      expect(tableText(bytes, encoding)).to.equal(list(names))
     })
 
-  it('have Vietnamese accents as one letter', () => {
+  it('have Vietnamese accents as one letter, and can be of East Asia', () => {
     // an accent of the tone follows its letter
     const bytes = Buffer.from('id,name\n1,Nguy\xea\xden Thi\xf2 Hoa', 'latin1')
-    expect(tableText(bytes)).to.equal('id,name\n1,Nguyễn Thị Hoa')
+    expect(tableText(bytes, 'windows-1258')).to.equal('id,name\n1,Nguyễn Thị Hoa')
+    expect(tableText(Uint8Array.of(0xcd, 0xf5, 0xd0, 0xa1, 0xc3, 0xf7), 'gbk')).to.equal('王小明')
   })
 
-  it('are refused with the choice if they can be read in two ways, or are of East Asia', () => {
-    const one = saved(list('Doğan'), 'windows-1254')
-    const { code } = refusalOf(() => tableText(one))
-    expect(code).to.equal('which-encoding')
-    expect(tableText(one, 'windows-1254')).to.contain('Doğan')
-    const chinese = Uint8Array.of(...Buffer.from('id,name\n1,'), 0xcd, 0xf5, 0xd0, 0xa1, 0xc3, 0xf7)
-    expect(refusalOf(() => tableText(chinese)).code).to.equal('which-encoding')
-    expect(tableText(chinese, 'gbk')).to.equal('id,name\n1,王小明')
+  it('are refused for one pasted row, with its line and what to do', () => {
+    const bytes = Buffer.concat([Buffer.from('name\nCafé\n'), Buffer.from('Café', 'latin1')])
+    expect(() => tableText(bytes)).to.throw(
+      'line 3 is not UTF-8 text: save the table as CSV UTF-8 or as a workbook, or give --encoding',
+    )
+    expect(() => tableText(bytes, 'cp850')).to.throw('unknown encoding "cp850"')
+  })
+
+  it('can be UTF-16, which only a document may name by its byte order mark', () => {
+    const [marked, bare] = ['\uFEFFid,name', 'id,name'].map(text => Buffer.from(text, 'utf16le'))
+    expect(() => tableText(marked)).to.throw('line 1 is not UTF-8 text')
+    expect(() => tableText(bare)).to.throw('line 1 has a zero character, so it is UTF-16')
+    for (const bytes of [marked, bare]) expect(tableText(bytes, 'utf-16le')).to.equal('id,name')
+    expect(decodeText(marked)).to.equal('id,name')
+    expect(() => decodeText(Buffer.from('{\n"é"', 'latin1'))).to.throw(
+      'line 2 is not UTF-8 text: save the file as UTF-8',
+    )
   })
 })
