@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs'
 import { mkdir, open, rename, rm, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { tryAgainError } from './errors.ts'
+import { inputError, NexusError, tryAgainError } from './errors.ts'
 
 /** Beside the target, so that renaming it is one step of the file system; hidden, so that no listing takes it for a result. */
 export const temporaryName = (path: string): string =>
@@ -37,6 +37,14 @@ export const orFull = (path: string, cause: unknown): unknown =>
   ['ENOSPC', 'EDQUOT'].includes((cause as NodeJS.ErrnoException).code ?? '')
     ? tryAgainError('disk-full', `${path} cannot be written: the disk is full. Free some space`, { path }, cause)
     : cause
+
+/** Says why a file was not written. An error of ours, such as `disk-full`, names the file already, and stays as it is. */
+export function notWritten(file: string, cause: unknown, remedy?: string): NexusError {
+  const known = orFull(file, cause)
+  if (known instanceof NexusError) return known
+  const problem = `${file} cannot be written: ${(cause as Error).message}`
+  return inputError('not-written', remedy ? `${problem}. ${remedy}` : problem, { file }, cause)
+}
 
 /**
  * Writes a whole file or nothing, replacing what was there; when it returns, the file outlives a power cut.

@@ -4,6 +4,7 @@ import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { fromHex } from '@nexus/kit/canonical'
 import { skipToFinality } from '@nexus/lib/testing'
+import { httpTransport } from '@nexus/runtime/http/transport'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, toHex } from 'viem'
 import { enrolCall } from '../../../services/cover/src/runs/calls.ts'
@@ -16,9 +17,10 @@ import { buildVerdict, verdictLeaf } from '../../../services/cover/src/runs/verd
 import { readCommitteeVersion, signAnchorCall, signingOperators } from '../../../services/lib/src/testing/committee.ts'
 import { feedOf } from '../../../services/payments/src/formats/orders/order.ts'
 import { sealPack } from '../../../services/payments/src/formats/orders/pack.ts'
-import { openLists } from '../../../services/payments/src/payouts/list-store/client.ts'
+import { openBridgeLists, openLists } from '../../../services/payments/src/payouts/list-store/client.ts'
 import { listKey } from '../../../services/payments/src/payouts/list-store/protocol.ts'
 import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts'
+import { findOfferRate, rateMessage } from '../../../services/payments/src/policies/local-currency/offer-rates.ts'
 import { addGroup } from '../../../services/payments/src/policies/premiums/groups/records.ts'
 import { startListStores } from '../../support/list-stores.ts'
 import { nexus } from '../../support/nexus.ts'
@@ -61,6 +63,16 @@ export async function startRunOrders(owners: readonly string[]) {
       addGroup(store, { ...group, ...sale })
       return sale
     })
+
+  /** As the bridge of the groups' seller does. */
+  async function publishRate(cover: Hex) {
+    const [account, transport] = [testAccount(0), httpTransport()]
+    const rate = { ...(findOfferRate(store, cover) ?? expect.fail()), seller: account.address.toLowerCase() as Hex }
+    stores.allow(account.address)
+    await openBridgeLists({ chain: manifest, members: stores.urls }, { account, transport, client: network.client })
+      .publishRate({ ...rate, signature: await account.signMessage({ message: rateMessage(rate) }) })
+      .finally(transport.close)
+  }
 
   const listRuns = async () => [...(await requireRuns(network)).runs.values()]
   async function lastRun() {
@@ -123,6 +135,7 @@ export async function startRunOrders(owners: readonly string[]) {
     lists,
     file,
     sellInGroup,
+    publishRate,
     listRuns,
     lastRun,
     pay,

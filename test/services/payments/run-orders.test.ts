@@ -4,7 +4,7 @@ import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { approveOrders, draftOrders, registerPeople, sendOrders, signOrders } from '@nexus/lib/payments'
 import { mintTokens, skipTo } from '@nexus/lib/testing'
 import { expect } from 'chai'
-import { getAddress, HttpRequestError, parseEther, zeroHash } from 'viem'
+import { type Address, getAddress, HttpRequestError, parseEther, zeroHash } from 'viem'
 import { buildRun } from '../../../services/cover/src/runs/build.ts'
 import { LINES, type Line } from '../../../services/cover/src/runs/formats.ts'
 import { accountOf, coverGroupId } from '../../../services/cover/src/runs/groups.ts'
@@ -38,6 +38,7 @@ import { exclude } from '../../../services/payments/src/people/register/exclusio
 import { listPending } from '../../../services/payments/src/store/batches.ts'
 import { noteChainTime } from '../../../services/payments/src/store/calendar.ts'
 import { openLedger, paymentsOf } from '../../../services/payments/src/store/ledger.ts'
+import { dutiesIn } from '../../support/duties.ts'
 import { failure } from '../lib/pool-fixtures.ts'
 import { openDesk, type TestBrowser } from './desk-world.ts'
 import { testAccount } from './premiums/promise-world.ts'
@@ -277,13 +278,25 @@ describe('the officers of a payout run', () => {
   })
 
   it("pay today's value, and the rest once that is confirmed", async () => {
+    const { initiator, approver } = w.terms
+    const officers = { initiator, approver, provider: w.client.account.address }
+    const chain = { client: w.network.client, manifest: { ...w.network.manifest, officers } }
+    const dutiesOf = async (who: Address) =>
+      (await dutiesIn(chain, who, /^payments\.order/)).map(({ text }) => text).filter(text => text.includes('KES'))
+    await w.publishRate(w.maize)
+    expect(await dutiesOf(initiator)).to.deep.equal([])
     await approve(await prepare({ rate: '116.1', todaysValue: 'on' }))
     expect(await onChain()).to.deep.equal(['ann 1800'])
-    expect(shillings(await draft())).to.deep.equal([])
+    expect([shillings(await draft()), await dutiesOf(initiator)]).to.deep.equal([[], []])
     await w.pay()
+    expect(await dutiesOf(initiator)).to.deep.equal([
+      'Sign orders for 200 KES on the payments desk. People who wait: 1',
+    ])
+    expect((await dutiesOf(approver)).join()).to.include('Approve orders for 200 KES')
     await open(await sign())
-    expect(await onChain()).to.deep.equal(['ann 200'])
+    expect([await onChain(), await dutiesOf(initiator)]).to.deep.equal([['ann 200'], []])
     await w.pay()
+    expect(await dutiesOf(initiator)).to.deep.equal([])
     expect(shillings(await draft())).to.deep.equal([])
   })
 

@@ -143,9 +143,10 @@ export const sellOptions = {
   consent: optional('text', 'How these people agreed that you keep their data. Needed, except with --policy'),
   by: byField,
   paidBy: optional('name', 'Who has paid you for these people, such as their cooperative. No phone is asked for money'),
-  confirm: optionalRepeated('id', 'An ID whose row is held, and right: such as two people with one phone', id => id),
-  strict: flag(
-    'As the desk does: hold a sum far above the usual one, and sell nothing while the offer or the column of IDs is in doubt',
+  confirm: optionalRepeated(
+    'id',
+    'An ID whose row is held, and right: such as a large sum, or two people with one phone',
+    id => id,
   ),
   retry: flag('Ask those again whose sale was declined or refunded'),
   ...listOptions,

@@ -68,11 +68,11 @@ async function readBuyers(options: SellOptions, seller: { country: string; curre
   const read = withFileErrors(list, () => readSaleList(vaultFiles({}).folder, bytes, seller, listChoices(options)))
   read.warnings.forEach(printWarning)
   const idHeader = read.hasNoIds && listChoices(options).columns?.person !== '' && suggestIdHeader(read.header.names)
-  if (idHeader) {
-    const message = `"${idHeader}" seems to have the members' IDs: add --column "id=${idHeader}", or --column id= to know them by their numbers`
-    if (options.strict) throw inputError('usage', `${list}: ${message}`)
-    printWarning({ code: 'unread-column', message })
-  }
+  if (idHeader)
+    throw inputError(
+      'usage',
+      `${list}: "${idHeader}" seems to have the members' IDs: add --column "id=${idHeader}", or --column id= to know them by their numbers`,
+    )
   return { ...read, columns: columnsLine(read.columns, read.sheet) }
 }
 
@@ -96,7 +96,6 @@ async function correct(client: PolicyClient, policy: string, options: SellOption
     network,
     language,
     payer,
-    holdsLargeSums: options.strict,
     isConfirmed: Boolean(options.confirm?.length),
   }
   const outcome = await client.correct({ policy, by: nameOf(options.by), ...changes, retry, isTrial })
@@ -106,7 +105,7 @@ async function correct(client: PolicyClient, policy: string, options: SellOption
 
 /** Has a bridge ask people for their premiums. */
 export function sell(options: SellOptions): Promise<void> {
-  const { policy, cooperative, retry, strict, confirm: confirmed, paidBy: payer, dryRun: isTrial } = options
+  const { policy, cooperative, retry, confirm: confirmed, paidBy: payer, dryRun: isTrial } = options
   if (policy !== undefined) return withBridge(options, client => correct(client, policy, options))
   const by = nameOf(options.by)
   const consent = options.consent?.trim()
@@ -118,7 +117,7 @@ export function sell(options: SellOptions): Promise<void> {
     if (options.place !== undefined && !seller.hasPools)
       throw inputError('usage', '--place needs an entry with "pool" in premiums.offers of the bridge')
     const request = { consent, by, cooperative, cover, payer, retry, confirmed, isTrial }
-    const result = await sellList(client, read, { ...request, holdsLargeSums: strict, needsChoice: strict })
+    const result = await sellList(client, read, request)
     if (!isTrial) await read.keepColumns?.()
     reportSale(result, options, read.columns)
   })

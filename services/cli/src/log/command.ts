@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import { inputError } from '@nexus/kit/errors'
+import { notWritten } from '@nexus/kit/durable'
 import type { Command } from 'commander'
 import { parseWholeNumber } from '../operator/options.ts'
 import { action, build, group } from '../shared/define.ts'
@@ -88,7 +88,7 @@ async function makeKey(file: string, name: string): Promise<void> {
   await requireAbsent(file)
   const text = newKey(name)
   await writeFile(file, `${text}\n`, { mode: 0o600, flag: 'wx' }).catch(cause => {
-    throw inputError('not-written', `${file} cannot be written: ${(cause as Error).message}`, { file }, cause)
+    throw notWritten(file, cause)
   })
   emit(false, null, () => publicText(readSecretKey(text)))
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { notWritten } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import {
   completeIdentity,
@@ -50,8 +51,7 @@ export async function writePublicKey(out: string, options: Input<typeof identity
   try {
     if (made) createSecretFile(file, made)
   } catch (cause) {
-    const message = `${file} cannot be written: ${(cause as Error).message}. Name another file with --identity`
-    throw inputError('not-written', message, { file }, cause)
+    throw notWritten(file, cause, 'Name another file with --identity')
   }
   const [identity = ''] = await loadIdentities(options)
   const { recipient } = await completeIdentity(identity)

@@ -1,8 +1,8 @@
 import { userInfo } from 'node:os'
 import path from 'node:path'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
-import { writeFileDurably } from '@nexus/kit/durable'
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { notWritten, writeFileDurably } from '@nexus/kit/durable'
+import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { NameCounts } from '@nexus/payments/formats/name-check'
 import { hasLedger, openLedger, type Payment } from '@nexus/payments/store/ledger'
@@ -22,9 +22,7 @@ export const writePrivate = (
   text: string | Uint8Array | Iterable<string> | AsyncIterable<string>,
 ): Promise<void> =>
   writeFileDurably(file, typeof text === 'string' ? new TextEncoder().encode(text) : text, 0o600).catch(cause => {
-    if (cause instanceof NexusError) throw cause
-    const message = `${file} cannot be written: ${cause.message}. Repeat the command with another --out`
-    throw inputError('not-written', message, { file }, cause)
+    throw notWritten(file, cause, 'Repeat the command with another --out')
   })
 
 export type LedgerOptions = Input<typeof ledgerOptions>

@@ -1,5 +1,5 @@
 import { access, constants, stat } from 'node:fs/promises'
-import { writeFileDurably } from '@nexus/kit/durable'
+import { notWritten, writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { parseLimitedJson } from '@nexus/kit/json-limits'
 import { readLimited } from '@nexus/kit/read-file'
@@ -73,5 +73,5 @@ export const writeJson = (file: string, document: unknown): Promise<void> =>
 /** Whole or not at all. @throws NexusError `not-written` */
 export const writeBytes = (file: string, bytes: Uint8Array): Promise<void> =>
   writeFileDurably(file, bytes).catch(cause => {
-    throw inputError('not-written', `${file} cannot be written: ${(cause as Error).message}`, { file }, cause)
+    throw notWritten(file, cause)
   })

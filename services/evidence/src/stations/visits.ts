@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { syncFolder } from '@nexus/kit/durable'
-import { inputError } from '@nexus/kit/errors'
+import { notWritten, syncFolder } from '@nexus/kit/durable'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
 import { decodeText } from '../../../../oracles/shared/intake/text.ts'
@@ -40,7 +39,7 @@ export async function recordVisit(folder: string, visit: Omit<Visit, 'id'>): Pro
     }
     await syncFolder(folder)
   } catch (cause) {
-    throw inputError('not-written', `${file} cannot be written: ${(cause as Error).message}`, { file }, cause)
+    throw notWritten(file, cause)
   }
   return { visit: recorded, file }
 }

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import type { Readable } from '@nexus/actions/reading'
 import { createWiring, type Sender } from '@nexus/actions/send-calls'
-import { writeFileDurably } from '@nexus/kit/durable'
+import { notWritten, writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@nexus/runtime/chain/create2'
@@ -26,7 +26,7 @@ export const readSecret = (file: string): Hex => parseSecret(readLimited(file).t
 /** Only its owner can read it. */
 export const writePrivate = (file: string, parts: Iterable<string>): Promise<void> =>
   writeFileDurably(file, parts, 0o600).catch((cause: Error) => {
-    throw inputError('not-written', `${file} cannot be written: ${cause.message}`, { file }, cause)
+    throw notWritten(file, cause)
   })
 
 export function placeRegister({ manifest }: Readable, { clerk, council, treasury }: Parties, secret: Hex) {

@@ -87,8 +87,6 @@ const send = (visit: Visit, list: MemberList, rows: SaleList, isTrial: boolean, 
       retry: list.answers.retry,
       by: visit.user.name,
       isTrial,
-      holdsLargeSums: true,
-      needsChoice: !list.terms.isByPlace,
     }),
   )
 

@@ -49,7 +49,6 @@ export interface Correction extends Pick<Buyer, 'name' | 'place' | 'network' | '
   /** By default, whoever paid for her last sale. Empty to ask her phone. */
   payer?: string | undefined
   isTrial?: boolean | undefined
-  holdsLargeSums?: boolean | undefined
   /** Asks again, although nothing has changed. */
   retry?: boolean | undefined
 }
@@ -70,7 +69,7 @@ async function findNewPool(deps: SellerDeps, { cover }: Policy, place: string | 
 /** Corrects a policy, tops it up, or asks for its premium again. @throws NexusError `no-such-policy`, `bad-option` */
 export async function correctPolicy(deps: SellerDeps, correction: Correction): Promise<Started> {
   const { store, buyers } = deps
-  const { policy: number, by, payer, isTrial, retry, place, holdsLargeSums, ...changes } = correction
+  const { policy: number, by, payer, isTrial, retry, place, ...changes } = correction
   const policy = requirePolicy(store, number)
   const newest = ownEntries(buyers.entries(policy.person)).at(-1)
   const entry = newest && buyers.get(newest.payee)
@@ -100,7 +99,8 @@ export async function correctPolicy(deps: SellerDeps, correction: Correction): P
     payer: (payer ?? last.payer) || undefined,
     retry: retry || (!isSettled && changes.name !== undefined) || changes.sumAmount !== undefined,
     isTrial,
-    holdsLargeSums,
+    isSumKept: changes.sumAmount === undefined,
+    isByPlace: true,
   })
 }
 
@@ -141,7 +141,7 @@ function toRequest(row: Application, by: string, changes: Partial<Buyer>): Sales
   for (const field of ['name', 'nationalId', 'network', 'language', 'place'] as const)
     buyer[field] = row[field] || undefined
   const [cover, payer] = [row.cover || undefined, row.payer || undefined]
-  return { channel: 'list', cover, buyers: [buyer], consent, by, payer }
+  return { channel: 'list', cover, buyers: [buyer], consent, by, payer, isByPlace: true }
 }
 
 /** Sells a held row as it was listed. @throws NexusError `not-held` */
@@ -156,7 +156,7 @@ export async function identifyApplication(deps: SellerDeps, id: string, by: stri
   if (!match) throw inputError('not-held', 'nobody else at this number can be this person any more: look her up')
   const { person } = match
   // Without an answer the row stays held, so the officer can repeat this.
-  const outcome = await startOne(deps, { ...toRequest(row, by, { person }), holdsLargeSums: true })
+  const outcome = await startOne(deps, toRequest(row, by, { person }))
   if (outcome.kind === 'unknown') return outcome
   store.atomically(() => {
     keepIdentity(buyers, person, row)

@@ -40,9 +40,8 @@ export const salesRequest = z.strictObject({
   buyers: z.array(buyer).max(MAX_BUYERS),
   part: z.strictObject({ index: z.int().min(0), isLast: z.boolean() }).optional(),
   channel: z.literal('list').optional(),
-  holdsLargeSums: flag,
   usualAmount: moneyAmount.optional(),
-  needsChoice: flag,
+  isByPlace: flag,
   retry: flag,
   isTrial: flag,
 })
@@ -67,7 +66,6 @@ export const correctionRequest = policyRequest.extend({
   ...details,
   phone: text.optional(),
   sumAmount: moneyAmount.optional(),
-  holdsLargeSums: flag,
   payer: cell.max(40).optional(),
   retry: flag,
   isTrial: flag,

@@ -4,7 +4,6 @@ import { findUsualAmount } from '../formats/usual-amount.ts'
 import { readFallbackHeader } from '../people/lists/columns.ts'
 import type { ListChoices, Problem } from '../people/lists/people.ts'
 import { idMatcher, readScope, scopedId } from '../people/register/identity.ts'
-import { whyTooLarge } from './large-sums.ts'
 import { namesCover } from './premiums/catalogue.ts'
 import type { PolicyClient } from './premiums/client.ts'
 import { compareMembers, MAYBE_CORRECTED, membersTemplate, readMembers } from './premiums/members.ts'
@@ -88,7 +87,7 @@ export function readSaleList(
   return { ...list, buyers: sellable, refused, isPlaceGuessed }
 }
 
-export interface ListRequest extends Pick<SalesRequest, 'holdsLargeSums' | 'needsChoice'> {
+export interface ListRequest extends Pick<SalesRequest, 'isByPlace'> {
   consent: string
   by: string
   cooperative?: string | undefined
@@ -191,7 +190,7 @@ async function usesPlaces(client: PolicyClient, list: SaleRows, cover: Hex | und
 
 /** Does only what differs from the book, so it can be repeated at any time. @throws NexusError of the bridge */
 export async function sellList(client: PolicyClient, list: SaleRows, request: ListRequest): Promise<ListResult> {
-  const { cover, consent, by, payer, retry, isTrial, holdsLargeSums, needsChoice } = request
+  const { cover, consent, by, payer, retry, isTrial, isByPlace } = request
   const summary = await client.summary()
   const isList = list.buyers.every(({ row }) => row !== null)
   const isConfirmed = idMatcher(request.confirmed ?? [])
@@ -214,14 +213,8 @@ export async function sellList(client: PolicyClient, list: SaleRows, request: Li
   const people = refused.filter(({ name, phone }) => name || phone).map(({ row: _, ...one }) => one)
   if (!isTrial) await client.keepRefusals(context, people)
   const usualAmount = findUsualAmount(list.buyers.map(({ sumAmount }) => ({ amount: sumAmount, count: 1 })))
-  const checks = { needsChoice, ...(holdsLargeSums && { holdsLargeSums, usualAmount }) }
   const channel = isList ? 'list' : undefined
-  const outcomes = await client.start({ ...context, ...checks, buyers, channel, retry, isTrial })
-  for (const [n, { sumAmount, isConfirmed }] of buyers.entries()) {
-    const [outcome, doubt] = [outcomes[n], whyTooLarge(sumAmount, { usualAmount }, summary.currency)]
-    if (doubt && !isConfirmed && outcome?.kind === 'started')
-      outcome.warning = [outcome.warning, `${doubt}: --strict holds such a row`].filter(Boolean).join('; ')
-  }
+  const outcomes = await client.start({ ...context, usualAmount, isByPlace, buyers, channel, retry, isTrial })
   const rows = [
     ...outcomes.map((outcome, n) => toSoldRow(listed[n] ?? {}, outcome)),
     ...refused.map(({ reason, problem, isHeld = false, ...one }) =>

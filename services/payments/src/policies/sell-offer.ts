@@ -162,7 +162,9 @@ export async function sellOffer(
   const { cover } = sold
   const recent = await deps.offers.recent(cover)
   const { pool } = recent
-  const yardsticks = request.holdsLargeSums && {
+  // Whoever orders for herself has typed her sum, and has seen its price.
+  const isChecked = request.channel !== 'self' && !request.isSumKept
+  const yardsticks = isChecked && {
     usualAmount: request.usualAmount ?? findUsualSum(deps.store, cover),
     limitAmount: findStatedLimit(recent, deps.currency),
   }

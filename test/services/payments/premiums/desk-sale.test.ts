@@ -140,10 +140,7 @@ describe('selling on the desk', () => {
           wording: [`It pays at most ${stated}.`],
         }
         Object.assign(office.deps.offers, { recent: async () => ({ ...offer, untrustedDocument }) })
-        const { counts } = await office.sell(['1,Binta,,776000041,East,200000'], {
-          holdsLargeSums: true,
-          isTrial: true,
-        })
+        const { counts } = await office.sell(['1,Binta,,776000041,East,200000'], { isTrial: true })
         expect(counts).to.include({ held, new: 1 - held })
       }
     })

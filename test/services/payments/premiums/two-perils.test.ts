@@ -49,7 +49,7 @@ describe('a list for quarters with flood cover, in a town with heat cover', () =
     for (const ofRails of [[FLOOD], [HEAT]])
       for (const heat of [{}, { sale: 'suspended' }, { sale: 'sold-out' }, { parts: [{}] }]) {
         await offer(ofRails, heat)
-        const result = await office.sell(ROWS)
+        const result = await office.sell(ROWS, { isByPlace: true })
         expect([result.counts.refused, sold()]).to.deep.equal([2, []])
         expect(notes(result)[0]).to.include(FLOOD).and.include(HEAT)
       }
@@ -68,6 +68,22 @@ describe('a list for quarters with flood cover, in a town with heat cover', () =
     const command = `fiat sell --list list.csv --cooperative hill --consent forms --by Olive --cover ${HEAT} --bridge ${office.url} --token-file token`
     const { status, stderr } = await nexus(command.split(' '), { cwd: office.file(''), env: { HOME: office.file('') } })
     expect([status, sold()], stderr).to.deep.equal([0, [QUAY, DYKE, TOWN, TOWN]])
+  })
+
+  it('holds a sum of ten times the usual one, until the command confirms it', async () => {
+    await offer([])
+    const rows = [1_000, 1_200, 10_000, 900].map((sum, n) => `${n + 1},Farmer ${n + 1},07123450${n + 1}0,Town,${sum}`)
+    async function sell(more = '') {
+      writeFileSync(office.file('list.csv'), ['id,name,phone,place,amount', ...rows].join('\n'))
+      const command = `fiat sell --list list.csv --cooperative hill --consent forms --by Olive --paid-by Coop --cover ${HEAT} --bridge ${office.url} --token-file token${more}`
+      const { stdout, stderr } = await nexus(command.split(' '), {
+        cwd: office.file(''),
+        env: { HOME: office.file('') },
+      })
+      return stdout + stderr
+    }
+    expect(await sell()).to.match(/^3 people to be insured for 3,100 KES.*row 4: .*10 times the usual sum/s)
+    expect(await sell(' --confirm 3')).to.match(/^1 person to be insured for 10,000 KES/)
   })
 
   it('keeps its peril when a policy moves', async () => {
@@ -89,17 +105,17 @@ describe('a list for quarters with flood cover, in a town with heat cover', () =
     }
   })
 
-  it('is sold with a warning where no rail takes part', async () => {
+  it('is sold by place on request, where no rail takes part', async () => {
     await offer([])
-    expect(notes(await office.sell(ROWS))[0])
+    expect(notes(await office.sell(ROWS, { isByPlace: true }))[0])
       .to.include('the people of Quay get')
       .and.include(`--cover ${TOWN}`)
     expect(sold()).to.deep.equal([QUAY, DYKE])
   })
 
-  it('is refused there too, if the caller needs a choice', async () => {
+  it('is refused there too, without that request', async () => {
     await offer([])
-    expect(notes(await office.sell(ROWS, { needsChoice: true }))[0]).to.include('several perils are on sale')
+    expect(notes(await office.sell(ROWS))[0]).to.include('several perils are on sale')
     expect(sold()).to.deep.equal([])
   })
 

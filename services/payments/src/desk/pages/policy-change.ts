@@ -135,7 +135,6 @@ function readCorrection({ sent, user }: Visit, { number, currency }: Policy): Co
     phone,
     place,
     isConfirmed,
-    holdsLargeSums: sum !== undefined,
   }
 }
 

@@ -5,6 +5,7 @@ import { toSender } from '@nexus/actions/sender'
 import { dueFunctionOf, openAssetsOf, readUnfinishedRuns, silentAssetsOf } from '@nexus/cover/runs/late'
 import { DAY } from '@nexus/kit/time'
 import { type Address, isAddressEqual } from 'viem'
+import { currencyDecimals } from '../../formats/currency.ts'
 import { knownOrders } from '../../store/onchain/known-orders.ts'
 import { say } from './messages.ts'
 import { answerOrder, approveOrders, listUnanswered, recoverOrders } from './orders.ts'
@@ -26,12 +27,19 @@ const keepAccount: DutyKind = { name: 'payments.stopRecovery', role: 'holder', a
 
 const page = '#/payments'
 
+/** The network's officers and the account's step in an order, if it is one of them. */
+function findOfficer({ chain: { manifest }, account }: DutyContext) {
+  const { officers } = manifest
+  if (!officers || ![officers.initiator, officers.approver].some(one => isAddressEqual(one, account))) return undefined
+  return { officers, step: isAddressEqual(officers.initiator, account) ? 'sign' : 'approve' } as const
+}
+
 async function findOfOfficer(context: DutyContext): Promise<Duty[]> {
-  const { chain, account } = context
-  const { officers } = chain.manifest
-  if (!officers || ![officers.initiator, officers.approver].some(one => isAddressEqual(one, account))) return []
+  const { chain } = context
+  const officer = findOfficer(context)
+  if (!officer) return []
+  const { officers, step } = officer
   const all = await knownOrders(toSender(context).network)
-  const step = isAddressEqual(officers.initiator, account) ? 'sign' : 'approve'
   const { waiting, singles } = await readWithoutRun(chain, officers, await readPayouts(chain, officers.provider))
   const ordering = { ifSilent: say('ordersSilent'), deadline: null, page, input: {} }
   const duties = [
@@ -77,6 +85,24 @@ async function findOfOfficer(context: DutyContext): Promise<Duty[]> {
       input: {},
     }),
   ]
+}
+
+async function findRests(context: DutyContext): Promise<Duty[]> {
+  const officer = findOfficer(context)
+  if (!officer) return []
+  const { readRests } = await import('./rests.ts') // pages load the reader of lists only for officers
+  return (await readRests(context.chain, officer.officers)).map(({ currency, amount, people, cover }) => {
+    const unit = { symbol: currency, decimals: currencyDecimals(currency) }
+    const values = { amount: amountValue(amount, unit), count: people }
+    return toDuty(order, `${cover}:rest`, {
+      task: say(`${officer.step}Task`, values),
+      headline: say(`${officer.step}Head`, values),
+      ifSilent: say('restSilent'),
+      deadline: null,
+      page,
+      input: {},
+    })
+  })
 }
 
 /** A stranger can open an order in any token, so only the network's tokens are named. */
@@ -155,6 +181,7 @@ async function findOfPasskey({ chain, account }: DutyContext): Promise<Duty[]> {
 async function findDuties(context: DutyContext): Promise<Duty[]> {
   const found = await Promise.all([
     context.readItem('what people are owed', () => findOfOfficer(context)),
+    context.readItem('the rests of promised payouts', () => findRests(context)),
     context.readItem('unanswered orders', () => findOfProvider(context)),
     context.readItem('unreported runs', () => findUnreported(context)),
     context.readItem('the recovery of this account', () => findOfPasskey(context)),

@@ -15,6 +15,7 @@ export const say = defineMessages('payments', {
   signTask: 'Sign orders for {amount} on the payments desk. People who wait: {count}',
   approveTask: 'Approve orders for {amount}, once your colleague has signed them. People who wait: {count}',
   ordersSilent: 'Nobody is paid until both officers have signed. The money stays theirs.',
+  restSilent: "They got only today's value. The rest of your promise stays owed, and nothing secures it.",
   recover: 'Take the orders back',
   recoverAbout:
     'Ends the orders that the provider has abandoned, and collects its debts. The people are then owed their money again.',

@@ -1,6 +1,6 @@
 /** Between tokens and local money. Amounts are in the currency's smallest unit, assets in the token's. */
 
-import { WAD } from '@nexus/kit/bigint'
+import { min, WAD } from '@nexus/kit/bigint'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals } from '../../formats/currency.ts'
 import type { OfferResult } from '../offers/records.ts'
@@ -57,6 +57,10 @@ export function shortAmount(orders: readonly Exchanged[], rate: TokenRate): bigi
   const short = toAmount(sumOf(orders, 'assets'), rate) - sumOf(orders, 'amount')
   return short > roundingAmount(rate) ? short : 0n
 }
+
+/** The rest that can be ordered. It counts once a short payment is confirmed, and no longer once an open order makes up for it. */
+export const orderableRest = (paid: readonly Exchanged[], open: readonly Exchanged[], rate: TokenRate): bigint =>
+  min(shortAmount(paid, rate), shortAmount([...paid, ...open], rate))
 
 /** A formula can round down, so that a third is 0.333…3. */
 const ROUNDING_WAD = 100n

@@ -1,5 +1,5 @@
 import { min } from '@nexus/kit/bigint'
-import { type Exchanged, roundingAmount, shortAmount, toAmount, toAssetsUp } from './amounts.ts'
+import { type Exchanged, orderableRest, roundingAmount, toAmount, toAssetsUp } from './amounts.ts'
 import type { Claim } from './claims.ts'
 
 export interface ClaimTerms {
@@ -36,7 +36,7 @@ export function priceClaim(claim: Claim, terms: ClaimTerms): Priced {
     .map(({ order }) => order)
   const open = claim.orders.filter(({ state }) => state === 'open').map(({ order }) => order)
   const worth = toAmount(claim.assets, rate)
-  const backed = worth + min(shortAmount(paid, rate), shortAmount([...paid, ...open], rate))
+  const backed = worth + orderableRest(paid, open, rate)
   const promised = claim.amount <= backed + roundingAmount(rate) ? claim.amount : backed
   const today = todaysRate === undefined ? promised : toAmount(claim.assets, { ...rate, rate: todaysRate })
   const isShort = today + roundingAmount(rate) < promised

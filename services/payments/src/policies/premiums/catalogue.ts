@@ -135,19 +135,19 @@ export async function findChoiceWarning(
 
 /**
  * An offer of each pool that the officer may have meant in place of the chosen one, even if that is paused or sold out.
- * Unless the caller needs a choice, one of the two is a rail's: other sellers keep the released choice, with its warning.
+ * If she has asked to sell by place, it counts only where one of the two pools is a rail's.
  */
 async function listRivals(
   deps: CatalogueDeps,
   sold: readonly SoldOffer[],
   chosen: SoldOffer,
-  needsChoice: boolean,
+  isByPlace: boolean,
 ): Promise<SoldOffer[]> {
   const rivals = new Map<Hex, SoldOffer>()
   for (const one of sold) {
     const pool = poolIdOf(one.cover)
     if (pool === poolIdOf(chosen.cover) || rivals.has(pool)) continue
-    if (!needsChoice && !isOfRail(deps, chosen.cover) && !isOfRail(deps, one.cover)) continue
+    if (isByPlace && !isOfRail(deps, chosen.cover) && !isOfRail(deps, one.cover)) continue
     const other = await deps.offers.read(one.cover)
     const isRunning = other.sale !== 'upcoming' && other.sale !== 'closed'
     if (isRunning && !isSamePeril(other, await deps.offers.read(chosen.cover))) rivals.set(pool, one)
@@ -174,7 +174,7 @@ export async function chooseOffer(
   sold: SoldOffer[],
   cover: Hex | undefined,
   place: string,
-  needsChoice = false,
+  isByPlace = false,
 ): Promise<SoldOffer | string> {
   const local = sold.filter(one => one.place && placeKey(one.place) === placeKey(place))
   const meant = sold.filter(one => !cover || namesCover(cover, one.cover))
@@ -193,7 +193,7 @@ export async function chooseOffer(
   )
   const [only, other] = current
   if (other) return askForChoice('this place has several offers', current)
-  const rivals = only ? await listRivals(deps, meant, only, needsChoice) : []
+  const rivals = only ? await listRivals(deps, meant, only, isByPlace) : []
   if (rivals.length > 0) return askForChoice('several perils are on sale', [...current, ...rivals])
   const problem = place === '' ? 'the place is missing' : 'no offer is for this place'
   return (

@@ -35,12 +35,12 @@ export interface SalesRequest {
   payer?: string | undefined
   /** Its place among the requests of one list, from 0. */
   part?: { index: number; isLast: boolean } | undefined
-  /** Holds a sum far above the usual one, or above the term sheet's limit. */
-  holdsLargeSums?: boolean | undefined
+  /** The officer has not named the sum now, so it is not held for its size. */
+  isSumKept?: boolean | undefined
   /** The usual sum of the whole list. By default, that of the offer's policies. */
   usualAmount?: bigint | undefined
-  /** A place chooses no offer while another peril is on sale. */
-  needsChoice?: boolean | undefined
+  /** Each place finds its offer, also while another peril is on sale. */
+  isByPlace?: boolean | undefined
   /** Prices, and keeps nothing. */
   isTrial?: boolean | undefined
   /**

@@ -40,7 +40,7 @@ export async function startSales(seller: SellerDeps, request: SalesRequest): Pro
   const { buyers: all, doubled } = normalise(deps, request.buyers)
   const choices = new Map<string, SoldOffer | string>()
   for (const { place = '' } of all)
-    if (!choices.has(place)) choices.set(place, await chooseOffer(deps, catalogue, cover, place, request.needsChoice))
+    if (!choices.has(place)) choices.set(place, await chooseOffer(deps, catalogue, cover, place, request.isByPlace))
   const choose = (buyer: Buyer) => (doubled.has(buyer) ? TWICE : choices.get(buyer.place ?? ''))
   const outcomes: Started[] = []
   for (const [sold = '', group] of Map.groupBy(all.entries(), ([, buyer]) => choose(buyer))) {
