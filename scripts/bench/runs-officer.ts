@@ -1,5 +1,5 @@
 /** One officer of runs.ts, as a process of its own. */
-import '@nexus/runtime/process/no-maglev'
+import '@nexus/runtime/process/v8-flags'
 import { deepEqual } from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'

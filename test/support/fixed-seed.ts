@@ -1,4 +1,4 @@
-import '@nexus/runtime/process/no-maglev'
+import '@nexus/runtime/process/v8-flags'
 import fc from 'fast-check'
 
 // Property tests try the same inputs in every run, so that only a change can make them fail.

@@ -83,7 +83,7 @@ export const quickly = [
   '--import',
   import.meta.resolve('@nexus/runtime/built-packages'),
   '--import',
-  import.meta.resolve('@nexus/runtime/process/no-maglev'),
+  import.meta.resolve('@nexus/runtime/process/v8-flags'),
   '--import',
   import.meta.resolve('./derived-keys.mjs'),
 ]

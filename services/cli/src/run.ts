@@ -1,4 +1,4 @@
-import '@nexus/runtime/process/no-maglev'
+import '@nexus/runtime/process/v8-flags'
 import { ExitCode, inputError } from '@nexus/kit/errors'
 import { version } from '@nexus/runtime/version'
 import { Command, CommanderError } from 'commander'

@@ -1,6 +1,7 @@
 /** The SDK in Node: the actions of actions.ts, and the functions that read files. */
 
 import './require-node.ts'
+import '@nexus/runtime/process/no-maglev'
 import { type Manifest, readManifest as readManifestFile } from '@nexus/chain/manifest'
 import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
 import { quotePayout } from '@nexus/cover/terms/payout'

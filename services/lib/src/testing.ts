@@ -1,6 +1,7 @@
 /** `nexus/testing`: the real contracts on a local chain, with operators that sign what a test tells them. */
 
 import './require-node.ts'
+import '@nexus/runtime/process/no-maglev'
 
 export {
   type AnchorReadingErrorCode,

@@ -16,7 +16,7 @@ const MAY_BE_LEGACY = /^docs\/(released\/|reference\/(commands|invariants)\.md)|
 /** These pages are about the project's own scripts, whose options are not those of `nexus`. */
 const FOR_CONTRIBUTORS = /^(CONTRIBUTING\.md|\.ci\/|test\/|scripts\/)/
 /** Options that the manual names without their program: of npm, of Node, and of the standalone `reconstruct.mjs`. */
-const FOREIGN_OPTIONS = ['--allow-git', '--no-maglev', '--book']
+const FOREIGN_OPTIONS = ['--allow-git', '--book']
 /** Commands that pass their remaining options to another command. */
 const FORWARDING = ['node add']
 const TOP_OPTIONS = ['--help', '-h', '--version', '-V', '--all']

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { expect } from 'chai'
 
 describe('programs that calculate', () => {
@@ -11,5 +12,12 @@ describe('programs that calculate', () => {
     expect(compilersOf(`await import(${module}); ${hot}`))
       .to.match(/turbofan/i)
       .and.not.match(/maglev/i)
+  })
+
+  it("include those that import any of the SDK's entries for Node", () => {
+    const entries = [...readFileSync('package.json', 'utf8').matchAll(/dist\/(services\/lib\/src\/\w+)\.js/g)]
+    expect(entries).to.have.length.above(2)
+    for (const [, entry] of entries)
+      expect(readFileSync(`${entry}.ts`, 'utf8'), entry).to.include("\nimport '@nexus/runtime/process/no-maglev'\n")
   })
 })

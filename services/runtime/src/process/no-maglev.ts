@@ -5,6 +5,3 @@
 import { setFlagsFromString } from 'node:v8'
 
 setFlagsFromString('--no-maglev')
-// Node strips the types of models with WebAssembly, whose optimisation a few files never repay. Code that stays hot is still optimised.
-// This flag is set here, because the compile cache serves only processes with equal flags.
-setFlagsFromString('--wasm-tiering-budget=200000000')
