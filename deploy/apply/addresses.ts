@@ -1,4 +1,5 @@
 import { isIP } from 'node:net'
+import { isDevelopmentChain } from '@nexus/runtime/chain/profiles'
 
 export interface Listen {
   host: string
@@ -18,6 +19,10 @@ export const portOffsets = {
 } as const
 
 export const isLoopback = (url: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(new URL(url).hostname)
+
+/** A network for practice runs on a development chain, and only this machine can open its site. Nothing of value depends on it. */
+export const isPractice = ({ chain, site }: { chain: { id: number }; site: { url: string } }): boolean =>
+  isDevelopmentChain(chain.id) && isLoopback(site.url)
 
 /** A trial has everybody on one machine, and no proxy. */
 export const isTrial = (siteUrl: string): boolean => siteUrl.startsWith('http:') && isLoopback(siteUrl)

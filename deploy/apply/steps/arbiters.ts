@@ -10,6 +10,7 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, keccak256, stringToHex } from 'viem'
 import { grievanceTerms } from '../../modules/grievance.ts'
 import { canRemovedIssuerRevoke } from '../../network/weaknesses.ts'
+import { isPractice } from '../addresses.ts'
 import { toJson } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { type Drafter, planDecision, type Step, wait, warning } from '../step.ts'
@@ -66,7 +67,7 @@ export const planArbiters: Step = async world => {
   if (!file.arbiters)
     return [
       ...planDecision(world, 'arbiters'),
-      ...(kept.length > 0
+      ...(kept.length > 0 || isPractice(file)
         ? warnings
         : [warning('there are no arbiters, so no panel can hear a complaint: add "arbiters"')]),
     ]

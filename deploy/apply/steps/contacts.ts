@@ -6,6 +6,7 @@ import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { getAddress } from 'viem'
 import { listGaps, type Officials, readOfficials } from '../../doctor/contacts.ts'
 import { planIgnoring } from '../../engine/files.ts'
+import { isPractice } from '../addresses.ts'
 import { names, toJson } from '../folder.ts'
 import { badNetwork } from '../network-file.ts'
 import { listOwnOperators } from '../schema.ts'
@@ -63,7 +64,7 @@ export const planContacts: Step = async world => {
     const advice = 'nobody tells seats and arbiters of their duties: add "contacts" (docs/how-to/duties.md)'
     return [
       ...(folder.has(COPY) ? [remove] : []),
-      ...(file.seats || file.arbiters ? [warning(advice)] : []),
+      ...((file.seats || file.arbiters) && !isPractice(file) ? [warning(advice)] : []),
       ...warnOfUntoldSafes(world, []),
     ]
   }

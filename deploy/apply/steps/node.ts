@@ -3,7 +3,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { namedSources } from '@nexus/evidence/packs/named-sources'
 import { readSettings } from '@nexus/runtime/backup/named-files'
 import { NODE_FILE } from '@nexus/runtime/service/config'
-import { isLoopback } from '../addresses.ts'
+import { isLoopback, isPractice } from '../addresses.ts'
 import { findEndpointCopies, removeEndpoints, withoutEndpoints } from '../endpoints.ts'
 import { names } from '../folder.ts'
 import { describeWholeNode } from '../generations/node.ts'
@@ -37,7 +37,7 @@ export const planNode: Step = async world => {
     )
   items.push(...listUnknownServers(world).map(warning))
   items.push(...listUnserved(file, world.fileName).map(warning))
-  if (!file.alerts) items.push(warning('nobody is told of alarms: add "alerts"'))
+  if (!file.alerts && !isPractice(file)) items.push(warning('nobody is told of alarms: add "alerts"'))
   items.push(...listLosses(world).map(warning))
   if (partners.some(({ card }) => !isLoopback(card.url)))
     for (const { name, url } of own.filter(one => isLoopback(one.url)))
@@ -104,7 +104,7 @@ function requireFreePorts({ file, fileName }: World, services: readonly Service[
 
 /** What would go with the node's disk. A network for practice has nothing to lose. */
 function listLosses({ file, own, partners }: World): string[] {
-  if (file.token === 'test token' && isLoopback(file.site.url)) return []
+  if (isPractice(file) || (file.token === 'test token' && isLoopback(file.site.url))) return []
   const losses: string[] = []
   if (!file.backup && file.run !== 'helm')
     losses.push('the node makes no backups: add "backup" (docs/how-to/backup.md)')

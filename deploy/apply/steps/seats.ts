@@ -5,6 +5,7 @@ import { type FirstSeat, layGround, termOf } from '@nexus/governance/establish'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
 import { parseSeatsFile, requireDistinctHolders, requireTerm, type SeatsFile } from '../../network/seats.ts'
 import { reviewSafe } from '../../network/take-over.ts'
+import { isPractice } from '../addresses.ts'
 import { badNetwork } from '../network-file.ts'
 import { type Item, planDecision, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
@@ -20,7 +21,7 @@ export const planSeats: Step = async world => {
     throw badNetwork(fileName, 'the powers were handed over, which cannot be undone: list the "seats"')
   if (!file.seats && (file.nvm || file.systems?.includes('nvm')))
     return [wait('the NVM comes once you list its "seats" (docs/how-to/systems.md)')]
-  if (!file.seats && file.operators.length === 0) return []
+  if (!file.seats && (file.operators.length === 0 || isPractice(file))) return []
   if (!file.seats)
     return [
       warning(

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { type ApplyDeps, applyNetwork, type NetworkPlan, planNetwork } from '@nexus/deploy/apply/apply'
 import { readNetworkFile } from '@nexus/deploy/apply/network-file'
 import { hasFiles } from '@nexus/deploy/apply/signers'
+import { RESTART } from '@nexus/deploy/apply/steps/node'
 import { needsNode } from '@nexus/deploy/apply/systems'
 import { printable } from '@nexus/kit/printable'
 import { buildWebApplication } from '@nexus/practice/local/web-application'
@@ -125,7 +126,9 @@ export const apply = action({
     if (input.dryRun) return showPlan(input)
     const deps = await openDeps(input)
     const account = await openAccount(input)
+    let shown: readonly string[] = []
     async function confirm(planned: NetworkPlan): Promise<boolean> {
+      shown = planned.warnings.filter(text => text !== RESTART) // that is the next step, so the result ends with it
       const execute = async () => ({ json: {}, text: '' })
       return (await confirmAndExecute(input, { effects: {}, text: planText(planned), execute })).document.sent
     }
@@ -141,7 +144,7 @@ export const apply = action({
       return [
         `Applied ${input.file}${left.changes.length > 0 ? ' only in part' : ''}.`,
         ...section('Left for the next apply', left.changes),
-        ...notes(left),
+        ...notes({ ...left, warnings: left.warnings.filter(text => !shown.includes(text)) }),
         startText(input.file),
       ].join('\n')
     })

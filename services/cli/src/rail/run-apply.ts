@@ -99,12 +99,16 @@ export async function runApply(input: Input<typeof writeOptions> & { file: strin
   const network = await openNetwork(input)
   const deps = createRailDeps(network, input.file)
   const account = await signerOf(input)
+  let shown: readonly string[] = []
   async function confirm(plan: RailPlan): Promise<boolean> {
+    shown = plan.warnings
     const execute = async () => ({ json: {}, text: '' })
     return (await confirmAndExecute(input, { effects: {}, text: planText(network, plan), execute })).document.sent
   }
   const say = (line: string) => process.stderr.write(`${printable(line)}\n`)
   const { done, refused, left, names } = await applyRail(deps, { fileName: input.file, account, say, confirm })
-  emit(input.json === true, { done, refused, left }, () => planText(network, left, done, names))
+  emit(input.json === true, { done, refused, left }, () =>
+    planText(network, { ...left, warnings: left.warnings.filter(text => !shown.includes(text)) }, done, names),
+  )
   if (refused.length > 0) throw inputError('partly-applied', refused.join('; '), { refused })
 }
