@@ -49,7 +49,7 @@ import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSafes } from './steps/safes.ts'
 import { planSeats } from './steps/seats.ts'
-import { planSecrets } from './steps/secrets.ts'
+import { planSecrets, requireSecretsUntracked } from './steps/secrets.ts'
 import { planSite } from './steps/site.ts'
 import { planActivation, planSuccessorContracts, planWeaknesses } from './steps/upgrade.ts'
 import { needsNode } from './systems.ts'
@@ -143,6 +143,8 @@ export interface ApplyOptions {
   account?: LocalAccount | undefined
   /** The admin sends these calls, and nothing else changes. */
   callsFile?: string | undefined
+  /** Goes on although Git tracks a secret. */
+  allowsTrackedSecrets?: boolean | undefined
   say(line: string): void
   /** Asked once, if there is something to do. */
   confirm(plan: NetworkPlan): Promise<boolean>
@@ -164,7 +166,7 @@ const noAccount = toAccount({
 /**
  * Makes the world as the file says, as far as this key can.
  * @returns the changes that were made, and the plan of what is left
- * @throws NexusError `not-admin`, `not-funded`, `run-in-progress`, and whatever `planNetwork` refuses: all before anything is sent
+ * @throws NexusError `not-admin`, `not-funded`, `run-in-progress`, `tracked-secret`, and whatever `planNetwork` refuses: all before anything is sent
  */
 export async function applyNetwork(deps: ApplyDeps, options: ApplyOptions) {
   const { fileName, account = noAccount, say, confirm } = options
@@ -191,6 +193,8 @@ export async function applyNetwork(deps: ApplyDeps, options: ApplyOptions) {
       const advice = isLeaked ? ". To replace the bridge's key at once, apply without a key first" : ''
       throw inputError('not-funded', `nothing was sent: ${plan.shortfall.text}${advice}`, plan.shortfall)
     }
+    if (plan.changes.length > 0 && options.callsFile === undefined && !options.allowsTrackedSecrets)
+      requireSecretsUntracked(world)
     if (plan.changes.length === 0 || !(await confirm(plan))) return { done, left: plan }
     // Somebody may run `git add` after an apply that has stopped halfway.
     for (const item of options.callsFile === undefined ? await planSecrets(world) : []) {

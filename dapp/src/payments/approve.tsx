@@ -88,6 +88,7 @@ function Orders({
     }
     return { shown, unknown }
   }, [file, examined, nameOf])
+  const [reversed, setReversed] = useState(false)
   const [first] = shown
   if (!first) throw new Error('no orders')
   const { asset: token, provider } = first.order
@@ -107,10 +108,12 @@ function Orders({
 
   async function plan(account: Address) {
     const view = run && (await (await loadRuns()).readRuns(suite))
-    const approval = { name: say('approve.file'), file, approver: getAddress(account), view }
+    const approval = { name: say('approve.file'), file, approver: getAddress(account), view, reversed }
     const { calls } = await planApproval(suite, approval).catch(error => {
       if (!(error instanceof NexusError)) throw error
       if (error.code === 'outdated' || error.code === 'wrong-run') throw new Impossible(say(`approve.${error.code}`))
+      if (error.code === 'confirmed-again')
+        throw new Impossible(say('approve.confirmed-again', { count: Number(error.details['count']) }))
       if (error.code !== 'not-approver') throw error
       throw new Impossible(say('approve.not-yours', { account: `${error.details['approver']}` }))
     })
@@ -145,7 +148,15 @@ function Orders({
       {count > MAX_SHOWN && <p>{say('payments.more', { shown: MAX_SHOWN })}</p>}
       {unknown > 0 && <p role="alert">{say('approve.unknown', { count: unknown })}</p>}
       {!!examined?.confirmedAgain && (
-        <p role="alert">{say('approve.confirmed-again', { count: examined.confirmedAgain })}</p>
+        <>
+          <p role="alert">{say('approve.confirmed-again', { count: examined.confirmedAgain })}</p>
+          <p>
+            <label>
+              <input type="checkbox" checked={reversed} onChange={event => setReversed(event.target.checked)} />{' '}
+              {say('approve.reversed')}
+            </label>
+          </p>
+        </>
       )}
       <Sending
         name={`approve.${first.orderId.slice(2, 34)}`}

@@ -1,7 +1,9 @@
 /** The network's folder belongs in version control, and the secrets in it do not. */
+
 import { spawnSync } from 'node:child_process'
 import { globSync } from 'node:fs'
 import path from 'node:path'
+import { inputError } from '@nexus/kit/errors'
 import { findBookFile } from '@nexus/payments/bridge/role'
 import { isInside, readSettings } from '@nexus/runtime/backup/named-files'
 import { planIgnoring } from '../../engine/files.ts'
@@ -17,7 +19,7 @@ import type { World } from '../world.ts'
 const NO_PUBLIC_URL = /^$/
 const KEY_FIELD = /(authorization|api.?key|password|secret|token)$/i
 
-export async function planSecrets({ file, folder }: Pick<World, 'file' | 'folder'>) {
+function listSecrets({ file, folder }: Pick<World, 'file' | 'folder'>): string[] {
   const named = listNamedFiles(file, folder.at())
     .filter(one => isSecret(one) || (/\.(connection|gateway)$/.test(one.setting) && hasKeyInText(one.file)))
     .map(one => one.file)
@@ -26,15 +28,28 @@ export async function planSecrets({ file, folder }: Pick<World, 'file' | 'folder
     .map(name => folder.at(name))
     .filter(name => name !== folder.at() && isInside(folder.at(), name) && !isInside(folder.at(names.node), name))
     .map(name => path.relative(folder.at(), name))
-  const secrets = [...(folder.has(names.node) ? [names.node] : []), ...new Set(outsideNode)]
+  return [...(folder.has(names.node) ? [names.node] : []), ...new Set(outsideNode)]
+}
+
+const describeTracked = (name: string): string =>
+  `Git already tracks the secret ${name}: run \`git rm -r --cached ${name}\`, and replace the secret if others can read the repository`
+
+export async function planSecrets(world: Pick<World, 'file' | 'folder'>) {
+  const secrets = listSecrets(world)
   return [
-    ...secrets.flatMap(name => planIgnoring(folder, name)),
-    ...listTracked(folder, secrets).map(name =>
-      warning(
-        `Git already tracks the secret ${name}: run \`git rm -r --cached ${name}\`, and replace the secret if others can read the repository`,
-      ),
-    ),
+    ...secrets.flatMap(name => planIgnoring(world.folder, name)),
+    ...listTracked(world.folder, secrets).map(name => warning(describeTracked(name))),
   ]
+}
+
+/** Each apply ends with a commit, which would publish them. @throws NexusError `tracked-secret` */
+export function requireSecretsUntracked(world: Pick<World, 'file' | 'folder'>): void {
+  const tracked = listTracked(world.folder, listSecrets(world))
+  if (tracked.length === 0) return
+  const remedy = 'If the repository encrypts these files, add --tracked-secrets'
+  throw inputError('tracked-secret', `nothing was changed. ${tracked.map(describeTracked).join('. ')}. ${remedy}`, {
+    tracked,
+  })
 }
 
 /** A connection or a gateway should only name its key: by a file, or by a variable in braces. */

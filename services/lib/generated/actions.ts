@@ -557,6 +557,8 @@ export type NexusActions = {
     approve: ActionMethod<{
       /** Signed orders */
       orders: string
+      /** I have found each reversal on the provider's statement */
+      reversed?: boolean | undefined
     }>
     /** Ends the orders that the provider has abandoned, and collects its debts. The people are then owed their money again. Anyone can do this. */
     recover: ActionMethod<Record<string, never>>
@@ -820,7 +822,7 @@ export type NexusActions = {
     give: ActionMethod<{
       /** Address of the round */
       round: Address
-      /** Donations, as PROJECT=AMOUNT in base units */
+      /** Donations, as PROJECT=AMOUNT */
       gifts: Code
       /** Number of the token in the round */
       token?: number | undefined

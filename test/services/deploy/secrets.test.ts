@@ -5,7 +5,7 @@ import path from 'node:path'
 import { expect } from 'chai'
 import { openFolder } from '../../../deploy/apply/folder.ts'
 import type { NetworkFile } from '../../../deploy/apply/schema.ts'
-import { planSecrets } from '../../../deploy/apply/steps/secrets.ts'
+import { planSecrets, requireSecretsUntracked } from '../../../deploy/apply/steps/secrets.ts'
 import { loadVariables } from '../../../services/cli/src/node/variables.ts'
 import { writeSecrets } from '../../../services/cli/src/shared/secrets.ts'
 
@@ -65,13 +65,16 @@ describe("the secrets in a network's folder", () => {
     expect(await plan({})).to.deep.equal([])
   })
 
-  it('are warned of while Git tracks them', async () => {
+  it('stop an apply while Git tracks them', async () => {
     const file = { heartbeat: { urlFile: 'ping' } }
     put('ping')
     git('add', '.')
     await apply(file)
     const [, remedy = ''] = /`git (.+)`/.exec(`${(await plan(file))[0]?.text}`) ?? expect.fail('no warning')
+    const check = () => requireSecretsUntracked({ file: file as NetworkFile, folder: openFolder(root) })
+    expect(check).to.throw(remedy)
     git(...remedy.split(' '))
+    expect(check).not.to.throw()
     expect([await plan(file), listAdded()]).to.deep.equal([[], []])
   })
 

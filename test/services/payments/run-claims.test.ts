@@ -1,5 +1,6 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { inspect } from 'node:util'
+import { planDeclared } from '@nexus/actions/action'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { openStore } from '@nexus/runtime/database/sqlite'
 import { silentLog } from '@nexus/runtime/service/log'
@@ -18,6 +19,7 @@ import { draftVerdict } from '../../../services/payments/src/bridge/runs/protoco
 import { chooseSequence, mayUseSequence } from '../../../services/payments/src/bridge/runs/sequences.ts'
 import { planApproval } from '../../../services/payments/src/payouts/approve-orders.ts'
 import { draftPayouts } from '../../../services/payments/src/payouts/draft.ts'
+import { approveOrders } from '../../../services/payments/src/payouts/duties/orders.ts'
 import { preparePayouts } from '../../../services/payments/src/payouts/prepare.ts'
 import { dropBatch } from '../../../services/payments/src/payouts/record.ts'
 import { reviewImport } from '../../../services/payments/src/payouts/review/review.ts'
@@ -82,13 +84,22 @@ describe("what officers can order after a provider's return (long)", function ()
     )
     dropBatch(w.store, number)
     const parties = `--approver ${w.terms.approver} --provider ${w.terms.provider}`
-    for (const command of [
-      `order --template pawapay ${parties} --retry --out again.json --key-env OFFICER`,
-      'approve again.json --key-env MANAGER --yes',
-    ])
-      expect((await w.fiat(command)).match(/repeats 2 payments that the committee confirmed/g), command).to.have.length(
-        1,
-      )
+    const countWarnings = async (command: string) =>
+      (await w.fiat(command)).match(/repeats 2 payments that the committee confirmed/g)?.length
+    expect(
+      await countWarnings(`order --template pawapay ${parties} --retry --out again.json --key-env OFFICER`),
+    ).to.equal(1)
+    const approve = 'approve again.json --key-env MANAGER --yes'
+    expect(await w.fiat(approve)).to.match(/says came back: 2\..*--reversed/s)
+    const planAction = (reversed?: string) =>
+      planDeclared({ chain: w.network, account: w.terms.approver }, approveOrders, {
+        orders: readFileSync(w.file('again.json'), 'utf8'),
+        reversed,
+      })
+    expect(await planAction().catch(error => error)).to.include({ code: 'confirmed-again', risk: 'reversed' })
+    expect((await planAction('true')).calls).to.have.length(1)
+    expect((await w.lastRun()).runId).to.equal(one.runId)
+    expect(await countWarnings(`${approve} --reversed`)).to.equal(1)
     expect([one, await w.lastRun()].map(({ run }) => isMarked(run))).to.deep.equal([false, true])
   })
 

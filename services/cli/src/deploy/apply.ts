@@ -14,7 +14,7 @@ import { resolveSigner } from '@nexus/runtime/signer/schema'
 import { vaultFiles } from '../fiat/shared.ts'
 import { createValues } from '../node/values/values.ts'
 import { action } from '../shared/define.ts'
-import { jsonOption, optional, withDefault } from '../shared/fields.ts'
+import { flag, jsonOption, optional, withDefault } from '../shared/fields.ts'
 import { openChain, openNetwork, requireRpc } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
@@ -119,6 +119,7 @@ export const apply = action({
     rpc,
     maxFee,
     calls: optional('file', 'Only have the admin send these calls, as `--as-calls` prints them'),
+    trackedSecrets: flag('Go on although Git tracks a secret of this folder, such as in an encrypted repository'),
     ...signerOptions,
     ...consentOptions,
   },
@@ -134,7 +135,14 @@ export const apply = action({
     }
     const say = (line: string) => process.stderr.write(`${printable(line)}\n`)
     const { done, left } = await asVerdict(() =>
-      applyNetwork(deps, { fileName: input.file, callsFile: input.calls, account, say, confirm }),
+      applyNetwork(deps, {
+        fileName: input.file,
+        callsFile: input.calls,
+        allowsTrackedSecrets: input.trackedSecrets,
+        account,
+        say,
+        confirm,
+      }),
     )
     emit(input.json === true, { done, left }, () => {
       if (done.length === 0)

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs'
+import { planParsed } from '@nexus/actions/action'
 import { amountText, assetAt } from '@nexus/actions/asset'
 import { inputError } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/formats/currency'
 import { findingText } from '@nexus/payments/formats/finding'
 import { currencyCode } from '@nexus/payments/formats/orders/order'
 import { readTemplate } from '@nexus/payments/formats/template'
-import { planApproval } from '@nexus/payments/payouts/approve-orders'
+import { approveOrders, type OwnRecords } from '@nexus/payments/payouts/duties/orders'
 import { journalOrders } from '@nexus/payments/payouts/journal'
 import { listLeftOut } from '@nexus/payments/payouts/left-out'
 import { nextPartName, readOrderFile } from '@nexus/payments/payouts/order-file'
@@ -26,6 +27,7 @@ import { vaultOptions } from './fields.ts'
 import { leftOutJson, leftOutLines } from './left-out.ts'
 import { changeRows, planChanges, readOrderChanges, requireSigningKey, signChanges } from './payee-changes.ts'
 import { openRegister, withProgramme } from './shared.ts'
+import { unlessDone } from './unless-done.ts'
 
 export const approve = transaction({
   description: 'Approve orders that another person signed: their money goes into escrow, and the provider can pay',
@@ -36,10 +38,14 @@ export const approve = transaction({
     template: optional('name', 'How the provider pays, as for `nexus fiat order`, if a rule asks about the provider'),
     payees: flag('In place of a file: sign the heirs and changed numbers that wait. It sends no transaction'),
     initiator: optional('address', 'With --payees: the account that signs the orders of these people'),
+    reversed: flag(
+      'Repeat confirmed payments that the provider gave back, once you have found each reversal on its statement',
+    ),
     ledger: ledgerOptions.ledger,
     ...vaultOptions,
   },
   requires: ordersAt,
+  actions: [approveOrders],
   async plan(input, deps) {
     const { file: name, people } = input
     if ((name === undefined) !== (input.payees === true))
@@ -50,16 +56,14 @@ export const approve = transaction({
     const vault = await openRegister(input)
     const { network, account } = deps
     const view = file.run && (await readRuns(network))
-    const { calls, orders, listed } = await planApproval(network, {
-      name,
-      file,
-      approver: account.address,
-      vault,
-      view,
-    })
+    const records: OwnRecords = { name, vault, view }
+    const context = { chain: network, account: account.address, ...records }
+    const planned = await unlessDone(planParsed(context, approveOrders, { orders: file, reversed: input.reversed }))
+    const [first] = planned ? withLines(planned.orders, planned.listed) : []
+    if (!planned || !first)
+      return { calls: [], effects: { orders: 0 }, text: 'all orders of this file were sent already' }
+    const { calls, orders, listed } = planned
     const open = withLines(orders, listed)
-    const [first] = open
-    if (!first) return { calls: [], effects: { orders: 0 }, text: 'all orders of this file were sent already' }
     const template = input.template === undefined ? undefined : readTemplate(input.template)
     const review = await withProgramme(input, store =>
       reviewOrderFile({ store, vault, network }, { ...file, orders, listed }, now(), template),

@@ -1,11 +1,13 @@
+import { planParsed } from '@nexus/actions/action'
 import { planDenial, planPack } from '@nexus/payments/bridge/recovery'
-import { planRecovery } from '@nexus/payments/payouts/late-orders'
+import { recoverOrders } from '@nexus/payments/payouts/duties/orders'
 import { ordersAt } from '@nexus/payments/store/onchain/contract'
 import { count } from '../pay/shared.ts'
 import { required, requiredList } from '../shared/fields.ts'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
+import { unlessDone } from './unless-done.ts'
 
 const countBoth = (orders: number, runs: number): string =>
   [(orders > 0 || runs === 0) && count(orders, 'order'), runs > 0 && count(runs, 'run')].filter(Boolean).join(' and ')
@@ -15,19 +17,21 @@ export const recover = transaction({
     'Get back the money of orders that no provider took in time, give the bonds of providers that did not answer to the commons, and collect their debts as far as their deposits reach. Anyone can do this.',
   example: '',
   requires: ordersAt,
-  async plan(_, { network }) {
-    const { calls, returned, bonds, debts, runs } = await planRecovery(network)
+  actions: [recoverOrders],
+  async plan(_, deps) {
+    const planned = await unlessDone(
+      planParsed({ chain: deps.network, account: deps.account.address }, recoverOrders, {}),
+    )
+    if (!planned) return { calls: [], effects: { returned: 0, bonds: 0 }, text: 'no provider is late' }
+    const { returned, bonds, debts, runs } = planned.late
     return {
-      calls,
+      calls: planned.calls,
       effects: { returned, bonds, ...(debts > 0 && { debts }), ...(Object.values(runs).some(Boolean) && { runs }) },
-      text:
-        calls.length === 0
-          ? 'no provider is late'
-          : rows('Act on providers that are late', [
-              ['money comes back', countBoth(returned, runs.returned)],
-              ['bonds are lost', countBoth(bonds, runs.bonds)],
-              ...(debts + runs.debts > 0 ? [['debts are collected', countBoth(debts, runs.debts)] as const] : []),
-            ]),
+      text: rows('Act on providers that are late', [
+        ['money comes back', countBoth(returned, runs.returned)],
+        ['bonds are lost', countBoth(bonds, runs.bonds)],
+        ...(debts + runs.debts > 0 ? [['debts are collected', countBoth(debts, runs.debts)] as const] : []),
+      ]),
     }
   },
 })

@@ -1,5 +1,6 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Readable } from '@nexus/actions/reading'
+import { requireRiskAccepted } from '@nexus/actions/risk'
 import { LINES } from '@nexus/cover/runs/formats'
 import { recordsOf } from '@nexus/cover/runs/list'
 import type { RunsView } from '@nexus/cover/runs/view'
@@ -7,6 +8,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import type { PlannedRun } from '../payouts/runs/approve.ts'
 import { ordersAt, readEach, toMulticalls } from '../store/onchain/contract.ts'
+import { say } from './duties/messages.ts'
 import type { OrderFile } from './order-file.ts'
 
 /** Pages load it only for a file with a run. */
@@ -15,6 +17,15 @@ const loadRunCheck = () => import('../payouts/runs/approve.ts')
 /** What this needs of a vault. */
 interface Payees {
   get(payee: Hex): unknown
+}
+
+export interface Approval {
+  name: string
+  file: OrderFile
+  approver: Address
+  vault?: Payees | undefined
+  view?: RunsView | undefined
+  reversed?: boolean | undefined
 }
 
 export const isForNetwork = ({ chainId, contract, run }: OrderFile, manifest: Readable['manifest']): boolean =>
@@ -26,17 +37,12 @@ export const isForNetwork = ({ chainId, contract, run }: OrderFile, manifest: Re
  * Plans the calls that open the run and the orders of a file. It recomputes the run, and leaves out what was opened before.
  * @param approval.name names the file in errors
  * @param approval.vault the approver's own copy, which must know every payee. A browser has none, and shows the payees instead
- * @throws NexusError `wrong-chain`, `not-approver`, `unknown-payee`, and as `requireRight`
+ * @param approval.reversed lets the run repeat payments that were confirmed, and that only the provider says came back
+ * @throws NexusError `wrong-chain`, `not-approver`, `unknown-payee`, `confirmed-again`, and as `requireRight`
  */
 export async function planApproval(
   { client, manifest }: Readable,
-  {
-    name,
-    file,
-    approver,
-    vault,
-    view,
-  }: { name: string; file: OrderFile; approver: Address; vault?: Payees; view?: RunsView | undefined },
+  { name, file, approver, vault, view, reversed }: Approval,
 ): Promise<{ calls: PlannedCall[]; orders: OrderFile['orders']; listed?: PlannedRun }> {
   const at = ordersAt(manifest)
   if (!isForNetwork(file, manifest))
@@ -61,6 +67,8 @@ export async function planApproval(
     throw inputError('unknown-payee', `the vault does not know ${unknown} of the payees: ask who signed this file`, {
       unknown,
     })
+  const count = listed?.confirmedAgain ?? 0
+  if (count > 0) requireRiskAccepted({ reversed }, 'confirmed-again', say('confirmedAgain', { count }), { count })
   const data = orders.map(({ recipient, order, signature }) =>
     encodeFunctionData({ abi: at.abi, functionName: 'open', args: [recipient, order, signature] }),
   )

@@ -10,6 +10,7 @@ export const say = defineMessages('payments', {
   approveCall: 'Approve signed orders: transaction {step} of {steps}.',
   confirmedAgain:
     'Payments that were confirmed before, and that only the provider says came back: {count}. Find each reversal on its statement first, or people are paid twice.',
+  reversed: "I have found each reversal on the provider's statement",
   allApproved: 'All of these orders are approved already.',
   approved: 'The orders are with the provider.',
   signTask: 'Sign orders for {amount} on the payments desk. People who wait: {count}',

@@ -1,22 +1,34 @@
 /** What officers and providers do about orders to pay people by bank or phone. */
-import { type ActionCall, actionCall, defineAction } from '@nexus/actions/action'
+
+import { type ActionCall, type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
 import { assetAt } from '@nexus/actions/asset'
-import { choiceField, hashField, textField } from '@nexus/actions/fields'
+import { type ActionField, choiceField, hashField, textField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Readable } from '@nexus/actions/reading'
+import { riskField } from '@nexus/actions/risk'
 import { toSender } from '@nexus/actions/sender'
 import { readEvents } from '@nexus/runtime/events/read'
 import type { Address } from 'viem'
 import { ordersAt, readEach } from '../../store/onchain/contract.ts'
 import { STATES } from '../../store/onchain/known-orders.ts'
-import { planApproval } from '../approve-orders.ts'
+import { type Approval, planApproval } from '../approve-orders.ts'
 import { planRecovery } from '../late-orders.ts'
-import { readOrderFile } from '../order-file.ts'
+import { type OrderFile, readOrderFile } from '../order-file.ts'
 import { say } from './messages.ts'
 
 const inSteps = (name: 'approveCall' | 'recoverCall', calls: readonly PlannedCall[]): ActionCall[] =>
-  calls.map((call, n) => actionCall(say(name, { step: n + 1, steps: calls.length }), call))
+  calls.map((call, n) => ({ ...call, sentence: say(name, { step: n + 1, steps: calls.length }) }))
+
+const ORDERS_NAME = 'the file of orders'
+
+const ordersField: ActionField<OrderFile> = {
+  ...textField(say('orders'), Number.MAX_SAFE_INTEGER),
+  parse: text => readOrderFile(ORDERS_NAME, JSON.parse(text)),
+}
+
+/** What a command adds to the context: the name of the file, the approver's vault, and the runs that it has read. */
+export type OwnRecords = Partial<Pick<Approval, 'name' | 'vault' | 'view'>>
 
 export const approveOrders = defineAction({
   name: 'payments.approve',
@@ -24,14 +36,21 @@ export const approveOrders = defineAction({
   about: say('approveAbout'),
   who: say('approver'),
   done: say('approved'),
-  fields: { orders: textField(say('orders'), Number.MAX_SAFE_INTEGER) },
-  async plan({ chain, account }, { orders }) {
-    const name = 'the file of orders'
-    const file = readOrderFile(name, JSON.parse(orders))
-    const { calls, listed } = await planApproval(chain, { name, file, approver: account })
+  fields: { orders: ordersField, reversed: riskField(say('reversed')) },
+  async plan(context: ActionContext & OwnRecords, { orders: file, reversed }) {
+    const { chain, account, name = ORDERS_NAME, vault, view } = context
+    const { calls, orders, listed } = await planApproval(chain, {
+      name,
+      file,
+      approver: account,
+      vault,
+      view,
+      reversed,
+    })
     if (calls.length === 0) throw refusal('nothing-due', say('allApproved'))
     const count = listed?.confirmedAgain ?? 0
-    return { calls: inSteps('approveCall', calls), ...(count > 0 && { warnings: [say('confirmedAgain', { count })] }) }
+    const warnings = count > 0 ? [say('confirmedAgain', { count })] : []
+    return { calls: inSteps('approveCall', calls), warnings, orders, listed }
   },
 })
 
@@ -43,9 +62,9 @@ export const recoverOrders = defineAction({
   done: say('recovered'),
   fields: {},
   async plan(context) {
-    const { calls } = await planRecovery(toSender(context).network)
+    const { calls, ...late } = await planRecovery(toSender(context).network)
     if (calls.length === 0) throw refusal('nothing-due', say('noneLate'))
-    return { calls: inSteps('recoverCall', calls) }
+    return { calls: inSteps('recoverCall', calls), late }
   },
 })
 
