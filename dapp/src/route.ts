@@ -31,7 +31,8 @@ export type Route =
   /** `id`: the account that applied to the round, or the number of its project. */
   | { screen: 'project'; address: Address; id: string }
   | { screen: 'roundProposal'; address: Address; verb: string; query: string }
-  | { screen: 'offers' }
+  /** Links that people have received can carry a signed quote as `code`. The page ignores it, and it stays private. */
+  | { screen: 'offers'; code: string }
   /** `code` is empty for the page that opens files. */
   | { screen: 'claim' | 'credential'; code: string }
   /** A request of an AI agent, and a decision that it prepared. */
@@ -72,10 +73,10 @@ export function routeOf(hash: string): Route {
     isAddress(id, { strict: false })
   )
     return { screen, address: getAddress(id) }
-  if (screen === 'claim' || screen === 'credential') return { screen, code: id }
+  if (screen === 'offers' || screen === 'claim' || screen === 'credential') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'studio') return { screen, task: id, id: rest }
-  if (screen === 'rails' || screen === 'offers') return { screen }
+  if (screen === 'rails') return { screen }
   if (screen === 'staking') return isAddress(id, { strict: false }) ? { screen, address: getAddress(id) } : { screen }
   if (screen === 'readings') return { screen }
   if (screen === 'packs') return { screen, id }
