@@ -10,6 +10,7 @@ import { ADOPTION, formatProposal, hasFailed, isUnderWay } from '@nexus/governan
 import { formatTitle } from '@nexus/governance/rail/file/repeats'
 import { createdProposals } from '@nexus/governance/rail/list'
 import type { RailView } from '@nexus/governance/rail/read'
+import { checkRailPayments } from '@nexus/governance/treasury/rail'
 import { sum } from '@nexus/kit/bigint'
 import { canonicalBytes } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
@@ -178,7 +179,10 @@ async function propose(
   const title = formatTitle(change ? `${rail.name} (${describeFileChange(change).words})` : rail.name, batch.count)
   const description = formatProposal({ title, motions, notes, fileHash })
   const draft = { calls: orIdleCall(world, rail, [...ready.values()].flat()), description, aepIds: [], effects: null }
-  const { calls } = await planProposal(network, rail, clerk.account.address, draft)
+  // The file's motions follow from the chain's state, so a payment that equals an earlier one is meant.
+  const account = clerk.account.address
+  const marked = await checkRailPayments({ chain: network, account }, rail, { ...draft, again: true })
+  const { calls } = await planProposal(network, rail, account, { ...draft, description: marked })
   if ((await createdProposals(network, rail)).length > batch.count)
     throw tryAgainError('run-in-progress', 'somebody has just made a proposal, which may be the same: apply again')
   await send(clerk, calls)

@@ -9,6 +9,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { draftDecision } from '../decision/builder/draft.ts'
 import { DraftForm } from '../decision/builder/draft-form.tsx'
 import { Review } from '../decision/builder/review.tsx'
+import { AgainField, isAgain } from '../decision/treasury/again-field.tsx'
 import { Confirmation } from '../rail/propose/confirmation.tsx'
 import { readDraft } from '../rail/propose/draft.ts'
 import type { Typed } from '../ui/form.tsx'
@@ -32,16 +33,29 @@ export function ProposeForm({ body, action, texts, backHref, remedy, children }:
 
   /** The proposal carries the reason, so no call publishes it. */
   async function planCalls(typed: Typed) {
-    const { calls } = await plan(body.address, action, { ...(await texts(typed)), reason: typed('reason') })
+    const given = { ...(await texts(typed)), reason: typed('reason'), again: `${isAgain(typed)}` }
+    const { calls } = await plan(body.address, action, given)
     return calls.filter(call => !call.isOptional).map(call => ({ to: call.address, data: dataOf(call) }))
   }
-  const form = { title: say(action.title), about: say(action.about), listHref: backHref, remedy, children }
+  const fields = (
+    <>
+      {children}
+      {action.name === 'round.release' && <AgainField />}
+    </>
+  )
+  const form = { title: say(action.title), about: say(action.about), listHref: backHref, remedy, children: fields }
   if (body.kind === 'nvm')
     return (
       <DraftForm
         {...form}
         read={async typed =>
-          draftDecision(suite, { kind: 'calls', json: await planCalls(typed) }, typed('reason'), undefined)
+          draftDecision(
+            suite,
+            { kind: 'calls', json: await planCalls(typed) },
+            typed('reason'),
+            undefined,
+            isAgain(typed),
+          )
         }
         review={(draft, edit) => <Review draft={draft} edit={edit} />}
       />
@@ -61,6 +75,7 @@ export function ProposeForm({ body, action, texts, backHref, remedy, children }:
             rail,
             { kind: 'calls', calls: calls.map(call => ({ ...call, value: 0n })) },
             typed('reason'),
+            isAgain(typed),
           ),
         }
       }}

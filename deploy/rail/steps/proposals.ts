@@ -8,6 +8,8 @@ import { hasFailed, isUnderWay } from '@nexus/governance/rail/file/proposals'
 import { listRepeated, repeatText } from '@nexus/governance/rail/file/repeats'
 import { actionArgs, proposalDocument } from '@nexus/governance/rail/proposal'
 import { consentFor, type RailView, readProposal } from '@nexus/governance/rail/read'
+import { railTreasury } from '@nexus/governance/treasury/rail'
+import { requireNotHeld } from '@nexus/governance/treasury/twins'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { zeroHash } from 'viem'
 import { toAccount } from 'viem/accounts'
@@ -82,6 +84,8 @@ async function planStep(
   const isDoneByAnother = async () => (await readProposal(network, rail, proposal)).state !== proposal.state
   try {
     await simulateCall({ network, account: toAccount(sender), abi: eventsAndErrorsAbi }, call)
+    if (functionName === 'execute')
+      await requireNotHeld(railTreasury(network, rail), { id: `${proposal.proposalId}`, calls: proposal.calls })
   } catch (error) {
     if (!(await isDoneByAnother())) return warning(`nobody can ${text} now: ${refusalText(error)}`)
   }

@@ -17,6 +17,7 @@ import { openJournalStore } from '@nexus/runtime/transactions/journal-store'
 import { resumeTransactions } from '@nexus/runtime/transactions/send'
 import { type Address, keccak256, stringToBytes } from 'viem'
 import { isApproval } from './approval.ts'
+import { DEVELOPMENT_CHAINS, rememberLastBlock } from './caught-up.ts'
 import type { PlannedCall } from './planned-call.ts'
 import { withChainErrors } from './reading.ts'
 import { type Sender, type SendingContext, sendDeps } from './send-calls.ts'
@@ -42,7 +43,6 @@ interface PlanRecord<P> {
   indexName: string
 }
 
-const DEVELOPMENT_CHAINS = [31_337, 1_337]
 /** Longer plans pay out lists. They are planned again from what the chain has paid. */
 const MAX_STORED_CALLS = 500
 /** After these errors the stored calls cannot go on. The repetition plans anew, and skips the calls that were mined. */
@@ -103,7 +103,9 @@ async function runAlone<P extends StoredPlan, T>(
   const journal = await openJournal(store, id)
   const planName = `${id}.plan`
   const matters = ({ state, role }: JournalEntry) => state !== 'mined' || role === 'step'
+  let chainId: number | undefined
   async function clear(): Promise<void> {
+    if (chainId !== undefined) await rememberLastBlock(store, chainId, journal.entries)
     journal.entries = []
     await journal.save()
     await deletePlan()
@@ -119,6 +121,7 @@ async function runAlone<P extends StoredPlan, T>(
     journal,
     done: [],
     async resume(sender) {
+      chainId = sender.network.manifest.chainId
       if (await wasReset(sender, journal)) await clear()
       await resumeTransactions(sendDeps({ ...sender, sending: operation }))
       if (!journal.entries.some(matters)) await clear()
@@ -126,6 +129,7 @@ async function runAlone<P extends StoredPlan, T>(
       return readPlan()
     },
     async storePlan(sender, plan) {
+      chainId = sender.network.manifest.chainId
       if (plan.calls.length === 0 || plan.calls.length > MAX_STORED_CALLS) return deletePlan()
       if (plan.calls.some(call => call.isDifference)) return deletePlan()
       const indexName = `${callsId(sender.network.manifest, sender.account.address, plan.calls)}.calls`

@@ -209,7 +209,9 @@ export function readCallsFile(json: unknown, manifest: Manifest, rail?: RailAddr
   const sender = rail?.timelock ?? manifest.governance?.safe
   const own = sender ? unwrapExport(json, file, manifest.chainId, sender) : json
   return parseCalls(
-    isBuilderFile(own) ? readBuilderFile(own, file, manifest.chainId, sender) : own,
+    isBuilderFile(own)
+      ? readBuilderFile(own, file, manifest.chainId, sender && { address: sender, isSafe: !rail })
+      : own,
     contractsOf(manifest, rail),
   )
 }

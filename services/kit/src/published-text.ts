@@ -34,6 +34,20 @@ export const isDiscussionUrl = (url: string): boolean => /^https:\/\/[^\s/?#]\S*
 export const withDiscussion = (text: string, url: string | undefined): string =>
   url?.trim() ? `${text.trimEnd()}\n\nDiscussion: ${url.trim()}`.replace(/^\n+/, '') : text
 
+/** Ends a text with a paragraph for each line. A link to the discussion stays last. */
+export function withLines(whole: string, lines: readonly string[]): string {
+  if (lines.length === 0) return whole
+  const { text, url } = splitDiscussion(whole)
+  return withDiscussion([text, ...lines].filter(Boolean).join('\n\n'), url)
+}
+
+/** For a text that is not on chain: the lines stand in place of its address, or in the address's fragment. A `data:` URI stays as it is. */
+export function uriWithLines(uri: string, lines: readonly string[]): string {
+  const encoded = encodeURIComponent(withLines('', lines))
+  if (encoded === '' || uri.startsWith('data:')) return uri
+  return uri === '' ? `data:,${encoded}` : `${uri}${uri.includes('#') ? '%0A' : '#'}${encoded}`
+}
+
 /** Takes the link of `withDiscussion` off a text. `url` is undefined if its last line has no HTTPS link. */
 export function splitDiscussion(text: string): { text: string; url: string | undefined } {
   const body = text.trimEnd()

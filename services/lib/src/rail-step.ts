@@ -1,5 +1,7 @@
 /** Queueing, executing and cancelling a rail's proposal differ only in the governor's function. */
+import { planChecked } from '@nexus/actions/check-again'
 import type { PlannedCall } from '@nexus/actions/planned-call'
+import { withChainErrors } from '@nexus/actions/reading'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { planProposalStep } from '@nexus/governance/rail/declared/proposal-steps'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
@@ -28,10 +30,11 @@ export type RailStepErrorCode = GetRailProposalErrorCode | SendErrorCode | 'repe
 
 export async function prepareRailStep(
   client: Client,
-  parameters: RailStepParameters,
+  parameters: RailStepParameters & { again?: boolean | undefined },
   step: 'queue' | 'execute' | 'cancel',
 ): Promise<PreparedRailStep> {
   const sender = await connectSender(client, parameters)
   const proposal = await getRailProposal(client, parameters)
-  return { calls: [await planProposalStep(sender, proposal, step)], proposal }
+  const plan = () => withChainErrors(() => planProposalStep(sender, proposal, step, parameters.again))
+  return planChecked(async () => ({ calls: [await plan()], proposal }))
 }

@@ -392,7 +392,7 @@ describe('the seats of the NVM', function () {
     await says(/Payments: 30\./)
     await write('Why do you propose this?', 'Wages')
     await press('See what it does')
-    await says('The same payment is open already, or was made this month.')
+    await says('The same payment is open already, or was proposed in the last 21 days.')
     await toGovernance()
   })
 

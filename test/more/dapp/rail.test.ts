@@ -341,9 +341,9 @@ describe('a rail in the browser', function () {
     await says('the calls succeed')
   })
 
-  it('warns of another chain’s account, of paying a token, and of two proposals for the same money', async () => {
+  it('warns of another chain’s account, and of two proposals for the same money, and refuses a twin or a token as the payee', async () => {
     const warnings = () => texts(page.locator('.effects .warning li'))
-    async function draft(to: string, amount: string, title: string): Promise<void> {
+    async function draft(to: string, amount: string, title: string, outcome = 'the calls succeed'): Promise<void> {
       await page.goto(`${site.siteUrl}/#/rail/1`)
       await follow('Make a proposal')
       await follow('Pay from the budget')
@@ -354,16 +354,18 @@ describe('a rail in the browser', function () {
       await fill('Title', title)
       await fill('Why do you propose this?', 'The fishers asked for it')
       await press('See what it does')
-      await page.getByText('the calls succeed').waitFor()
+      await page.getByText(outcome).waitFor()
     }
     await draft(supplier.address, '400', 'Buy a boat')
     expect(await warnings()).to.deep.equal([])
     await propose()
+    await draft(supplier.address, '400', 'Buy it twice', 'The same payment is open already')
+    await page.getByLabel('Pay even what is open already').check()
+    await press('See what it does')
+    await says('This repeats a payment on purpose.')
+    expect((await warnings()).join()).to.include('which is still open: 1')
+    await draft(site.manifest.assets['nxUSD'] ?? '', '149.5', 'Paste the wrong address', 'the money would be lost')
     // The treasury holds 549.50.
-    await draft(site.manifest.assets['nxUSD'] ?? '', '149.5', 'Paste the wrong address')
-    expect(await warnings()).to.deep.equal([
-      'Asset:nxUSD is the contract of a token, and no person’s account. Money that is paid to it is lost.',
-    ])
     await draft(supplier.address, '149.51', 'Mend the jetty')
     expect((await warnings()).join()).to.match(/^Other open proposals want 400 nxUSD .* only 549.50 nxUSD/)
     await page.goto(`${site.siteUrl}/#/rail/1`)

@@ -1,5 +1,7 @@
 /** The treasuries of the seats and of a rail, by the commands. The tests build on each other. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
@@ -7,6 +9,11 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { governanceOf } from '@nexus/governance/contracts'
 import { effectLines } from '@nexus/governance/effects/text'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { readKeeperConfig } from '@nexus/payout/keeper/config'
+import { configurationOf } from '@nexus/payout/keeper/create'
+import { startKeeper } from '@nexus/payout/keeper/keeper'
+import { accounts } from '@nexus/practice/local/accounts'
+import { writeKeystore } from '@nexus/practice/local/keys'
 import { expect } from 'chai'
 import {
   type Address,
@@ -29,6 +36,7 @@ import * as sdk from '../../../services/lib/src/index.ts'
 import * as testing from '../../../services/lib/src/testing.ts'
 import { spawnAnvil } from '../../support/anvil.ts'
 import { nexus } from '../../support/nexus.ts'
+import { eventually } from '../../support/process.ts'
 
 const people = Array.from({ length: 20 }, (_, addressIndex) =>
   mnemonicToAccount(`${'test '.repeat(11)}junk`, { addressIndex }),
@@ -60,13 +68,13 @@ describe('the treasuries of the seats and of a rail (long)', () => {
       .map(line => line.split(','))
   const balanceOf = (account: Address) =>
     chain.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] })
-  async function run(line: string, by = 0): Promise<string> {
+  async function run(line: string, by = 0, rpc = url): Promise<string> {
     const KEY = toHex(people[by]?.getHdKey().privateKey ?? expect.fail('no key'))
     const env = {
       HOME: folder,
       KEY,
       NEXUS_KEY_ENV: 'KEY',
-      NEXUS_RPC: url,
+      NEXUS_RPC: rpc,
       NEXUS_MANIFEST: 'manifest.json',
       NEXUS_EVENT_CACHE: 'off',
     }
@@ -85,6 +93,54 @@ describe('the treasuries of the seats and of a rail (long)', () => {
     effectLines(
       (await sdk.prepareProposeToRail(client, { manifest, calls, description: 'Try' })).effects,
     ).warnings.join(' ')
+
+  const payee = (byte: string) => getAddress(`0x${byte.repeat(20)}`)
+  const transfer = (to: Address, assets = 1_000_000n) => [
+    { contract: 'Asset', function: 'transfer', args: [to, assets] },
+  ]
+  const bySeat = (to: Address, seat = 0) => ({
+    manifest,
+    calls: transfer(to),
+    rationale: 'Wages',
+    account: people[SEAT + seat],
+  })
+  const toRail = (to: Address, description: string) => ({
+    manifest,
+    action: { kind: 'spend', to, assets: 1_000_000n },
+    description,
+  })
+  const refusalOf = (work: Promise<unknown>) =>
+    work.then(
+      () => 'nothing was refused',
+      error => `${error.code}: ${error.message}`,
+    )
+  /** Sends a prepared call without any further check, as a rival in the same block or an earlier release does. */
+  async function sendRaw({ calls: [call] }, account = people[0]) {
+    const hash = await sendTransaction(client, { account, to: call.address, data: encodeFunctionData(call) })
+    await chain.waitForTransactionReceipt({ hash })
+  }
+  /** An endpoint in front of the chain. `intercept` may answer a request itself. */
+  async function withEndpoint(intercept, use: (rpc: string) => Promise<void>) {
+    const server = createServer(async (request, response) => {
+      const body = JSON.parse(`${Buffer.concat(await request.toArray())}`)
+      async function answer(one) {
+        const result = await intercept(one)
+        if (result) return { jsonrpc: '2.0', id: one.id, result }
+        const headers = { 'content-type': 'application/json' }
+        return (await fetch(url, { method: 'POST', headers, body: JSON.stringify(one) })).json()
+      }
+      response.setHeader('content-type', 'application/json')
+      response.end(JSON.stringify(Array.isArray(body) ? await Promise.all(body.map(answer)) : await answer(body)))
+    })
+    await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+    try {
+      await use(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+    } finally {
+      server.closeAllConnections()
+      server.close()
+    }
+  }
+  const clientAt = (rpc: string) => createPublicClient({ transport: http(rpc), pollingInterval: 20, cacheTime: 0 })
 
   before(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'nexus-treasury-'))
@@ -119,7 +175,7 @@ describe('the treasuries of the seats and of a rail (long)', () => {
       .and.include('--again')
     await testing.passDecision(client, { manifest, decisionId })
     expect([await balanceOf(ana), await balanceOf(ben)]).to.deep.equal([100_000_000n, 200_500_000n])
-    expect(await open(`--to ${ana} --amount '100 nxUSD'`)).to.include('has made already this month: 1')
+    expect(await open(`--to ${ana} --amount '100 nxUSD'`)).to.include('has made already: 1')
 
     expect(await run('nvm treasury --csv safe.csv'))
       .to.include('4699.5 nxUSD')
@@ -188,7 +244,7 @@ describe('the treasuries of the seats and of a rail (long)', () => {
   })
 
   it('pay a rail’s table from its budget, and export the movements', async () => {
-    expect(await run(`rail spend --to ${ana} --amount 1 --to ${ben} --description Wages --yes`)).to.include(
+    expect(await run(`rail spend --to ${ana} --amount '1 nxUSD' --to ${ben} --description Wages --yes`)).to.include(
       '--to is given twice',
     )
     const spend = 'rail spend --table wages.csv --description Wages --out wages.json --yes'
@@ -240,6 +296,176 @@ describe('the treasuries of the seats and of a rail (long)', () => {
     expect(await run('rail show'))
       .to.include('holds 40 nxUSD, outside the treasury')
       .and.include('the proposer’s reading: deposit(assets: 40000000')
+  })
+
+  it('refuse a payment for 21 days from its proposal, whatever the calendar says', async () => {
+    const to = payee('a1')
+    const pay = `--to ${to} --amount '1 nxUSD'`
+    const { decisionId } = await sdk.proposeDecision(client, bySeat(to))
+    const { openedAt } = await sdk.getDecision(client, { manifest, decisionId })
+    await testing.passDecision(client, { manifest, decisionId })
+    write('pay.json', JSON.stringify([{ contract: 'Asset', function: 'transfer', args: [to, '1000000'] }]))
+    await cheat('evm_mine', openedAt + 21 * DAY - 60)
+    for (const more of [pay, '--calls pay.json'])
+      expect(await open(more))
+        .to.include(`${decisionId} has made already: 1`)
+        .and.include('add --again')
+    expect(await refusalOf(sdk.proposeDecision(client, bySeat(to)))).to.match(/^repeated-payment: .*again: true/)
+    await cheat('evm_mine', openedAt + 21 * DAY)
+    expect(await open(`${pay} --dry-run`))
+      .to.include('Open a decision')
+      .and.not.include('warning')
+    expect((await sdk.prepareProposeDecision(client, bySeat(to))).effects.warnings).to.deep.equal([])
+  })
+
+  it('refuse a rail’s single payment or file of calls that is open, also from a review that was open', async () => {
+    const to = payee('a2')
+    const review = await sdk.prepareProposeToRail(client, toRail(to, 'Reviewed'))
+    const spend = `rail spend --to ${to} --amount '1 nxUSD' --out one.json --yes`
+    expect(await run(`${spend} --description First`))
+      .to.include('proposal: ')
+      .and.not.include('warning')
+    write(
+      'pay.json',
+      JSON.stringify([{ contract: 'RailTreasury', function: 'spend', args: [to, '1000000', zeroHash] }]),
+    )
+    for (const line of [spend, 'rail propose --calls pay.json --yes'])
+      expect(await run(`${line} --description Second`))
+        .to.include('which is still open: 1')
+        .and.include('add --again')
+    expect(await refusalOf(sdk.proposeToRail(client, toRail(to, 'Second')))).to.match(/^repeated-payment/)
+    expect(await refusalOf(sdk.sendPrepared(client, { manifest, calls: review.calls }))).to.match(/^repeated-payment/)
+    const { proposalId } = await sdk.proposeToRail(client, { ...toRail(to, 'Second'), again: true })
+    const { effects, untrusted } = await sdk.getRailProposal(client, { manifest, proposalId })
+    expect(effects.warnings.map(({ kind }) => kind)).to.deep.equal(['repeats-open'])
+    expect(untrusted.rationale).to.equal('Second\n\nThis repeats a payment on purpose.')
+  })
+
+  it('pay no token’s own address, and take no file that another Safe has built', async () => {
+    const lost = 'is the contract of a token'
+    expect(await open(`--to ${token} --amount '1 nxUSD'`))
+      .to.include(lost)
+      .and.not.include('Open a decision')
+    expect(await run(`rail spend --to ${token} --amount '1 nxUSD' --description X --again --yes`))
+      .to.include(lost)
+      .and.not.include('Propose to')
+    expect(await refusalOf(sdk.proposeDecision(client, bySeat(token)))).to.match(/^pays-token/)
+    expect(await refusalOf(sdk.proposeToRail(client, toRail(token, 'X')))).to.match(/^pays-token/)
+    const data = encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [payee('a3'), 1n] })
+    const meta = { createdFromSafeAddress: payee('a4') }
+    const calls = JSON.stringify({ chainId: `${manifest.chainId}`, meta, transactions: [{ to: token, data }] })
+    write('other.json', calls)
+    const other = `was built for the Safe ${payee('a4')}`
+    expect(await open('--calls other.json')).to.include(other)
+    const action = { manifest, account: people[SEAT], actionName: 'nvm.open', args: { calls, reason: 'X' } }
+    expect(await refusalOf(sdk.writeAction(client, action))).to.include(other)
+  })
+
+  it('wait for an endpoint that lacks the block of the first opening', async () => {
+    const to = payee('a5')
+    const before = await cheat('eth_blockNumber')
+    await sdk.proposeDecision(client, bySeat(to))
+    // It knows the true nonce, as another node of a load balancer does. It catches up when it is asked for that a second time.
+    let asked = 0
+    function lag(one) {
+      if (one.method === 'eth_getTransactionCount' && one.params[1] === 'pending') asked++
+      if (asked >= 2) return undefined
+      one.params = one.params?.map(param => (param === 'latest' ? before : param))
+      return one.method === 'eth_blockNumber' ? before : undefined
+    }
+    await withEndpoint(lag, async rpc => {
+      const line = `nvm open --seat 0 --reason Wages --yes --to ${to} --amount '1 nxUSD'`
+      expect(await run(line, SEAT, rpc))
+        .to.include('which is still open: 1')
+        .and.include('add --again')
+      asked = 0
+      expect(await refusalOf(sdk.proposeDecision(clientAt(rpc), bySeat(to)))).to.match(/^repeated-payment/)
+    })
+  })
+
+  it('tell a seat whose twin came in the same moment, and have the keeper pay only what was meant', async () => {
+    const [raced, racedInSdk, meant, monthly, ofRail, meantByRail] = ['b1', 'b2', 'b3', 'b4', 'b5', 'b6'].map(payee)
+    const seats = await sdk.getSeats(client, { manifest })
+    async function voteFor(decisionId: Hex) {
+      for (const { owner } of seats.slice(0, 5))
+        await sdk.voteOnDecision(client, { manifest, decisionId, account: owner, choice: 'yes', rationale: 'Yes' })
+    }
+    // An earlier release marked nothing, and these are a month apart.
+    const nextMonth = await sdk.prepareProposeDecision(client, bySeat(monthly))
+    await testing.passDecision(client, { manifest, calls: transfer(monthly) })
+    await passDays(21)
+    await sendRaw(nextMonth, people[SEAT])
+
+    const rivals = await Promise.all([raced, racedInSdk].map(to => sdk.prepareProposeDecision(client, bySeat(to, 1))))
+    const waiting = [...rivals]
+    let late = '0x' as Hex
+    const race = async ({ method }) =>
+      void (method === 'eth_sendRawTransaction' && (await sendRaw(waiting.shift(), people[SEAT + 1])))
+    await withEndpoint(race, async rpc => {
+      const printed = await run(`nvm open --seat 0 --reason Wages --yes --to ${raced} --amount '1 nxUSD'`, SEAT, rpc)
+      expect(printed).to.include(`warning: Payments that are also in ${rivals[0].decisionId}`)
+      late = decisionIn(printed)
+      const { warnings } = await sdk.proposeDecision(clientAt(rpc), bySeat(racedInSdk))
+      expect(warnings?.join()).to.include(rivals[1].decisionId)
+    })
+    const first = (await sdk.proposeDecision(client, bySeat(meant))).decisionId
+    const second = decisionIn(await open(`--to ${meant} --amount '1 nxUSD' --again`))
+    // The marked one passes first.
+    for (const id of [rivals[0].decisionId, late, second, first, nextMonth.decisionId]) await voteFor(id)
+
+    const twins = await Promise.all(['One', 'Two'].map(text => sdk.prepareProposeToRail(client, toRail(ofRail, text))))
+    for (const twin of twins) await sendRaw(twin)
+    const proposals = twins.map(({ proposalId }) => proposalId)
+    for (const text of ['One', 'Two'])
+      proposals.push((await sdk.proposeToRail(client, { ...toRail(meantByRail, text), again: true })).proposalId)
+    const read = (proposalId: bigint) => sdk.getRailProposal(client, { manifest, proposalId })
+    const { votingStartsAt, votingEndsAt } = await read(proposals[3])
+    await cheat('evm_mine', votingStartsAt + 1)
+    for (const proposalId of proposals)
+      for (const { account } of rail.members)
+        if ((await read(proposalId)).state === 'active')
+          await sdk.voteOnRailProposal(client, { manifest, proposalId, account, support: 'for' })
+    await cheat('evm_mine', votingEndsAt + 1)
+    for (const proposalId of proposals) await sdk.queueRailProposal(client, { manifest, proposalId })
+    const { readyAt } = await sdk.getDecision(client, { manifest, decisionId: nextMonth.decisionId })
+    await cheat('evm_mine', Math.max(readyAt, (await read(proposals[3])).readyAt) + 3_600)
+
+    // All are due in its first pass.
+    await cheat('anvil_setBalance', accounts.keeper.address, toHex(10n ** 20n))
+    await writeKeystore(accounts.keeper, path.join(folder, 'keystore.json'), path.join(folder, 'passphrase'))
+    const config = configurationOf({ rpcUrls: [url], manifest, port: 0, relayers: [] })
+    const quick = { ...config.chain, confirmations: 1, pollMs: 100, idleMs: 100 }
+    write('keeper.json', JSON.stringify({ ...config, chain: quick, drandUrls: [], logLevel: 'silent' }))
+    const keeper = await startKeeper(readKeeperConfig(path.join(folder, 'keeper.json')))
+    const readPaid = () => Promise.all([raced, meant, monthly, ofRail, meantByRail].map(balanceOf))
+    let commands: string[]
+    try {
+      commands = await eventually('two alarms', async () => {
+        await cheat('evm_mine')
+        const { alarms = [] } = await (await fetch(`${keeper.url}/ready`)).json()
+        const held = alarms.filter(({ code }) => code === 'payment-repeated')
+        const isPaid = (await readPaid()).reduce((a, b) => a + b) >= 8_000_000n
+        return isPaid && held.length >= 2
+          ? held.map(({ message }) => message.split('run: nexus ')[1]).sort()
+          : undefined
+      })
+    } finally {
+      await keeper.stop()
+    }
+    expect(await readPaid()).to.deep.equal([1n, 2n, 2n, 1n, 2n].map(whole => whole * 1_000_000n))
+    expect(commands).to.deep.equal([
+      `nvm execute --decision ${late} --again`,
+      `rail execute ${proposals[1]} --rail ${rail.governor.toLowerCase()} --again`,
+    ])
+    expect(await refusalOf(sdk.executeDecision(client, { manifest, decisionId: late }))).to.match(/^repeated-payment/)
+    expect(await refusalOf(sdk.executeRailProposal(client, { manifest, proposalId: proposals[1] }))).to.match(
+      /^repeated-payment/,
+    )
+    for (const command of commands) {
+      expect(await run(command.replace('--again', '--yes'))).to.include('add --again')
+      await run(`${command} --yes`)
+    }
+    expect([await balanceOf(raced), await balanceOf(ofRail)]).to.deep.equal([2_000_000n, 2_000_000n])
   })
 
   it('repeat no table of a rail in another token than it was paid in', async () => {

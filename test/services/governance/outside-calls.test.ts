@@ -26,18 +26,22 @@ describe('a file of the Transaction Builder', () => {
     expect(call?.data).to.equal(encodeFunctionData({ abi, args: [false, [to, to], [[large, 'a, [b]', true]], 7] }))
   })
 
-  it('is refused if it names the other Safe that built it', () => {
+  it('is refused for another Safe than the one that built it, and for a rail if it names that Safe', () => {
     const [vault, sender] = [`0x${'11'.repeat(20)}`, `0x${'22'.repeat(20)}`]
-    const read = (builtIn: string, madeBy: string) => () =>
-      readBuilderFile(
-        { chainId: '10', meta: { createdFromSafeAddress: builtIn }, transactions: [{ to: vault, data: deposit }] },
-        'batch.json',
-        10,
-        madeBy,
-      )
+    const read =
+      (builtIn: string, address: string, isSafe = false) =>
+      () =>
+        readBuilderFile(
+          { chainId: '10', meta: { createdFromSafeAddress: builtIn }, transactions: [{ to: vault, data: deposit }] },
+          'batch.json',
+          10,
+          { address, isSafe },
+        )
     expect(read(to, sender)).to.throw(`built for the Safe ${to}, which transactions[0] names`)
     expect(read(to, to.toLowerCase())).not.to.throw()
     expect(read(`0x${'33'.repeat(20)}`, sender)).not.to.throw()
+    expect(read(`0x${'33'.repeat(20)}`, sender, true)).to.throw(`but the Safe ${sender} would make these calls`)
+    expect(read(sender, sender, true)).not.to.throw()
   })
 
   it('takes bytes, and a plain payment', () => {

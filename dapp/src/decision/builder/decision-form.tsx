@@ -7,6 +7,7 @@ import { useProposeWords } from '../../rail/propose/words.ts'
 import { Field, type Typed } from '../../ui/form.tsx'
 import { OpenFile } from '../../ui/open-file.tsx'
 import { Impossible } from '../../wallet/sending.tsx'
+import { AgainField, isAgain } from '../treasury/again-field.tsx'
 import { draftDecision } from './draft.ts'
 import { DraftForm } from './draft-form.tsx'
 import { Review } from './review.tsx'
@@ -20,6 +21,8 @@ interface DecisionFormProps {
   hasAssessment?: true
   children: ReactNode
 }
+
+const PAYING: readonly DecisionAction['kind'][] = ['pay', 'payTable', 'calls']
 
 /** The form of one action of the NVM. */
 export function DecisionForm({ kind, action, instead, hasAssessment, children }: DecisionFormProps) {
@@ -38,11 +41,12 @@ export function DecisionForm({ kind, action, instead, hasAssessment, children }:
       listHref="#/decision/new"
       instead={instead}
       read={async typed =>
-        draftDecision(suite, await action(typed), typed('reason'), assessmentIn(typed('assessment')))
+        draftDecision(suite, await action(typed), typed('reason'), assessmentIn(typed('assessment')), isAgain(typed))
       }
       review={(draft, edit) => <Review draft={draft} edit={edit} />}
     >
       {children}
+      {PAYING.includes(kind) && <AgainField />}
       {hasAssessment && (
         <>
           <Field label={say('form.assessment')} name="assessment" isCode />

@@ -10,7 +10,7 @@ import { useLive } from '../../ui/live.tsx'
 import { DecisionForm } from '../builder/decision-form.tsx'
 import { useTokenAmount } from '../builder/token-amount.tsx'
 import { PaymentRules } from './payment-rules.tsx'
-import { AgainField, isAgain, usePayeeTable } from './table-fields.tsx'
+import { usePayeeTable } from './table-fields.tsx'
 
 export function PayForm() {
   const { say } = useProposeWords()
@@ -19,12 +19,11 @@ export function PayForm() {
     <DecisionForm
       kind="pay"
       instead={amount.pending}
-      action={typed => ({ kind: 'pay', to: getAddress(typed('to')), ...amount.read(), again: isAgain(typed) })}
+      action={typed => ({ kind: 'pay', to: getAddress(typed('to')), ...amount.read() })}
     >
       <PaymentRules />
       <AddressField label={say('form.to')} name="to" required />
       {amount.fields}
-      <AgainField />
     </DecisionForm>
   )
 }
@@ -36,11 +35,7 @@ export function PayTableForm() {
   )
   const table = usePayeeTable(tokens ?? [], () => readSafeTables(suite))
   return (
-    <DecisionForm
-      kind="payTable"
-      instead={!tokens && pending}
-      action={typed => ({ kind: 'payTable', ...table.read(typed) })}
-    >
+    <DecisionForm kind="payTable" instead={!tokens && pending} action={() => ({ kind: 'payTable', ...table.read() })}>
       <PaymentRules />
       {table.fields}
     </DecisionForm>

@@ -5,20 +5,11 @@ import { type EarlierTable, findTable, type Payment } from '@nexus/governance/tr
 import { NexusError } from '@nexus/kit/errors'
 import { useState } from 'react'
 import { isAddressEqual } from 'viem'
-import { Choices, type Typed } from '../../ui/form.tsx'
 import { messageOf } from '../../ui/message.ts'
 import { OpenFile } from '../../ui/open-file.tsx'
 import { Impossible } from '../../wallet/sending.tsx'
 import * as formats from '../../words/formats.ts'
 import { useTreasuryWords } from './words.ts'
-
-/** Confirms payments that are open already, or were made this month. */
-export function AgainField() {
-  const { say } = useTreasuryWords()
-  return <Choices label={say('repeats')} name="again" options={['yes']} textOf={() => say('again')} isMany />
-}
-
-export const isAgain = (typed: Typed): boolean => typed('again') === 'yes'
 
 const NO_TABLE: { payments: readonly Payment[]; warnings: readonly string[] } = { payments: [], warnings: [] }
 
@@ -31,7 +22,7 @@ export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promi
   }
   async function takeLast(): Promise<void> {
     try {
-      setTable({ payments: await findTable(await readHistory(), 'last'), warnings: [] })
+      setTable({ payments: findTable(await readHistory(), 'last'), warnings: [] })
     } catch (error) {
       const isMissing = error instanceof NexusError && error.code === 'no-such-table'
       setTable({ payments: [], warnings: [isMissing ? say('no-last') : messageOf(error)] })
@@ -44,9 +35,9 @@ export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promi
   })
   return {
     /** @throws Impossible */
-    read(typed: Typed) {
+    read() {
       if (payments.length === 0) throw new Impossible(say('no-table'))
-      return { payments, again: isAgain(typed) }
+      return { payments }
     },
     fields: (
       <>
@@ -65,7 +56,6 @@ export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promi
             <bdi>{warning}</bdi>
           </p>
         ))}
-        <AgainField />
       </>
     ),
   }

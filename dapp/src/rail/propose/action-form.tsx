@@ -3,6 +3,7 @@ import type { RailView } from '@nexus/governance/rail/read'
 import type { ReactNode } from 'react'
 import { useSuite } from '../../chain/suite.tsx'
 import { DraftForm } from '../../decision/builder/draft-form.tsx'
+import { AgainField, isAgain } from '../../decision/treasury/again-field.tsx'
 import type { Typed } from '../../ui/form.tsx'
 import { useRailWords } from '../words.ts'
 import { Confirmation } from './confirmation.tsx'
@@ -22,6 +23,19 @@ interface ActionFormProps extends FormProps {
   children: ReactNode
 }
 
+const PAYING: readonly FormProps['kind'][] = [
+  'spend',
+  'spendTable',
+  'spendAndCall',
+  'subsidise',
+  'fundPlan',
+  'joinFacility',
+  'openRound',
+  'fundRound',
+  'release',
+  'calls',
+]
+
 /** Without seats, the admin gives the consent. */
 export const chooseAbout = ({ governance }: Manifest, kind: FormProps['kind']) =>
   !governance && (kind === 'setBudget' || kind === 'setGuardian')
@@ -38,12 +52,13 @@ export function ActionForm({ rail, kind, action, instead, remedy, children }: Ac
       title={titles.say(`action.${kind}`)}
       about={say(chooseAbout(suite.manifest, kind))}
       listHref={`#/proposal/${rail.id}/new`}
-      read={async typed => readDraft(suite, rail, await action(typed), typed('reason'))}
+      read={async typed => readDraft(suite, rail, await action(typed), typed('reason'), isAgain(typed))}
       review={(draft, edit) => <Confirmation rail={rail} draft={draft} edit={edit} />}
       instead={instead}
       remedy={remedy}
     >
       {children}
+      {PAYING.includes(kind) && <AgainField />}
     </DraftForm>
   )
 }

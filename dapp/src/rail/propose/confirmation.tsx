@@ -1,3 +1,4 @@
+import { checkAgain } from '@nexus/actions/check-again'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { needsCaution } from '@nexus/governance/effects/caution'
 import type { RailView } from '@nexus/governance/rail/read'
@@ -28,15 +29,16 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
   const { content, money, effects, proposal, proposalId } = draft.plan
   const title = titleOf(railWords, useNamedCalls(content.calls))
 
+  function translate(error: unknown): never {
+    const refusal = refusalIn(error)
+    if (refusal) throw new Refused(say('confirm.not-accepted'), refusal)
+    if (isRevert(error)) throw new Impossible(say('confirm.not-accepted'))
+    throw error instanceof NexusError ? new Impossible(refusalText(words, error)) : error
+  }
   async function plan(account: Address) {
-    const calls = await planDraft(suite, draft, account).catch(error => {
-      const refusal = refusalIn(error)
-      if (refusal) throw new Refused(say('confirm.not-accepted'), refusal)
-      if (isRevert(error)) throw new Impossible(say('confirm.not-accepted'))
-      throw error instanceof NexusError ? new Impossible(refusalText(words, error)) : error
-    })
+    const calls = await planDraft(suite, draft, account).catch(translate)
     if (!calls) throw new Impossible(say('confirm.changed'))
-    return calls
+    return calls.map(call => ({ ...call, checkAgain: () => checkAgain([call]).catch(translate) }))
   }
   function result(logs: readonly Log[]) {
     const [created] = parseEventLogs({ abi: railGovernorAbi, eventName: 'ProposalCreated', logs: [...logs] })

@@ -5,6 +5,7 @@ import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
 import { say } from '@nexus/governance/rail/messages'
 import { proposalIdOf } from '@nexus/governance/rail/proposal'
 import type { Rail } from '@nexus/governance/rail/read'
+import { checkRailPayments } from '@nexus/governance/treasury/rail'
 import { prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
 import { connect } from '@nexus/lib/connect'
 import { type Address, zeroAddress } from 'viem'
@@ -18,15 +19,23 @@ export type DraftAction = Exclude<RailAction, { kind: 'cede' }> | { kind: 'calls
 export interface Draft {
   action: DraftAction
   description: string
+  again: boolean
   plan: ProposalPlan
 }
 
-/** @throws NexusError those of `planAction` and `planProposal` */
-export async function readDraft(suite: Suite, rail: Rail, action: DraftAction, description: string): Promise<Draft> {
+/** @throws NexusError those of `planAction`, `checkRailPayments` and `planProposal` */
+export async function readDraft(
+  suite: Suite,
+  rail: Rail,
+  action: DraftAction,
+  description: string,
+  again: boolean,
+): Promise<Draft> {
   const network = await connect(suite.base, suite.manifest)
   const calls = action.kind === 'calls' ? action.calls : await planAction(network, rail, action, description)
-  const plan = await planProposal(network, rail, zeroAddress, { calls, description, aepIds: [], effects: null })
-  return { action, description, plan }
+  const marked = await checkRailPayments({ chain: network, account: zeroAddress }, rail, { calls, description, again })
+  const plan = await planProposal(network, rail, zeroAddress, { calls, description: marked, aepIds: [], effects: null })
+  return { action, description, again, plan }
 }
 
 /**
@@ -35,8 +44,8 @@ export async function readDraft(suite: Suite, rail: Rail, action: DraftAction, d
  * @throws NexusError those of `prepareProposeToRail`
  */
 export async function planDraft(suite: Suite, draft: Draft, account: Address): Promise<readonly WordedCall[] | null> {
-  const { action, description, plan } = draft
-  const parameters = { manifest: suite.manifest, account, rail: plan.railId, description }
+  const { action, description, again, plan } = draft
+  const parameters = { manifest: suite.manifest, account, rail: plan.railId, description, again }
   const { calls, proposal } = await prepareProposeToRail(suite.base, {
     ...parameters,
     ...(action.kind === 'calls' ? { calls: action.calls } : { action }),

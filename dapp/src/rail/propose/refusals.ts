@@ -27,6 +27,7 @@ const TRANSLATED = [
   'bad-calls',
   'wrong-chain',
   'repeated-payment',
+  'pays-token',
   'no-such-contract',
   'no-rationale',
   'for-a-panel',

@@ -20,7 +20,7 @@ export function SpendTableForm(props: FormProps) {
     asset ? readRailTables(suite, rail, asset.address) : [],
   )
   return (
-    <ActionForm {...props} instead={missing} action={typed => ({ kind: 'spendTable', ...table.read(typed) })}>
+    <ActionForm {...props} instead={missing} action={() => ({ kind: 'spendTable', ...table.read() })}>
       {table.fields}
     </ActionForm>
   )

@@ -1,8 +1,11 @@
 /** The one way in which a command acts for a seat: it sends, or exports its calls and typed data. */
 
+import { type ActionPlan, type DeclaredAction, planParsed } from '@nexus/actions/action'
+import type { ActionFields, ActionInput } from '@nexus/actions/fields'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
-import { findTypedData } from '@nexus/governance/nvm/holder'
-import { requireSeat } from '@nexus/governance/seats'
+import { findTypedData, type SeatHolder } from '@nexus/governance/nvm/holder'
+import type { SeatContext } from '@nexus/governance/nvm/own-seat'
+import { requireSeat, type SeatView } from '@nexus/governance/seats'
 import type { TypedData } from '@nexus/governance/signing/signature'
 import { NexusError } from '@nexus/kit/errors'
 import { toAccount } from 'viem/accounts'
@@ -13,8 +16,8 @@ import { openNetwork } from '../shared/network.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
 import { exportOptions, exportUnsigned, isExport, requireFrom, signatureOption } from '../shared/unsigned.ts'
-import type { Deps, Plan } from '../shared/write.ts'
-import { findSigner, type HolderOptions, holderOptions } from './holder.ts'
+import { type Deps, type Plan, simulate } from '../shared/write.ts'
+import { findSigner, type HolderOptions, holderOptions, holderUnlessOwner } from './holder.ts'
 import { bySeat, hinted } from './settings.ts'
 
 export const seatOptions = { ...holderOptions, ...exportOptions, ...signatureOption, ...writeOptions }
@@ -42,6 +45,32 @@ export async function actAsSeat(
     const signer = 'address' in by ? by.address : undefined
     await exportUnsigned(network, options, { ...(await makePlan(deps, {})), from, signer, typedData })
   })
+}
+
+/** Plans and simulates a declared action for the seat that a command names. */
+export async function planForSeat<F extends ActionFields, P extends ActionPlan>(
+  deps: Deps,
+  { seatId, keys }: { seatId: number; keys: HolderOptions },
+  declared: DeclaredAction<F, P>,
+  values: ActionInput<F>,
+): Promise<P & { seat: SeatView }> {
+  const { network: chain, account } = deps
+  const seat = await hinted(() => requireSeat(chain, seatId))
+  const holder = await holderUnlessOwner(account.address, seat, keys)
+  const context: SeatContext = {
+    chain,
+    account: account.address,
+    ownSeat: { seat, holder: holder && signingOnce(holder) },
+  }
+  const plan = await hinted(() => planParsed(context, declared, values))
+  for (const call of plan.calls) await simulate(deps, call)
+  return { ...plan, seat }
+}
+
+/** A plan is made again after its confirmation, and a device must not ask twice. */
+function signingOnce({ by, sign }: SeatHolder): SeatHolder {
+  let signature: ReturnType<SeatHolder['sign']> | undefined
+  return { by, sign: (...request) => (signature ??= sign(...request)) }
 }
 
 /** For a step that only adds a signature to a file. */

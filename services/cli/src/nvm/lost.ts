@@ -1,7 +1,7 @@
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
-import { planStandIn, planStop } from '@nexus/governance/nvm/replace-seat'
+import { planStop } from '@nexus/governance/nvm/replace-seat'
+import { completeReplacementAction, nameStandInAction } from '@nexus/governance/nvm/seat-actions'
 import { replacementDocument, typedDataOfReplacement } from '@nexus/governance/replacement-file'
-import { requireSeat } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, isHex, size, zeroAddress } from 'viem'
@@ -14,8 +14,8 @@ import { parseAddress } from '../shared/suite.ts'
 import { transact, type WriteOptions } from '../shared/transact.ts'
 import { isExport } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import { exportTypedData, seatOptions, seatTransaction } from './as-seat.ts'
-import { type HolderOptions, holderOf, holderUnlessOwner, signsApart } from './holder.ts'
+import { exportTypedData, planForSeat, seatOptions, seatTransaction } from './as-seat.ts'
+import { type HolderOptions, holderOf, signsApart } from './holder.ts'
 import { parseSeatId } from './options.ts'
 import {
   planAnnounce,
@@ -50,6 +50,7 @@ export const replaceLostCommand = action({
     complete: flag('Give the seat to its new holder, from 60 to 90 days after the announcement. Anyone can do this'),
     ...seatOptions,
   },
+  actions: [completeReplacementAction],
   run: input => replaceLost(input.file, input),
 })
 
@@ -136,18 +137,15 @@ export const standIn = seatTransaction({
     seat: required('n', 'Number of your seat', parseSeatId),
     name: required('address', 'Account of the stand-in, or none', parseStandIn),
   },
+  actions: [nameStandInAction],
   plan: (input, deps, keys) => planNaming(deps, input.seat, input.name, keys),
 })
 
 export async function planNaming(deps: Deps, seatId: number, name: Address, keys: HolderOptions): Promise<Plan> {
-  const { network, account } = deps
-  const seat = await hinted(() => requireSeat(network, seatId))
-  const holder = await holderUnlessOwner(account.address, seat, keys)
-  const call = await hinted(() => planStandIn(network, seat, name, holder))
-  await simulate(deps, call)
   const named = name === zeroAddress ? null : name
+  const { calls, seat } = await planForSeat(deps, { seatId, keys }, nameStandInAction, { standIn: named ?? undefined })
   return {
-    calls: [call],
+    calls,
     effects: { seatId, standIn: named },
     text: rows(`Name who can say that the holder of seat ${seatId} is still there`, [
       ['seat', `${seatId}, owned by ${seat.owner}`],

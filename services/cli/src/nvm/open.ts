@@ -1,3 +1,4 @@
+import { namePayments } from '@nexus/actions/twins'
 import { assessmentHash } from '@nexus/governance/assessment'
 import { requireFilledIn } from '@nexus/governance/assessment-form'
 import type { Call } from '@nexus/governance/call'
@@ -7,6 +8,7 @@ import { planDecisionAction } from '@nexus/governance/nvm/actions'
 import type { OpeningPlan } from '@nexus/governance/nvm/open'
 import type { Rationale } from '@nexus/governance/nvm/rationale'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
+import { safeTreasury } from '@nexus/governance/treasury/safe'
 import { inputError } from '@nexus/kit/errors'
 import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
 import { draftNotes, findMadeFrom } from '@nexus/runtime/files/own-names'
@@ -14,6 +16,7 @@ import { flag, type Input, optional, optionalList, required, withDefault } from 
 import { readBytes, readJson } from '../shared/files.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
+import { warnOfLateTwins } from '../shared/payees.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { isExport } from '../shared/unsigned.ts'
@@ -89,10 +92,11 @@ async function warnIfCorrected(network: CommandNetwork, file: string): Promise<v
 /** Plans the opening of a decision by a seat, whatever key it has. */
 export async function planDecision(
   input: SeatOptions & Pick<Options, 'seat'> & Partial<Pick<Options, 'cite' | 'nonce'>>,
-  { network: { client, manifest }, account }: Deps,
+  { network, account }: Deps,
   keys: HolderOptions,
   content: Rationale & { calls: Call[] },
 ): Promise<Plan> {
+  const { client, manifest } = network
   // Each run must come to the same decision, or the signature of an earlier one would not fit.
   const takesSeveralRuns = isExport(input) || (input.safe ?? input.signature) !== undefined || (await namesSafe(input))
   const parameters = {
@@ -101,10 +105,13 @@ export async function planDecision(
     ...content,
     seatId: input.seat,
     citedAeps: input.cite,
+    again: input.again,
     nonce: input.nonce ?? (takesSeveralRuns ? 0n : undefined),
     holder: signsApart(keys) || keys.wallet ? await holderOf(keys, input.seat) : undefined,
   }
-  return showOpening(await hinted(() => prepareProposeDecision(client, parameters)))
+  const opening = await hinted(() => prepareProposeDecision(client, parameters))
+  if (namePayments(content.calls).length === 0) return showOpening(opening)
+  return { ...showOpening(opening), after: () => warnOfLateTwins(safeTreasury(network), opening.decisionId) }
 }
 
 export function showOpening(opening: OpeningPlan): Plan {

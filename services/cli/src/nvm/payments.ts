@@ -5,7 +5,7 @@ import { planSafePayments, readSafeTables } from '@nexus/governance/treasury/saf
 import { listTokens } from '@nexus/governance/treasury/statement'
 import { inputError } from '@nexus/kit/errors'
 import { type Input, optional } from '../shared/fields.ts'
-import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
+import type { CommandNetwork } from '../shared/network.ts'
 import { readTableOptions, tableOptions } from '../shared/payees.ts'
 import { parseAddress } from '../shared/suite.ts'
 
@@ -29,7 +29,7 @@ function parsePayment(text: string, tokens: readonly Asset[]) {
 }
 
 export async function planPayments(network: CommandNetwork, input: Options): Promise<Call[]> {
-  const { to, amount, table, repeat, again } = input
+  const { to, amount, table, repeat } = input
   if ((to === undefined) !== (amount === undefined) || (to !== undefined) === ((table ?? repeat) !== undefined))
     throw inputError('usage', 'give --to with --amount, or --table, or --repeat')
   const token = input.token === undefined ? undefined : await findAsset(network, input.token)
@@ -39,5 +39,5 @@ export async function planPayments(network: CommandNetwork, input: Options): Pro
     to && amount !== undefined
       ? [{ to, ...parsePayment(amount, tokens) }]
       : await readTableOptions(input, { tokens, token, readHistory: () => readSafeTables(network) })
-  return withChainErrors(() => planSafePayments(network, payments, again))
+  return planSafePayments(payments)
 }

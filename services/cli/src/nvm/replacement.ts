@@ -1,8 +1,11 @@
+import { planParsed } from '@nexus/actions/action'
 import { type ReplacementView, SEATS_NEEDED, type Successor } from '@nexus/governance/lost-seats'
-import { draftReplacement, planAnnouncement, planCompletion, signReplacement } from '@nexus/governance/nvm/replace-seat'
+import { draftReplacement, planAnnouncement, signReplacement } from '@nexus/governance/nvm/replace-seat'
+import { completeReplacementAction } from '@nexus/governance/nvm/seat-actions'
 import { type Replacement, readReplacementFile, replacementDocument } from '@nexus/governance/replacement-file'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { toAccount } from 'viem/accounts'
+import { toCommandPlan } from '../shared/declared.ts'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
@@ -61,10 +64,12 @@ export async function planAnnounce(deps: Deps, replacement: Replacement): Promis
 
 /** Gives the seat to the announced successor. Anyone can send it, and needs no file. */
 export async function planComplete(deps: Deps): Promise<Plan> {
-  const { call, replacement } = await hinted(() => planCompletion(deps.network))
-  await simulate(deps, call)
+  const context = { chain: deps.network, account: deps.account.address }
+  const planned = await hinted(() => planParsed(context, completeReplacementAction, {}))
+  const { replacement } = planned
+  for (const call of planned.calls) await simulate(deps, call)
   return {
-    calls: [call],
+    ...toCommandPlan(completeReplacementAction.title, planned),
     effects: { replacement: viewDocument(replacement) },
     text: rows('Give this seat to its new holder', successorRows(replacement.successor)),
   }

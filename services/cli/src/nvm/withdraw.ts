@@ -1,15 +1,13 @@
+import { withdrawAction } from '@nexus/governance/nvm/ballot-actions'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
-import { planWithdrawal } from '@nexus/governance/nvm/vote'
-import { requireSeat } from '@nexus/governance/seats'
 import type { Hex } from 'viem'
 import { orName, required } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
-import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import { seatTransaction } from './as-seat.ts'
-import { type HolderOptions, holderUnlessOwner } from './holder.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { planForSeat, seatTransaction } from './as-seat.ts'
+import type { HolderOptions } from './holder.ts'
 import { DECISION, parseSeatId } from './options.ts'
 import { decisionRows } from './rows.ts'
-import { hinted } from './settings.ts'
 
 export const withdraw = seatTransaction({
   description:
@@ -19,17 +17,15 @@ export const withdraw = seatTransaction({
     decision: orName(required('id', 'ID of the decision', parseDecisionId), 'decision'),
     seat: required('n', 'Number of the seat, as listed by `nexus nvm seats`', parseSeatId),
   },
+  actions: [withdrawAction],
   plan: (input, deps, keys) => planWithdraw(deps, input.decision, input.seat, keys),
 })
 
 export async function planWithdraw(deps: Deps, decisionId: Hex, seatId: number, keys: HolderOptions): Promise<Plan> {
-  const { network, account } = deps
-  const seat = await hinted(() => requireSeat(network, seatId))
-  const holder = await holderUnlessOwner(account.address, seat, keys)
-  const { call, decision, withdrawals } = await hinted(() => planWithdrawal(network, seat, decisionId, holder))
-  await simulate(deps, call)
+  const planned = await planForSeat(deps, { seatId, keys }, withdrawAction, { decision: decisionId })
+  const { calls, decision, withdrawals, seat } = planned
   return {
-    calls: [call],
+    calls,
     effects: { decisionId, seatId, withdrawals },
     text: rows(`Withdraw the vote of seat ${seatId}, and all that it has signed for this decision`, [
       ...decisionRows(decision),

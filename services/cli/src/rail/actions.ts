@@ -29,7 +29,7 @@ import {
 } from '../shared/fields.ts'
 import { parseJson } from '../shared/files.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
-import { readTableOptions, tableOptions } from '../shared/payees.ts'
+import { againOption, readTableOptions, tableOptions } from '../shared/payees.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { byAnyone, railIn, railOptions, readProposalReference, textOf } from './options.ts'
@@ -59,12 +59,12 @@ const proposal = <A extends Fields, O extends Fields>(spec: Spec<A, O>) =>
     options: { ...spec.options, ...common },
     ...byAnyone,
     async plan(parsed, deps) {
-      const input = parsed as Input<A> & Input<O> & Input<typeof common> // the fields given above
+      const input = parsed as Input<A> & Input<O> & Input<typeof common & typeof againOption> // the fields given above
       const rail = await railIn(deps.network, input.rail)
       const warnings: string[] = []
       const action = await spec.toAction(input, deps.network, rail, message => warnings.push(message))
-      const draft = { rail: rail.id, action, description: await textOf(input.description), citedAeps: input.cite }
-      const plan = await planAndSave(deps, draft, input.out)
+      const draft = { action, description: await textOf(input.description), citedAeps: input.cite, again: input.again }
+      const plan = await planAndSave(deps, rail, draft, input.out)
       if (warnings.length === 0) return plan
       const text = [plan.text, ...warnings.map(message => `Warning: ${message}`)].join('\n')
       return { ...plan, text, effects: { ...plan.effects, warnings } }
@@ -96,7 +96,7 @@ const spend = proposal({
     ...tableOptions,
   },
   async toAction(input, network, rail) {
-    const { to, amount, function: signature, args, again } = input
+    const { to, amount, function: signature, args } = input
     const isTable = (input.table ?? input.repeat) !== undefined
     if (isTable && (to ?? amount ?? signature ?? args) === undefined) {
       const budget = await withChainErrors(() => readBudget(network, rail))
@@ -106,7 +106,6 @@ const spend = proposal({
       return {
         kind: 'spendTable',
         payments: await readTableOptions(input, { tokens: [budget.asset], readHistory }),
-        again,
       }
     }
     if (isTable || !to || amount === undefined)
@@ -236,6 +235,7 @@ const subsidise = proposal({
       optional('address', 'The only account that can buy the offer; it chooses who is insured', parseAddress),
     ),
     withdraw: flag('Propose to take back what is not spent'),
+    ...againOption,
   },
   async toAction({ cover: coverId, amount, seller, withdraw }, network, rail) {
     if ((amount !== undefined || seller !== undefined) === (withdraw === true))
@@ -249,7 +249,7 @@ const fundPlan = proposal({
   description: 'Propose to fund the pool of an early-action plan. What the plan does not pay comes back.',
   example: `${POOL} --amount "25000 nxUSD" --description "Cash before the monsoon flood"`,
   args: { pool: poolArgument },
-  options: { amount: required('amount', AMOUNT) },
+  options: { amount: required('amount', AMOUNT), ...againOption },
   toAction: async ({ pool: poolId, amount }, network, rail) => ({
     kind: 'fundPlan',
     poolId,
@@ -265,6 +265,7 @@ const facility = proposal({
     amount: optional('amount', AMOUNT),
     layer: optional('layer', 'Junior capital bears losses first (default: junior)', oneOf(['junior', 'senior'])),
     next: orName(optional('facility', 'The facility that standing orders shall roll into', parseAddress), 'facility'),
+    ...againOption,
   },
   async toAction({ facility, amount, layer = 'junior', next }, network, rail) {
     if ((amount === undefined) === (next === undefined)) throw inputError('usage', 'give either --amount or --next')
@@ -282,7 +283,7 @@ const openRound = proposal({
       'Terms of the round (JSON), described in docs/how-to/rounds.md. Without "reviewer", the members review',
     ),
   },
-  options: { amount: optional('amount', AMOUNT) },
+  options: { amount: optional('amount', AMOUNT), ...againOption },
   async toAction({ terms: file, amount }, network, rail) {
     const terms = await readTermsFile(network, file, rail.timelock)
     await requireResults(network, terms)
@@ -294,7 +295,7 @@ const fundRound = proposal({
   description: 'Propose to add to the matching pool of a round',
   example: `${EXAMPLE_ROUND} --amount "2000 nxUSD" --description "The fee brought more than planned"`,
   args: { round: roundArgument },
-  options: { amount: required('amount', AMOUNT) },
+  options: { amount: required('amount', AMOUNT), ...againOption },
   toAction: async ({ round, amount }, network, rail) => ({
     kind: 'fundRound',
     round,
@@ -320,7 +321,7 @@ const release = proposal({
     round: roundArgument,
     project: requiredList('project', 'Numbers of the projects, starting at 0', parseProject),
   },
-  options: {},
+  options: againOption,
   toAction: async ({ round, project }) => ({ kind: 'releaseMany', round, projectIds: project }),
 })
 

@@ -4,7 +4,6 @@ import { railDocuments } from '@nexus/governance/rail/documents'
 import { railMovementsCsv, readMovements } from '@nexus/governance/rail/movements'
 import { readRail } from '@nexus/governance/rail/read'
 import { readRecovery, recoveryText } from '@nexus/governance/rail/recovery'
-import { parseSignatures } from '@nexus/governance/signing/signature'
 import { listTokens, readBalances } from '@nexus/governance/treasury/statement'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { writeFileDurably } from '@nexus/kit/durable'
@@ -14,14 +13,12 @@ import { getRailProposals } from '@nexus/lib/actions/get-rail-proposals'
 import type { Command } from 'commander'
 import type { Hex } from 'viem'
 import { action, build, group } from '../shared/define.ts'
-import { oneOf, optional, orName, required } from '../shared/fields.ts'
+import { optional, orName, required } from '../shared/fields.ts'
 import { look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 import { writeMovements } from '../shared/payees.ts'
 import { withProjectNames } from '../shared/project-names.ts'
 import { query } from '../shared/query.ts'
-import { transaction } from '../shared/transaction.ts'
-import { requireFrom, signatureOption } from '../shared/unsigned.ts'
 import { actions } from './actions.ts'
 import { apply, plan } from './apply.ts'
 import { attest } from './attest.ts'
@@ -30,21 +27,11 @@ import { consent } from './consent.ts'
 import { memberCommands } from './members.ts'
 import { objectCommand } from './object.ts'
 import { open } from './open.ts'
-import {
-  byAnyone,
-  byMember,
-  hinted,
-  PROPOSAL_ID,
-  proposalField,
-  RAIL,
-  railIn,
-  railOptions,
-  readProposalReference,
-} from './options.ts'
-import { type ProposalCommand, planDoneStep, planStep, planVote } from './plans.ts'
+import { hinted, RAIL, railIn, railOptions, readProposalReference } from './options.ts'
 import { join, propose } from './propose.ts'
 import { recover } from './recover.ts'
 import { simulate } from './simulate.ts'
+import { stepCommands } from './steps.ts'
 import { describedDocument, proposalText, railText } from './text.ts'
 
 const railArgument = { named: orName(optional('rail', RAIL), 'rail') }
@@ -101,36 +88,6 @@ const show = query({
   json: ({ document }) => document,
   text: ({ text }) => text,
 })
-
-const vote = transaction({
-  description: 'Vote on a proposal, with the votes that your account had when the voting period started',
-  example: `${PROPOSAL_ID} for --reason "The gauge has been down since May"`,
-  args: {
-    proposal: proposalField,
-    support: required('support', 'Your vote', oneOf(['against', 'for', 'abstain'])),
-  },
-  options: { ...railOptions, reason: optional('text', 'Reason for the vote, published on chain'), ...signatureOption },
-  ...byMember,
-  async plan(input, deps) {
-    const { rail, proposal, support, reason, signature } = input
-    const signed =
-      signature === undefined ? undefined : { voter: requireFrom(input), signature: parseSignatures(signature) }
-    return planVote(deps, await readProposalReference(deps.network, rail, proposal), support, reason, signed)
-  },
-})
-
-const step = (name: ProposalCommand, description: string) =>
-  transaction({
-    description,
-    example: PROPOSAL_ID,
-    args: { proposal: proposalField },
-    options: railOptions,
-    ...byAnyone,
-    plan: async ({ rail, proposal }, deps) =>
-      planStep(deps, await readProposalReference(deps.network, rail, proposal), name),
-    ifDone: async ({ rail, proposal }, deps) =>
-      planDoneStep(deps, await readProposalReference(deps.network, rail, proposal), name),
-  })
 
 /** @returns the URL without a slash at its end */
 function parseBaseUrl(text: string): string {
@@ -189,16 +146,7 @@ export function command(): Command {
       ...actions,
       join,
       ...memberCommands,
-      vote,
-      queue: step(
-        'queue',
-        'Queue a proposal that won its vote, which starts the delay of the timelock. Anyone can do this.',
-      ),
-      execute: step('execute', 'Execute a queued proposal after its delay. Anyone can do this.'),
-      cancel: step(
-        'cancel',
-        'Cancel a proposal. Its proposer can do this, the guardian of the rail unless the proposal only replaces it, and anyone if evidence that it cites is void.',
-      ),
+      ...stepCommands,
       object: objectCommand,
       simulate,
       documents,

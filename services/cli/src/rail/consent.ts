@@ -1,18 +1,18 @@
 import { writeFile } from 'node:fs/promises'
+import { messageText } from '@nexus/actions/message'
 import { planConsent } from '@nexus/governance/rail/consent'
-import { consent as declared, planProposalConsent } from '@nexus/governance/rail/declared/consent'
-import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
-import { toCommandPlan } from '../shared/declared.ts'
+import { consent as declared } from '@nexus/governance/rail/declared/consent'
+import { planAction } from '../shared/declared.ts'
 import { action } from '../shared/define.ts'
 import { flag } from '../shared/fields.ts'
 import { look } from '../shared/look.ts'
-import type { CommandNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { reasonHashOf, reasonTextOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
 import type { Deps } from '../shared/write.ts'
 import { consentOptions, describeSending, isByAdmin } from './consent-options.ts'
-import { byMember, hinted, PROPOSAL_ID, proposalField, readProposalReference } from './options.ts'
+import { byMember, PROPOSAL_ID, proposalField } from './options.ts'
+import { readProposal } from './steps.ts'
 import { describedDocument, proposalText, rawCalls } from './text.ts'
 
 export const consent = action({
@@ -24,29 +24,25 @@ export const consent = action({
     withdraw: flag('Take a consent back, before the proposal is executed'),
     ...consentOptions,
   },
+  actions: [declared],
   async run(input) {
     const { out } = input
     const reasonHash = await reasonHashOf(input)
     const withdraw = input.withdraw === true
-    async function read(network: CommandNetwork) {
-      const reference = await readProposalReference(network, input.rail, input.proposal)
-      return hinted(() => getRailProposal(network.client, reference))
-    }
-    async function planAsAdmin({ network, account }: Deps) {
-      const found = await read(network)
-      const fields = {
-        rail: `${found.rail.id}`,
-        proposal: found.proposalId,
-        reason: await reasonTextOf(input),
-        withdraw,
-      }
-      const context = { chain: network, account: account.address }
-      const plan = toCommandPlan(declared.title, await hinted(() => planProposalConsent(context, fields)))
-      return { ...plan, effects: { proposal: describedDocument(found) }, text: `${proposalText(found)}\n${plan.text}` }
+    async function planAsAdmin(deps: Deps) {
+      const { found, ...named } = await readProposal(deps.network, input)
+      return planAction(deps, input, declared, {
+        values: { ...named, reason: await reasonTextOf(input), withdraw },
+        isReasonPrivate: true,
+        show: () => ({
+          title: `${proposalText(found)}\n${messageText(declared.title)}`,
+          effects: { proposal: describedDocument(found) },
+        }),
+      })
     }
     if (isByAdmin(input)) return transact(input, planAsAdmin, byMember)
     const { proposal, call, manifest } = await look(input, async network => {
-      const found = await read(network)
+      const { found } = await readProposal(network, input)
       return {
         proposal: found,
         call: planConsent(network, found, { reasonHash, withdraw }),

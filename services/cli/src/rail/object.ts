@@ -1,27 +1,20 @@
 import { encodeCall } from '@nexus/governance/call'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { planObjection } from '@nexus/governance/rail/calls'
-import { planObjecting } from '@nexus/governance/rail/declared/proposal-steps'
-import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
+import { object as declared } from '@nexus/governance/rail/declared/proposal-steps'
 import { toAccount } from 'viem/accounts'
+import { planAction } from '../shared/declared.ts'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag } from '../shared/fields.ts'
-import { type CommandNetwork, openNetwork } from '../shared/network.ts'
+import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
 import { exportOptions } from '../shared/unsigned.ts'
-import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import {
-  byMember,
-  hinted,
-  PROPOSAL_ID,
-  proposalField,
-  type RailOptions,
-  railOptions,
-  readProposalReference,
-} from './options.ts'
+import { type Deps, simulate } from '../shared/write.ts'
+import { byMember, PROPOSAL_ID, proposalField, type RailOptions, railOptions } from './options.ts'
+import { readProposal } from './steps.ts'
 import { describedDocument, proposalText, rawCalls } from './text.ts'
 
 export const objectCommand = action({
@@ -35,26 +28,24 @@ export const objectCommand = action({
     ...exportOptions,
     ...writeOptions,
   },
+  actions: [declared],
   run: input => object(input.proposal, input),
 })
 
 /** Sends the guardian's objection, or prints it as calls for the NVM if that is the guardian. */
 export async function object(text: string, options: WriteOptions & RailOptions & { asCalls?: true }): Promise<void> {
-  async function read(network: CommandNetwork) {
-    const reference = await readProposalReference(network, options.rail, text)
-    return hinted(() => getRailProposal(network.client, reference))
-  }
-  async function plan(deps: Deps): Promise<Plan> {
-    const proposal = await read(deps.network)
-    return {
-      calls: [await planObjecting(deps, proposal)],
-      effects: { proposal: describedDocument(proposal) },
-      text: `Object to this proposal\n${proposalText(proposal)}`,
-    }
+  const named = { ...options, proposal: text }
+  async function plan(deps: Deps) {
+    const { found, ...values } = await readProposal(deps.network, named)
+    const show = () => ({
+      effects: { proposal: describedDocument(found) },
+      text: `Object to this proposal\n${proposalText(found)}`,
+    })
+    return planAction(deps, options, declared, { values, show })
   }
   if (!options.asCalls) return transact(options, plan, byMember)
   const network = await openNetwork(options)
-  const { call, guardian } = planObjection(await read(network))
+  const { call, guardian } = planObjection((await readProposal(network, named)).found)
   await asVerdict(() => simulate({ network, account: toAccount(guardian), abi: eventsAndErrorsAbi }, call))
   emit(false, null, () => JSON.stringify(rawCalls([encodeCall(call)]), null, 2))
 }

@@ -1,23 +1,27 @@
 import { writeFile } from 'node:fs/promises'
+import { namePayments } from '@nexus/actions/twins'
 import { encodeCall } from '@nexus/governance/call'
 import { readCallsFile } from '@nexus/governance/calls-file'
-import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi, type Rail } from '@nexus/governance/contracts'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
-import { planAdmission } from '@nexus/governance/rail/calls'
+import { type ProposalPlan, planAdmission } from '@nexus/governance/rail/calls'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
 import { parseEffects } from '@nexus/governance/rail/effects'
 import { proposalDocument } from '@nexus/governance/rail/proposal'
 import { railNumberIn, resolveMember } from '@nexus/governance/rail/rail-file'
+import { railTreasury } from '@nexus/governance/treasury/rail'
 import { inputError } from '@nexus/kit/errors'
 import { type ProposeToRailParameters, prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
 import type { Address } from 'viem'
 import { toAccount } from 'viem/accounts'
+import { changeRows, warningRows } from '../nvm/rows.ts'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { type Input, optional, optionalList, required } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import { openNetwork } from '../shared/network.ts'
 import { emit, listed, rows } from '../shared/output.ts'
+import { againOption, warnOfLateTwins } from '../shared/payees.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { namesKey } from '../shared/signer.ts'
 import { parseAddress, parseAepId } from '../shared/suite.ts'
@@ -26,26 +30,43 @@ import { transaction } from '../shared/transaction.ts'
 import { exportOptions, isExport } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { byAnyone, byMember, CALLS, hinted, railIn, railOptions, textOf } from './options.ts'
-import { showProposing } from './plans.ts'
 import { warnIfReplacing } from './replaced.ts'
-import { rawCalls } from './text.ts'
+import { contentRows, rawCalls } from './text.ts'
 
 const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
+
+function showProposing(plan: ProposalPlan, consenter?: string): Plan {
+  const { calls, proposalId, railId, proposal, content } = plan
+  return {
+    calls,
+    effects: { proposalId, rail: railId, governor: proposal.governor, description: proposal.description, ...content },
+    text: rows(`Propose to rail ${railId}`, [
+      ...warningRows(plan),
+      ['proposal', `${proposalId}`],
+      ...changeRows(plan),
+      ...contentRows(content, consenter),
+    ]),
+  }
+}
 
 /** Saves the proposal before it is sent, so that the same one can be sent again if the transaction is lost. */
 export async function planAndSave(
   { network, account }: Deps,
-  draft: Omit<ProposeToRailParameters, 'manifest'>,
+  rail: Rail,
+  draft: Omit<ProposeToRailParameters, 'manifest' | 'rail'>,
   out: string | undefined,
 ): Promise<Plan> {
   const { client, manifest } = network
-  const prepared = await hinted(() => prepareProposeToRail(client, { ...draft, manifest, account }))
+  const prepared = await hinted(() => prepareProposeToRail(client, { ...draft, rail: rail.id, manifest, account }))
   const plan = showProposing(prepared, nameConsenter(manifest))
   const file = out ?? `proposal-${prepared.proposalId}.json`
   await warnIfReplacing(network, file, prepared.proposalId)
   return {
     ...plan,
     effects: { ...plan.effects, file },
+    ...(namePayments(prepared.proposal.calls).length > 0 && {
+      after: () => warnOfLateTwins(railTreasury(network, rail), `${prepared.proposalId}`),
+    }),
     before: () => writeFile(file, `${JSON.stringify(proposalDocument(prepared.proposal), null, 2)}\n`),
   }
 }
@@ -68,6 +89,7 @@ export const propose = transaction({
     ...railOptions,
     calls: required('file', `Calls to execute: ${CALLS}`),
     ...draftOptions,
+    ...againOption,
     effects: optional(
       'file',
       'Output of `nexus rail simulate --json`. Execution fails if the calls then change anything else',
@@ -77,13 +99,13 @@ export const propose = transaction({
   async plan(input, deps) {
     const rail = await railIn(deps.network, input.rail)
     const draft = {
-      rail: rail.id,
+      again: input.again,
       calls: readCallsFile(await readJson(input.calls), deps.network.manifest, rail, input.calls),
       description: await textOf(input.description),
       citedAeps: input.cite,
       effects: input.effects ? parseEffects(await readJson(input.effects)) : undefined,
     }
-    return planAndSave(deps, draft, input.out)
+    return planAndSave(deps, rail, draft, input.out)
   },
 })
 
@@ -130,7 +152,7 @@ async function planJoin(deps: Deps, input: JoinOptions): Promise<Plan> {
     await memberIn(deps.network, input.account ?? deps.account.address),
     input.reason,
   )
-  return planAndSave(deps, { rail: rail.id, calls: [encodeCall(call)], description }, input.out)
+  return planAndSave(deps, rail, { calls: [encodeCall(call)], description }, input.out)
 }
 
 async function printAdmission(account: string, input: JoinOptions): Promise<void> {

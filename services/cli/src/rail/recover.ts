@@ -1,10 +1,12 @@
 import { writeFile } from 'node:fs/promises'
+import type { ActionPlan } from '@nexus/actions/action'
 import { encodeCall } from '@nexus/governance/call'
+import type { Rail } from '@nexus/governance/contracts'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
-import { consentToRecovery, planConsentToRecovery } from '@nexus/governance/rail/declared/consent'
-import { planRecovering } from '@nexus/governance/rail/declared/recovery'
+import { consentToRecovery } from '@nexus/governance/rail/declared/consent'
+import { completeRecovery, confirmPresence, requestRecovery } from '@nexus/governance/rail/declared/recovery'
 import { planRecoveryConsent, type RecoveryStep, readRecovery, recoveryText } from '@nexus/governance/rail/recovery'
-import { toCommandPlan } from '../shared/declared.ts'
+import { type DeclaredSpec, declaredCommand, planAction } from '../shared/declared.ts'
 import { action, group } from '../shared/define.ts'
 import { flag, required } from '../shared/fields.ts'
 import { look } from '../shared/look.ts'
@@ -12,35 +14,40 @@ import { withChainErrors } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { reasonHashOf, reasonTextOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
-import { transaction } from '../shared/transaction.ts'
-import type { Deps, Plan } from '../shared/write.ts'
+import type { Deps } from '../shared/write.ts'
 import { consentOptions, describeSending, isByAdmin } from './consent-options.ts'
 import { byAnyone, byMember, hinted, railIn, railOptions } from './options.ts'
 import { rawCalls } from './text.ts'
 
-async function planStep(deps: Deps, reference: string | undefined, step: RecoveryStep, title: string): Promise<Plan> {
-  const { network } = deps
-  const rail = await railIn(network, reference)
-  const call = await withChainErrors(() => planRecovering(deps, rail, step))
-  return {
-    calls: [call],
-    effects: { rail: rail.id, ...step },
-    text: `${title} of rail ${rail.id}`,
-    async after() {
-      const recovery = await withChainErrors(() => readRecovery(network, rail))
-      return recovery ? recoveryText(rail, recovery, nameConsenter(network.manifest)) : ''
+/** Commands name the rail in their own words, and then tell how the recovery stands. */
+const showing = (kind: RecoveryStep['kind'], title: string) =>
+  ({
+    async read(input, { network }) {
+      const found = await railIn(network, input.rail)
+      return { found, rail: `${found.id}` }
     },
-  }
+    show: ({ read: { found }, values }, { network }) => ({
+      effects: { ...values, rail: found.id, kind },
+      text: `${title} of rail ${found.id}`,
+      async after() {
+        const recovery = await readRecovery(network, found)
+        return recovery ? recoveryText(found, recovery, nameConsenter(network.manifest)) : ''
+      },
+    }),
+  }) satisfies Partial<DeclaredSpec<typeof confirmPresence.fields, ActionPlan, typeof railOptions, { found: Rail }>>
+
+const requestOptions = {
+  ...railOptions,
+  reason: required('text', 'Why the rail cannot reach its quorum; published on chain'),
 }
 
-const request = transaction({
+const request = declaredCommand(requestRecovery, {
   description:
     'Ask the seats (or the admin, where there are none) to drop members from the quorum who stay silent for 90 days. Any account with votes can.',
   example: '--reason "Four of seven members have not voted since 2026"',
-  options: { ...railOptions, reason: required('text', 'Why the rail cannot reach its quorum; published on chain') },
+  inputs: requestOptions,
   ...byMember,
-  plan: ({ rail, reason }, deps) =>
-    planStep(deps, rail, { kind: 'requestRecovery', reason }, 'Ask to drop silent members from the quorum'),
+  ...showing('requestRecovery', 'Ask to drop silent members from the quorum'),
 })
 
 const consent = action({
@@ -48,13 +55,13 @@ const consent = action({
     'Consent to a recovery. For seats, it prints the calls for `nexus nvm open --calls`, and needs no key. Without seats, the admin sends them.',
   example: '--reason "We wrote to all members" --out calls.json',
   options: { withdraw: flag('Take the consent back, which cancels the recovery'), ...consentOptions },
+  actions: [consentToRecovery],
   async run(input) {
     const { rail, out } = input
     const withdraw = input.withdraw === true
-    async function planAsAdmin({ network, account }: Deps) {
-      const fields = { rail, reason: await reasonTextOf(input), withdraw }
-      const context = { chain: network, account: account.address }
-      return toCommandPlan(consentToRecovery.title, await hinted(() => planConsentToRecovery(context, fields)))
+    async function planAsAdmin(deps: Deps) {
+      const values = { rail, reason: await reasonTextOf(input), withdraw }
+      return hinted(() => planAction(deps, input, consentToRecovery, { values, isReasonPrivate: true }))
     }
     if (isByAdmin(input)) return transact(input, planAsAdmin, byMember)
     const terms = { reasonHash: await reasonHashOf(input), withdraw }
@@ -69,20 +76,20 @@ const consent = action({
   },
 })
 
-const present = transaction({
+const present = declaredCommand(confirmPresence, {
   description: 'Keep your votes in the quorum during a recovery, or bring them back after one',
   example: '',
-  options: railOptions,
+  inputs: railOptions,
   ...byMember,
-  plan: ({ rail }, deps) => planStep(deps, rail, { kind: 'confirmPresence' }, 'Count your votes in the quorum'),
+  ...showing('confirmPresence', 'Count your votes in the quorum'),
 })
 
-const complete = transaction({
+const complete = declaredCommand(completeRecovery, {
   description: 'Drop the silent members from the quorum, 90 days after the consent. A keeper or anyone can do this.',
   example: '',
-  options: railOptions,
+  inputs: railOptions,
   ...byAnyone,
-  plan: ({ rail }, deps) => planStep(deps, rail, { kind: 'completeRecovery' }, 'Drop silent members from the quorum'),
+  ...showing('completeRecovery', 'Drop silent members from the quorum'),
 })
 
 export const recover = group('Recover a rail that can no longer reach its quorum', {

@@ -2,10 +2,23 @@
 import { existsSync } from 'node:fs'
 import type { Asset } from '@nexus/actions/asset'
 import { type EarlierTable, findTable, type Payment } from '@nexus/governance/treasury/payments'
+import { readLateWarnings, type Treasury } from '@nexus/governance/treasury/twins'
 import { inputError } from '@nexus/kit/errors'
 import { asPayee, flag, type Input, optional } from './fields.ts'
 import { readBytes, writeBytes } from './files.ts'
 import { withChainErrors } from './network.ts'
+
+export const againOption = {
+  again: flag(
+    'Confirm payments that are open already, or were proposed in the last 21 days. With --safe: start a new transaction, although an owner has approved the same calls before',
+  ),
+}
+
+export const executeAgainOption = {
+  again: flag(
+    'Execute it although another vote has made the same payments. With --safe: start a new transaction, although an owner has approved the same calls before',
+  ),
+}
 
 export const tableOptions = {
   table: asPayee(
@@ -13,9 +26,7 @@ export const tableOptions = {
   ),
   sheet: asPayee(optional('name', 'With --table: the sheet of the workbook')),
   repeat: asPayee(optional('id', 'Pay the table of this earlier vote again, or "last" for the newest that was paid')),
-  again: flag(
-    'Confirm payments that are open already, or were made this month. With --safe: start a new transaction, although an owner has approved the same calls before',
-  ),
+  ...againOption,
 }
 
 interface TableSource {
@@ -37,6 +48,11 @@ export async function readTableOptions(
   const { payments, warnings } = readPayeeTable(await readBytes(table), { ...tokens, sheet })
   for (const warning of warnings) process.stderr.write(`warning: ${table}: ${warning}\n`)
   return payments
+}
+
+/** For a plan's `after`. It writes to stderr, so that a script with `--json` sees it too. */
+export async function warnOfLateTwins(treasury: Treasury, id: string): Promise<void> {
+  for (const warning of await readLateWarnings(async () => treasury, id)) process.stderr.write(`warning: ${warning}\n`)
 }
 
 /** It replaces an earlier export, but no other file, such as a table of payees. @throws NexusError `file-exists` */

@@ -75,7 +75,7 @@ export const effectTexts = {
     'It leaves money in the rail’s timelock. That money is outside the treasury, and only another proposal can move it.',
   'repeats-open':
     'Payments that are also in {earlier}, which is still open: {count}. If both pass, they are made twice.',
-  'repeats-paid': 'Payments that {earlier} has made already this month: {count}. This would make them again.',
+  'repeats-paid': 'Payments that {earlier} has made already: {count}. This would make them again.',
 
   'table-total': 'It pays {amount} in all from {payer}. Payments: {count}.',
   'table-since': 'Compared with the table of {earlier}, which was paid. Payees with the same amount: {count}.',

@@ -25,9 +25,9 @@ export const caseSteps = ['suspendUrgently', 'openCase', 'confirm', 'suspend', '
 
 /** Times are unix seconds. */
 export type DecisionAction =
-  /** From the Safe. `again` confirms a payment that is open already, or was made this month. */
-  | ({ kind: 'pay'; again?: boolean | undefined } & Payment)
-  | { kind: 'payTable'; payments: readonly Payment[]; again?: boolean | undefined }
+  /** From the Safe. */
+  | ({ kind: 'pay' } & Payment)
+  | { kind: 'payTable'; payments: readonly Payment[] }
   | { kind: 'grant'; asset: Address; to: Address; assets: bigint }
   /** It vests evenly from `startAt` to `endAt`. */
   | { kind: 'stream'; asset: Address; to: Address; assets: bigint; startAt: number; endAt: number }
@@ -67,9 +67,9 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
   const call = (contract: string, name: string, ...args: unknown[]) => encode({ contract, function: name, args })
   switch (action.kind) {
     case 'pay':
-      return planSafePayments(chain, [action], action.again)
+      return planSafePayments([action])
     case 'payTable':
-      return planSafePayments(chain, action.payments, action.again)
+      return planSafePayments(action.payments)
     case 'grant': {
       const { asset, to, assets } = action
       return call('CommonsFund', 'grant', { decision: reasonHash, part: 0, asset, to, assets })

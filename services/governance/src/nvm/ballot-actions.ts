@@ -11,10 +11,13 @@ import type { GovernedNetwork } from '../contracts.ts'
 import type { ChoiceName } from '../decision.ts'
 import { readDecision, readWithdrawals } from '../decisions.ts'
 import { requireSeat, type SeatView } from '../seats.ts'
+import { safeTreasury } from '../treasury/safe.ts'
+import { againField, requireNotHeld } from '../treasury/twins.ts'
 import { describeAct } from './acts.ts'
 import { nextStep } from './describe.ts'
 import { isOpenDecision } from './effects.ts'
 import { executionCall } from './execute.ts'
+import { explainRevert } from './explain-revert.ts'
 import { say } from './messages.ts'
 import { type OwnSeat, requireInTerm, requireOwnSeat } from './own-seat.ts'
 import { planRelays } from './relay.ts'
@@ -157,8 +160,9 @@ export const withdrawAction = defineAction({
   fields: { decision },
   async plan(context, input) {
     const { seat, holder } = await requireOwnSeat(context)
-    const { call } = await planWithdrawal(context.chain, seat, input.decision, holder)
-    return { calls: [actionCall(say('withdrawCall', { seat: seat.seatId, decision: input.decision }), call)] }
+    const { call, ...facts } = await planWithdrawal(context.chain, seat, input.decision, holder)
+    const sentence = say('withdrawCall', { seat: seat.seatId, decision: input.decision })
+    return { calls: [{ ...call, sentence }], ...facts }
   },
 })
 
@@ -168,13 +172,20 @@ export const executeAction = defineAction({
   about: say('executeAbout'),
   who: say('byAnyone'),
   done: say('executeDone'),
-  fields: { decision },
-  async plan({ chain }, input) {
+  fields: { decision, again: againField },
+  async plan(context, input) {
+    const { chain } = context
     const view = await readDecision(chain, input.decision)
+    const call = executionCall(chain, { ...view, decisionId: view.id })
     const next = nextStep(view)
-    if (next?.kind === 'wait') throw tooEarly('would-revert', say('notBefore', { at: { at: next.endsAt } }))
-    if (next?.kind !== 'execute') throw refusal('would-revert', say('notReady'))
+    if (next?.kind !== 'execute')
+      await explainRevert(context, call, details =>
+        next?.kind === 'wait'
+          ? tooEarly('would-revert', say('notBefore', { at: { at: next.endsAt } }), details)
+          : refusal('would-revert', say('notReady'), details),
+      )
+    if (!input.again) await requireNotHeld(safeTreasury(chain), view)
     const sentence = say('executeCall', { decision: view.id, act: describeAct(view.calls) })
-    return { calls: [actionCall(sentence, executionCall(chain, { ...view, decisionId: view.id }))] }
+    return { calls: [actionCall(sentence, call)] }
   },
 })

@@ -1,4 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
+import { namePayments } from '@nexus/actions/twins'
 import { bytesToBigInt, type Hex } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { GovernedNetwork } from '../contracts.ts'
@@ -40,8 +41,9 @@ export function openingCall(
   return moduleCall(network, 'open', 'open', [proposal, signature])
 }
 
-/** Votes that are split between two decisions pass neither. */
+/** Votes that are split between two decisions pass neither. Payments have their own warning. */
 async function warnOfDuplicates(network: GovernedNetwork, id: Hex, calls: readonly DecodedCall[]): Promise<Warning[]> {
+  if (namePayments(calls).length > 0) return []
   const same = (await readOpened(network)).filter(one => one.id !== id && areSameCalls(calls, one.proposal.calls))
   const others = await Promise.all(same.map(one => readDecision(network, one.id)))
   return others.filter(({ state }) => isOpenDecision(state)).map(one => ({ kind: 'duplicate', decision: one.id }))

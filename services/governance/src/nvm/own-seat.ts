@@ -20,6 +20,11 @@ export interface OwnSeat {
   holder: SeatHolder | null
 }
 
+/** A command names its seat, whose key can be a file or a device. Forms and programs act for the seat of their account. */
+export interface SeatContext extends ActionContext {
+  ownSeat?: OwnSeat
+}
+
 /** @throws Refusal `seat-lapsed` */
 export function requireInTerm({ lapsed, seatId, termEndsAt }: SeatView): void {
   if (lapsed) throw refusal('seat-lapsed', say('termOver', { seat: seatId, at: { at: termEndsAt } }), { seatId })
@@ -35,7 +40,8 @@ export const toHolder = ({ account, signer }: ActionContext, { seatId, owner, ke
 })
 
 /** Its term may be over. @throws Refusal `no-seat` */
-export async function findOwnSeat(context: ActionContext): Promise<OwnSeat> {
+export async function findOwnSeat(context: SeatContext): Promise<OwnSeat> {
+  if (context.ownSeat) return context.ownSeat
   const { chain, account } = context
   const [seat] = chain.manifest.governance ? seatsOf(await readSeats(chain), account) : []
   if (!seat) throw refusal('no-seat', say('noSeat'), { account })

@@ -18,6 +18,8 @@ import type { Call } from '../call.ts'
 import { readCallsFile } from '../calls-file.ts'
 import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
 import { asNvmReads, decodeCalls } from '../decode.ts'
+import { checkSafePayments } from '../treasury/safe.ts'
+import { againField } from '../treasury/twins.ts'
 import { describeAct } from './acts.ts'
 import { parseJson, voteCall } from './ballot-actions.ts'
 import { signForSeat } from './holder.ts'
@@ -35,17 +37,20 @@ const MAX_CALLS_LENGTH = 200_000
 export interface ProposalContent extends Rationale {
   calls: readonly Call[]
   citedAeps?: readonly Hex[] | undefined
+  /** Confirms payments that are open already, or were proposed in the last 21 days. */
+  again?: boolean | undefined
   /** The seat votes yes in a second call. */
   votesYes?: boolean | undefined
 }
 
-/** @throws Refusal `no-seat`, `seat-lapsed`; NexusError `no-rationale`, `bad-assessment` */
+/** @throws Refusal `no-seat`, `seat-lapsed`, `pays-token`, `repeated-payment`; NexusError `no-rationale`, `bad-assessment` */
 export async function planProposal(context: ActionContext, content: ProposalContent) {
   const { chain } = context
   const { calls, citedAeps = [], votesYes } = content
   const { seat, holder } = await requireOwnSeat(context)
   const { seatId, epoch: seatEpoch } = seat
-  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...encodeRationale(content, calls), citedAeps }
+  const rationale = encodeRationale(content, calls, await checkSafePayments(context, calls, content.again))
+  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...rationale, citedAeps }
   const { id: decisionId } = decisionIdOf(moduleAt(chain), proposal, seatEpoch)
   const act = describeAct(await decodeCalls(asNvmReads(chain), calls))
   const signature = await signForSeat(seat, holder, openTypedData(moduleAt(chain), { decisionId, seatId, seatEpoch }))
@@ -78,11 +83,13 @@ export const openAction = defineAction({
     calls: textField(say('calls'), MAX_CALLS_LENGTH),
     reason: reasonField(say('reason')),
     discussion: discussionField,
+    again: againField,
   },
-  plan: (context, { calls, reason, discussion }) =>
+  plan: (context, { calls, reason, discussion, again }) =>
     planProposal(context, {
       calls: readCallsFile(parseJson(say('calls'), calls), context.chain.manifest),
       rationale: withDiscussion(reason, discussion),
+      again,
     }),
 })
 

@@ -1,9 +1,11 @@
+import { AGAIN_LINE } from '@nexus/actions/twins'
 import { inputError } from '@nexus/kit/errors'
+import { uriWithLines, withLines } from '@nexus/kit/published-text'
 import type { Hex } from 'viem'
 import { type Assessment, assessmentIn, nameAssessment } from '../assessment.ts'
 import type { Call } from '../call.ts'
 import { type Proposal, rationaleHashOf } from '../decision.ts'
-import { uriWithSignatures, withSignatures } from '../outside-calls/reading.ts'
+import { signatureLines } from '../outside-calls/reading.ts'
 
 export interface Rationale {
   /** The reason for the decision. Its hash goes on chain. */
@@ -23,16 +25,21 @@ export function hashRationale(text: string): Hex {
 /**
  * Encodes a rationale for a proposal.
  * @param calls the signatures of outside calls among them are published too
- * @throws NexusError `no-rationale`, `bad-assessment`
+ * @param isRepeat records that the calls repeat a payment on purpose
+ * @throws NexusError `no-rationale`, `bad-assessment`, `usage`
  */
 export function encodeRationale(
   { rationale, rationaleUri, assessment }: Rationale,
   calls: readonly Call[] = [],
+  isRepeat = false,
 ): Pick<Proposal, 'rationaleHash' | 'rationaleURI'> {
   const rationaleHash = hashRationale(rationale)
+  const mark = isRepeat ? [AGAIN_LINE] : []
+  if (isRepeat && rationaleUri?.startsWith('data:'))
+    throw inputError('usage', 'a data: URI has no room to record a repeated payment: leave the URI of the reason out')
   if (!assessment && rationaleUri !== undefined)
-    return { rationaleHash, rationaleURI: uriWithSignatures(rationaleUri, calls) }
-  const reason = withSignatures(rationale, calls)
+    return { rationaleHash, rationaleURI: uriWithLines(rationaleUri, [...signatureLines(calls), ...mark]) }
+  const reason = withLines(rationale, [...signatureLines(calls, rationale), ...mark])
   const text = assessment ? nameAssessment(assessment, reason) : reason
   if (assessment && (rationaleUri !== undefined || !assessmentIn(text).assessment))
     throw inputError(

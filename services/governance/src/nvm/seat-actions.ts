@@ -8,6 +8,7 @@ import type { GovernedNetwork } from '../contracts.ts'
 import { readReplacement } from '../lost-seats.ts'
 import { MAX_SEATS, requireSeat } from '../seats.ts'
 import { planDecisionAction } from './actions.ts'
+import { explainRevert } from './explain-revert.ts'
 import { say } from './messages.ts'
 import { findOwnSeat, seatsOf, toHolder } from './own-seat.ts'
 import { defineProposal, requireEndWithin } from './propose.ts'
@@ -56,11 +57,16 @@ export const completeReplacementAction = defineAction({
   who: say('byAnyone'),
   done: say('done'),
   fields: {},
-  async plan({ chain }) {
-    const { state, from, successor } = await requireUnderway(chain)
-    if (state === 'waiting') throw tooEarly('would-revert', say('notBefore', { at: { at: from } }))
+  async plan(context) {
+    await requireUnderway(context.chain)
+    const { call, replacement } = await planCompletion(context.chain)
+    const { state, from, successor } = replacement
+    if (state === 'waiting')
+      await explainRevert(context, call, details =>
+        tooEarly('would-revert', say('notBefore', { at: { at: from } }), details),
+      )
     const sentence = say('completeCall', { seat: successor.seatId, successor: { account: successor.owner } })
-    return { calls: [actionCall(sentence, (await planCompletion(chain)).call)] }
+    return { calls: [actionCall(sentence, call)], replacement }
   },
 })
 
@@ -77,6 +83,6 @@ export const nameStandInAction = defineAction({
     const sentence = standIn
       ? say('standInCall', { ...named, account: { account: standIn } })
       : say('noStandInCall', named)
-    return { calls: [actionCall(sentence, await planStandIn(context.chain, seat, standIn ?? zeroAddress, holder))] }
+    return { calls: [{ ...(await planStandIn(context.chain, seat, standIn ?? zeroAddress, holder)), sentence }] }
   },
 })

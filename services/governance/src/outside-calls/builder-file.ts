@@ -30,11 +30,14 @@ const fileSchema = z.object({
 export const isBuilderFile = (json: unknown): boolean =>
   typeof json === 'object' && json !== null && 'transactions' in json
 
-/**
- * @param sender the account that will make the calls
- * @throws NexusError `bad-calls`, `wrong-chain`
- */
-export function readBuilderFile(json: unknown, file: string, chainId: number, sender?: string): unknown[] {
+/** The account that will make the calls: the NVM's Safe, or a rail's timelock. */
+interface Caller {
+  address: string
+  isSafe: boolean
+}
+
+/** @throws NexusError `bad-calls`, `wrong-chain` */
+export function readBuilderFile(json: unknown, file: string, chainId: number, sender?: Caller): unknown[] {
   const parsed = fileSchema.safeParse(json)
   if (!parsed.success) throw inputError('bad-calls', `${file}: ${explainIssues(parsed.error, json)[0]}`)
   if (`${parsed.data.chainId}` !== `${chainId}`)
@@ -47,10 +50,19 @@ export function readBuilderFile(json: unknown, file: string, chainId: number, se
   return parsed.data.transactions.map((one, n) => toEntry(one, `${file}: transactions[${n}]`))
 }
 
-/** A rail has no Builder, so any Safe may build its calls. But calls that name that Safe, say as a receiver, were meant to be its own. */
-function refuseOtherSafe({ meta, transactions }: z.infer<typeof fileSchema>, file: string, sender: string): void {
+/**
+ * Another Safe's file is meant to spend that Safe's money. A rail has no Builder, so any Safe may build its calls, unless they name that
+ * Safe, say as a receiver.
+ */
+function refuseOtherSafe({ meta, transactions }: z.infer<typeof fileSchema>, file: string, caller: Caller): void {
+  const sender = caller.address
   const safe = meta?.createdFromSafeAddress ?? ''
   if (!isAddress(safe, { strict: false }) || safe.toLowerCase() === sender.toLowerCase()) return
+  if (caller.isSafe)
+    throw inputError(
+      'bad-calls',
+      `${file} was built for the Safe ${safe}, but the Safe ${sender} would make these calls, and pay for them. Build the file in that Safe. If you do mean this, remove "meta" from the file`,
+    )
   const n = transactions.findIndex(one => JSON.stringify(one).toLowerCase().includes(safe.slice(2).toLowerCase()))
   if (n >= 0)
     throw inputError(

@@ -2,7 +2,7 @@
  * The proposer's reading of a call to an outside contract. The proposer publishes only a signature. Each reader decodes the call's own
  * bytes with it, and encodes them again. That proves the types, but not the names, nor what the contract does.
  */
-import { dataText, splitDiscussion, withDiscussion } from '@nexus/kit/published-text'
+import { dataText, withLines } from '@nexus/kit/published-text'
 import { type AbiFunction, encodeFunctionData, type Hex, parseAbiItem } from 'viem'
 import type { Call } from '../call.ts'
 import { functionCalled, plainText } from '../call-data.ts'
@@ -55,21 +55,14 @@ export const signaturesIn = (text: string): string[] =>
     .slice(0, MAX_SIGNATURES)
     .map(line => line.slice(PREFIX.length))
 
-/** Ends a text with a line for each signature of the calls. A link to the discussion stays last. */
-export function withSignatures(whole: string, calls: readonly Call[]): string {
-  const present = signaturesIn(whole)
-  const lines = signaturesOf(calls).flatMap(one => (present.includes(one) ? [] : `${PREFIX}${one}`))
-  if (lines.length === 0) return whole
-  const { text, url } = splitDiscussion(whole)
-  return withDiscussion([text, ...lines].filter(Boolean).join('\n\n'), url)
+/** The lines that publish the signatures of calls, without those that a text has already. */
+export function signatureLines(calls: readonly Call[], text = ''): string[] {
+  const present = signaturesIn(text)
+  return signaturesOf(calls).flatMap(one => (present.includes(one) ? [] : `${PREFIX}${one}`))
 }
 
-/** For a decision whose reason is not on chain: the signatures stand in place of its address, or in the address's fragment. */
-export function uriWithSignatures(uri: string, calls: readonly Call[]): string {
-  const lines = encodeURIComponent(withSignatures('', calls))
-  if (lines === '' || uri.startsWith('data:')) return uri
-  return uri === '' ? `data:,${lines}` : `${uri}${uri.includes('#') ? '%0A' : '#'}${lines}`
-}
+export const withSignatures = (text: string, calls: readonly Call[]): string =>
+  withLines(text, signatureLines(calls, text))
 
 export const signaturesInUri = (uri: string): string[] =>
   signaturesIn(dataText(uri) ?? dataText(`data:,${uri.split('#')[1] ?? ''}`) ?? '')

@@ -1,11 +1,9 @@
 /** Tables of payments: their limits, their totals, and how one compares with the tables before it. The Safe and rails share these rules. */
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { MAX_CALLS } from '../calls-file.ts'
 import type { GovernedNetwork } from '../contracts.ts'
-import type { CallEffects, Party, TableNote, Warning } from '../effects/effect.ts'
-import { statementText } from '../effects/text.ts'
+import type { CallEffects, Party, TableNote } from '../effects/effect.ts'
 import { readUnit } from '../money.ts'
 
 /** All that goes on chain of a row. */
@@ -19,12 +17,8 @@ export interface Payment {
 export interface EarlierTable {
   id: string
   payments: readonly Payment[]
-  /** Each costs requests, so it is asked only of tables that matter. A number is the time of the payment, in Unix seconds. */
-  readState(): Promise<'open' | 'dropped' | number>
+  isPaid: boolean
 }
-
-/** Anybody who can propose can lengthen the history, so only the newest tables with a common payee are read. */
-const MAX_COMPARED = 50
 
 /** @throws NexusError `bad-amount`, `too-many-payees` */
 export function requirePayable(payments: readonly Pick<Payment, 'assets'>[]): void {
@@ -48,50 +42,13 @@ function sumBy(payments: readonly Payment[], key: (payment: Payment) => string):
   return sums
 }
 
-const monthOf = (seconds: number): string => formatUtcSeconds(seconds).slice(0, 7)
-
-async function readRelated(payments: readonly Payment[], history: readonly EarlierTable[]) {
-  const keys = new Set(payments.map(keyOf))
-  const related = history.filter(table => table.payments.some(one => keys.has(keyOf(one)))).slice(-MAX_COMPARED)
-  return Promise.all(related.map(async table => ({ ...table, state: await table.readState() })))
-}
-type Related = Awaited<ReturnType<typeof readRelated>>
-
-/** Rows count one by one, so that a table with one corrected row does not pay the others twice. */
-async function findRepeats(
-  { client }: GovernedNetwork,
-  payments: readonly Payment[],
-  related: Related,
-): Promise<Warning[]> {
-  if (related.length === 0) return []
-  const month = monthOf(Number((await client.getBlock()).timestamp))
-  return related.flatMap(({ id: earlier, state, payments: theirs }): Warning[] => {
-    if (state === 'dropped' || (state !== 'open' && monthOf(state) !== month)) return []
-    const same = payments.filter(one =>
-      theirs.some(other => keyOf(other) === keyOf(one) && other.assets === one.assets),
-    )
-    const kind = state === 'open' ? 'repeats-open' : 'repeats-paid'
-    return same.length > 0 ? [{ kind, count: same.length, earlier }] : []
-  })
-}
-
-/** @throws NexusError `repeated-payment` if a payment is also in an open table, or in one that was paid in this calendar month (UTC) */
-export async function requireNoRepeat(
-  network: GovernedNetwork,
-  payments: readonly Payment[],
-  history: readonly EarlierTable[],
-): Promise<void> {
-  const [repeat] = await findRepeats(network, payments, await readRelated(payments, history))
-  if (repeat) throw inputError('repeated-payment', `${statementText(repeat)} If you mean that, add --again`)
-}
-
 /** The payments of an earlier table. @param id `last` for the newest one that was paid @throws NexusError `no-such-table` */
-export async function findTable(history: readonly EarlierTable[], id: string): Promise<readonly Payment[]> {
+export function findTable(history: readonly EarlierTable[], id: string): readonly Payment[] {
   const named = history.find(table => table.id === id.toLowerCase())
   if (named) return named.payments
   if (id !== 'last') throw inputError('no-such-table', `${id} is no vote that only makes payments: check the ID`)
-  for (const table of history.toReversed())
-    if (table.payments.length > 1 && typeof (await table.readState()) === 'number') return table.payments
+  const last = history.findLast(({ isPaid, payments }) => isPaid && payments.length > 1)
+  if (last) return last.payments
   throw inputError('no-such-table', 'no table of payees has been paid yet: give a file')
 }
 
@@ -99,15 +56,15 @@ export async function findTable(history: readonly EarlierTable[], id: string): P
 async function listDifferences(
   network: GovernedNetwork,
   payments: readonly Payment[],
-  related: Related,
+  history: readonly EarlierTable[],
 ): Promise<TableNote[]> {
   const now = sumBy(payments, keyOf)
-  const paid = related.filter(({ state, payments: theirs }) => typeof state === 'number' && theirs.length > 1)
-  const countCommon = (table: Related[number]) =>
+  const paid = history.filter(({ isPaid, payments: theirs }) => isPaid && theirs.length > 1)
+  const countCommon = (table: EarlierTable) =>
     [...sumBy(table.payments, keyOf).keys()].filter(key => now.has(key)).length
   const maxCommon = Math.max(0, ...paid.map(countCommon))
   const base = paid.findLast(table => 2 * countCommon(table) >= maxCommon)
-  if (!base) return []
+  if (!base || maxCommon === 0) return []
   const before = sumBy(base.payments, keyOf)
   const amountOf = async ({ asset, assets }: Payment) => ({ assets, token: await readUnit(network, asset) })
   const describe = async (one: Payment) => ({ account: { address: one.to, name: null }, amount: await amountOf(one) })
@@ -123,7 +80,7 @@ async function listDifferences(
   return [{ kind: 'table-since', count, earlier: base.id }, ...notes]
 }
 
-/** Adds a table's totals, its differences and its repetitions. All of it follows from the chain, and nothing from the proposer's words. */
+/** Adds a table's totals and its differences. All of it follows from the chain, and nothing from the proposer's words. */
 export async function withTableNotes(
   network: GovernedNetwork,
   { payments, payer, history }: { payments: readonly Payment[]; payer: Party; history: readonly EarlierTable[] },
@@ -137,10 +94,8 @@ export async function withTableNotes(
       payer,
     }),
   )
-  const related = await readRelated(payments, history)
   return {
     ...effects,
-    warnings: [...effects.warnings, ...(await findRepeats(network, payments, related))],
-    table: [...(await Promise.all(totals)), ...(await listDifferences(network, payments, related))],
+    table: [...(await Promise.all(totals)), ...(await listDifferences(network, payments, history))],
   }
 }

@@ -1,9 +1,11 @@
 /** Payments from a rail's budget: a table of payees, and a payment into an outside contract. */
 
+import { AGAIN_LINE, hasAgainLine } from '@nexus/actions/twins'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { approveCall, nextApproval, tokenAbi } from '@nexus/chain/token'
 import { inputError } from '@nexus/kit/errors'
+import { withLines } from '@nexus/kit/published-text'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeFunctionData, type Hex, isAddressEqual } from 'viem'
 import { type Call, encodeCall } from '../call.ts'
@@ -13,10 +15,13 @@ import { contractsOf, type GovernedNetwork, type Rail, railsOf } from '../contra
 import type { CallEffects } from '../effects/effect.ts'
 import type { ActionOf } from '../rail/actions/action.ts'
 import { requireBudget } from '../rail/actions/limits.ts'
+import { readLoggedProposals } from '../rail/activity.ts'
 import { readBudget } from '../rail/budget.ts'
 import { createdProposals } from '../rail/list.ts'
 import { isOpenState, proposalStates } from '../rail/proposal.ts'
-import { type EarlierTable, type Payment, requireNoRepeat, requirePayable, withTableNotes } from './payments.ts'
+import { readVotes } from '../rail/roster.ts'
+import { type EarlierTable, type Payment, requirePayable, withTableNotes } from './payments.ts'
+import { checkPayments, type PastVote, type Proposer, type Treasury, warnOfTwins } from './twins.ts'
 
 export const spendCall = ({ treasury }: Rail, to: Address, assets: bigint, reasonHash: Hex): Call => ({
   to: treasury,
@@ -63,35 +68,62 @@ export async function readRailTables(network: GovernedNetwork, rail: Rail, asset
     const { transactionHash, logIndex } = execution
     return paid.findLast(log => log.transactionHash === transactionHash && log.logIndex < logIndex)?.args.token ?? asset
   }
-  async function readState(id: bigint) {
-    const execution = executed.find(({ args }) => args.proposalId === id)
-    if (execution) return Number((await client.getBlock({ blockNumber: execution.blockNumber })).timestamp)
-    const governor = { address: rail.governor, abi: railGovernorAbi } as const
-    const state = await client.readContract({ ...governor, functionName: 'state', args: [id] })
-    return isOpenState(proposalStates[state]) ? 'open' : 'dropped'
-  }
   return created
     .map(({ proposalId, calls }) => ({
       id: `${proposalId}`,
       payments: spendingIn(network, rail, calls).map(row => ({ ...row, asset: assetOf(proposalId) })),
-      readState: () => readState(proposalId),
+      isPaid: executed.some(({ args }) => args.proposalId === proposalId),
     }))
     .filter(({ payments }) => payments.length > 0)
 }
 
-/** @throws NexusError those of `requirePayable`, `requireBudget` and `requireNoRepeat` */
+async function readProposals(network: GovernedNetwork, rail: Rail): Promise<PastVote[]> {
+  const { client } = network
+  const governor = { address: rail.governor, abi: railGovernorAbi } as const
+  const readState = async (id: bigint) =>
+    proposalStates[await client.readContract({ ...governor, functionName: 'state', args: [id] })]
+  return (await readLoggedProposals(network, [rail]))
+    .filter(({ closedAs }) => closedAs !== 'canceled')
+    .map(({ created: { proposalId, proposer, calls, description }, createdAtBlock, closedAs }) => ({
+      id: `${proposalId}`,
+      calls,
+      isMarked: hasAgainLine(description),
+      isExecuted: closedAs === 'executed',
+      readProposedAt: async () => Number((await client.getBlock({ blockNumber: createdAtBlock })).timestamp),
+      readIsOpen: async () => isOpenState(await readState(proposalId)),
+      readIsByStranger: async account =>
+        !isAddressEqual(proposer, account) &&
+        ['pending', 'active'].includes(`${await readState(proposalId)}`) &&
+        (await readVotes(network, rail, proposer)) === 0n,
+    }))
+}
+
+export const railTreasury = (network: GovernedNetwork, rail: Rail): Treasury => ({
+  network,
+  timelock: rail.timelock,
+  readVotes: () => readProposals(network, rail),
+})
+
+/** `checkPayments` for a proposal. @returns its description, which records a repetition that `again` has confirmed */
+export async function checkRailPayments(
+  proposer: Proposer,
+  rail: Rail,
+  { calls, description, again }: { calls: readonly Call[]; description: string; again?: boolean | undefined },
+): Promise<string> {
+  const isRepeat = await checkPayments(proposer, railTreasury(proposer.chain, rail), calls, again)
+  return isRepeat && description.trim() !== '' ? withLines(description, [AGAIN_LINE]) : description
+}
+
+/** @throws NexusError those of `requirePayable` and `requireBudget` */
 export async function planRailTable(
   network: GovernedNetwork,
   rail: Rail,
-  { payments, again }: ActionOf<'spendTable'>,
+  { payments }: ActionOf<'spendTable'>,
   reasonHash: Hex,
 ): Promise<Call[]> {
   requirePayable(payments)
   const total = payments.reduce((sum, { assets }) => sum + assets, 0n)
-  for (const asset of new Set(payments.map(one => one.asset))) {
-    await requireBudget(network, rail, total, asset)
-    if (!again) await requireNoRepeat(network, payments, await readRailTables(network, rail, asset))
-  }
+  for (const asset of new Set(payments.map(one => one.asset))) await requireBudget(network, rail, total, asset)
   return payments.map(({ to, assets }) => spendCall(rail, to, assets, reasonHash))
 }
 
@@ -116,13 +148,15 @@ export async function planSpendAndCall(
   ]
 }
 
-/** Adds the notes of a table, if the proposal is one. */
+/** Adds the warnings of twins, and the notes of a table if the proposal is one. */
 export async function withRailTable(
   network: GovernedNetwork,
   rail: Rail,
   own: { proposalId: bigint; calls: readonly Call[] },
-  effects: CallEffects,
+  simulated: CallEffects,
 ): Promise<CallEffects> {
+  const twins = await warnOfTwins(railTreasury(network, rail), own.calls, `${own.proposalId}`)
+  const effects = { ...simulated, warnings: [...simulated.warnings, ...twins] }
   const rows = spendingIn(network, rail, own.calls)
   const asset = rows.length < 2 ? undefined : (await readBudget(network, rail))?.asset.address
   if (!asset) return effects

@@ -1,5 +1,6 @@
 /** Payments from the NVM's Safe: their calls, the votes that they take, and the earlier ones. */
 
+import { hasAgainLine } from '@nexus/actions/twins'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { transferCall } from '@nexus/chain/token'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -10,7 +11,8 @@ import { type GovernedNetwork, governanceOf } from '../contracts.ts'
 import { stateNames } from '../decision.ts'
 import { classOf, type Rule, readOpened, ruleOf } from '../decisions.ts'
 import type { CallEffects } from '../effects/effect.ts'
-import { type EarlierTable, type Payment, requireNoRepeat, requirePayable, withTableNotes } from './payments.ts'
+import { type EarlierTable, type Payment, requirePayable, withTableNotes } from './payments.ts'
+import { checkPayments, type PastVote, type Proposer, type Treasury, warnOfTwins } from './twins.ts'
 
 const transferAbi = /* @__PURE__ */ parseAbi(['function transfer(address to, uint256 assets)'])
 
@@ -39,29 +41,38 @@ export const readExecutedDecisions = (network: GovernedNetwork) =>
     strict: true,
   })
 
-/** The decisions that consist of payments, oldest first. */
-export async function readSafeTables(network: GovernedNetwork): Promise<EarlierTable[]> {
-  const { client } = network
+async function readDecisions(network: GovernedNetwork): Promise<PastVote[]> {
   const [opened, executed] = await Promise.all([readOpened(network), readExecutedDecisions(network)])
-  async function readState(id: Hex) {
-    const execution = executed.find(({ args }) => args.id === id)
-    if (execution) return Number((await client.getBlock({ blockNumber: execution.blockNumber })).timestamp)
-    const { state } = await client.readContract({ ...moduleOf(network), functionName: 'decisionOf', args: [id] })
-    return stateNames[state] === 'killed' || stateNames[state] === 'expired' ? 'dropped' : 'open'
-  }
-  return opened
-    .map(({ id, proposal }) => ({ id, payments: paymentsIn(proposal.calls), readState: () => readState(id) }))
-    .filter(({ payments }) => payments.length > 0)
+  const read = (id: Hex) =>
+    network.client.readContract({ ...moduleOf(network), functionName: 'decisionOf', args: [id] })
+  return opened.map(({ id, proposal }) => ({
+    id,
+    calls: proposal.calls,
+    isMarked: hasAgainLine(proposal.rationaleURI),
+    isExecuted: executed.some(({ args }) => args.id === id),
+    readProposedAt: async () => (await read(id)).openedAt,
+    readIsOpen: async () => !['killed', 'expired'].includes(`${stateNames[(await read(id)).state]}`),
+  }))
 }
 
-/** @throws NexusError `bad-amount`, `too-many-payees`, `repeated-payment` */
-export async function planSafePayments(
-  network: GovernedNetwork,
-  payments: readonly Payment[],
-  again = false,
-): Promise<Call[]> {
+export const safeTreasury = (network: GovernedNetwork): Treasury => ({
+  network,
+  readVotes: () => readDecisions(network),
+})
+
+/** `checkPayments` for a decision. */
+export const checkSafePayments = (proposer: Proposer, calls: readonly Call[], again: boolean | undefined) =>
+  checkPayments(proposer, safeTreasury(proposer.chain), calls, again)
+
+/** The decisions that consist of payments, oldest first. */
+export const readSafeTables = async (network: GovernedNetwork): Promise<EarlierTable[]> =>
+  (await readDecisions(network))
+    .map(({ id, calls, isExecuted }) => ({ id, payments: paymentsIn(calls), isPaid: isExecuted }))
+    .filter(({ payments }) => payments.length > 0)
+
+/** @throws NexusError `bad-amount`, `too-many-payees` */
+export function planSafePayments(payments: readonly Payment[]): Call[] {
   requirePayable(payments)
-  if (!again) await requireNoRepeat(network, payments, await readSafeTables(network))
   return payments.map(toCall)
 }
 
@@ -71,12 +82,14 @@ export async function readPaymentRule(network: GovernedNetwork, asset: Address):
   return ruleOf(network, await classOf(network, [sample]))
 }
 
-/** Adds the notes of a table, if the decision is one. A decision that is over keeps only its total. */
+/** Adds the warnings of twins, and the notes of a table if the decision is one. A decision that is over keeps only its total. */
 export async function withSafeTable(
   network: GovernedNetwork,
   { id, calls, isOpen }: { id?: Hex; calls: readonly Call[]; isOpen: boolean },
-  effects: CallEffects,
+  simulated: CallEffects,
 ): Promise<CallEffects> {
+  const twins = isOpen ? await warnOfTwins(safeTreasury(network), calls, id) : []
+  const effects = { ...simulated, warnings: [...simulated.warnings, ...twins] }
   const payments = paymentsIn(calls)
   if (payments.length < 2) return effects
   const history = isOpen ? (await readSafeTables(network)).filter(table => table.id !== id) : []

@@ -1,7 +1,8 @@
+import { planParsed } from '@nexus/actions/action'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
+import { executeAction } from '@nexus/governance/nvm/ballot-actions'
 import type { DecisionDescription } from '@nexus/governance/nvm/describe'
-import { executionCall } from '@nexus/governance/nvm/execute'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { DecisionErrorCode } from '../governance-errors.ts'
@@ -10,6 +11,8 @@ import { getDecision } from './get-decision.ts'
 
 export interface ExecuteDecisionParameters extends WriteParameters {
   decisionId: Hex
+  /** Executes it although another vote has made the same payments. */
+  again?: boolean | undefined
 }
 
 export interface PrepareExecuteDecisionReturnType {
@@ -21,7 +24,7 @@ export interface ExecuteDecisionReturnType {
   transactions: SentCall[]
 }
 
-export type ExecuteDecisionErrorCode = DecisionErrorCode | SendErrorCode
+export type ExecuteDecisionErrorCode = DecisionErrorCode | SendErrorCode | 'repeated-payment'
 
 /**
  * Simulates the execution of a decision, with its votes, the guards and the constitution. It sends nothing.
@@ -35,9 +38,10 @@ export async function prepareExecuteDecision(
 ): Promise<PrepareExecuteDecisionReturnType> {
   const sender = await connectSender(client, parameters)
   const decision = await getDecision(client, parameters)
-  const call = executionCall(sender.network, decision)
-  await simulateCall(sender, call)
-  return { calls: [call], decision }
+  const context = { chain: sender.network, account: sender.account.address }
+  const { calls } = await planParsed(context, executeAction, { decision: decision.decisionId, again: parameters.again })
+  for (const call of calls) await simulateCall(sender, call)
+  return { calls: calls.map(({ sentence: _, ...call }) => ({ ...call, label: call.functionName })), decision }
 }
 
 /**

@@ -8,10 +8,13 @@ import {
 } from '../rail-step.ts'
 import { sendAction } from '../write.ts'
 
-export type ExecuteRailProposalParameters = RailStepParameters
+export interface ExecuteRailProposalParameters extends RailStepParameters {
+  /** Executes it although another vote has made the same payments. */
+  again?: boolean | undefined
+}
 export type PrepareExecuteRailProposalReturnType = PreparedRailStep
 export type ExecuteRailProposalReturnType = SentRailStep
-export type ExecuteRailProposalErrorCode = RailStepErrorCode
+export type ExecuteRailProposalErrorCode = RailStepErrorCode | 'repeated-payment'
 
 /**
  * Simulates the execution of a proposal. It sends nothing.

@@ -1,5 +1,7 @@
+import { planChecked } from '@nexus/actions/check-again'
 import { withChainErrors } from '@nexus/actions/reading'
 import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
+import { namePayments } from '@nexus/actions/twins'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
 import { contractsOf } from '@nexus/governance/contracts'
@@ -7,6 +9,8 @@ import type { SeatHolder } from '@nexus/governance/nvm/holder'
 import { type OpeningPlan, planOpening, randomNonce } from '@nexus/governance/nvm/open'
 import { encodeRationale, type Rationale } from '@nexus/governance/nvm/rationale'
 import { findSeat } from '@nexus/governance/seats'
+import { checkSafePayments, safeTreasury } from '@nexus/governance/treasury/safe'
+import { readLateWarnings } from '@nexus/governance/treasury/twins'
 import type { Client, Hex } from 'viem'
 import type { CheckedCalls } from '../checked-calls.ts'
 import type { SendErrorCode } from '../errors.ts'
@@ -24,6 +28,8 @@ export interface ProposeDecisionParameters extends WriteParameters, Rationale {
   citedAeps?: readonly Hex[] | undefined
   /** Tells this decision from an identical one. Random by default. */
   nonce?: bigint | undefined
+  /** Confirms payments that are open already, or were proposed in the last 21 days. The decision records that. */
+  again?: boolean | undefined
 }
 
 export type PrepareProposeDecisionReturnType = OpeningPlan
@@ -31,6 +37,8 @@ export type PrepareProposeDecisionReturnType = OpeningPlan
 export interface ProposeDecisionReturnType {
   decisionId: Hex
   transactions: SentCall[]
+  /** Present if somebody has proposed the same payments at the same time. */
+  warnings?: string[]
 }
 
 export type ProposeDecisionErrorCode =
@@ -41,6 +49,8 @@ export type ProposeDecisionErrorCode =
   | 'bad-aep-id'
   | 'no-rationale'
   | 'bad-assessment'
+  | 'pays-token'
+  | 'repeated-payment'
   | 'no-seat'
   | 'vacant-seat'
   | 'not-the-seats-key'
@@ -59,11 +69,17 @@ export async function prepareProposeDecision<const Call extends CallInput>(
   const { manifest, seatId, holder = null, nonce = randomNonce() } = parameters
   const calls = encodeCalls(parameters.calls, contractsOf(manifest))
   const citedAeps = parseCitations(parameters.citedAeps)
-  const rationale = encodeRationale(parameters, calls)
+  encodeRationale(parameters) // wrong input is reported before anything is read
   const sender = await connectSender(client, parameters)
   const seat = await withChainErrors(() => findSeat(sender.network, seatId, sender.account.address))
+  const proposer = { chain: sender.network, account: sender.account.address }
+  const check = () => withChainErrors(() => checkSafePayments(proposer, calls, parameters.again))
+  const rationale = encodeRationale(parameters, calls, await check())
   const proposal = { seatId: seat.seatId, nonce, calls, ...rationale, citedAeps }
-  const plan = await withChainErrors(() => planOpening(sender.network, seat, proposal, holder))
+  const plan = await planChecked(
+    () => withChainErrors(() => planOpening(sender.network, seat, proposal, holder)),
+    () => check().then(() => null),
+  )
   await simulateCall(sender, plan.calls[0])
   return plan
 }
@@ -82,8 +98,14 @@ export async function proposeDecision<const Call extends CallInput>(
   client: Client,
   parameters: ProposeDecisionParameters & CheckedCalls<Call>,
 ): Promise<ProposeDecisionReturnType> {
-  return sendAction(client, parameters, 'proposeDecision', async () => {
-    const { calls, decisionId } = await prepareProposeDecision<Call>(client, parameters)
-    return { decisionId, calls }
+  const { pays, ...sent } = await sendAction(client, parameters, 'proposeDecision', async () => {
+    const { calls, decisionId, proposal } = await prepareProposeDecision<Call>(client, parameters)
+    return { decisionId, calls, pays: namePayments(proposal.calls).length > 0 }
   })
+  if (!pays) return sent
+  const warnings = await readLateWarnings(
+    async () => safeTreasury((await connectSender(client, parameters)).network),
+    sent.decisionId,
+  )
+  return warnings.length > 0 ? { ...sent, warnings } : sent
 }

@@ -1,5 +1,7 @@
+import { planChecked } from '@nexus/actions/check-again'
 import { withChainErrors } from '@nexus/actions/reading'
 import type { SentCall } from '@nexus/actions/send-calls'
+import { namePayments } from '@nexus/actions/twins'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
 import { contractsOf } from '@nexus/governance/contracts'
@@ -9,6 +11,8 @@ import type { ProposalPlan } from '@nexus/governance/rail/calls'
 import { planProposing } from '@nexus/governance/rail/declared/propose'
 import type { Effects } from '@nexus/governance/rail/effects'
 import { resolveRail } from '@nexus/governance/rail/read'
+import { railTreasury } from '@nexus/governance/treasury/rail'
+import { readLateWarnings } from '@nexus/governance/treasury/twins'
 import { inputError } from '@nexus/kit/errors'
 import type { Client, Hex } from 'viem'
 import type { CheckedCalls } from '../checked-calls.ts'
@@ -29,6 +33,8 @@ export interface ProposeToRailParameters extends WriteParameters, RailParameters
   citedAeps?: readonly Hex[] | undefined
   /** `changes.effects` of `simulateRailProposal`. The execution reverts if the calls then have other effects. */
   effects?: Effects | undefined
+  /** Confirms payments that are open already, or were proposed in the last 21 days. The proposal records that. */
+  again?: boolean | undefined
 }
 
 export type PrepareProposeToRailReturnType = ProposalPlan
@@ -36,6 +42,8 @@ export type PrepareProposeToRailReturnType = ProposalPlan
 export interface ProposeToRailReturnType {
   proposalId: bigint
   transactions: SentCall[]
+  /** Present if somebody has proposed the same payments at the same time. */
+  warnings?: string[]
 }
 
 export type ProposeToRailErrorCode =
@@ -46,6 +54,8 @@ export type ProposeToRailErrorCode =
   | 'no-such-contract'
   | 'bad-aep-id'
   | 'no-description'
+  | 'pays-token'
+  | 'repeated-payment'
 
 /**
  * Checks and simulates the making of a proposal, and tells whether it needs the NVM. It sends nothing.
@@ -68,7 +78,9 @@ export async function prepareProposeToRail<const Call extends CallInput>(
   const calls = action
     ? await withChainErrors(() => planAction(network, rail, action, description))
     : encodeCalls(parameters.calls ?? [], contractsOf(manifest, rail))
-  return withChainErrors(() => planProposing(sender, rail, { calls, description, aepIds, effects }))
+  const again = parameters.again || (action?.kind === 'spendTable' && action.again)
+  const draft = { calls, description, aepIds, effects, again }
+  return planChecked(() => withChainErrors(() => planProposing(sender, rail, draft)))
 }
 
 /**
@@ -85,8 +97,14 @@ export async function proposeToRail<const Call extends CallInput>(
   client: Client,
   parameters: ProposeToRailParameters & CheckedCalls<Call>,
 ): Promise<ProposeToRailReturnType> {
-  return sendAction(client, parameters, 'proposeToRail', async () => {
-    const { calls, proposalId } = await prepareProposeToRail<Call>(client, parameters)
-    return { proposalId, calls }
+  const { pays, ...sent } = await sendAction(client, parameters, 'proposeToRail', async () => {
+    const { calls, proposalId, proposal } = await prepareProposeToRail<Call>(client, parameters)
+    return { proposalId, calls, pays: namePayments(proposal.calls).length > 0 }
   })
+  if (!pays) return sent
+  const warnings = await readLateWarnings(async () => {
+    const { network } = await connectSender(client, parameters)
+    return railTreasury(network, await resolveRail(network, parameters.rail))
+  }, `${sent.proposalId}`)
+  return warnings.length > 0 ? { ...sent, warnings } : sent
 }

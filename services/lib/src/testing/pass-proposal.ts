@@ -71,7 +71,7 @@ export async function passProposal<const Call extends CallInput>(
   const queued = await read()
   if (queued.needsConsent) await consent(sender, queued)
   if (queued.readyAt !== null) await advanceClock(client, queued.readyAt)
-  return { proposalId, ...(await executeRailProposal(client, subject)) }
+  return { proposalId, ...(await executeRailProposal(client, { ...subject, again: true })) }
 }
 
 async function propose(sender: Sender, parameters: PassProposalParameters, [proposer]: readonly Address[]) {
@@ -82,7 +82,9 @@ async function propose(sender: Sender, parameters: PassProposalParameters, [prop
   await advanceClock(client, Number(timestamp) + 1)
   // The same calls can be proposed again only with another description.
   const { description = `${TEST_REASON} after block ${number}` } = parameters
-  const made = await actAs(sender, proposer, account => proposeToRail(client, { ...parameters, account, description }))
+  const made = await actAs(sender, proposer, account =>
+    proposeToRail(client, { again: true, ...parameters, account, description }),
+  )
   return made.proposalId
 }
 

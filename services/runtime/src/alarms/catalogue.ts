@@ -292,6 +292,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       when: 'A passed vote has been executable for an hour.',
       remedy: 'Run the command in the message from any account.',
     },
+    'payment-repeated': {
+      when: 'A passed vote repeats the payments of one that was executed, and nobody confirmed that with `--again`. The keeper does not execute it.',
+      remedy:
+        'To pay again, run the command in the message. Otherwise have the decision vetoed or the proposal cancelled, because any account can execute it until it expires.',
+    },
     'feed-not-answering': {
       when: 'A contract of `chain.indexRounds` reverts, or its answer will be too old before newer evidence can become final. The message names the feed and the cause.',
       remedy:

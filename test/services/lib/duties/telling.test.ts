@@ -49,8 +49,8 @@ describe('telling people of their duties (long)', () => {
   let isRefused = (_body: string) => false
   let answerHook = async (_body: string): Promise<string> => Promise.reject(new Error('down'))
 
-  async function open(): Promise<Hex> {
-    const calls = [{ contract: 'Asset:nxUSD', function: 'transfer', args: [accounts.keeper.address, '7000000'] }]
+  async function open(assets = '7000000'): Promise<Hex> {
+    const calls = [{ contract: 'Asset:nxUSD', function: 'transfer', args: [accounts.keeper.address, assets] }]
     const { manifest } = world
     return (await proposeDecision(world.rpc.walletOf(seat(0)), { manifest, calls, rationale: WORDS })).decisionId
   }
@@ -232,7 +232,7 @@ describe('telling people of their duties (long)', () => {
     earlier.run("INSERT INTO alerts VALUES ('vote-soon', ?, '', 0)", decision)
     earlier.close()
 
-    const second = await open()
+    const second = await open('8000000')
     expect((await look('old.json')).status).to.equal(0)
     expect(inbox.take().map(({ kind, subject }) => [kind, subject])).to.deep.equal([['duty', `nvm.vote:${second}`]])
   })

@@ -19,7 +19,7 @@ export interface Budget {
 /** The members decide each of these alone, except `cede`, `spendAndCall`, `setBudget`, `setGuardian` and their first action in another rail. */
 export type RailAction =
   | { kind: 'spend'; to: Address; assets: bigint }
-  /** Up to 64 payments in the budget's token. `again` confirms payments that are open already, or were made this month. */
+  /** Up to 64 payments in the budget's token. `again` is the same as that of `proposeToRail`. */
   | { kind: 'spendTable'; payments: readonly Payment[]; again?: boolean | undefined }
   /** Lets the contract `to` take `assets` of the budget, and calls it. `function` is a signature. */
   | { kind: 'spendAndCall'; to: Address; assets: bigint; function: string; args: readonly unknown[] }

@@ -36,7 +36,6 @@ export type RailActionErrorCode =
   | 'bad-amount'
   | 'other-asset'
   | 'too-many-payees'
-  | 'repeated-payment'
   | 'no-contract'
   | 'too-late'
   | 'bad-pool-id'

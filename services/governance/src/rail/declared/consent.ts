@@ -40,7 +40,7 @@ interface Consent {
 }
 
 /** Only the hash of the reason goes on chain. */
-export async function planProposalConsent(context: ActionContext, input: Consent & { proposal: bigint }) {
+async function planProposalConsent(context: ActionContext, input: Consent & { proposal: bigint }) {
   const proposal = await readNamed(context, input)
   const terms = { reasonHash: hashReason(input.reason), withdraw: input.withdraw === true }
   const { to: address, data } = planConsent(context.chain, proposal, terms)
@@ -49,7 +49,7 @@ export async function planProposalConsent(context: ActionContext, input: Consent
 }
 
 /** Only the hash of the reason goes on chain. */
-export async function planConsentToRecovery(context: ActionContext, input: Consent) {
+async function planConsentToRecovery(context: ActionContext, input: Consent) {
   const rail = await resolveRail(context.chain, input.rail)
   const terms = { reasonHash: hashReason(input.reason), withdraw: input.withdraw === true }
   return planAsAdmin(context, rail, await planRecoveryConsent(context.chain, rail, terms))

@@ -3,7 +3,10 @@ import { type ActionCall, type ActionContext, defineAction } from '@nexus/action
 import { choiceField, idField, optionalField, reasonField } from '@nexus/actions/fields'
 import { type Message, messageText, Refusal } from '@nexus/actions/message'
 import type { Sender } from '@nexus/actions/send-calls'
+import { namePayments } from '@nexus/actions/twins'
 import { inputError } from '@nexus/kit/errors'
+import { railTreasury } from '../../treasury/rail.ts'
+import { againField, requireNotHeld } from '../../treasury/twins.ts'
 import { planObjection, readVotingPower, type Support, stepCall, voteCall } from '../calls.ts'
 import { describeRailProposal, type RailProposalDescription } from '../describe.ts'
 import { say } from '../messages.ts'
@@ -80,12 +83,21 @@ function findObstacle({ network }: Sender, proposal: RailProposalDescription, st
   return say('notFinal')
 }
 
-/** @throws Refusal `would-revert` */
+/** @throws Refusal `repeated-payment` */
+async function requireUnpaid({ network }: Sender, { rail, proposalId, state, calls }: RailProposalDescription) {
+  if (state !== 'queued' || namePayments(calls).length === 0) return
+  const treasury = railTreasury(network, await resolveRail(network, `${rail.id}`))
+  await requireNotHeld(treasury, { id: `${proposalId}`, calls })
+}
+
+/** @param again executes a proposal whose twin is paid @throws Refusal `would-revert`, `repeated-payment` */
 export async function planProposalStep(
   sender: Sender,
   proposal: RailProposalDescription,
   step: Step,
+  again = false,
 ): Promise<ActionCall> {
+  if (step === 'execute' && !again) await requireUnpaid(sender, proposal)
   if (step !== 'cancel') await requireFirst(sender, proposal)
   const obstacle = findObstacle(sender, proposal, step)
   try {
@@ -117,11 +129,17 @@ const defineStep = (step: Step) =>
   })
 
 export const queue = defineStep('queue')
-export const execute = defineStep('execute')
+export const execute = defineAction({
+  ...defineStep('execute'),
+  fields: { ...fields, again: againField },
+  plan: async (context, input) => ({
+    calls: [await planProposalStep(senderOf(context), await readNamed(context, input), 'execute', input.again)],
+  }),
+})
 export const cancel = defineStep('cancel')
 
 /** @throws Refusal `would-revert`; NexusError `no-objection` */
-export const planObjecting = async (sender: Sender, proposal: RailProposalDescription): Promise<ActionCall> =>
+const planObjecting = async (sender: Sender, proposal: RailProposalDescription): Promise<ActionCall> =>
   checkCall(sender, planObjection(proposal).call, say('objectCall', numberOf(proposal.rail)), name =>
     say(name === 'Rails_NotGuardian' ? 'objectWho' : 'wrongState'),
   )

@@ -9,6 +9,8 @@ import { isDiscussionUrl, withDiscussion } from '@nexus/kit/published-text'
 import type { Call } from '../../call.ts'
 import { readCallsFile } from '../../calls-file.ts'
 import type { Rail } from '../../contracts.ts'
+import { checkRailPayments } from '../../treasury/rail.ts'
+import { againField } from '../../treasury/twins.ts'
 import { planAction } from '../actions/plan.ts'
 import { type ProposalDraft, type ProposalPlan, planProposal } from '../calls.ts'
 import { say } from '../messages.ts'
@@ -16,13 +18,15 @@ import { resolveRail } from '../read.ts'
 import { thresholdText, votesText } from '../votes-text.ts'
 import { checkCall, numberOf, railField, reword, senderOf } from './common.ts'
 
-/** @throws Refusal `would-revert`, and the errors of `planProposal` */
+/** @throws Refusal `would-revert`, `pays-token`, `repeated-payment`, and the errors of `planProposal` */
 export async function planProposing(
   sender: Sender,
   rail: Rail,
-  draft: ProposalDraft,
+  draft: ProposalDraft & { again?: boolean | undefined },
 ): Promise<ProposalPlan & { calls: [ActionCall] }> {
-  const plan = await planProposal(sender.network, rail, sender.account.address, draft)
+  const { network: chain, account } = sender
+  const description = await checkRailPayments({ chain, account: account.address }, rail, draft)
+  const plan = await planProposal(chain, rail, account.address, { ...draft, description })
   try {
     const call = await checkCall(sender, plan.calls[0], say('proposeCall', numberOf(rail)), () => say('notProposed'))
     return { ...plan, calls: [call] }
@@ -49,14 +53,14 @@ const textFields = { description: reasonField(say('description')), discussion: o
 
 async function planWith(
   context: ActionContext,
-  input: { rail: string | undefined; description: string; discussion: string | undefined },
+  input: { rail: string | undefined; description: string; discussion: string | undefined; again?: boolean | undefined },
   planCalls: (sender: Sender, rail: Rail, description: string) => Call[] | Promise<Call[]>,
 ) {
   const sender = senderOf(context)
   const rail = await resolveRail(context.chain, input.rail)
   const description = withDiscussion(input.description, input.discussion)
   const draft = { calls: await planCalls(sender, rail, description), description, aepIds: [], effects: null }
-  const { calls, proposalId } = await planProposing(sender, rail, draft)
+  const { calls, proposalId } = await planProposing(sender, rail, { ...draft, again: input.again })
   return { calls, effects: { rail: rail.id, proposalId } }
 }
 
@@ -79,7 +83,7 @@ export const propose = defineAction({
   about: say('proposeAbout'),
   who: say('voters'),
   done: say('proposed'),
-  fields: { rail: railField, calls: callsField, ...textFields },
+  fields: { rail: railField, calls: callsField, ...textFields, again: againField },
   plan: (context, input) =>
     planWith(context, input, ({ network }, rail) => readCallsFile(input.calls, network.manifest, rail)),
 })

@@ -22,7 +22,7 @@ function explain(errorName: unknown): Message {
 }
 
 /** @throws Refusal `would-revert`; NexusError `earlier-rail` */
-export async function planRecovering(sender: Sender, rail: Rail, step: RecoveryStep): Promise<ActionCall> {
+async function planRecovering(sender: Sender, rail: Rail, step: RecoveryStep): Promise<ActionCall> {
   const call = await planRecoveryStep(sender.network, rail, step)
   return checkCall(sender, call, say(SENTENCES[step.kind], numberOf(rail)), explain)
 }

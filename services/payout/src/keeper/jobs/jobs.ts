@@ -179,8 +179,8 @@ export function createJobs(deps: JobsDeps) {
     )
   }
   const { railFactory, railBook, nvm } = config.chain
-  if (railFactory && railBook) jobs.push(...createRailJobs(railFactory, railBook, tasks))
-  if (nvm) jobs.push(createDecisionsJob(nvm))
+  if (railFactory && railBook) jobs.push(...createRailJobs(railFactory, railBook, tasks, queue))
+  if (nvm) jobs.push(createDecisionsJob(nvm, queue))
   // Before the division of bonds, which ends the time for rewards and reports.
   if (disputeBond || bonds) jobs.push(createDisputeBondsJob(config.chain.registry, bonds))
   if (bonds && book && pools)

@@ -1,3 +1,4 @@
+import { hasAgainLine, namePayments } from '@nexus/actions/twins'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
@@ -10,10 +11,20 @@ import {
   parseAbiParameters,
   stringToHex,
 } from 'viem'
-import { type EventLog, eventsOf, type Job, type Plan, sourceOf, startedBy, type View } from '../tasks/job.ts'
+import {
+  type EventLog,
+  eventsOf,
+  type Job,
+  type KeeperCall,
+  type Plan,
+  sourceOf,
+  startedBy,
+  type View,
+} from '../tasks/job.ts'
 import type { Tasks } from '../tasks/tables.ts'
 import { planPassed } from './passed.ts'
 import { lower } from './tokens.ts'
+import { type Execution, noteCandidate, noteExecuted, notePayments, planExecution, type Votes } from './twins.ts'
 
 type Recovery = ContractFunctionReturnType<typeof railBookAbi, 'view', 'recoveryOf'>
 
@@ -21,7 +32,8 @@ type Recovery = ContractFunctionReturnType<typeof railBookAbi, 'view', 'recovery
 const [RAIL, PROPOSAL] = ['rail', 'proposal']
 const [ACTIVE, SUCCEEDED, QUEUED] = [1, 4, 5]
 const RECOVERY_RUNNING = 2
-const GOVERNORS = 'governors'
+/** Under the name `governors`, earlier keepers recorded no payments. A new name has the past read again. */
+const GOVERNORS = 'governors-with-payments'
 /** The governor stores only a hash of these. */
 const content = parseAbiParameters('address[], uint256[], bytes[], bytes32')
 
@@ -36,13 +48,24 @@ const governorEvents = eventsOf(
 )
 
 /** Queues and executes the proposals that rails have passed, and completes the recoveries of their quorums. */
-export function createRailJobs(factory: Hex, book: Hex, tasks: Pick<Tasks, 'ids' | 'values'>): Job[] {
+export function createRailJobs(
+  factory: Hex,
+  book: Hex,
+  tasks: Pick<Tasks, 'ids' | 'values'>,
+  queue: Votes['queue'],
+): Job[] {
   const governors = sourceOf(GOVERNORS, factory, governorEvents, log => {
-    const id = `${lower(log.address)} ${log.args.proposalId}`
+    const governor = lower(log.address)
+    const id = `${governor} ${log.args.proposalId}`
+    if (log.eventName === 'ProposalQueued') return [{ kind: PROPOSAL, id }, noteCandidate(governor, id)]
+    if (log.eventName === 'ProposalExecuted') return [{ kind: PROPOSAL, id }, noteExecuted(governor, id)]
     if (log.eventName !== 'ProposalCreated') return [{ kind: PROPOSAL, id }]
     const { targets, values, calldatas, description } = log.args
     const value = encodeAbiParameters(content, [targets, values, calldatas, keccak256(stringToHex(description))])
-    return [{ kind: PROPOSAL, id, value }]
+    const calls = targets.map((to, n) => ({ to, value: values[n] ?? 0n, data: calldatas[n] ?? '0x' }))
+    const [timelock] = tasks.values(RAIL, governor)
+    const payments = namePayments(calls, timelock ? lower(timelock) : undefined)
+    return [{ kind: PROPOSAL, id, value }, ...notePayments(id, { payments, isMarked: hasAgainLine(description) })]
   })
   const opened = {
     ...sourceOf('rail-factory', factory, eventsOf(railFactoryAbi, 'RailOpened'), ({ args }) => [
@@ -68,31 +91,54 @@ export function createRailJobs(factory: Hex, book: Hex, tasks: Pick<Tasks, 'ids'
       sources: startedBy(opened, () => addresses().length > 0, [consents]),
       plan: (id, view) => planRecovery(book, id, view),
     },
-    { kind: PROPOSAL, sources: [{ ...governors, addresses }], plan: planProposal },
+    { kind: PROPOSAL, sources: [{ ...governors, addresses }], plan: (id, view) => planProposal(id, view, queue) },
   ]
 }
 
-async function planProposal(id: string, view: View): Promise<Plan> {
-  const [encoded] = view.values(PROPOSAL, id)
-  if (!encoded) return {} // a reorg took it back
+/** The task of a proposal is named by its governor and its ID. */
+function parseTask(id: string) {
   const [address = '', proposalId = ''] = id.split(' ')
   const governor = { address: lower(address), abi: railGovernorAbi } as const
-  const about = { ...governor, args: [BigInt(proposalId)] }
+  return { governor, proposalId, about: { ...governor, args: [BigInt(proposalId)] } }
+}
+
+function nameProposal(id: string): string {
+  const { governor, proposalId } = parseTask(id)
+  return `proposal ${proposalId} of the rail ${governor.address}`
+}
+
+const readTime = async (view: View, id: string, functionName: string) =>
+  Number(await view.read<bigint>({ ...parseTask(id).about, functionName }))
+
+function toStep(view: View, id: string, functionName: 'queue' | 'execute'): KeeperCall {
+  const { governor, proposalId } = parseTask(id)
+  const [encoded = ''] = view.values(PROPOSAL, id)
+  return {
+    key: `${functionName}-proposal:${governor.address}:${proposalId}`,
+    call: { ...governor, functionName, args: decodeAbiParameters(content, lower(encoded)) },
+    what: `${functionName} ${nameProposal(id)}`,
+    command: `nexus rail ${functionName} ${proposalId} --rail ${governor.address}`,
+    budget: 'rails',
+  }
+}
+
+async function planProposal(id: string, view: View, queue: Votes['queue']): Promise<Plan> {
+  if (view.values(PROPOSAL, id).length === 0) return {} // a reorg took it back
+  const { governor, about } = parseTask(id)
   // The state asks the rail's vote token, which can be anybody's contract.
   const [answer] = await view.simulate<number>([{ ...about, functionName: 'state' }])
   if (!answer?.ok) throw new Error('the governor does not give its state')
   const state = answer.result
-  const timeOf = async (functionName: string) => Number(await view.read<bigint>({ ...about, functionName }))
-  if (state <= ACTIVE) return { lookAt: (await timeOf('proposalDeadline')) + 1 }
-  if (state !== SUCCEEDED && state !== QUEUED) return {}
-  const functionName = state === SUCCEEDED ? 'queue' : 'execute'
-  return planPassed(view, await timeOf('proposalEta'), {
-    key: `${functionName}-proposal:${address}:${proposalId}`,
-    call: { ...governor, functionName, args: decodeAbiParameters(content, lower(encoded)) },
-    what: `${functionName} proposal ${proposalId} of the rail ${address}`,
-    command: `nexus rail ${functionName} ${proposalId} --rail ${address}`,
-    budget: 'rails',
+  if (state <= ACTIVE) return { lookAt: (await readTime(view, id, 'proposalDeadline')) + 1 }
+  if (state === SUCCEEDED) return planPassed(view, 0, toStep(view, id, 'queue'))
+  if (state !== QUEUED) return {}
+  // The start of the vote stands for the time of the proposal. One that is over fails in its simulation.
+  const read = async (one: string): Promise<Execution> => ({
+    proposedAt: await readTime(view, one, 'proposalSnapshot'),
+    readyAt: await readTime(view, one, 'proposalEta'),
+    step: toStep(view, one, 'execute'),
   })
+  return planExecution(view, { kind: PROPOSAL, treasury: governor.address, queue, nameOf: nameProposal, read }, id)
 }
 
 async function planRecovery(address: Hex, governor: string, view: View): Promise<Plan> {

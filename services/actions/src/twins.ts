@@ -1,0 +1,98 @@
+/**
+ * Two votes of one treasury are twins if they make the same payment. Proposers, voters and the keeper all go by this file.
+ * docs/how-to/treasury.md has the rule in words.
+ */
+import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { DAY } from '@nexus/kit/time'
+import { type Abi, type Address, decodeFunctionData, type Hex, isAddressEqual, keccak256, parseAbi } from 'viem'
+
+/** This is shorter than any month, so monthly wages are no twins. */
+export const TWIN_SECONDS = 21 * DAY
+
+/** A proposal records `--again` by this line in its text. Keepers look for it, so its words never change. */
+export const AGAIN_LINE = 'This repeats a payment on purpose.'
+
+/** @param text the description of a rail's proposal, or the URI of a decision's reason */
+export const hasAgainLine = (text: string): boolean =>
+  text.includes(AGAIN_LINE) || text.includes(encodeURIComponent(AGAIN_LINE))
+
+interface EncodedCall {
+  to: Address
+  value: bigint
+  data: Hex
+}
+
+const SPENDING = ['spend', 'pay', 'deposit', 'subsidise', 'openRound', 'fundRound']
+const payingAbi: Abi = [
+  ...parseAbi([
+    'function transfer(address to, uint256 assets)',
+    'function approve(address spender, uint256 assets)',
+    'function release(uint32 projectId, bytes32 evidenceHash)',
+  ]),
+  ...railTreasuryAbi.filter(item => item.type === 'function' && SPENDING.includes(item.name)),
+]
+
+function decode(data: Hex = '0x'): { functionName?: string; args?: readonly unknown[] | undefined } {
+  try {
+    return decodeFunctionData({ abi: payingAbi, data })
+  } catch {
+    return {} // a proposer can write any bytes
+  }
+}
+
+/** A payee and an amount, or undefined for a call that names none. The hash of the reason is left out. */
+function findPayee({ functionName, args = [] }: ReturnType<typeof decode>) {
+  if (functionName !== 'transfer' && functionName !== 'spend' && functionName !== 'pay') return undefined
+  const [to, assets] = args.slice(functionName === 'pay' ? 1 : 0) as [Address, bigint] // as in `payingAbi`
+  return { to, assets }
+}
+
+/** The accounts that calls pay in tokens. */
+export const listPayees = (calls: readonly EncodedCall[]): Address[] =>
+  calls.flatMap(({ data }) => findPayee(decode(data))?.to ?? [])
+
+/**
+ * Names each payment among calls, so that equal payments have equal names. The release of a milestone counts as one.
+ * @param timelock of a rail. Money only passes through it, so the call that takes it from there is the payment
+ */
+export function namePayments(calls: readonly EncodedCall[], timelock?: Address): string[] {
+  const decoded = calls.map(({ data }) => decode(data))
+  const names = calls.flatMap(({ to, value, data }, n) => {
+    const { functionName = '', args = [] } = decoded[n] ?? {}
+    const payee = findPayee({ functionName, args })
+    if (payee) return timelock && isAddressEqual(payee.to, timelock) ? [] : `${to} ${payee.to} ${payee.assets}`
+    if (functionName === 'release') return `${to} release ${args[0]}`
+    const before = decoded[n - 1]
+    const takesAllowance = before?.functionName === 'approve' && isAddressEqual(before.args?.[0] as Address, to) // its spender
+    return value > 0n || takesAllowance || SPENDING.includes(functionName) ? `${to} ${value} ${keccak256(data)}` : []
+  })
+  return names.map(name => name.toLowerCase())
+}
+
+export interface PayingVote {
+  /** From `namePayments`. */
+  payments: readonly string[]
+  /** Its text has the `AGAIN_LINE`. */
+  isMarked: boolean
+  /** Unix seconds. */
+  proposedAt: number
+}
+
+export const countRepeated = (payments: readonly string[], others: readonly string[]): number =>
+  payments.filter(one => others.includes(one)).length
+
+/** Whether one of two lists has all payments of the other. */
+export const repeatsWhole = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length > 0 && b.length > 0 && (countRepeated(a, b) === a.length || countRepeated(b, a) === b.length)
+
+export const areCloseInTime = (aAt: number, bAt: number): boolean => Math.abs(aAt - bAt) < TWIN_SECONDS
+
+/**
+ * Whether a vote must wait for a person once `other` is paid. The mark of a later vote also frees the one that it repeats, because either
+ * can pass first.
+ */
+export const isHeldBy = (vote: PayingVote, other: PayingVote): boolean =>
+  !vote.isMarked &&
+  !(other.isMarked && other.proposedAt >= vote.proposedAt) &&
+  areCloseInTime(vote.proposedAt, other.proposedAt) &&
+  repeatsWhole(vote.payments, other.payments)

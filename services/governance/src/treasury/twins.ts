@@ -1,0 +1,129 @@
+/** Compares the payments of a decision or a proposal with the other votes of its treasury. The rule is in `@nexus/actions/twins`. */
+import { requireCaughtUp } from '@nexus/actions/caught-up'
+import { refusal } from '@nexus/actions/message'
+import { RiskRefusal, riskField } from '@nexus/actions/risk'
+import { areCloseInTime, countRepeated, isHeldBy, listPayees, namePayments } from '@nexus/actions/twins'
+import type { ChainReader } from '@nexus/runtime/chain/reader'
+import { type Address, isAddressEqual, zeroAddress } from 'viem'
+import type { Call } from '../call.ts'
+import type { GovernedNetwork } from '../contracts.ts'
+import type { Warning } from '../effects/effect.ts'
+import { statementText } from '../effects/text.ts'
+import { say } from '../nvm/messages.ts'
+
+export const againField = riskField(say('payAgain'))
+
+/** A decision or a proposal. What costs a request is read only of twins. */
+export interface PastVote {
+  id: string
+  calls: readonly Call[]
+  isMarked: boolean
+  isExecuted: boolean
+  readProposedAt(): Promise<number>
+  /** Asked only if it was not executed. */
+  readIsOpen(): Promise<boolean>
+  /** Whether it has not passed, and somebody else has made it who has no votes. */
+  readIsByStranger?(account: Address): Promise<boolean>
+}
+
+/** The Safe, or a rail. */
+export interface Treasury {
+  network: GovernedNetwork
+  timelock?: Address
+  /** Oldest first. */
+  readVotes(): Promise<PastVote[]>
+}
+
+/** Anybody who can propose can lengthen the history. Executed votes are counted apart, so that no flood hides one. */
+const MAX_COMPARED = 50
+const MAX_WARNINGS = 5
+
+/** The twins of calls, those that were paid first. @param ownId of the calls, if they are proposed already */
+async function findTwins({ network, timelock, readVotes }: Treasury, calls: readonly Call[], ownId?: string) {
+  const payments = namePayments(calls, timelock)
+  const votes = payments.length > 0 ? await readVotes() : []
+  const own = votes.find(({ id }) => id === ownId)
+  const related = votes.flatMap(vote => {
+    const theirs = namePayments(vote.calls, timelock)
+    const count = countRepeated(payments, theirs)
+    return vote !== own && count > 0 ? [{ ...vote, payments: theirs, count }] : []
+  })
+  if (related.length === 0) return []
+  const proposedAt = own ? await own.readProposedAt() : Number((await network.client.getBlock()).timestamp)
+  const newest = (isExecuted: boolean) => related.filter(one => one.isExecuted === isExecuted).slice(-MAX_COMPARED)
+  const paid = newest(true).map(async vote => {
+    const other = { ...vote, proposedAt: await vote.readProposedAt() }
+    const holds = isHeldBy({ payments, proposedAt, isMarked: own?.isMarked ?? false }, other)
+    return areCloseInTime(proposedAt, other.proposedAt) ? [{ ...vote, holds }] : []
+  })
+  const open = newest(false).map(async vote => ((await vote.readIsOpen()) ? [{ ...vote, holds: false }] : []))
+  return (await Promise.all([...paid, ...open])).flat()
+}
+
+/** What voters are told. @param ownId as for `findTwins` */
+export const warnOfTwins = async (treasury: Treasury, calls: readonly Call[], ownId?: string): Promise<Warning[]> =>
+  (await findTwins(treasury, calls, ownId))
+    .slice(0, MAX_WARNINGS)
+    .map(({ id, count, isExecuted }) => ({ kind: isExecuted ? 'repeats-paid' : 'repeats-open', count, earlier: id }))
+
+/** Two proposers can pass their checks within one block. This tells each of them afterwards, and never throws: the vote is open by then. */
+export async function readLateWarnings(openTreasury: () => Promise<Treasury>, id: string): Promise<string[]> {
+  try {
+    const treasury = await openTreasury()
+    const votes = await treasury.readVotes()
+    const own = votes.find(one => one.id === id)
+    if (!own || own.isMarked) return []
+    const twins = await warnOfTwins({ ...treasury, readVotes: async () => votes }, own.calls, id)
+    return twins.map(statementText)
+  } catch {
+    return [`Nexus could not read whether somebody has just proposed the same payments. Look at the warnings of ${id}.`]
+  }
+}
+
+/** People paste a token's address in place of the payee's. @throws Refusal `pays-token` */
+function requireNoTokenPayee({ manifest }: GovernedNetwork, calls: readonly Call[]): void {
+  for (const call of calls)
+    for (const account of listPayees([call]))
+      if ([call.to, ...Object.values(manifest.assets)].some(token => isAddressEqual(token, account)))
+        throw refusal('pays-token', say('paysToken', { account: { account } }), { account })
+}
+
+export interface Proposer {
+  chain: ChainReader
+  /** The zero address for a draft whose proposer is not known yet. */
+  account: Address
+}
+
+/**
+ * Checks the payments among calls before they are proposed. A stranger's proposal holds up none until it has passed.
+ * @returns whether they repeat a payment, which the proposal must then record
+ * @throws Refusal `pays-token`, `repeated-payment`; NexusError `chain-unavailable`
+ */
+export async function checkPayments(
+  { chain, account }: Proposer,
+  treasury: Treasury,
+  calls: readonly Call[],
+  again: boolean | undefined,
+): Promise<boolean> {
+  if (namePayments(calls, treasury.timelock).length === 0) return false
+  requireNoTokenPayee(chain, calls)
+  if (account !== zeroAddress) await requireCaughtUp(chain, account)
+  for (const { id, count, isExecuted, readIsByStranger } of await findTwins(treasury, calls)) {
+    if (!isExecuted && (await readIsByStranger?.(account))) continue
+    if (again) return true
+    const reason = say(isExecuted ? 'repeatsPaid' : 'repeatsOpen', { earlier: id, count })
+    throw new RiskRefusal('again', 'repeated-payment', reason, { repeats: id, count })
+  }
+  return false
+}
+
+/** Refuses by hand what the keeper holds. @throws Refusal `repeated-payment` */
+export async function requireNotHeld(treasury: Treasury, { id, calls }: Pick<PastVote, 'id' | 'calls'>): Promise<void> {
+  const paid = (await findTwins(treasury, calls, id)).find(({ holds }) => holds)
+  if (!paid) return
+  const { id: earlier, count } = paid
+  throw new RiskRefusal('again', 'repeated-payment', say('repeatsPaid', { earlier, count }), {
+    repeats: earlier,
+    count,
+  })
+}
