@@ -1,9 +1,11 @@
 /** Packages of others inside the npm package, each reduced to what is in use. */
+
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { brotliCompressSync, constants } from 'node:zlib'
 import { rolldown } from 'rolldown'
+import { bundledName } from '../services/runtime/src/bundled-name.ts'
 
 const { dirname, join, relative } = path.posix
 
@@ -26,7 +28,7 @@ export function write(file: string, text: string): void {
 
 /** Where the module goes, without its extension. */
 const fileOf = (specifier: string) =>
-  specifier === packageOf(specifier) ? `${specifier}/index` : specifier.replace(/\.js$/, '')
+  bundledName(specifier === packageOf(specifier) ? `${specifier}/index` : specifier.replace(/\.js$/, ''))
 
 /**
  * Writes these modules into a folder `node_modules`, with all that they need themselves and every licence.
@@ -34,11 +36,12 @@ const fileOf = (specifier: string) =>
  */
 export async function bundlePackages(specifiers: ReadonlySet<string>, folder: string): Promise<string[]> {
   const folders = foldersOf(await bundle(specifiers, folder))
-  for (const [name, inside] of Map.groupBy(specifiers, packageOf)) {
+  for (const [source, inside] of Map.groupBy(specifiers, packageOf)) {
+    const name = bundledName(source)
     const exports = Object.fromEntries(
-      inside.map(one => [`.${one.slice(name.length)}`, `.${fileOf(one).slice(name.length)}.js`]),
+      inside.map(one => [`.${one.slice(source.length)}`, `.${fileOf(one).slice(name.length)}.js`]),
     )
-    const { version, license } = readPackage(`node_modules/${name}`)
+    const { version, license } = readPackage(`node_modules/${source}`)
     write(join(folder, name, 'package.json'), JSON.stringify({ name, version, license, type: 'module', exports }))
   }
   // without it, Node parses each file twice to find out what kind of module it is

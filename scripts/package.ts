@@ -6,10 +6,12 @@
  * The npm package needs no others: what the sources import of them is built into `dist/node_modules`, where Node looks first. That is a
  * tenth of their size, and every user runs the versions in package-lock.json. `on-demand.ts` fetches the few that cannot be built in.
  */
+
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, globSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
+import { bundledName } from '../services/runtime/src/bundled-name.ts'
 import { onDemand } from '../services/runtime/src/on-demand.ts'
 import { removeAbandonedBuilds } from './abandoned-builds.ts'
 import { BROWSER_ENTRY, bundleForBrowsers, findNodeImports } from './browser.ts'
@@ -118,7 +120,7 @@ const sources = new Set([ENTRY, LIBRARY, TESTING, PAYMENTS])
 for (const file of sources) {
   const rewrite = (all: string, before: string, specifier: string) => {
     const source = sourceOf(file, specifier)
-    if (!source) return all
+    if (!source) return `${before}'${bundledName(specifier)}'`
     if (source.endsWith('.json')) {
       if (!existsSync(join(next, source))) cpSync(source, join(next, source))
       return all

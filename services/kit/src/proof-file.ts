@@ -1,3 +1,4 @@
+import * as Base64 from 'ox/Base64'
 import type { Hex } from './canonical.ts'
 import { inputError } from './errors.ts'
 
@@ -19,7 +20,6 @@ export const MAX_PROOF_BYTES = 128 * 2 ** 20
 /** For a file that a reader fetches from a public store by itself. The packs lie beside it there. */
 export const MAX_PUBLISHED_PROOF_BYTES = 64 * 2 ** 10
 const MAX_PACKS = 1_000
-const BASE64_CHUNK_BYTES = 3 * 8_192
 
 /** The path of a payout's proof file below a public store. */
 export const proofName = (payoutTx: string): string => `proofs/${payoutTx.toLowerCase()}.json`
@@ -74,24 +74,11 @@ export function encodeProof({ chainId, payoutTx, blocks, toBlock, packs }: Proof
     payoutTx,
     toBlock,
     blocks: sorted,
-    packs: Object.fromEntries([...packs].map(([aepId, zip]) => [aepId, toBase64(zip)])),
+    packs: Object.fromEntries([...packs].map(([aepId, zip]) => [aepId, Base64.fromBytes(zip)])),
   }
   return new TextEncoder().encode(`${JSON.stringify(json)}\n`)
 }
 
-// Browsers run this module too, so it uses no Buffer.
-function fromBase64(text: string): Uint8Array | undefined {
-  try {
-    const binary = atob(text)
-    return new Uint8Array(binary.length).map((_, n) => binary.charCodeAt(n))
-  } catch {
-    return undefined
-  }
-}
-
-function toBase64(bytes: Uint8Array): string {
-  let text = ''
-  for (let at = 0; at < bytes.length; at += BASE64_CHUNK_BYTES)
-    text += btoa(String.fromCharCode(...bytes.subarray(at, at + BASE64_CHUNK_BYTES)))
-  return text
-}
+/** ox reads any text as base 64, so the letters are checked first. */
+const fromBase64 = (text: string): Uint8Array | undefined =>
+  text.length % 4 === 0 && !/[^A-Za-z0-9+/]/.test(text.replace(/==?$/, '')) ? Base64.toBytes(text) : undefined

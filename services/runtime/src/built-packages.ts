@@ -6,6 +6,7 @@
  */
 import { existsSync } from 'node:fs'
 import module, { type ResolveFnOutput } from 'node:module'
+import { bundledName } from './bundled-name.ts'
 
 const root = new URL('../../../', import.meta.url)
 const isCheckout = import.meta.url.endsWith('.ts')
@@ -42,7 +43,8 @@ module.registerHooks?.({
     if (url && isOwnModule(url)) return { url, format: own.format, shortCircuit: true }
     if (!isBuilt || !isPackage(specifier)) return next(specifier, context)
     try {
-      const { url, format } = packages.get(specifier) ?? next(specifier, { ...context, parentURL: built.href })
+      const { url, format } =
+        packages.get(specifier) ?? next(bundledName(specifier), { ...context, parentURL: built.href })
       packages.set(specifier, { url, format })
       return { url, format, shortCircuit: true }
     } catch {

@@ -78,7 +78,13 @@ export const withChains: readonly Use[] = [
   },
   {
     title: 'deploys a network with EAS, after a rehearsal',
-    loads: ['@nomicfoundation/ignition-core', '@safe-global/safe-singleton-factory', 'hardhat', 'viem'],
+    loads: [
+      '@nomicfoundation/ignition-core',
+      '@safe-global/safe-singleton-factory',
+      'bundled-ethers',
+      'hardhat',
+      'viem',
+    ],
     reads: [
       '@ethereum-attestation-service/eas-contracts',
       '@openzeppelin/contracts',
@@ -124,7 +130,7 @@ export const withChains: readonly Use[] = [
   },
   {
     title: 'writes and reads Parquet',
-    loads: ['hyparquet', 'hyparquet-writer'],
+    loads: ['hyparquet', 'hyparquet-writer', 'uuid'],
     async run(user) {
       const { at, nexus } = user
       await nexus(`report parquet --out tables ${await startRelease('v2', user)}`)

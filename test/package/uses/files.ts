@@ -90,6 +90,15 @@ export const withFiles: readonly Use[] = [
     },
   },
   {
+    title: 'packs itself into a new project',
+    loads: ['tar'],
+    async run({ at, nexus }) {
+      await nexus('init rails project')
+      const packed = execFileSync('tar', ['-xzOf', at('project/vendor/nexus.tgz'), 'package/package.json'])
+      expect(JSON.parse(`${packed}`).name).to.equal('nexus')
+    },
+  },
+  {
     title: 'makes an operator of the practice world lie',
     loads: [LIE],
     async run({ at, command, env, read, write }) {
@@ -104,7 +113,7 @@ export const withFiles: readonly Use[] = [
   },
   {
     title: 'answers an assistant',
-    loads: ['@modelcontextprotocol/server'],
+    loads: ['@modelcontextprotocol/server', 'csv-parse', 'p-limit'],
     async run({ at, command, defer, env, nexus, write }) {
       write('flood.csv', 'id,name,phone,amount\nF-1,Household 1,0772123456,50000\n')
       await nexus('pay import flood.csv --provider mobile-money --country UG --currency UGX --ledger ledger')

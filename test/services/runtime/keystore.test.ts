@@ -64,12 +64,37 @@ describe('keys on the disk', () => {
     expect(privateKey).to.equal('0x7a28b5ba57c53603b0b07b56bba752f7784bf506fa95edc395f5cf6c7514fe9d')
   })
 
-  it('writes a keystore that another library unlocks', async () => {
+  it('writes a keystore that ethers unlocks, with the names of the standard', async () => {
     const { privateKey, address } = Wallet.createRandom()
     const json = await encryptKey(privateKey as `0x${string}`, 'Ünsere ﬁsche', 2)
     const wallet = await Wallet.fromEncryptedJson(json, 'Ünsere ﬁsche')
     expect(wallet.privateKey).to.equal(privateKey)
+    expect(JSON.parse(json)).to.have.keys('address', 'id', 'version', 'crypto')
     expect(JSON.parse(json).address).to.equal(address.slice(2).toLowerCase())
+  })
+
+  it('unlocks a keystore that an earlier release wrote without ethers, whose passphrase has a combining accent', async () => {
+    const stored = {
+      version: 3,
+      id: '842f85a8-5193-4c74-8e76-e4ea39c7997f',
+      address: '1a642f0e3c3af545e7acbd38b07251b3990914f1',
+      crypto: {
+        cipher: 'aes-128-ctr',
+        cipherparams: { iv: 'f01a4e8c14633ff2cd9589082145e557' },
+        ciphertext: '04ed5fc7ea9ee0d5f5553f80886e988661c323ebb80fd10ddee0b4dd7dcf0cdd',
+        mac: 'b7d6bf867892b6477ec947634445319fb07571b05d95f04d3f48998d20df47ab',
+        kdf: 'scrypt',
+        kdfparams: {
+          salt: '25238fbd2cd2d0b270b457a41c752593bc76ab74726db8494fb99809a316f060',
+          n: 2,
+          r: 8,
+          p: 1,
+          dklen: 32,
+        },
+      },
+    }
+    const files = { keystoreFile: write('k.json', JSON.stringify(stored)), passphraseFile: write('p', 'Cafe\u0301') }
+    expect((await unlockKeystore(files)).privateKey).to.equal(`0x${'01'.repeat(32)}`)
   })
 
   it('says nothing of a bare key that is taken for a keystore', async () => {

@@ -1,10 +1,9 @@
+import pLimit from 'p-limit'
+
 const AT_ONCE = 16
 
-/** Does something for many, some at a time. */
+/** Does something for many, some at a time. After a failure, no further work begins. */
 export async function inTurns<T>(all: readonly T[], work: (one: T) => Promise<void>): Promise<void> {
-  const left = all.values()
-  const worker = async () => {
-    for (const one of left) await work(one)
-  }
-  await Promise.all(Array.from({ length: AT_ONCE }, worker))
+  const limit = pLimit(AT_ONCE)
+  await limit.map(all, one => work(one)).finally(limit.clearQueue)
 }

@@ -7,7 +7,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { requireRoom } from '@nexus/runtime/files/disk'
 import type { Clock } from '@nexus/runtime/service/clock'
 import type { Log } from '@nexus/runtime/service/log'
-import { queuePerKey } from '../../aep/queue.ts'
+import { queues } from '@nexus/runtime/service/queues'
 import { zipPack } from '../../aep/zip.ts'
 import type { RelayerConfig } from '../config.ts'
 import type { BucketConfig } from '../publish/config.ts'
@@ -67,7 +67,7 @@ export function openS3PackStore(deps: S3StoreDeps, { storeDir, packs }: S3StoreC
   const failures = createFailures(clock, (packs.s3 ?? packs.previousS3)?.url ?? storeDir)
   const home = packs.s3 && openHome(deps, connect(packs.s3), packs.s3.url, closing.signal)
   const previous = packs.previousS3 && connect(packs.previousS3)
-  const inTurn = queuePerKey()
+  const inTurn = queues()
   const keptFile = (aepId: Hex) => path.join(storeDir, nameOf(aepId))
   let wasUp = false
   let deletedUpTo = ''
