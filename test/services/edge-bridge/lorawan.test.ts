@@ -8,6 +8,7 @@ import { startBridge } from '@nexus/edge-bridge/bridge'
 import { type BridgeConfig, bridgeSchema, readBridgeConfig } from '@nexus/edge-bridge/config'
 import { examine } from '@nexus/edge-bridge/doctor'
 import { downlinkOf } from '@nexus/edge-bridge/lorawan/downlink'
+import { parseUplink } from '@nexus/edge-bridge/lorawan/uplink'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
 import { dailyValues } from '@nexus/evidence/stations/daily-values'
 import { type Batch, START, signBatch } from '@nexus/evidence/stations/signed/batch'
@@ -42,6 +43,14 @@ const thingsStack = (devEui: string, time: string, decoded_payload: object) => (
   end_device_ids: { device_id: 'kibos', application_ids: { application_id: 'rain' }, dev_eui: devEui.toUpperCase() },
   received_at: time.replace('Z', '370423Z'),
   uplink_message: { f_port: 1, f_cnt: 9, frm_payload: 'AQ==', decoded_payload, received_at: time },
+})
+
+describe('An uplink of The Things Stack without a DevEUI', () => {
+  it('is refused with the name of its device', () => {
+    const end_device_ids = { device_id: 'kibos', application_ids: { application_id: 'rain' }, dev_addr: '26011111' }
+    const uplink = { ...thingsStack('', '2026-06-01T10:00:00.1Z', {}), end_device_ids }
+    expect(() => parseUplink(uplink)).to.throw('the device "kibos" has no DevEUI')
+  })
 })
 
 describe('A bridge with LoRaWAN devices', () => {

@@ -26,6 +26,39 @@ describe('a file of the Transaction Builder', () => {
     expect(call?.data).to.equal(encodeFunctionData({ abi, args: [false, [to, to], [[large, 'a, [b]', true]], 7] }))
   })
 
+  const readValue = (input: object, value: string) =>
+    readFile({ contractMethod: { name: 'set', inputs: [{ name: 'x', ...input }] }, contractInputsValues: { x: value } })
+
+  it('is refused for a quoted boolean in a tuple, which the Builder reads as true', () => {
+    const components = [{ type: 'uint256' }, { type: 'bool' }]
+    const abi = parseAbi(['function set((uint256,bool))', 'function set(bool[])'])
+    expect(() => readValue({ type: 'tuple', components }, '["5","false"]')).to.throw('x[1] is a boolean in quotes')
+    expect(() => readValue({ type: 'tuple[]', components }, '[["5","false"]]')).to.throw('write true or false')
+    expect(readValue({ type: 'tuple', components }, '["5",false]')[0]?.data).to.equal(
+      encodeFunctionData({ abi: [abi[0]], args: [[5n, false]] }),
+    )
+    expect(readValue({ type: 'bool[]' }, '["false"]')[0]?.data).to.equal(
+      encodeFunctionData({ abi: [abi[1]], args: [[false]] }),
+    )
+  })
+
+  it('reads a list with single quotes, as Python prints it', () => {
+    const abi = parseAbi(['function set(address[])'])
+    expect(readValue({ type: 'address[]' }, `['${to}', '${to}']`)[0]?.data).to.equal(
+      encodeFunctionData({ abi, args: [[to, to]] }),
+    )
+  })
+
+  it('is refused if it names no chain', () => {
+    expect(() => readFile({ data: deposit }, '')).to.throw('batch.json names no chain')
+  })
+
+  it('is refused for endless brackets or quotes', () => {
+    // A scan that begins again at each quote would take minutes here.
+    for (const value of [`${'['.repeat(6_000)}${']'.repeat(6_000)}`, `["${'\\"'.repeat(400_000)}`])
+      expect(() => readValue({ type: 'uint256[]' }, value)).to.throw('x must be a list such as [1, 2]')
+  })
+
   it('is refused for another Safe than the one that built it, and for a rail if it names that Safe', () => {
     const [vault, sender] = [`0x${'11'.repeat(20)}`, `0x${'22'.repeat(20)}`]
     const read =

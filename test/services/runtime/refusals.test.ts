@@ -48,6 +48,12 @@ describe('what nodes say of transactions that they do not take', () => {
     expect(mayPass(new Error('socket hang up'))).to.equal(true)
   })
 
+  it("knows Erigon's words for a transaction that it has, and for one that it does not replace", () => {
+    expect(classifyDelivery(answer('INTERNAL_ERROR: existing txn with same hash')).kind).to.equal('accepted')
+    const kept = answer('INTERNAL_ERROR: could not replace existing tx')
+    expect([classifyDelivery(kept).kind, mayPass(kept), isTooCheap(kept)]).to.deep.equal(['refused', true, false])
+  })
+
   it('leaves open whether a transaction arrived only where it may have been forwarded', () => {
     const kinds = {
       'no backend is currently healthy to serve traffic': 'unclear',
@@ -92,6 +98,12 @@ describe('the dialects of clients and providers', () => {
       [true, true, false],
     ])
     expect(isOverQuota(answer('execution reverted: payment required'))).to.equal(false)
+  })
+
+  it("have Infura's limit of the rate, also without the status 429", () => {
+    const error = { code: -32_005, message: 'project ID request rate exceeded' }
+    const limited = new RpcRequestError({ body: {}, error, url: 'http://127.0.0.1' })
+    expect([isTooFast(limited), isOverQuota(limited), isRefusal(limited)]).to.deep.equal([true, false, false])
   })
 
   it("have Nethermind's reverts and empty accounts", () => {

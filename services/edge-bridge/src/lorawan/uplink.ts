@@ -1,4 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
+import { excerpt } from '@nexus/kit/tables/refusal'
 import { z } from 'zod'
 
 export const UNDATED = 0
@@ -162,6 +164,12 @@ export function parseUplink(json: unknown): Uplink {
   if (data) return data
   const [issue] = error.issues
   const path = issue?.path.join('.') || 'the body'
+  if (path === 'end_device_ids.dev_eui' && !fieldOf(json, path))
+    throw inputError(
+      'bad-uplink',
+      `the device "${printable(excerpt(`${fieldOf(json, 'end_device_ids.device_id') ?? ''}`))}" has no DevEUI, by which devices are told apart: register it with one in The Things Stack`,
+      { path },
+    )
   throw inputError('bad-uplink', `${path}: ${issue?.message}: expected an uplink of ChirpStack or The Things Stack`, {
     path,
   })

@@ -1,6 +1,8 @@
 /** Reads a file of Safe's Transaction Builder, and turns it into the entries of a calls file. safe-batch.ts writes such files. */
+
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { parseLimitedJson } from '@nexus/kit/json-limits'
 import { isAddress } from 'viem'
 import { z } from 'zod'
 
@@ -40,6 +42,12 @@ interface Caller {
 export function readBuilderFile(json: unknown, file: string, chainId: number, sender?: Caller): unknown[] {
   const parsed = fileSchema.safeParse(json)
   if (!parsed.success) throw inputError('bad-calls', `${file}: ${explainIssues(parsed.error, json)[0]}`)
+  if (`${parsed.data.chainId}`.trim() === '')
+    throw inputError(
+      'wrong-chain',
+      `${file} names no chain, and the same addresses can be other accounts on this one: build the file again on chain ${chainId}, or check its addresses and set "chainId"`,
+      { chainId },
+    )
   if (`${parsed.data.chainId}` !== `${chainId}`)
     throw inputError(
       'wrong-chain',
@@ -85,7 +93,8 @@ function toEntry(transaction: z.infer<typeof transactionSchema>, at: string) {
     const given = values?.[name]
     if (given === undefined) throw inputError('bad-calls', `${at} has no value for "${name}"`)
     const isList = typeof given === 'string' && /^tuple|\]$/.test(input.type)
-    return toValue(input, isList ? parseList(given, `${at}.${name}`) : given)
+    const place = `${at}.${name}`
+    return toValue(input, isList ? parseList(given, input.type, place) : given, place, input.type.startsWith('tuple'))
   })
   return { ...call, ...(data && { data }), function: signature, args }
 }
@@ -102,26 +111,45 @@ const BOOLEANS = new Map([
   ['0', false],
 ])
 
-/** The Builder writes every value as text. What does not fit its type stays as it is, and the calls file refuses it. */
-function toValue(input: Input, value: unknown): unknown {
+/**
+ * The Builder writes every value as text. What does not fit its type stays as it is, and the calls file refuses it.
+ * @param isInTuple the Builder then takes any text for true, even "false". So such a file would make another call here than there
+ */
+function toValue(input: Input, value: unknown, at: string, isInTuple: boolean): unknown {
   const { type, components = [] } = input
   if (Array.isArray(value)) {
     const item = { ...input, type: type.replace(/\[\d*\]$/, '') }
-    return value.map((one, n) => toValue(type === 'tuple' ? (components[n] ?? { type: '' }) : item, one))
+    const inputAt = (n: number) => (type === 'tuple' ? (components[n] ?? { type: '' }) : item)
+    return value.map((one, n) => toValue(inputAt(n), one, `${at}[${n}]`, isInTuple))
   }
-  if (typeof value !== 'string' || type === 'string') return value
-  const text = value.trim()
+  const isBare = typeof value === 'object' && value !== null && BARE in value
+  const given = isBare ? value[BARE] : value
+  if (typeof given !== 'string' || type === 'string') return given
+  const text = given.trim()
+  if (type === 'bool' && isInTuple && !isBare)
+    throw inputError(
+      'bad-calls',
+      `${at} is a boolean in quotes, which Safe's Builder reads as true whatever it says: write true or false without quotes`,
+    )
   if (type === 'bool') return BOOLEANS.get(text.toLowerCase()) ?? text
   return /^u?int\d*$/.test(type) && /^0x[\da-f]+$/i.test(text) ? `${BigInt(text)}` : text
 }
 
-/** Like JSON, but addresses need no quotes, and numbers stay text, so that none is rounded. */
-function parseList(text: string, at: string): unknown {
-  const json = text.replace(/"(?:[^"\\]|\\.)*"|[^\s,[\]"]+/g, word =>
-    word.startsWith('"') ? word : JSON.stringify(word),
-  )
+/** `parseList` returns a word that had no quotes as an object with this key. */
+const BARE = 'bare'
+/** A quote that does not end takes the rest of the text, so that no text is scanned twice. */
+const WORD = /"(?:[^"\\]|\\.?)*"?|[^\s,[\]"]+/gs
+
+/**
+ * Like JSON, but addresses need no quotes, and numbers stay text, so that none is rounded. As in the Builder, single quotes are dropped,
+ * unless the list has strings or tuples.
+ */
+function parseList(text: string, type: string, at: string): unknown {
+  const unquote = (word: string) => (/^(string|tuple)/.test(type) ? word : word.replace(/^'(.*)'$/, '$1'))
   try {
-    return JSON.parse(json)
+    return parseLimitedJson(
+      text.replace(WORD, word => (word.startsWith('"') ? word : JSON.stringify({ [BARE]: unquote(word) }))),
+    )
   } catch (cause) {
     throw inputError('bad-calls', `${at} must be a list such as [1, 2]`, {}, cause)
   }

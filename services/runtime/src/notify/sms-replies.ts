@@ -66,7 +66,8 @@ const DIALECTS: readonly { name: string; pattern: RegExp; codes: readonly [Reply
     name: 'Twilio',
     pattern: /twilio\.com\\?\/docs\\?\/errors\\?\/(\d+)/,
     codes: [
-      [REFUSED, '21211', '21610', '21614'],
+      [REFUSED, '21211', '21265', '21610', '21614', '21635'],
+      [BAD_SENDER, '21659'],
       [THROTTLED, '20429'],
       [NO_ACCESS, '10001', '20003', '20403'],
     ],

@@ -61,7 +61,8 @@ export const isDisconnect = (error: unknown): boolean => error instanceof HttpRe
 /** Whether the endpoint answered the request, with an error of its own. */
 export const isAnswer = (error: unknown): boolean => answerOf(error) !== undefined || revertDataOf(error) !== undefined
 
-const TOO_FAST = /too many requests|rate.?limit|per second|request limit|throttl|compute units|credits limited/i
+const TOO_FAST =
+  /too many requests|rate.?limit|per second|request limit|request rate|throttl|compute units|credits limited/i
 const OVER_QUOTA =
   /payment required|\b(daily|monthly) (request|capacity|credit|quota|limit)|quota (is |has been )?(exceeded|reached|exhausted)|(exceeded|reached|over) (\w+ ){0,3}quota|out of credits/i
 

@@ -11,7 +11,7 @@ const TOO_CHEAP =
 
 /** It may take the transaction later, or has it, or has no more use for it. */
 const PASSING =
-  /\b(already|known|nonce|(tx)?pool|queue|underpriced|too many|rate|limit exceeded|funds|replacement|NonceGap|InsufficientFunds|ReplacementNotAllowed|syncing)\b/i
+  /\b(already|known|nonce|(tx)?pool|queue|underpriced|too many|rate|limit exceeded|funds|replacement|NonceGap|InsufficientFunds|ReplacementNotAllowed|syncing|could not replace|existing txn?)\b/i
 
 /** Why a node will never take or run a call, in its words; undefined when it may yet. */
 export function finalRefusal(error: unknown): string | undefined {

@@ -12,7 +12,8 @@ export type Delivery =
   /** This node did not take it now. An earlier attempt may still have arrived. */
   | { kind: 'refused'; error: unknown }
 
-const KNOWN = /already ?(known|imported|exists|in (the )?(mem|tx)?pool)|\bknown transaction/i
+const KNOWN =
+  /already ?(known|imported|exists|in (the )?(mem|tx)?pool)|\bknown transaction|existing txn? with same hash/i
 const NONCE_USED = /nonce[ _]?(is )?too[ _]?low|nonce.*already|old ?nonce/i
 
 export function classifyDelivery(error: unknown): Delivery {

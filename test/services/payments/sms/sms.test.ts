@@ -145,6 +145,21 @@ describe('a text message about a payment', () => {
       expect(readReply(status, body, texts).delivery, `${status} ${body}`).to.equal(expected)
   })
 
+  it("is final for Twilio's landlines and short codes, and waits for a sender of the account", () => {
+    const replyTo = (code: number, message: string) =>
+      readReply(
+        400,
+        JSON.stringify({ code, message, more_info: `https://www.twilio.com/docs/errors/${code}`, status: 400 }),
+        {},
+      )
+    expect(replyTo(21_635, "'To' number cannot be a landline")).to.deep.equal({ delivery: 'refused' })
+    expect(replyTo(21_265, "'To' number cannot be a Short Code")).to.deep.equal({ delivery: 'refused' })
+    expect(replyTo(21_659, "'From' is not a Twilio phone number or Short Code country mismatch")).to.deep.equal({
+      delivery: 'unsent',
+      problem: 'the gateway does not accept the sender ID',
+    })
+  })
+
   it('is not sent if the gateway names no recipient', () => {
     const body = '{"SMSMessageData":{"Message":"Sent to 0/1 Total Cost: 0","Recipients":[]}}'
     expect(readReply(201, body, {}).delivery).to.equal('deferred')
