@@ -1,6 +1,7 @@
 import { requireIntact } from '@nexus/kit/tables/archive'
 import { readDate } from '@nexus/kit/tables/dates'
 import { plainNumber } from '@nexus/kit/tables/numbers'
+import { readRecords } from '@nexus/kit/tables/records'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { expect } from 'chai'
 import fc from 'fast-check'
@@ -35,6 +36,20 @@ describe('The reader of tables that are no evidence', () => {
     )
     const text = Buffer.from('\x80 5, l\x92\xe9t\xe9 \xe0 25 \xb0C\r1', 'latin1')
     expect(tableText(text, 'windows-1252')).to.equal(tableTextOfEvidence(text)).and.to.equal('€ 5, l’été à 25 °C\n1')
+  })
+
+  it("keeps a cell's quotes, and drops Excel's escapes and phonetic runs", () => {
+    const cells = [
+      '<t>Kisumu_x000D_</t>',
+      '<t>東京</t><rPh sb="0" eb="2"><t>トウキョウ</t></rPh><phoneticPr fontId="1"/>',
+      '<t>Ward "North"</t>',
+      '<r><t>"Old" </t></r><r><t>road_x000D_\nwest_x0000_</t></r>',
+      '<t>a_x005F_x000D_b</t>',
+    ]
+    const book = zipOf(sheet(`<row>${cells.map(text => `<c t="inlineStr"><is>${text}</is></c>`).join('')}</row>`))
+    const rows = []
+    readRecords(tableText(book), { delimiter: '\t', headerLine: 1 }, fields => rows.push(fields))
+    expect(rows).to.deep.equal([['Kisumu', '東京', 'Ward "North"', '"Old" road west', 'a_x000D_b']])
   })
 
   it('reads numbers and dates as the reader of evidence does', () => {

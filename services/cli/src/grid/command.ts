@@ -12,6 +12,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Command } from 'commander'
 import { action, build, flagName, group } from '../shared/define.ts'
+import { encodingOption } from '../shared/encoding.ts'
 import { type Input, jsonOption, oneOf, optional, optionalList, repeated, required } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import { nameFlags, withFlagNames } from '../shared/flag-names.ts'
@@ -38,6 +39,7 @@ const cutOptions = {
   ),
   places: optional('file', 'Table with the columns place, lat and lon, or a GeoJSON file with districts'),
   nameField: optional('name', 'With --places, the column or property that names them'),
+  ...encodingOption,
   terms: optional(
     'file',
     'Instead of places: cut the product and the cells that terms, a feed, a pool file, a design or a certificate name',
@@ -123,8 +125,11 @@ function nextCommand(table: string, column: string): string {
   return `nexus cover new cover.json${template} --station ${table}`
 }
 
-async function readPlaces({ place, places, nameField }: CutCommandOptions): Promise<readonly Area[]> {
-  const areas = [...place.map(parsePlace), ...(places === undefined ? [] : await readAreas(places, nameField))]
+async function readPlaces({ place, places, nameField, encoding }: CutCommandOptions): Promise<readonly Area[]> {
+  const areas = [
+    ...place.map(parsePlace),
+    ...(places === undefined ? [] : await readAreas(places, nameField, encoding)),
+  ]
   if (areas.length > 0) return areas
   throw inputError('usage', 'no place given: add --place "13.5, 2.1", or --places with a table or GeoJSON file')
 }

@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError, verificationError } from '@nexus/kit/errors'
+import { toUtf8 } from '@nexus/kit/tables/table-text'
 import { figureWriter } from '@nexus/payments/accounts/amounts'
 import { type CloseResult, closeMonths, obstacleText, readMonth } from '@nexus/payments/accounts/close'
 import type { AccountsDeps } from '@nexus/payments/accounts/deps'
@@ -34,7 +35,7 @@ import { readBytes } from '../shared/files.ts'
 import { type CommandNetwork, openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import type { closeOptions } from './close-options.ts'
-import { lines, MAX_BYTES, nameOf, now, writePrivate } from './shared.ts'
+import { lines, MAX_BYTES, nameOf, now, withFileErrors, writePrivate } from './shared.ts'
 
 type Options = Input<typeof closeOptions>
 
@@ -116,7 +117,7 @@ async function act(
   const file =
     statement === undefined
       ? undefined
-      : { name: path.basename(statement), bytes: await readBytes(statement, MAX_BYTES), by }
+      : { name: path.basename(statement), bytes: await readStatement(statement, options.encoding), by }
   if (!options.preview && explain === undefined && undo === undefined) {
     const onClosed = (one: string) => log(deps, 'changed', `closed ${one} as ${by}`)
     return {
@@ -174,4 +175,9 @@ function summaryLines(summary: MonthSummary): string[] {
     ...(items.length > MAX_SHOWN ? [`  and ${items.length - MAX_SHOWN} more`] : []),
     ...(summary.closed ? [`Seal: ${summary.closed.seal}`] : []),
   ]
+}
+
+async function readStatement(file: string, encoding: string | undefined): Promise<Uint8Array> {
+  const bytes = await readBytes(file, MAX_BYTES)
+  return withFileErrors(file, () => toUtf8(bytes, encoding))
 }

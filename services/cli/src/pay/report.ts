@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { toUtf8 } from '@nexus/kit/tables/table-text'
 import type { LedgerReport } from '@nexus/payments/accounts/report/describe'
 import { ledgerReportFiles } from '@nexus/payments/accounts/report/files'
 import {
@@ -12,6 +13,7 @@ import {
   UNKNOWN,
 } from '@nexus/payments/accounts/report/lines'
 import { readTraits, type Traits } from '@nexus/payments/accounts/report/people'
+import { encodingOption } from '../shared/encoding.ts'
 import { type Input, optional, optionalRepeated } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
 import { emit, rows } from '../shared/output.ts'
@@ -32,6 +34,7 @@ export const reportOptions = {
     'Whose IDs a list has, once for each --people (default: its column "cooperative", if any)',
   ),
   out: optional('folder', 'New folder for report.html, report.csv and report.json'),
+  ...encodingOption,
   ...ledgerOptions,
 }
 
@@ -44,7 +47,7 @@ export async function writeReport(number: string | undefined, options: Input<typ
     throw inputError('bad-option', 'give one --cooperative for each --people, in the same order')
   for (const [n, file] of people.entries()) {
     const bytes = await readBytes(file, MAX_BYTES)
-    withFileErrors(file, () => readTraits(bytes, now(), traits, cooperative[n]))
+    withFileErrors(file, () => readTraits(toUtf8(bytes, options.encoding), now(), traits, cooperative[n]))
   }
   const request = {
     traits: traits.size > 0 ? traits : undefined,

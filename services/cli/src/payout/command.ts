@@ -8,6 +8,7 @@ import { WAD } from '@nexus/kit/bigint'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Command } from 'commander'
 import { action, build, group } from '../shared/define.ts'
+import { encodingOption } from '../shared/encoding.ts'
 import { jsonOption, required } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { readCoverFile } from '../shared/terms-file.ts'
@@ -18,10 +19,11 @@ const quote = action({
   options: {
     terms: required('file', 'Insurance terms (JSON), or a table with one row per phase of the season (CSV)'),
     value: required('index', 'Index value in the unit of the terms, such as 6.4'),
+    ...encodingOption,
     ...jsonOption,
   },
-  async run({ terms: file, value, json }) {
-    const cover = await readCoverFile(file)
+  async run({ terms: file, value, encoding, json }) {
+    const cover = await readCoverFile(file, encoding)
     if (cover.kind === 'phases') {
       const phases = cover.phases.map(phase => ({ ...phase, payout: phasePayout(phase, value) }))
       return emit(json === true, { value, phases, note: ONE_WINDOW }, () => describePhases(phases, value))

@@ -82,7 +82,9 @@ function connect(mirror = GEOGLOWS): Geoglows {
 /** An option of the other template would be ignored. */
 function requireOwnOptions(given: Input<typeof newOptions>): void {
   const isForResults = given.template === 'results'
-  const own = Object.keys(given).filter(name => !['template', 'name', 'place', 'json', 'file'].includes(name))
+  const own = Object.keys(given).filter(
+    name => !['template', 'name', 'place', 'encoding', 'json', 'file'].includes(name),
+  )
   const stray = own.find(name => name in resultsOptions !== isForResults)
   if (stray === undefined) return
   const flag = `--${stray.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
@@ -158,7 +160,7 @@ export async function newPlan(file: string, given: Input<typeof newOptions>): Pr
     })
     const stem = file.slice(0, -extname(file).length)
     const [folder, page] = [forecasts ?? `${stem}-forecasts`, `${stem}-thresholds.html`]
-    const reported = floods === undefined ? undefined : await readFloods(floods, given.dates)
+    const reported = floods === undefined ? undefined : await readFloods(floods, given.dates, given.encoding)
     const service = connect(mirror)
     const river = typeof reach === 'string' ? reach : await findRiver(service, reach)
     const study = isStudied

@@ -18,6 +18,7 @@ import { bad, type Finding, good, unknown } from '@nexus/runtime/doctor/finding'
 import { tokenOf } from '../fiat/shared.ts'
 import { kindsOf, writeProblems } from '../pay/import.ts'
 import { MAX_BYTES, people as peopleText, withFileErrors } from '../pay/shared.ts'
+import { encodingOption } from '../shared/encoding.ts'
 import { type Input, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emitFindings } from '../shared/findings.ts'
@@ -35,6 +36,7 @@ export const payeesOptions = {
   currency: optional('code', 'currency in which people are paid, such as UGX (default: that of the template)'),
   account: optional('address', 'account of the provider on chain, to check its deposit for bonds too'),
   asset: optional('symbol', 'token of the deposit, if the chain has several'),
+  ...encodingOption,
 }
 type PayeesOptions = Input<typeof payeesOptions>
 
@@ -52,7 +54,7 @@ export async function checkPayees(file: string, options: PayeesOptions): Promise
   try {
     const findings: Finding[] = []
     for (const list of new Set(phases.map(({ payees }) => payees)))
-      findings.push(...(await checkList(path.resolve(path.dirname(file), list), template, link)))
+      findings.push(...(await checkList(path.resolve(path.dirname(file), list), template, link, options.encoding)))
     findings.push(await checkBalance(phases, template, link, options.rate))
     if (options.account !== undefined) findings.push(await checkDeposit(phases, options.account, options))
     emitFindings(options.json === true, findings)
@@ -61,10 +63,10 @@ export async function checkPayees(file: string, options: PayeesOptions): Promise
   }
 }
 
-async function checkList(file: string, template: Template, link: Link | null): Promise<Finding[]> {
+async function checkList(file: string, template: Template, link: Link | null, encoding?: string): Promise<Finding[]> {
   const name = path.basename(file)
   const bytes = await readBytes(file, MAX_BYTES)
-  const { people, problems } = withFileErrors(file, () => readPeople(bytes, template))
+  const { people, problems } = withFileErrors(file, () => readPeople(bytes, template, undefined, encoding))
   const refused: Problem[] = []
   let unanswered = 0
   if (link)

@@ -2,7 +2,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { MAX_INPUT_BYTES, tooLarge } from '@nexus/evidence/packs/limits'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError, NexusError } from '@nexus/kit/errors'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { namedTableText } from '@nexus/kit/tables/table-text'
 import { describeIndex } from '../design/describe-index.ts'
 import { type Design, type DesignSources, readDesign } from '../design/design.ts'
 import type { WrittenDesign } from '../design/schema.ts'
@@ -51,7 +51,7 @@ export function createStudy(catalogue: Catalogue, data: CoverData & LossData, me
   }
   const design = parseDesign(data, {
     indexOf: describeIndex(catalogue),
-    tableIn: name => refusing(name, () => tableText(fileNamed(name))),
+    tableIn: name => refusing(name, () => namedTableText(fileNamed(name))),
   })
   const { station, limit } = design
   if (station === null && history !== undefined)

@@ -40,10 +40,14 @@ export function parsePlace(text: string): Area {
  * @param nameField the column or property with their names
  * @throws NexusError `bad-place`, `bad-area`, `which-name`
  */
-export async function readAreas(file: string, nameField: string | null = null): Promise<readonly Area[]> {
+export async function readAreas(
+  file: string,
+  nameField: string | null = null,
+  encoding?: string,
+): Promise<readonly Area[]> {
   const bytes = await readInputFile(file)
   try {
-    const text = tableText(bytes)
+    const text = tableText(bytes, encoding)
     if (!/\.(?:geo)?json$/i.test(file) && !/^\s*\{/.test(text))
       return readPlaceList(text, file, nameField).map(({ name, place }) => pointArea(name, place))
     return readFeatures(text, file, nameField).map(({ name, shape }): Area => {

@@ -7,6 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import type { DateOrder } from '@nexus/kit/tables/dates'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { toUtf8 } from '@nexus/kit/tables/table-text'
 import { parseDay } from '../../../../oracles/shared/calendar.ts'
 import { parseWarnings } from '../../../../oracles/sources/plan/v2/warnings.ts'
 import { parseFloods, type ReportedFlood } from './flood-list.ts'
@@ -15,10 +16,14 @@ import { readValues } from './read-values.ts'
 import type { Plan } from './schema.ts'
 
 /** Floods, from any table with a column of dates. */
-export async function readFloods(file: string, order?: DateOrder): Promise<readonly ReportedFlood[]> {
+export async function readFloods(
+  file: string,
+  order?: DateOrder,
+  encoding?: string,
+): Promise<readonly ReportedFlood[]> {
   const bytes = await readIntactFile(file)
   try {
-    return parseFloods(bytes, order)
+    return parseFloods(toUtf8(bytes, encoding), order)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     throw inputError(error.code, `${file}: ${error.message.replaceAll('dates=', '--dates ')}`, { file }, error)

@@ -3,6 +3,8 @@ import { Refusal } from './refusal.ts'
 import { createDecoder, type Decode } from './text.ts'
 import { workbookText } from './workbook.ts'
 
+const SAVE = 'save the table as CSV UTF-8 or as a workbook'
+
 /** How files begin that hold tables in a form that is not read, and what to do with them. */
 const OTHERS: readonly { begins: readonly number[]; advice: string }[] = [
   { begins: [0xd0, 0xcf, 0x11, 0xe0], advice: 'this is a workbook of an old Excel: save the table as CSV UTF-8' },
@@ -18,13 +20,17 @@ const OTHERS: readonly { begins: readonly number[]; advice: string }[] = [
 export const tableText = (bytes: Uint8Array, encoding?: string): string =>
   isZip(bytes) ? workbookText(bytes) : createTableDecoder(encoding)(bytes, true)
 
+/** As `tableText`, for a table that another file names, such as a design. Every later reader must read it alike, so it is UTF-8. */
+export const namedTableText = (bytes: Uint8Array): string =>
+  isZip(bytes) ? workbookText(bytes) : createTableDecoder('utf-8', SAVE)(bytes, true)
+
 /** Converts a table's file to UTF-8, for a reader that takes bytes. A workbook stays as it is. @throws Refusal */
 export const toUtf8 = (bytes: Uint8Array, encoding: string | undefined): Uint8Array =>
   encoding === undefined || isZip(bytes) ? bytes : new TextEncoder().encode(tableText(bytes, encoding))
 
 /** Creates the decoder of a table's text file. Its first piece must have the end of the first line. */
-export function createTableDecoder(encoding?: string): Decode {
-  const decode = createDecoder(encoding, 'save the table as CSV UTF-8 or as a workbook, or give --encoding')
+export function createTableDecoder(encoding?: string, advice = `${SAVE}, or give --encoding`): Decode {
+  const decode = createDecoder(encoding, advice)
   let endsLinesWithCr: boolean | undefined // as old spreadsheets for the Mac do
   return (piece, isLast) => {
     const other = endsLinesWithCr === undefined && OTHERS.find(({ begins }) => begins.every((b, i) => piece[i] === b))

@@ -127,7 +127,7 @@ function readRows(sheet: string, cell: (attributes: string, inner: string, colum
       const column = columnOf(attribute(attributes, 'r')) ?? fields.length
       if (column >= MAX_COLUMNS) throw new Refusal('bad-workbook', `it has more than ${MAX_COLUMNS} columns`)
       while (fields.length < column) fields.push('')
-      fields[column] = cell(attributes, inner, column).replace(/[\t\r\n"]+/g, ' ')
+      fields[column] = toField(cell(attributes, inner, column))
     }
     const line = fields.join('\t')
     length += line.length
@@ -135,6 +135,12 @@ function readRows(sheet: string, cell: (attributes: string, inner: string, colum
     lines.push(line)
   }
   return { text: lines.join('\n'), hiddenRows }
+}
+
+/** A cell stays on its line, so that a line's number is that of its row. One with quotes is quoted as in CSV. */
+function toField(cell: string): string {
+  const text = cell.replace(/[\t\r\n]+/g, ' ')
+  return text.includes('"') ? `"${text.replaceAll('"', '""')}"` : text
 }
 
 /** 0 for `A7`, 27 for `AB7`. */
@@ -171,7 +177,7 @@ function readCell(attributes: string, inner: string, { shared, styles, epoch }: 
   const [value] = elements(inner, 'v')
   const text = xmlText(value?.inner ?? '').trim()
   if (type === 's') return shared[Number(text)] ?? ''
-  if (type !== 'n' || text === '') return text
+  if (type !== 'n' || text === '') return unescaped(text)
   const number = Number(text)
   const style = styles[Number(attribute(attributes, 's') ?? -1)]
   if (style?.isTime && !style.isDate && number >= 0 && number <= 1) return formatTime(Math.round(number * DAY))
@@ -190,11 +196,20 @@ function readSerialDate(serial: number, epoch: number): DateCell {
 const formatTime = (seconds: number): string =>
   [seconds / 3_600, (seconds / 60) % 60, seconds % 60].map(part => `${Math.floor(part)}`.padStart(2, '0')).join(':')
 
-const textOf = (xml: string): string =>
-  [...elements(xml, 't')]
-    .map(({ inner }) => xmlText(inner))
-    .join('')
-    .slice(0, MAX_CELL)
+/** The text of a string, without its phonetic runs, which show how Japanese is spoken. */
+function textOf(xml: string): string {
+  const [written = ''] = xml.split(/<rPh[\s>]/, 1) // they follow the text
+  const runs = Array.from(elements(written, 't'), ({ inner }) => unescaped(xmlText(inner)))
+  return runs.join('').slice(0, MAX_CELL)
+}
+
+/** Excel writes a character that XML cannot hold as `_x000D_`. A line break at the end of a cell is dropped, as are other controls. */
+const unescaped = (text: string): string =>
+  text
+    .replace(/(?:_x000D_\n?){1,100}$/, '')
+    .replace(/_x([\dA-Fa-f]{4})_/g, (_, hex) =>
+      String.fromCharCode(Number.parseInt(hex, 16)).replace(/(?![\t\r\n])\p{Cc}/u, ''),
+    )
 
 function readStyles(styles: string, isUnit: (text: string) => boolean): readonly Style[] {
   const own = new Map<string | null, Style>()

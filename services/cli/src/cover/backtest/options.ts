@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { encodingOption } from '../../shared/encoding.ts'
 import { flag, type Input, optional, optionalList, repeated, required } from '../../shared/fields.ts'
 import { workbookField } from '../../shared/workbook-file.ts'
 
@@ -42,6 +43,7 @@ const lossesOptions = {
     'file',
     'Table of years and losses, or of bad years, for all places or by place; gives the basis risk',
   ),
+  ...encodingOption,
   income: optional(
     'amount',
     'With --losses: what people earn in a year without a loss (default: twice the largest loss)',

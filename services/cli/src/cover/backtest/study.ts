@@ -16,6 +16,7 @@ import { isExpression } from '@nexus/cover/sheet/schema'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import { toUtf8 } from '@nexus/kit/tables/table-text'
 import { decodeText } from '@nexus/kit/tables/text'
 import { flagName } from '../../shared/define.ts'
 import { readBytes } from '../../shared/files.ts'
@@ -149,7 +150,10 @@ function parseMissingDays(text: string): number {
   throw inputError('usage', `invalid --max-missing-days "${text}": expected a whole number from 0 to 366`)
 }
 
-export async function readLossesFile({ losses: file, income }: LossesOptions, limit: Money): Promise<Losses | null> {
+export async function readLossesFile(
+  { losses: file, income, encoding }: LossesOptions,
+  limit: Money,
+): Promise<Losses | null> {
   if (file === undefined) {
     if (income !== undefined)
       throw inputError('usage', '--income has no effect without --losses: add the table of losses, or leave it out')
@@ -157,7 +161,7 @@ export async function readLossesFile({ losses: file, income }: LossesOptions, li
   }
   const bytes = await readBytes(file)
   try {
-    return readLosses(bytes, limit, income === undefined ? null : inLimit(income, limit, '--income'))
+    return readLosses(toUtf8(bytes, encoding), limit, income === undefined ? null : inLimit(income, limit, '--income'))
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }

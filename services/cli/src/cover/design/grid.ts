@@ -33,7 +33,10 @@ export async function fetchGridHistory(
     throw inputError('wrong-source', `${source} has only rain: for heat, use --source ${ERA5}`)
   const table = `${file.slice(0, -extname(file).length)}.csv`
   const { origin = null } = await withFlagNames(newOptions, async () => {
-    const areas = [...place.map(parsePlace), ...(places === undefined ? [] : await readAreas(places, nameField))]
+    const areas = [
+      ...place.map(parsePlace),
+      ...(places === undefined ? [] : await readAreas(places, nameField, options.encoding)),
+    ]
     const cut = await downloadCells(table, { ...options, areas, variable })
     const other = cut.values.places.find(name => !areas.some(area => area.name === name))
     if (cut.origin !== undefined && other === undefined) return cut

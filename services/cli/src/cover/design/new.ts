@@ -41,6 +41,7 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { toUtf8 } from '@nexus/kit/tables/table-text'
 import { requireAbsent } from '../../shared/files.ts'
 import { keepHeapLean } from '../../shared/lean-heap.ts'
 import { emit } from '../../shared/output.ts'
@@ -240,7 +241,11 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
   return template === null
     ? {
         ...written,
-        phases: phasesOfTable(await tableIn(options.table ?? ''), limit, describeIndex(asked.catalogue)(null)),
+        phases: phasesOfTable(
+          await tableIn(options.table ?? '', options.encoding),
+          limit,
+          describeIndex(asked.catalogue)(null),
+        ),
       }
     : { ...written, ...(await fromTemplate(asked, template, station)) }
 }
@@ -285,8 +290,8 @@ const required =
     throw inputError('usage', `expected ${what}`)
   }
 
-async function tableIn(file: string) {
-  const read = await readCoverFile(file)
+async function tableIn(file: string, encoding: string | undefined) {
+  const read = await readCoverFile(file, encoding)
   if (read.kind === 'phases') return read.phases
   throw inputError(
     'usage',
@@ -350,7 +355,11 @@ async function fromTemplate(
   const history = { ...(await readPast()), catalogue: code }
   keepHeapLean(history.bytes)
   if (losses !== undefined && season !== undefined) {
-    const fitted = await fitRules(history, { season, badYears: await readBadYearsFile(losses), file: losses })
+    const fitted = await fitRules(history, {
+      season,
+      badYears: await readBadYearsFile(losses, options.encoding),
+      file: losses,
+    })
     asked.notes.push(...fitNotes(fitted))
     return { ...about, ...fitted.design }
   }
@@ -376,9 +385,12 @@ function fitNotes({ design, found, unseen, leftOut }: FittedRules): string[] {
   ]
 }
 
-async function readBadYearsFile(file: string): Promise<ReadonlyMap<string, ReadonlySet<number>>> {
+async function readBadYearsFile(
+  file: string,
+  encoding: string | undefined,
+): Promise<ReadonlyMap<string, ReadonlySet<number>>> {
   try {
-    return readBadYears(await readInputFile(file), parseMoney('1 USD'))
+    return readBadYears(toUtf8(await readInputFile(file), encoding), parseMoney('1 USD'))
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }

@@ -1,5 +1,6 @@
 import { modelTemplates, shapes, templates } from '@nexus/cover/design/templates'
 import { inputError } from '@nexus/kit/errors'
+import { encodingOption } from '../../shared/encoding.ts'
 import { flag, type Input, jsonOption, optional, repeated, required, withDefault } from '../../shared/fields.ts'
 import { networkOptions } from '../../shared/network-options.ts'
 import { upgrade } from '../backtest/options.ts'
@@ -38,6 +39,7 @@ export const newOptions = {
     'file',
     'As --place, for a table with the columns place, lat and lon, or a GeoJSON file with districts',
   ),
+  ...encodingOption,
   nameField: optional('name', 'With --places: the column or property that names them'),
   from: optional(
     'month',

@@ -1,6 +1,6 @@
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
-// The sealed reader, not that of the kit, which guesses more encodings: station names must come out as operators read them.
+// The sealed reader, not that of the kit: station names must come out as operators read them.
 import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
 import { sheetOf } from '../../../../../oracles/shared/table/workbook.ts'
 import type { Design } from '../../design/design.ts'

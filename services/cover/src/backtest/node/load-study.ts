@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { namedTableText } from '@nexus/kit/tables/table-text'
 import { describeIndex } from '../../design/describe-index.ts'
 import { type DesignSources, readDesign } from '../../design/design.ts'
 import { NO_HISTORY, type Study } from '../study.ts'
@@ -26,7 +26,7 @@ export const designSources = (file: string, catalogue: Catalogue): DesignSources
     try {
       const { size } = statSync(path)
       if (size > MAX_TABLE_BYTES) throw new Refusal('too-large', `${name} is too large for a table of places`)
-      return tableText(readFileSync(path))
+      return namedTableText(readFileSync(path))
     } catch (cause) {
       throw refusalAsInputError(
         cause instanceof Refusal
