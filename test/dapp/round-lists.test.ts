@@ -126,11 +126,13 @@ describe("the reviewer's lists on a round's page, on a phone", () => {
     const times = { applyUntil: day(16), contributeFrom: day(17), contributeUntil: day(24), reviewUntil: day(32) }
     const next = await world.open(gate, { variant: 'linear', ...times })
     await page.goto(page.url().replace(/0x\w+$/, next))
+    const { attestation } = await world.look('round', 'person', round, donorAt(2))
+    await world.act(reviewer, 'round', 'revoke', gate, attestation)
     await organise('Confirm a resident')
-    await openTable('Or a table of many residents', `account,person\n${donorAt(4)},5\n${donorAt(5)},6`)
-    await says('Residents in this table: 2')
+    await openTable('Or a table of many residents', `account,person\n${donorAt(4)},5\n${donorAt(5)},6\n${donorAt(2)},3`)
+    await says('Residents in this table: 3')
     await send()
-    await says('You have revoked these accounts, so they are left out')
+    await says(new RegExp(`You have revoked these accounts, so they are left out.*${donorAt(2)}`, 'i'))
   })
 
   it('revoke by account', async () => {

@@ -2,6 +2,7 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { DAY } from '@nexus/kit/time'
+import { prepareWriteAction } from '@nexus/lib/index'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Address } from 'viem'
@@ -149,6 +150,17 @@ describe("rounds that pay Gitcoin's cluster match", () => {
     expect(checked.status).to.equal(3)
     expect(checked.stdout).to.match(/4 radio +1248\.1311\d+ nxUSD +10000 nxUSD +DIFFERS/)
     expect((await world.run(stranger, 'round', 'show', main)).status).to.equal(3)
+
+    // Had the guard missed it, nobody would make the false post final unknowingly.
+    const snapshot = await world.rpc.request('evm_snapshot')
+    await world.clock.moveBy(8 * DAY)
+    const adopting = { manifest: world.manifest, actionName: 'round.adopt', args: { round: main } } as const
+    const bySdk = await prepareWriteAction(world.rpc.walletOf(stranger), adopting).catch(error => error)
+    const byCommand = await world.refused(stranger, 'round', 'adopt', main)
+    expect([bySdk.code, byCommand.code]).to.deep.equal(['wrong-shares', 'wrong-shares'])
+    await world.act(stranger, 'round', 'adopt', main, '--wrong-shares')
+    await world.rpc.request('evm_revert', snapshot)
+
     const [duty = expect.fail('no duty')] = await dutiesOf(guard.address, main, /^round\.guard/)
     const command = ['round', 'void-post', main, `${duty.action.input['root']}`]
     for (const text of [message, checked.stderr]) expect(text.toLowerCase()).to.include(command.join(' ').toLowerCase())
@@ -191,8 +203,11 @@ describe("rounds that pay Gitcoin's cluster match", () => {
       world.send(account, { address: checked, abi: quadraticRoundAbi, functionName: 'strike', args: [account] })
     await strike(donorAt(2))
     await strike(donorAt(HONEST.length))
-    const uids = await world.attest(reviewer, gates.strict, [donorAt(1), donorAt(HONEST.length + 1)])
-    const args = [donorAt(1), uids.get(donorAt(1))]
+    const attestAlone = async (one: Address) =>
+      (await world.act(reviewer, 'round', 'attest', checked, one, '--person', `${BigInt(one) % 10n ** 12n}`))
+        .attested[0]
+    await attestAlone(donorAt(HONEST.length + 1))
+    const args = [donorAt(1), (await attestAlone(donorAt(1))).attestation]
     await world.send(donorAt(1), { address: checked, abi: quadraticRoundAbi, functionName: 'renewAttestation', args })
     await world.moveTo(LONG_REVIEW_END)
     const { effects } = await world.act(ownTeller, 'round', 'post', checked)

@@ -174,7 +174,7 @@ describe('a round that is reviewed by lists', () => {
       await world.rpc.request('anvil_setCode', MULTICALL3, '0x')
       const { effects, transactions } = await world.act(reviewer, 'round', 'remove', round, ...ring.slice(0, 3))
       expect([transactions.length, effects.warnings[0]]).to.deep.equal([
-        2 + 3,
+        1 + 3,
         'This chain has no Multicall3, so each step is a transaction of its own.',
       ])
       write('three.csv', 'account,person', ...ring.slice(0, 3).map((one, n) => `${one},${n + 1}`))
@@ -189,7 +189,7 @@ describe('a round that is reviewed by lists', () => {
       expect((await world.refused(reviewer, ...removing())).message).to.include(`${ring[0]}: It is too late`)
     }))
 
-  it('does not attest the ring again by the old list, nor a lost wallet, but a resident who was revoked by ID', () =>
+  it('does not attest the ring again by the old list, nor any other revoked account', () =>
     aside(async () => {
       const [moved, lost, newcomer] = [donorAt(0), donorAt(1), person(0).address]
       await world.act(reviewer, 'round', 'remove', round, `${ring[0]}`) // struck alone
@@ -199,16 +199,11 @@ describe('a round that is reviewed by lists', () => {
       await world.act(reviewer, 'round', 'revoke', gate, attestation)
       await world.act(stranger, 'round', 'strike', round, moved)
       write('old.csv', 'account,person', ...[moved, newcomer, lost, ...ring].map((one, n) => `${one},${n + 1}`))
-      const words = ['round', 'attest', gate, '--list', 'old.csv', '--no-index']
-      expect((await world.run(reviewer, ...words, '--dry-run')).stderr)
-        .to.match(/left out.*(\n +0x\w{40}){13}/)
-        .and.match(new RegExp(`ATTESTS THEM AGAIN.*--skip-revoked\n +${moved.toLowerCase()}`))
-      const careful = await world.act(reviewer, ...words, '--skip-revoked')
-      expect([careful.attested[0].attestation, careful.effects.residents]).to.deep.equal([null, 1])
-      const { effects, attested } = await world.act(reviewer, ...words)
-      expect(effects.revokedBefore).to.deep.equal([moved.toLowerCase()])
+      const words = ['round', 'attest', round, '--list', 'old.csv', '--no-index']
+      expect((await world.run(reviewer, ...words, '--dry-run')).stderr).to.match(/left out.*(\n +0x\w{40}){14}/)
+      const { attested } = await world.act(reviewer, ...words)
       const isAttested = attested.map((one: { attestation: string | null }) => one.attestation !== null)
-      expect(isAttested).to.deep.equal([true, true, false, ...ring.map(() => false)])
+      expect(isAttested).to.deep.equal([false, true, false, ...ring.map(() => false)])
       await world.moveTo(LATER + 15)
       await world.act(stranger, ...removing())
       for (const account of ring) expect(await world.balance(account)).to.equal(BigInt(1_000 * TOKEN))
@@ -221,7 +216,7 @@ describe('a round that is reviewed by lists', () => {
       await world.act(reviewer, 'round', 'attest', gate, back, '--person', '7')
       write('back.csv', 'account,person', `${back},7`)
       const { effects } = await world.act(reviewer, 'round', 'attest', gate, '--list', 'back.csv')
-      expect([effects.removed, effects.revokedBefore]).to.deep.equal([[], []])
+      expect(effects.removed).to.deep.equal([])
       await world.moveTo(LATER + 15)
       await world.rpc.request('anvil_setCode', world.token, BURNS_GAS)
       const { status, stdout, stderr } = await world.run(reviewer, ...removing(), '--yes')
@@ -259,14 +254,14 @@ describe('a round that is reviewed by lists', () => {
       ])
     }))
 
-  it('removes the ring by one list, in at most four transactions', async () => {
+  it('removes the ring by one list, in three transactions', async () => {
     const before = await countSent()
     const { next } = (await world.act(reviewer, ...removing())).effects
     expect((await world.act(reviewer, ...removing())).sent).to.equal(false)
     await world.clock.moveTo(next.from + 60)
     await world.act(reviewer, ...removing())
     expect((await world.act(reviewer, ...removing())).sent).to.equal(false)
-    expect((await countSent()) - before).to.equal(4)
+    expect((await countSent()) - before).to.equal(3)
     for (const account of ring) expect(await world.balance(account)).to.equal(BigInt(1_000 * TOKEN))
     const { projects, stillCounted } = await world.look('round', 'report', round, '--donations', 'votes.csv')
     expect(stillCounted.donors).to.deep.equal([])
@@ -290,7 +285,7 @@ describe('a round that is reviewed by lists', () => {
 
     // Gitcoin's columns give the same match to the last unit.
     const flags = '--variant linear --input votes.csv --budget 10000 --decimals 6 --json'.split(' ')
-    const again = JSON.parse((await world.run(admin, 'fund', 'match', ...flags)).stdout)
+    const again = JSON.parse((await world.run(admin, 'round', 'match', ...flags)).stdout)
     expect(again.amountColumn).to.equal('amountRoundToken')
     expect(again.projects).to.have.length(PROJECTS.length)
     for (const { project, matched } of again.projects) expect(matched).to.equal(projects[project].matchedAssets)

@@ -1,16 +1,7 @@
-import { say as sayCall } from '@nexus/funding/actions/messages'
-import {
-  attestCall,
-  attestedAlready,
-  attestedData,
-  attestTogether,
-  pseudonymOf,
-  readGate,
-  SECRET_MESSAGE,
-} from '@nexus/funding/chain/gate'
+import { readGate } from '@nexus/funding/chain/gate'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
 import { plainPerson, type Resident, readResidents } from '@nexus/funding/residents'
-import { findRevokedResidents } from '@nexus/funding/review/revocations'
+import { planAttestations } from '@nexus/funding/review/attestations'
 import { useRef, useState } from 'react'
 import { type Address, type Hex, isAddressEqual, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -18,13 +9,11 @@ import { AddressField, addressIn } from '../ui/address.tsx'
 import { Dialog } from '../ui/dialog.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
-import { isAccepted } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import type { Wallet } from '../wallet/wallets.ts'
 import type { WordedCall } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { IndexAttestations, IndexButton } from './donor/indexing.tsx'
-import { roundsOn } from './read.ts'
 import { useList } from './review/parts.tsx'
 import { useRoundWords } from './words.ts'
 
@@ -40,44 +29,20 @@ export function Attest({ round }: { round: RoundOnChain }) {
   function oneResident(typed: Typed): Resident[] {
     const [account, person] = [addressIn(typed('resident')), typed('person')]
     if (!account || !person) throw new Impossible(say('run.bad-resident'))
-    return [{ account, person: plainPerson(person) }]
+    return [{ account: account.toLowerCase() as Address, person: plainPerson(person) }]
   }
 
   async function plan(account: Address, typed: Typed, { provider }: Wallet): Promise<WordedCall[]> {
     const gate = await readGate(suite, round.terms.gate)
     if (!isAddressEqual(account, gate.attester)) throw new Impossible(say('run.account', { account: gate.attester }))
     const residents = table ?? oneResident(typed)
-    const signature: Hex = await provider.request({
-      method: 'personal_sign',
-      params: [stringToHex(SECRET_MESSAGE), account],
-    })
-    const wanted = new Map(
-      residents.map(({ account, person }) => [account, attestedData(pseudonymOf(signature, person), gate.threshold)]),
-    )
-    const known = table ? await attestedAlready(roundsOn(suite), gate, wanted) : new Map()
-    const missing = [...wanted].filter(([one]) => !known.has(one)).map(([account, data]) => ({ account, data }))
-    const { removed, revokedBefore } = await findRevokedResidents(
-      suite,
-      gate,
-      table ? missing.map(one => one.account) : [],
-    )
-    warning.current = [
-      ...(removed.length > 0 ? [say('list.left-out', { accounts: removed.join(', ') })] : []),
-      ...(revokedBefore.length > 0 ? [say('list.revoked-before', { accounts: revokedBefore.join(', ') })] : []),
-    ].join(' ')
-    const people = missing.filter(one => !removed.includes(one.account))
-    if (people.length === 0) throw new Impossible(warning.current || say('run.all-attested'))
-    const together = attestTogether(gate, people).map(call => ({
-      ...call,
-      sentence: sayCall('attestManyCall', { count: call.args[0][0].data.length }),
-    }))
-    const [first] = together
-    // local chains of earlier versions attest one by one
-    if (people.length > 1 && first && (await isAccepted(suite, account, first))) return together
-    return people.map(({ account, data }) => ({
-      ...attestCall(gate, account, data),
-      sentence: sayCall('attestCall', { account: { account } }),
-    }))
+    const signMessage = ({ message }: { message: string }): Promise<Hex> =>
+      provider.request({ method: 'personal_sign', params: [stringToHex(message), account] })
+    const wish = { gate, residents, score: gate.threshold, isList: table !== undefined }
+    const { calls, leftOut } = await planAttestations(suite, { signMessage }, wish)
+    warning.current = leftOut.length > 0 ? say('list.left-out', { accounts: leftOut.join(', ') }) : ''
+    if (calls.length === 0) throw new Impossible(warning.current || say('run.all-attested'))
+    return calls
   }
   const { contributeFrom, contributeUntil } = round.terms
   const result =

@@ -56,7 +56,9 @@ export function RoundProposalPage({ address, verb, query }: { address: Address; 
   const chosen = [...new URLSearchParams(query)].filter(([name]) => CHOSEN.includes(name) && name in action.fields)
   const given: Record<string, string> = { ...Object.fromEntries(chosen), round: address }
   const applicant = findApplicant(applicants, given['applicant'] ?? given['project'] ?? '')
-  const asked = Object.entries(action.fields).filter(([name]) => name !== 'reason' && !(name in given))
+  const asked = Object.entries(action.fields).filter(
+    ([name, { isRisk }]) => name !== 'reason' && !isRisk && !(name in given),
+  )
   return (
     <article key={`${verb} ${query}`}>
       <ProposeForm

@@ -97,7 +97,7 @@ export interface VariantCollusion {
   projects: ProjectExposure[]
 }
 
-/** The result of `nexus fund collusion`. */
+/** The result of `nexus round collusion`. */
 export interface CollusionReport {
   budget: bigint
   capBps: number | null

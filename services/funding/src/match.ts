@@ -9,7 +9,7 @@ export interface ProjectMatch {
   matched: bigint
 }
 
-/** The result of `nexus fund match`. Σ projects' `matched` is `matched`, and with `leftover` it is the budget. */
+/** The result of `nexus round match`. Σ projects' `matched` is `matched`, and with `leftover` it is the budget. */
 export interface Matching {
   variant: string
   budget: bigint

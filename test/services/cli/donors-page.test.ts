@@ -207,7 +207,7 @@ describe('the page for donors, and for those who set up gates and pictures (long
     expect((await follow(STRANGER, '--direct')).stderr).to.match(/"Three wells"\n.*not matched.*cannot be refunded/)
     const repeated = await refusal(STRANGER, 'give', world.round, '1=2 nxUSD', `0=${5n * USD} base units`, '--direct')
     expect(repeated.code).to.equal('already-donated')
-    expect(repeated.message).to.match(/--again.*\n.*5 nxUSD.*, in 0x\w{64}$/)
+    expect(repeated.message).to.match(/5 nxUSD to project 0 before.*add --again/)
     expect([await world.balanceOf(addressOf(WELLS)), await world.balanceOf(addressOf(STORE))]).to.deep.equal([
       5n * USD,
       0n,
@@ -249,12 +249,13 @@ describe('the page for donors, and for those who set up gates and pictures (long
     expect(stdout).to.include('Do not remove the old one')
     await world.act(ADMIN, 'attest', world.gate, addressOf(NEW), '--person', '1042')
     expect((await refusal(ADMIN, 'remove', world.round, lost)).message).to.include(`now attested as ${addressOf(NEW)}`)
-    const striking = await world.run(STRANGER, 'round', 'strike', world.round, lost, '--dry-run')
-    expect(striking.stderr).to.include(`now attested as ${addressOf(NEW)}`)
+    expect((await refusal(STRANGER, 'strike', world.round, lost)).message).to.include(
+      `now attested as ${addressOf(NEW)}`,
+    )
     await world.act(NEW, 'register', world.round)
     expect([await donatedBy(ANA), await donatedBy(NEW)]).to.deep.equal([0n, 16n * USD])
-    const { stderr } = await world.run(NEW, 'round', 'give', world.round, '0=1 nxUSD', '--dry-run')
-    expect(stderr).to.include(`15 nxUSD goes back to ${lost}`)
+    const { message } = await refusal(NEW, 'give', world.round, '0=1 nxUSD')
+    expect(message).to.include(`15 nxUSD goes back to ${lost}`).and.include('--to-old-wallet')
   })
 
   it('says that a removed donor must register again, which anyone can do for her', async () => {

@@ -231,6 +231,14 @@ describe("a clerk's ordinary mistakes", () => {
     expect(await attest({ 1: 9, 3: 3 })).to.deep.equal([1, 2].map(wallet))
     await attest({ 1: 9, 3: 3 }, '--revoke-unlisted')
     expect(await attest({ 1: 9, 3: 3, 4: 4 })).to.deep.equal([])
+
+    // The first list brings no revoked account back. Only attesting it alone does.
+    const first = write('first.csv', `person,account\n1,${wallet(1)}\n2,${wallet(2)}\n3,${wallet(3)}`)
+    const words = ['round', 'attest', gate, '--list', first, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+    const old = (await world.nexus(attester, ...words)).json()
+    expect([old.sent, old.effects.removed]).to.deep.equal([false, [1, 2].map(wallet)])
+    await world.act(attester, 'round', 'attest', gate, wallet(2), '--person', '2')
+    expect((await world.nexus(attester, ...words)).json().effects.removed).to.deep.equal([wallet(1)])
   })
 
   it('keep the wallet that replaced a lost one, when an old list is sent again', async () => {
@@ -252,9 +260,9 @@ describe("a clerk's ordinary mistakes", () => {
     expect(stderr).to.include(`${wallet(11)} in place of ${wallet(1)}`)
     expect(stderr).to.include(`${wallet(12)} in place of ${wallet(2)}`)
 
-    // The list still names a valid wallet of the second donor, so only the first would be left without any.
+    // The old wallet of the second donor is valid, but she may have lost it too.
     const { effects } = (await attest('--list', old, '--revoke-unlisted')).json()
-    expect(effects.unlisted.map(({ account }: { account: string }) => account)).to.deep.equal([12, 3].map(wallet))
+    expect(effects.unlisted.map(({ account }: { account: string }) => account)).to.deep.equal([wallet(3)])
     const alone = await world.nexus(reviewer, 'round', 'attest', gate, wallet(11), '--person', '1', ...key)
     expect(alone.stderr).to.include('1, of whom 1 have a valid attestation already')
   })

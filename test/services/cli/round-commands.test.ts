@@ -191,6 +191,8 @@ describe('the commands for rounds', () => {
     const there = [round(), fund()].flatMap(parent => parent.commands.map(one => `${parent.name()} ${one.name()}`))
     const named = Object.values(commandsByFunction).flatMap(functions => Object.values(functions).flat())
     for (const name of named) expect(there).to.include(name)
-    for (const name of there.filter(one => one.startsWith('round '))) expect(named).to.include(name)
+    const calculators = ['round match', 'round collusion']
+    for (const name of there.filter(one => one.startsWith('round ')))
+      expect([...named, ...calculators]).to.include(name)
   })
 })

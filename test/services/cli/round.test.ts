@@ -5,6 +5,7 @@ import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import type { NexusError } from '@nexus/kit/errors'
 import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
+import { prepareWriteAction } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
@@ -333,6 +334,12 @@ describe('nexus round', () => {
     const { projects, differences, removed } = await show(round)
     expect(projects.map((one: { contributors: number }) => one.contributors)).to.deep.equal([1, 1, 0])
     expect([differences, removed]).to.deep.equal([[], []])
+    const withdrawal = { manifest: world.manifest, actionName: 'round.withdraw', args: { round, project: 0 } } as const
+    const bySdk = await prepareWriteAction(world.rpc.walletOf(sponsor), withdrawal).catch((error: NexusError) => error)
+    const sending = [...world.on, '--key-env', 'THE_KEY', '--yes']
+    const byCommand = (await world.nexus(sponsor, 'round', 'withdraw', round, '0', ...sending)).error()
+    expect([bySdk.code, byCommand.code], 'the lost wallet paid the 9').to.deep.equal(['old-wallet', 'old-wallet'])
+    await world.act(sponsor, 'round', 'withdraw', round, '0', '--to-old-wallet')
     await world.revoke(found)
   })
 

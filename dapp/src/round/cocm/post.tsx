@@ -1,4 +1,5 @@
 /** The match of a COCM round after its review: the teller's post, a button that checks it, and the next step. */
+import type { RoundActionContext } from '@nexus/funding/actions/define'
 import { adoptResult, lapseRound } from '@nexus/funding/actions/payouts'
 import { postMatch, voidPost } from '@nexus/funding/actions/posts'
 import { comparePost, computeFinalMatch, requireCocm } from '@nexus/funding/cocm/check'
@@ -22,6 +23,14 @@ interface PostProps {
   view: RoundView
   names: Names
   changed(): void
+}
+
+const adoptInWorker: typeof adoptResult = {
+  ...adoptResult,
+  plan(context, input) {
+    const withWorker: RoundActionContext = { ...context, computeCocm: computeOnce }
+    return adoptResult.plan(withWorker, input)
+  },
 }
 
 export function Post(props: PostProps) {
@@ -51,7 +60,7 @@ export function Post(props: PostProps) {
           given={{ round: round.address, root: post.standing?.root ?? '' }}
           isOffered={post.status === 'pending'}
         />
-        <ActionButton {...step} action={adoptResult} isOffered={isOpen && post.status === 'final'} />
+        <ActionButton {...step} action={adoptInWorker} isOffered={isOpen && post.status === 'final'} />
         <ActionButton {...step} action={lapseRound} isOffered={isOpen && post.status === 'failed'} />
       </div>
     </Card>

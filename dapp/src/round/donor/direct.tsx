@@ -1,10 +1,12 @@
 import { baseUnitsText } from '@nexus/actions/asset'
 import { giveDirectly } from '@nexus/funding/actions/direct-donation'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
-import { useRef } from 'react'
+import { useRef, useState } from 'react'
 import type { Address } from 'viem'
 import { usePlanner } from '../../actions/calls.ts'
+import { Control } from '../../actions/controls.tsx'
 import { useSay } from '../../actions/say.ts'
+import type { Typed } from '../../ui/form.tsx'
 import { Action } from '../../wallet/action.tsx'
 import { Impossible } from '../../wallet/sending.tsx'
 import { useAdmission } from '../admission.tsx'
@@ -64,11 +66,13 @@ function Transfer({
   const { projectId } = project
   const assets = basket.gifts.get(projectId) ?? 0n
   const warning = useRef<string | null>(null)
+  const [isRepeated, setRepeated] = useState(false)
 
-  async function plan(account: Address) {
+  async function plan(account: Address, typed: Typed) {
     if (assets === 0n) throw new Impossible(say('give.nothing'))
     const input = { round: address, token: `${basket.token}`, gifts: `${projectId}=${baseUnitsText(assets)}` }
-    const planned = await planAction(account, withNames(giveDirectly, names), input)
+    const texts = { ...input, again: isRepeated ? typed('again') : '' }
+    const planned = await planAction(account, withNames(giveDirectly, names), texts, undefined, () => setRepeated(true))
     warning.current = planned.warning
     return planned.calls
   }
@@ -81,8 +85,13 @@ function Transfer({
       isSameRequest={() => false}
       plan={plan}
       warning={() => warning.current ?? about}
-      done={() => basket.change({ typed: { ...basket.typed, [projectId]: '' } })}
+      done={() => {
+        setRepeated(false)
+        basket.change({ typed: { ...basket.typed, [projectId]: '' } })
+      }}
       result={say('direct.done')}
-    />
+    >
+      {isRepeated && <Control action={giveDirectly.name} name="again" field={giveDirectly.fields.again} given={{}} />}
+    </Action>
   )
 }

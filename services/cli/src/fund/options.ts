@@ -39,7 +39,7 @@ export function settingsOf(
     if (known.length === 0)
       throw inputError(
         'unknown-param',
-        `unknown parameter "${name}" of ${names.join(', ')}: see the list in \`nexus fund match --help\``,
+        `unknown parameter "${name}" of ${names.join(', ')}: see the list in \`nexus round match --help\``,
         { name },
       )
     if (Object.hasOwn(params, name)) throw inputError('usage', `parameter ${name} is given twice: give it once`)

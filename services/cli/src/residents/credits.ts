@@ -1,15 +1,15 @@
-import { amountText, parseAmount } from '@nexus/actions/asset'
+import { amountText } from '@nexus/actions/asset'
 import { offerCredits, returnCredits as returnAction } from '@nexus/funding/actions/credits'
-import { getToken, readRoundTokens } from '@nexus/funding/chain/tokens'
 import type { CreditChoice } from '@nexus/funding/residents/ballot'
 import type { Credits } from '@nexus/funding/residents/credits'
 import { inputError } from '@nexus/kit/errors'
 import { prepareSpendCredits } from '@nexus/lib/actions/spend-credits'
+import { commandContext, showAssets } from '../round/declared.ts'
 import { EXAMPLE_ROUND, roundArgument } from '../round/fields.ts'
-import { flag, optional, required, requiredList } from '../shared/fields.ts'
+import { declaredCommand } from '../shared/declared.ts'
+import { optional, required, requiredList } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
-import { simulate } from '../shared/write.ts'
 import { parseCount } from './files.ts'
 
 export function creditsText(credits: Credits): string {
@@ -22,34 +22,32 @@ export function creditsText(credits: Credits): string {
   ])
 }
 
-export const credits = transaction({
+export const credits = declaredCommand(offerCredits, {
   description:
     "Offer every resident the city's credits in a round whose gate is your register. Voting starts once they are funded. Only the clerk can.",
   example: `${EXAMPLE_ROUND} --each 10 --worth "1 nxUSD"`,
-  args: { round: roundArgument },
-  options: {
+  args: ['round'],
+  inputs: {
+    round: roundArgument,
     each: required('n', 'Credits for each resident', parseCount),
     worth: required('amount', 'What a project gets for one credit, such as "1 nxUSD"'),
-    fund: flag('Pay what is missing from your own account'),
   },
-  async plan({ round, each, worth, fund }, { network, account }) {
-    const asset = getToken(await readRoundTokens(network, round), 0)
-    const offer = { creditsEach: each, creditAssets: parseAmount(worth, asset) }
-    const input = { round, each, worth: offer.creditAssets, fund }
-    const plan = await offerCredits.prepare({ chain: network, account: account.address }, input)
-    const { calls, register, credits: now, missingAssets } = plan
-    return {
-      calls,
-      effects: { round, credits: now.address, ...offer, missingAssets },
-      text: rows(calls.length > 0 ? 'Offer credits' : 'These credits are offered already', [
-        ['residents', `${register.counts.residents}`],
-        ['each gets', `${each} credits of ${amountText(offer.creditAssets, now.asset)}`],
-        [fund ? 'you pay' : 'still to fund', `${amountText(missingAssets, now.asset)}, to ${now.address}`],
-        ['unused credits', `go back to ${register.treasury}`],
-      ]),
-      after: async () => `credits: ${now.address}`,
-    }
-  },
+  context: commandContext,
+  show: ({
+    planned: { calls, register, credits: now, missingAssets },
+    values: { each, worth, fund },
+    input: { round },
+  }) => ({
+    title: calls.length > 0 ? 'Offer credits' : 'These credits are offered already',
+    effects: { round, credits: now.address, creditsEach: each, creditAssets: worth, missingAssets },
+    rows: [
+      ['residents', `${register.counts.residents}`],
+      ['each gets', `${each} credits of ${amountText(worth, now.asset)}`],
+      [fund ? 'you pay' : 'still to fund', `${amountText(missingAssets, now.asset)}, to ${now.address}`],
+      ['unused credits', `go back to ${register.treasury}`],
+    ],
+    after: async () => `credits: ${now.address}`,
+  }),
 })
 
 function parseChoice(text: string): CreditChoice {
@@ -75,23 +73,15 @@ export const vote = transaction({
   },
 })
 
-export const returnCredits = transaction({
+export const returnCredits = declaredCommand(returnAction, {
   description: "Send a round's unused credits back to the treasury, once voting is over. Anyone can do this.",
   example: EXAMPLE_ROUND,
-  args: { round: roundArgument },
+  args: ['round'],
+  inputs: { round: roundArgument },
   sender: 'anyone',
-  async plan({ round }, deps) {
-    const context = { chain: deps.network, account: deps.account.address }
-    const { calls, register, credits: now } = await returnAction.prepare(context, { round })
-    const [call] = calls
-    const assets = (await simulate(deps, call)) as bigint // as it returns
-    return {
-      calls: [call],
-      effects: { round, assets, treasury: register.treasury },
-      text: rows('Return unused credits', [
-        ['amount', amountText(assets, now.asset)],
-        ['to', register.treasury],
-      ]),
-    }
-  },
+  context: commandContext,
+  show: ({ planned: { register, credits: now }, input: { round } }) => ({
+    effects: { round, treasury: register.treasury },
+    result: showAssets('amount', now.asset),
+  }),
 })

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { collusion, match } from '../fund/calculators.ts'
 import { build, group } from '../shared/define.ts'
 import { give, refund, relay, signBallotCommand, voidBallots, withdraw } from './donations.ts'
 import { cancel, endHold, hold, open } from './factory.ts'
@@ -32,6 +33,8 @@ export function command(): Command {
       list,
       show,
       report,
+      match,
+      collusion,
       person,
       gate,
       attest,

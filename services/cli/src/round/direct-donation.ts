@@ -1,4 +1,5 @@
 /** `nexus round give --direct`: a donation straight to the projects' accounts. */
+import { planParsed } from '@nexus/actions/action'
 import { messageText } from '@nexus/actions/message'
 import { withChainErrors } from '@nexus/actions/reading'
 import { wasSent } from '@nexus/actions/send-calls'
@@ -15,6 +16,7 @@ import { isAddressEqual } from 'viem'
 import { listed, rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { contextOf } from './chain.ts'
+import { commandContext } from './declared.ts'
 import { giftText } from './gifts.ts'
 
 /** The donations that an interrupted run of this command has paid. @throws NexusError `unfinished-run` */
@@ -48,19 +50,11 @@ export async function planDirectDonations(
     throw inputError('bad-gift', 'with --direct, give amounts above 0, all in one token')
   const paid = await findPaid(deps, round, gifts, token)
   const missing = gifts.filter(gift => !paid.some(({ transfer }) => transfer.projectId === gift.projectId))
-  const input = { round: round.address, gifts: missing, token }
-  const rest = missing.length > 0 ? await giveDirectly.prepare(contextOf(deps), input) : undefined
-  const { calls = [], warnings = [], repeated = [] } = rest ?? {}
+  const input = { round: round.address, gifts: missing, token, again: mayRepeat }
+  const context = { ...contextOf(deps), ...commandContext({}) }
+  const rest = missing.length > 0 ? await planParsed(context, giveDirectly, input) : undefined
+  const { calls = [], warnings = [] } = rest ?? {}
   const transfers = [...paid.map(({ transfer }) => transfer), ...(rest?.transfers ?? [])]
-  if (repeated.length > 0 && !mayRepeat)
-    throw inputError(
-      'already-donated',
-      [
-        'nothing was sent, because you have made these donations already. Leave them out, or add --again to pay them once more:',
-        ...repeated.map(one => `${giftText(round, one)}, in ${one.tx}`),
-      ].join('\n'),
-      { transactions: repeated.map(({ tx }) => tx) },
-    )
   const donations = transfers.map(
     one => `${giftText(round, one)}, to ${one.recipient}${one.name ? ` "${printable(one.name)}"` : ''}`,
   )

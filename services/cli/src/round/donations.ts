@@ -1,7 +1,11 @@
 import { amountText, parseAmount } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import { messageText } from '@nexus/actions/message'
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { giveDirectly } from '@nexus/funding/actions/direct-donation'
 import { refundGift, warnOfOwed } from '@nexus/funding/actions/gifts'
 import type { Change } from '@nexus/funding/chain/changes'
+import { type ContributionRequest, roundCall } from '@nexus/funding/chain/contribution'
 import type { GiftWish } from '@nexus/funding/chain/gift'
 import { planRelay, type SignedBallot, signBallot, signNextBallot } from '@nexus/funding/chain/signed-ballot'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
@@ -9,12 +13,12 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { prepareContribute } from '@nexus/lib/actions/contribute'
 import { getDonor } from '@nexus/lib/actions/get-donor'
-import { type Account, type Hex, zeroHash } from 'viem'
+import { type Account, zeroHash } from 'viem'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, type Input, jsonOption, optional, optionalList, required, requiredList } from '../shared/fields.ts'
 import { requireAbsent, writeJson } from '../shared/files.ts'
-import type { NamedPlan } from '../shared/named-calls.ts'
+import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { manifestOf, openNetwork } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, listed, type Row, rows } from '../shared/output.ts'
@@ -25,17 +29,8 @@ import { transaction } from '../shared/transaction.ts'
 import { isKeyless } from '../shared/unsigned.ts'
 import type { Deps } from '../shared/write.ts'
 import { ballotDocument, readBallot } from './ballot.ts'
-import {
-  contextOf,
-  namedCalls,
-  parseProject,
-  planPlainStep,
-  planStep,
-  projectOf,
-  tokenNamed,
-  tokensAt,
-  toNamedCall,
-} from './chain.ts'
+import { parseProject, tokenNamed, tokensAt } from './chain.ts'
+import { roundCommand } from './declared.ts'
 import { offerDirect, planDirectDonations } from './direct-donation.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument, tokenField } from './fields.ts'
 import { giftText, parseGifts } from './gifts.ts'
@@ -56,6 +51,10 @@ const giftOptions = {
   ),
 }
 
+const oldWalletOption = {
+  toOldWallet: flag('Lower a donation although the money goes back to your revoked wallet, which paid it'),
+}
+
 const donationRows = (round: RoundTokens, gifts: readonly GiftWish[], changes: readonly Change[]): Row[] => [
   ...gifts.map((gift, n): Row => [n === 0 ? 'donations' : '', giftText(round, gift)]),
   ...changes.flatMap(({ token, due, back }): Row[] => [
@@ -64,19 +63,33 @@ const donationRows = (round: RoundTokens, gifts: readonly GiftWish[], changes: r
   ]),
 ]
 
+/** Names a call to a round, or the approval of one of its tokens. */
+const toNamedCall = ({ address, functionName, args }: PlannedCall): NamedCall => ({
+  contract: functionName === 'approve' ? 'Asset' : 'QuadraticRound',
+  address,
+  function: functionName,
+  args,
+})
+
 async function planDonations(
   { network, account }: Deps,
   round: RoundTokens,
-  { title, gifts, attestation }: { title: string; gifts: readonly GiftWish[]; attestation?: Hex | undefined },
+  {
+    title,
+    gifts,
+    ...request
+  }: { title: string; gifts: readonly GiftWish[] } & Pick<ContributionRequest, 'attestation' | 'toOldWallet'>,
 ): Promise<NamedPlan> {
-  const { calls, changes, owedToPayers, permitCount } = await prepareContribute(network.client, {
-    manifest: network.manifest,
-    account: isKeyless(account) ? account.address : account, // without a key there is no permit
-    round: round.address,
-    donations: gifts,
-    attestation,
-    simulate: false, // `transact` does
-  })
+  const { calls, changes, owedToPayers, permitCount } = await planChecked(() =>
+    prepareContribute(network.client, {
+      manifest: network.manifest,
+      account: isKeyless(account) ? account.address : account, // without a key there is no permit
+      round: round.address,
+      donations: gifts,
+      ...request,
+      simulate: false, // `transact` does
+    }),
+  )
   return {
     title,
     calls: calls.map(toNamedCall),
@@ -96,19 +109,21 @@ export const give = transaction({
   args: giftArguments,
   options: {
     ...giftOptions,
+    ...oldWalletOption,
     direct: flag('If you have no attestation: pay the projects directly. That is not matched, and cannot be refunded'),
     again: flag(
       'With --direct: pay a project the same amount once more. With --safe: start a new transaction, although an owner has approved the same calls before',
     ),
   },
-  async plan({ round, gifts: texts, token, attestation, direct, again, safeTx }, deps) {
+  actions: [giveDirectly],
+  async plan({ round, gifts: texts, token, attestation, direct, again, safeTx, toOldWallet }, deps) {
     if (direct && attestation)
       throw inputError('usage', 'with an attestation, leave out --direct: you then get a match')
     const known = await tokensAt(deps.network, round)
     const gifts = parseGifts(known, texts, token)
     // An owner who joins a Safe's transaction confirms what the first owner has chosen.
     if (direct) return planDirectDonations(deps, known, { gifts, mayRepeat: again === true || safeTx !== undefined })
-    return planDonations(deps, known, { title: 'Donate', gifts, attestation }).catch(offerDirect)
+    return planDonations(deps, known, { title: 'Donate', gifts, attestation, toOldWallet }).catch(offerDirect)
   },
 })
 
@@ -119,7 +134,8 @@ export const withdraw = transaction({
     round: roundArgument,
     projects: optionalList('projects', 'Number of the project in the round, starting at 0', parseProject),
   },
-  async plan({ round, projects = [] }, deps) {
+  options: oldWalletOption,
+  async plan({ round, projects = [], toOldWallet }, deps) {
     const { client, manifest } = deps.network
     const account = deps.account.address
     const known = await tokensAt(deps.network, round)
@@ -131,7 +147,7 @@ export const withdraw = transaction({
       throw inputError('nothing-given', `nothing to withdraw: ${account} has no such donations in this round`, {
         account,
       })
-    return planDonations(deps, known, { title: 'Withdraw donations', gifts })
+    return planDonations(deps, known, { title: 'Withdraw donations', gifts, toOldWallet })
   },
 })
 
@@ -249,33 +265,25 @@ export const voidBallots = transaction({
   description: 'Invalidate all ballots that you signed for a round and that are not sent yet',
   example: `${EXAMPLE_ROUND}`,
   args: { round: roundArgument },
-  plan: planPlainStep('voidBallots', 'Invalidate your signed ballots'),
+  async plan({ round }, { network }) {
+    const { address } = await tokensAt(network, round)
+    const calls = [toNamedCall(roundCall(address, 'voidBallots'))]
+    return { title: 'Invalidate your signed ballots', calls, effects: { round: address }, rows: [['round', address]] }
+  },
 })
 
-export const refund = transaction({
+export const refund = roundCommand(refundGift, {
   description:
     'Refund a donation of a removed account, to a disqualified project, or in a cancelled round. Anyone can do this.',
   example: `${EXAMPLE_ROUND} 1 ${EXAMPLE_ACCOUNT}`,
-  args: {
-    round: roundArgument,
+  args: ['project', 'contributor'],
+  inputs: {
     project: projectArgument,
     contributor: required('contributor', 'Address of the account that donated', parseAddress),
+    token: tokenField,
   },
-  options: { token: tokenField },
-  plan: ({ round, project, contributor, token: named }, deps) =>
-    planStep(deps.network, round, async view => {
-      const { projectId } = projectOf(view, project)
-      const token = tokenNamed(view, named)
-      const plan = await refundGift.prepare(contextOf(deps), { round, project: projectId, contributor, token })
-      const { assets } = plan
-      return {
-        title: 'Refund a donation',
-        calls: namedCalls(plan),
-        effects: { projectId, contributor, token, assets },
-        rows: [
-          ['project', `${projectId}`],
-          ['refund', `${amountText(assets, getToken(view, token))}, donated by ${contributor}`],
-        ],
-      }
-    }),
+  read: ({ token }, view) => ({ token: tokenNamed(view, token) }),
+  show: ({ planned: { assets }, values: { token }, input: { contributor } }) => ({
+    effects: { contributor, token, assets },
+  }),
 })

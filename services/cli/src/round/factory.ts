@@ -1,6 +1,5 @@
-import { type ActionPlan, planApprovalOf } from '@nexus/actions/action'
+import { planApprovalOf } from '@nexus/actions/action'
 import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
-import { hashReason } from '@nexus/actions/reasons'
 import { sendPlan, simulateCall } from '@nexus/actions/send-calls'
 import { cancelRound, endHold as endHoldAction, holdPayouts, prepareOpening } from '@nexus/funding/actions/powers'
 import { createFundingCalls, createVacancyCheck } from '@nexus/funding/chain/first-funding'
@@ -9,19 +8,19 @@ import { type RoundTerms, tokensOf } from '@nexus/funding/chain/terms'
 import { findMissingResults, requireResults } from '@nexus/funding/cocm/deploy'
 import { ensureResults } from '@nexus/funding/cocm/ensure'
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { draftNotes, findMadeFrom } from '@nexus/runtime/files/own-names'
 import { type Address, getAddress } from 'viem'
 import { flag, optional, required } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { listed } from '../shared/output.ts'
-import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { sentText, type TransactOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
 import { isExport } from '../shared/unsigned.ts'
 import type { Deps, SentCall } from '../shared/write.ts'
-import { contextOf, namedCalls, parseProject, tokensAt, withPublication } from './chain.ts'
-import { EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
+import { contextOf } from './chain.ts'
+import { decisionOptions, roundCommand } from './declared.ts'
+import { EXAMPLE_ROUND, projectArgument } from './fields.ts'
 import { readTermsFile } from './terms-file.ts'
 import { termsRows } from './text.ts'
 
@@ -49,7 +48,7 @@ export const open = transaction({
     const plan: NamedPlan = {
       ...(missing && { before: () => ensureResults(deps, missing), skipsSimulation: true }),
       title: 'Open a round',
-      calls: namedCalls(prepareOpening(contextOf(deps), terms)),
+      calls: prepareOpening(contextOf(deps), terms).calls.map(call => ({ ...call, label: call.functionName })),
       effects: { terms },
       rows: [
         ...termsRows({ address: terms.asset, terms, tokens }),
@@ -135,89 +134,33 @@ async function addFunding(
   }
 }
 
-/** Plans a call by which a role acts on a round through the factory. */
-async function planPower(
-  deps: Deps,
-  input: { round: Address } & Parameters<typeof withPublication>[2],
-  power: Pick<NamedPlan, 'title' | 'effects' | 'rows'> & { prepare(): Promise<ActionPlan> },
-): Promise<NamedPlan> {
-  const { round } = input
-  await tokensAt(deps.network, round) // fails if there is no such round
-  return {
-    title: power.title,
-    calls: await withPublication(deps, await power.prepare(), input),
-    effects: { round, ...power.effects },
-    rows: [['round', round], ...power.rows],
-  }
-}
-
-export const cancel = transaction({
+export const cancel = roundCommand(cancelRound, {
   description:
     'Cancel a round before its result is final, so that all money can be refunded. Needs the role FUNDING_CANCELLING, which the governance Safe holds.',
   example: `${EXAMPLE_ROUND} --reason "the city lost its budget" --rpc $RPC_URL --as-calls`,
-  args: { round: roundArgument },
-  options: { ...reasonOptions, ...publishOption },
+  inputs: decisionOptions,
   sender: 'role',
-  async plan(input, deps) {
-    const reason = await reasonTextOf(input)
-    const reasonHash = hashReason(reason)
-    return planPower(deps, input, {
-      title: 'Cancel a round; all money can be refunded',
-      prepare: () => cancelRound.prepare(contextOf(deps), { round: input.round, reason }),
-      effects: { reasonHash },
-      rows: [['reason hash', reasonHash]],
-    })
-  },
 })
 
-export const hold = transaction({
+export const hold = roundCommand(holdPayouts, {
   description:
     'Suspend the payouts of a project for up to 30 days. Possible once per project. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
   example: `${EXAMPLE_ROUND} 0 --until 2026-06-30T00:00:00Z --reason "sanctions check" --rpc $RPC_URL --as-calls`,
-  args: { round: roundArgument, project: projectArgument },
-  options: {
+  args: ['project'],
+  inputs: {
+    project: projectArgument,
     until: required('time', 'When payouts resume, in UTC, such as 2026-06-30T00:00:00Z'),
-    ...reasonOptions,
-    ...publishOption,
+    ...decisionOptions,
   },
   sender: 'role',
-  async plan(input, deps) {
-    const reason = await reasonTextOf(input)
-    const reasonHash = hashReason(reason)
-    const until = parseUtcSeconds(input.until)
-    const projectId = parseProject(input.project)
-    return planPower(deps, input, {
-      title: 'Suspend the payouts of a project; possible once',
-      prepare: () => holdPayouts.prepare(contextOf(deps), { round: input.round, project: projectId, until, reason }),
-      effects: { projectId, until: formatUtcSeconds(until), reasonHash },
-      rows: [
-        ['project', `${projectId}`],
-        ['until', `${formatUtcSeconds(until)}; then they go to the same recipient`],
-        ['reason hash', reasonHash],
-      ],
-    })
-  },
+  show: ({ values }) => ({ effects: { until: formatUtcSeconds(values.until) } }),
 })
 
-export const endHold = transaction({
+export const endHold = roundCommand(endHoldAction, {
   description:
     'Resume the suspended payouts of a project early. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
   example: `${EXAMPLE_ROUND} 0 --reason "check passed" --rpc $RPC_URL --as-calls`,
-  args: { round: roundArgument, project: projectArgument },
-  options: { ...reasonOptions, ...publishOption },
+  args: ['project'],
+  inputs: { project: projectArgument, ...decisionOptions },
   sender: 'role',
-  async plan(input, deps) {
-    const reason = await reasonTextOf(input)
-    const reasonHash = hashReason(reason)
-    const projectId = parseProject(input.project)
-    return planPower(deps, input, {
-      title: 'Resume the payouts of a project',
-      prepare: () => endHoldAction.prepare(contextOf(deps), { round: input.round, project: projectId, reason }),
-      effects: { projectId, reasonHash },
-      rows: [
-        ['project', `${projectId}`],
-        ['reason hash', reasonHash],
-      ],
-    })
-  },
 })

@@ -26,7 +26,7 @@ export const parseScore = (code: string) => (text: string, name: string) => {
 }
 
 export const gateArgument = {
-  ...required('gate', 'Address of the identity check, or the name of a round that uses it', parseAddress),
+  ...required('gate', 'Address of the identity check, or a round that uses it', parseAddress),
   naming: {
     kinds: ['round'],
     async follow(round, options) {

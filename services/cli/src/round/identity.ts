@@ -1,13 +1,13 @@
-import { messageText } from '@nexus/actions/message'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
-import { registerAsPerson, strikeDonor } from '@nexus/funding/actions/gifts'
-import { planAttestations, readOwnGate, revokeCall } from '@nexus/funding/chain/attester'
-import { requireAttestation } from '@nexus/funding/chain/donor'
+import { registerAsPerson, renewAttestation, strikeDonor } from '@nexus/funding/actions/gifts'
+import { readOwnGate, revokeCall } from '@nexus/funding/chain/attester'
 import { attestationsAbi } from '@nexus/funding/chain/gate'
 import { type ColumnNames, plainPerson, type Resident, readResidents } from '@nexus/funding/residents'
+import { planAttestations } from '@nexus/funding/review/attestations'
 import { findRevokedResidents, planAccountRevocation, planRevocations } from '@nexus/funding/review/revocations'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
+import { planAction } from '../shared/declared.ts'
 import { flag, negated, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { listed, rows } from '../shared/output.ts'
@@ -16,7 +16,8 @@ import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { send } from '../shared/write.ts'
-import { contextOf, namedCalls, onRound, planStep, tokensAt } from './chain.ts'
+import { roundAt } from './chain.ts'
+import { commandContext, roundCommand, withRound } from './declared.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 import { gateArgument, parseScore } from './gate.ts'
 import { planIndexingAfter } from './indexing.ts'
@@ -38,10 +39,6 @@ async function parseResidents(
   throw inputError('usage', 'give either an account with --person ID, or a table of residents with --list FILE')
 }
 
-/** Earlier releases attested such accounts by a list, which is right for a resident who has moved back. So this only warns. */
-const ATTESTS_REVOKED =
-  'You have revoked these accounts, and THIS ATTESTS THEM AGAIN. A false donor among them would draw a match. To leave them out, add --skip-revoked'
-
 const LIST_IS_OLD =
   'The list seems out of date: you have attested other wallets for these residents. Put each new wallet into the list, or end a false one with nexus round revoke'
 
@@ -50,16 +47,13 @@ const MUST_REGISTER =
 
 export const attest = transaction({
   description:
-    'Attest that residents are persons: one by account and number in your register, or a table of them. Prints the ID of each attestation. Only the attester of the identity check can. It also indexes them, so that a first donation needs no scan. Running it again skips those who are attested. A list also skips the accounts that you have removed, or revoked by address.',
+    'Attest that residents are persons: one by account and number in your register, or a table of them. Prints the ID of each attestation. Only the attester of the identity check can. It also indexes them, so that a first donation needs no scan. Running it again skips those who are attested. A list also skips the accounts that you have revoked.',
   example: `${EXAMPLE_ROUND} --list residents.csv`,
   args: { gate: gateArgument, account: optional('account', 'Address of the resident') },
   options: {
     person: optional('id', 'Number of the resident in your register. On chain it becomes a pseudonym'),
     list: optional('file', 'Table of residents instead, as CSV or .xlsx, with columns such as "account" and "person"'),
     revokeUnlisted: flag('Revoke your attestations that the list lacks, in all your identity checks'),
-    skipRevoked: flag(
-      'Leave out every account of the list that you have revoked, also by ID or with --revoke-unlisted',
-    ),
     sheet: optional('name', 'Sheet of the workbook, if several have residents'),
     ...ignoreColumnOption,
     accountColumn: optional('name', 'Name of the column of accounts, if it is called something else'),
@@ -83,35 +77,16 @@ export const attest = transaction({
       throw inputError('bad-score', `--score ${score} is too low: this identity check wants at least ${gate.threshold}`)
     const isList = input.list !== undefined
     if (input.revokeUnlisted && !isList) throw inputError('usage', '--revoke-unlisted needs --list')
-    if (input.skipRevoked && !isList) throw inputError('usage', '--skip-revoked needs --list')
-    const revoked = await findRevokedResidents(
-      network,
-      gate,
-      named.map(one => one.account),
-    )
-    const found = isList ? revoked : { removed: [], revokedBefore: [] }
-    const returning = isList ? [] : [...revoked.removed, ...revoked.revokedBefore]
-    const removed = new Set([...found.removed, ...(input.skipRevoked ? found.revokedBefore : [])])
-    const revokedBefore = input.skipRevoked ? [] : found.revokedBefore
-    const residents = named.filter(one => !removed.has(one.account))
-    if (removed.size > 0 && !input.json)
+    const wish = { gate, residents: named, score, isList }
+    const { calls, leftOut, existing, unlisted, replacements } = await planAttestations(network, account, wish)
+    const returning = await findRevokedResidents(network, gate, isList ? [] : named.map(one => one.account))
+    const residents = named.filter(one => !leftOut.includes(one.account))
+    if (leftOut.length > 0 && !input.json)
       process.stderr.write(
-        `warning: you have revoked these accounts, so they are left out. To let one return, attest it alone, with --person:\n  ${[...removed].join('\n  ')}\n`,
+        `You have revoked these accounts, so they are left out. To let one return, attest it alone, with --person:\n  ${leftOut.join('\n  ')}\n`,
       )
-    const revokedAccounts = new Set([...found.removed, ...found.revokedBefore])
-    const { calls, existing, unlisted, replacements } = await planAttestations(network, account, {
-      gate,
-      residents,
-      score,
-      isList,
-      revoked: named.filter(one => revokedAccounts.has(one.account)),
-    })
     const unlistedAccounts = unlisted.map(one => one.account)
-    const unknownAccounts = unlistedAccounts.filter(one => !replacements.some(({ account }) => account === one))
-    const replacementLines = replacements.map(({ account, replaces }) => {
-      const risk = unlistedAccounts.includes(account) ? ', and --revoke-unlisted REVOKES IT' : ''
-      return `${account} in place of ${replaces}${risk}`
-    })
+    const replacementLines = replacements.map(({ account, replaces }) => `${account} in place of ${replaces}`)
     if (input.revokeUnlisted)
       calls.push(
         ...(await planRevocations(
@@ -120,9 +95,9 @@ export const attest = transaction({
           unlisted.map(one => one.attestation),
         )),
       )
-    else if (unknownAccounts.length > 0 && !input.json)
+    else if (unlistedAccounts.length > 0 && !input.json)
       process.stderr.write(
-        `warning: these accounts still count, though the list lacks them or names another person. To end that, add --revoke-unlisted:\n  ${unknownAccounts.join('\n  ')}\n`,
+        `warning: these accounts still count, though the list lacks them or names another person. To end that, add --revoke-unlisted:\n  ${unlistedAccounts.join('\n  ')}\n`,
       )
     /** The output is only the table, because users write it to a file. */
     const table = (uids: ReadonlyMap<string, Hex>) => {
@@ -141,8 +116,7 @@ export const attest = transaction({
         score,
         unlisted,
         replacements,
-        revokedBefore,
-        removed: [...removed],
+        removed: leftOut,
         indexing: indexing?.cost ?? null,
       },
       text: rows('Attest residents', [
@@ -152,9 +126,8 @@ export const attest = transaction({
         ['transactions', `${calls.length}`],
         ...(indexing?.rows ?? []),
         ...listed('WARNING', replacements.length > 0 ? [LIST_IS_OLD, ...replacementLines] : []),
-        ...listed('WARNING', revokedBefore.length > 0 ? [ATTESTS_REVOKED, ...revokedBefore] : []),
         ...listed(
-          'WARNING',
+          'next',
           returning.map(one => `${MUST_REGISTER} ${one}`),
         ),
       ]),
@@ -211,12 +184,6 @@ export const revoke = transaction({
       text: rows('Revoke an attestation', [
         ...listed('account', 'account' in named ? [named.account] : []),
         ...listed('attestation', uids.length > 0 ? uids : ['none: all are revoked already']),
-        ...listed(
-          'WARNING',
-          'account' in named
-            ? []
-            : ['A list can attest its account again. To prevent that, give the account instead of the ID'],
-        ),
       ]),
       json: effects,
       nextStep: [
@@ -244,35 +211,28 @@ export const register = transaction({
       parseAddress,
     ),
   },
-  plan: ({ round, attestation: given, account }, deps) =>
-    planStep(deps.network, round, async () => {
-      const { network } = deps
-      const attestation =
-        given ?? (await requireAttestation(network, await tokensAt(network, round), account ?? deps.account.address))
-      return {
-        title: account ? 'Renew the attestation of an account' : 'Register as a person',
-        calls: account
-          ? [onRound(round, 'renewAttestation', [account, attestation])]
-          : namedCalls(await registerAsPerson.prepare(contextOf(deps), { round, attestation })),
-        effects: { attestation, ...(account ? { account } : {}) },
-        rows: [...(account ? [['account', account] as const] : []), ['attestation', attestation]],
-      }
-    }),
+  actions: [registerAsPerson, renewAttestation],
+  async plan(input, deps) {
+    const { round, account } = input
+    const view = await roundAt(deps.network, round)
+    const spec = {
+      values: { round, account, attestation: input.attestation },
+      context: commandContext(input),
+      show: ({ attestation }: { attestation: Hex }) =>
+        withRound(view, {
+          effects: { attestation, ...(account && { account }) },
+          rows: [['attestation', attestation]],
+        }),
+    }
+    return account ? planAction(deps, input, renewAttestation, spec) : planAction(deps, input, registerAsPerson, spec)
+  },
 })
 
-export const strike = transaction({
+export const strike = roundCommand(strikeDonor, {
   description:
     'Remove an account whose attestation was revoked. Unless it registers again, its donations can be refunded after half the time of the review. Anyone can do this.',
   example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT}`,
-  args: { round: roundArgument, account: required('account', 'Address of the account', parseAddress) },
-  plan: ({ round, account }, deps) =>
-    planStep(deps.network, round, async () => {
-      const plan = await strikeDonor.prepare(contextOf(deps), { round, account })
-      return {
-        title: 'Remove an account whose attestation was revoked',
-        calls: namedCalls(plan),
-        effects: { account },
-        rows: [['account', account], ...listed('WARNING', plan.warnings.map(messageText))],
-      }
-    }),
+  args: ['account'],
+  inputs: { account: required('account', 'Address of the account', parseAddress) },
+  show: ({ input: { account } }) => ({ effects: { account } }),
 })

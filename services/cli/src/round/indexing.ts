@@ -1,6 +1,7 @@
 /** Puts attestations into the Indexer of EAS: as a part of `nexus round attest`, and later with `nexus round index`. */
 import { createWiring } from '@nexus/actions/send-calls'
-import { type Gate, readGate } from '@nexus/funding/chain/gate'
+import { findGate } from '@nexus/funding/chain/attester'
+import type { Gate } from '@nexus/funding/chain/gate'
 import { indexerAbi } from '@nexus/funding/indexer/find'
 import { estimateIndexing, type Indexing, planIndexing, planIndexingOfGate } from '@nexus/funding/indexer/plan'
 import { sendIndexing } from '@nexus/funding/indexer/send'
@@ -68,7 +69,7 @@ export const index = transaction({
   needsKey: true,
   async plan({ gate }, deps) {
     const { network } = deps
-    const indexing = await planIndexingOfGate(network, await withChainErrors(() => readGate(network, gate)))
+    const indexing = await planIndexingOfGate(network, await findGate(network, gate))
     const { cost, lines } = await describeCost({ network }, indexing)
     const effects = { gate, indexer: indexing.indexer, ...cost }
     if (cost.attestations === 0) return { calls: [], effects, text: 'no valid attestation is missing from the index' }

@@ -1,5 +1,7 @@
 /** The reviewer's commands for lists: decisions on many applications, and the removal of many donors. */
+
 import { amountText } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import { type Message, messageText } from '@nexus/actions/message'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
@@ -119,13 +121,9 @@ export const review = transaction({
   },
 })
 
-function stepsText(
-  tokens: RoundTokens,
-  { account, mark, revoke, strike, refunds, refundableFrom }: DonorSteps,
-): string {
+function stepsText(tokens: RoundTokens, { account, revoke, strike, refunds, refundableFrom }: DonorSteps): string {
   const steps = [
     ...(revoke.length > 0 ? ['revoke'] : []),
-    ...(mark.length > 0 ? ['keep off lists of residents'] : []),
     ...(strike ? ['strike'] : []),
     ...refunds.map(
       one => `refund ${amountText(one.assets, getToken(tokens, one.token))} from project ${one.projectId}`,
@@ -163,7 +161,7 @@ export const remove = transaction({
     const named = [...new Set(accounts.map(account => getAddress(account)))].map(account => ({ line: 0, account }))
     const donors = list === undefined ? named : await readList(list, readRemovals, sheet)
     const tokens = await tokensAt(deps.network, round)
-    const plan = await planRemoval(deps.network, { round, donors, ...senderOf(deps) })
+    const plan = await planChecked(() => planRemoval(deps.network, { round, donors, ...senderOf(deps) }))
     const { next } = plan
     const failed = new Set(plan.problems.map(({ account }) => account))
     const shown = plan.donors.filter(one => !failed.has(one.account) || countSteps(one) > 0)

@@ -1,5 +1,5 @@
 import { amountText, parseAmount } from '@nexus/actions/asset'
-import { MAX_BATCH, tallyRound } from '@nexus/funding/actions/payouts'
+import { adoptResult, lapseRound, MAX_BATCH, tallyRound } from '@nexus/funding/actions/payouts'
 import { fundPool, recoverTransfer, refundPool as refundAction, sendLeftover } from '@nexus/funding/actions/pool'
 import { matchDifferences } from '@nexus/funding/chain/compare'
 import { type DoubtedDonors, findDoubtedDonors } from '@nexus/funding/chain/doubted-donors'
@@ -7,27 +7,26 @@ import { type Forecast, forecast } from '@nexus/funding/chain/forecast'
 import { overTheCap } from '@nexus/funding/chain/heaviest'
 import { matchingCalls } from '@nexus/funding/chain/matching'
 import { roundsOn } from '@nexus/funding/chain/network'
-import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { isPosted } from '@nexus/funding/chain/terms'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { readRevocations } from '@nexus/funding/cocm/donors'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { countFlag } from '../fund/options.ts'
+import { planAction } from '../shared/declared.ts'
 import { optional, required, withDefault } from '../shared/fields.ts'
-import type { NamedPlan } from '../shared/named-calls.ts'
 import type { CommandNetwork } from '../shared/network.ts'
 import { withChainErrors } from '../shared/network.ts'
-import { listed, rows } from '../shared/output.ts'
+import { rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { sentText } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
-import { type Deps, type SentCall, send, simulate } from '../shared/write.ts'
-import { contextOf, namedCalls, planStep, roundAt } from './chain.ts'
+import { type SentCall, send, simulate } from '../shared/write.ts'
+import { contextOf, roundAt } from './chain.ts'
+import { commandContext, roundCommand, showAssets, withRound } from './declared.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
-import { CANNOT_RETURN } from './plain-transfers.ts'
 import { planConclusion } from './teller.ts'
-import { doubtedLines, type RoundView } from './text.ts'
+import { doubtedLines } from './text.ts'
 
 const say = (line: string) => process.stderr.write(`${line}\n`)
 const parseBatch = (text: string, name: string) => countFlag(name, text, MAX_BATCH)
@@ -40,44 +39,39 @@ export const fund = transaction({
     round: roundArgument,
     amount: required('amount', 'Amount with its token, such as "12.50 nxUSD"'),
   },
-  plan: ({ round, amount }, deps) =>
-    planStep(deps.network, round, async view => {
-      const { poolAssets } = view.round
-      const asset = getToken(view, 0)
-      const assets = parseAmount(amount, asset)
-      if (assets === 0n) return planAdding(deps, view)
-      return {
-        title: 'Pay into the matching pool',
-        calls: namedCalls(await fundPool.prepare(contextOf(deps), { round, amount: assets })),
-        effects: { assets, poolAssets: poolAssets + assets },
-        rows: [
-          ['you pay', amountText(assets, asset)],
-          ['new pool', amountText(poolAssets + assets, asset)],
-        ],
-      }
-    }),
+  actions: [fundPool, recoverTransfer],
+  async plan(input, deps) {
+    const { round } = input
+    const view = await roundAt(deps.network, round)
+    const { poolAssets } = view.round
+    const asset = getToken(view, 0)
+    const assets = parseAmount(input.amount, asset)
+    const effects = { assets, poolAssets: poolAssets + assets }
+    const context = commandContext(input)
+    if (assets > 0n)
+      return planAction(deps, input, fundPool, {
+        values: { round, amount: assets },
+        context,
+        show: () => withRound(view, { effects, rows: [['new pool', amountText(effects.poolAssets, asset)]] }),
+      })
+    return planAction(deps, input, recoverTransfer, {
+      values: { round },
+      context,
+      show({ transfer }) {
+        const rest = transfer?.isReturnable ? 'can be returned by the reviewer' : 'goes to the commons'
+        const target =
+          transfer?.goesTo === 'commons' ? 'the commons' : `the matching pool; what is not matched of it ${rest}`
+        return withRound(view, {
+          effects,
+          rows: [
+            ['amount', amountText(transfer?.assets ?? 0n, asset)],
+            ['goes to', target],
+          ],
+        })
+      },
+    })
+  },
 })
-
-/** Plans `fundPool(0)`. Without a plain transfer, the contract refuses it. @throws NexusError `cannot-add` */
-async function planAdding(deps: Deps, view: RoundView): Promise<NamedPlan> {
-  const { address, poolAssets } = view.round
-  const asset = getToken(view, 0)
-  const found = (await readPlainTransfers(deps.network, view.round)).find(({ token }) => token === view.terms.asset)
-  if (found?.goesTo === null) {
-    const why = found.isReturnable ? 'the reviewer can return it with `nexus round return`' : CANNOT_RETURN
-    throw inputError('cannot-add', `this plain transfer cannot be added to the pool; ${why}`, { round: address })
-  }
-  const rest = found?.isReturnable ? 'can be returned by the reviewer' : 'goes to the commons'
-  return {
-    title: 'Recover money that was sent to the round by a plain transfer',
-    calls: namedCalls(await recoverTransfer.prepare(contextOf(deps), { round: address })),
-    effects: { assets: 0n, poolAssets },
-    rows: [
-      ['amount', amountText(found?.assets ?? 0n, asset)],
-      ['goes to', found?.goesTo === 'commons' ? 'the commons' : `the matching pool; what is not matched of it ${rest}`],
-    ],
-  }
-}
 
 export const push = transaction({
   description:
@@ -85,10 +79,12 @@ export const push = transaction({
   example: `${EXAMPLE_ROUND} --batch 50`,
   args: { round: roundArgument },
   options: { batch: withDefault(optional('n', 'Projects per transaction, 1 to 1000', parseBatch), '200') },
-  async plan({ round, batch }, deps) {
+  actions: [tallyRound, adoptResult, lapseRound],
+  async plan(input, deps) {
+    const { round, batch } = input
     const view = await roundAt(deps.network, round)
     const { round: state } = view
-    if (state.cocm) return planConclusion(view, deps)
+    if (state.cocm) return planConclusion(view, input, deps)
     if (isPosted(state.terms.variant))
       throw inputError(
         'posted',
@@ -158,57 +154,22 @@ async function verifyMatch(
   say([`The match is ${verdict}; ${leftover} of the pool left over.`, ...warnings].join('\n'))
 }
 
-export const refundPool = transaction({
+export const refundPool = roundCommand(refundAction, {
   description:
     'Refund an account its part of what is left of the matching pool, or all it paid if the round was cancelled or accepted no project. Anyone can do this.',
   example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT}`,
-  args: {
-    round: roundArgument,
-    funder: required('funder', 'Address of the account that paid into the pool', parseAddress),
-  },
-  plan: ({ round, funder }, deps) =>
-    planStep(deps.network, round, async view => {
-      const plan = await refundAction.prepare(contextOf(deps), { round, funder })
-      const { assets, cancels } = plan
-      return {
-        title: cancels
-          ? 'Cancel a round that has no project, and refund its pool'
-          : 'Refund a payment into the matching pool',
-        calls: namedCalls(plan),
-        effects: { funder, assets },
-        rows: [
-          ['paid by', funder],
-          ['refund', amountText(assets, getToken(view, 0))],
-        ],
-      }
-    }),
+  args: ['funder'],
+  inputs: { funder: required('funder', 'Address of the account that paid into the pool', parseAddress) },
+  show: ({ planned: { assets }, input: { funder } }) => ({ effects: { funder, assets } }),
 })
 
-export const leftover = transaction({
+export const leftover = roundCommand(sendLeftover, {
   description: 'Send what projects forfeited to the commons or the funders, as the terms say. Anyone can do this.',
   example: `${EXAMPLE_ROUND}`,
-  args: { round: roundArgument },
-  plan: ({ round }, deps) =>
-    planStep(deps.network, round, async view => {
-      const plan = await sendLeftover.prepare(contextOf(deps), { round })
-      const { funders } = plan
-      const { leftoverAssets } = view.round
-      if (funders)
-        return {
-          title: 'Send what is left over back to the funders',
-          calls: namedCalls(plan),
-          effects: { assets: leftoverAssets, funders },
-          rows: [['amount', amountText(leftoverAssets, getToken(view, 0))], ...listed('funders', funders)],
-        }
-      return {
-        title: 'Send what is left over to the commons',
-        calls: namedCalls(plan),
-        effects: {},
-        rows: [],
-        result: assets => ({
-          effects: { assets },
-          rows: [['amount', amountText(assets as bigint, getToken(view, 0))]],
-        }), // as it returns
-      }
-    }),
+  show({ planned: { funders }, view }) {
+    const asset = getToken(view, 0)
+    const assets = view.round.leftoverAssets
+    if (!funders) return { result: showAssets('amount', asset) }
+    return { effects: { assets, funders }, rows: [['amount', amountText(assets, asset)]] }
+  },
 })

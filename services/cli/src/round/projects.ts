@@ -1,35 +1,33 @@
-import { amountText } from '@nexus/actions/asset'
 import { hashReason } from '@nexus/actions/reasons'
-import { checkRelease, prepareRelease } from '@nexus/funding/actions/payouts'
+import { releaseMilestone, releaseOnEvidence } from '@nexus/funding/actions/payouts'
 import {
   acceptRecipient as acceptAction,
   acceptApplication,
+  applyWithDocument,
   disqualifyProject,
   keepRecipient,
   leaveRound,
-  prepareApplication,
   proposeRecipient as proposeAction,
   rejectApplication,
 } from '@nexus/funding/actions/projects'
 import { dossierOf, formatDossier, publishProjectText } from '@nexus/funding/chain/dossier'
-import { getToken } from '@nexus/funding/chain/tokens'
 import { hasInvalidPictureLine, INVALID_PICTURE_LINE } from '@nexus/funding/pictures/reference'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { type Address, type Hex, isAddressEqual, keccak256, toBytes } from 'viem'
-import { type Input, optional, required } from '../shared/fields.ts'
+import { planAction, type Shown } from '../shared/declared.ts'
+import { flag, type Input, optional, required } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
-import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
 import { listed } from '../shared/output.ts'
-import type { ReasonOptions } from '../shared/reason.ts'
-import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
+import { reasonTextOf } from '../shared/reason.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import type { Deps } from '../shared/write.ts'
-import { contextOf, namedCalls, planStep, projectOf, roundAt, withPublication } from './chain.ts'
+import { parseProject, roundAt } from './chain.ts'
+import { commandContext, decisionOptions, readReviewer, roundCommand, withRound } from './declared.ts'
 import { BY_REVIEWER, EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
 import { pictureOptions, readPictureLine } from './pictures.ts'
+import type { RoundView } from './text.ts'
 
 const dossierOptions = {
   dossier: optional('file', 'Application document of the project (UTF-8); its keccak256 hash goes on chain'),
@@ -67,122 +65,60 @@ async function readApplication(input: Input<typeof applyOptions>): Promise<{ has
   throw inputError('usage', 'give either --name with --description, or --dossier FILE, or --dossier-hash with --uri')
 }
 
-export const apply = transaction({
+export const apply = roundCommand(applyWithDocument, {
   description: 'Apply to a round with a project. The account that applies is the one that will be paid.',
   example: `${EXAMPLE_ROUND} --name "Three wells" --description "For the villages north of the river"`,
-  args: { round: roundArgument },
-  options: applyOptions,
-  async plan(input, { network, account }) {
-    const { round } = input
-    const { hash: dossierHash, uri } = await readApplication(input)
+  inputs: applyOptions,
+  keys: { hash: null },
+  read: readApplication,
+  show({ values: { hash: dossierHash, uri } }) {
     const { name, description } = dossierOf({ dossierHash, uri })
-    if (hasInvalidPictureLine(description)) process.stderr.write(`warning: ${INVALID_PICTURE_LINE}\n`)
-    return planStep(network, round, () => ({
-      title: 'Apply with a project',
-      calls: namedCalls(prepareApplication(round, account.address, { hash: dossierHash, uri })),
+    return {
       effects: { dossierHash, uri },
-      rows: [['document hash', dossierHash], name ? ['name', printable(name)] : ['document at', uri]],
-    }))
+      rows: [
+        ['document hash', dossierHash],
+        name ? ['name', printable(name)] : ['document at', uri],
+        ...listed('warning', hasInvalidPictureLine(description) ? [INVALID_PICTURE_LINE] : []),
+      ],
+    }
   },
 })
 
 /** A text that is on chain needs no file: an applicant cannot change it while it waits. */
-async function readReviewedHash(
-  network: Deps['network'],
-  input: DossierOptions & { round: Address; applicant: Address },
-) {
+async function readReviewedHash({ round }: RoundView, input: DossierOptions & { applicant: Address }) {
   if (input.dossier !== undefined || input.dossierHash !== undefined) return readDossierHash(input)
-  const { round } = await roundAt(network, input.round)
   const found = round.applications.find(({ applicant }) => isAddressEqual(applicant, input.applicant))
   return found && dossierOf(found).name ? found.dossierHash : readDossierHash(input)
 }
 
 const review = (accepted: boolean, exampleReason: string) =>
-  transaction({
+  roundCommand(accepted ? acceptApplication : rejectApplication, {
     description: `${accepted ? 'Accept' : 'Reject'} the application of a project. ${BY_REVIEWER}`,
     example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT} --dossier wells.md --reason "${exampleReason}"`,
-    args: {
-      round: roundArgument,
+    args: ['applicant'],
+    inputs: {
       applicant: required('applicant', 'Address of the account that applied', parseAddress),
+      ...dossierOptions,
+      ...decisionOptions,
     },
-    options: { ...dossierOptions, ...reasonOptions, ...publishOption, ...roleOptions },
-    async plan(input, deps) {
-      const { network } = deps
-      const { round, applicant } = input
-      const dossierHash = await readReviewedHash(network, input)
-      const reason = await reasonTextOf(input)
-      const reasonHash = hashReason(reason)
-      const action = accepted ? acceptApplication : rejectApplication
-      const plan = await action.prepare(contextOf(deps), { round, applicant, dossier: dossierHash, reason })
-      return planStep(network, round, async ({ terms }) => ({
-        title: accepted ? 'Accept an application' : 'Reject an application',
-        calls: await withPublication(deps, plan, input),
-        effects: { applicant, dossierHash, accepted, reasonHash },
-        rows: [
-          ['applicant', applicant],
-          ['document hash', dossierHash],
-          ['reason hash', reasonHash],
-        ],
-        only: terms.reviewer,
-        result: projectId =>
-          accepted ? { effects: { projectId }, rows: [['project', `${projectId}`]] } : { effects: {}, rows: [] },
-      }))
-    },
+    read: async (input, view) => ({ dossier: await readReviewedHash(view, input) }),
+    only: readReviewer,
+    show: ({ values: { dossier }, input: { applicant } }) => ({
+      effects: { applicant, dossierHash: dossier, accepted },
+      ...(accepted && { result: projectId => ({ effects: { projectId }, rows: [['project', `${projectId}`]] }) }),
+    }),
   })
 
 export const accept = review(true, 'three villages asked for it')
 export const reject = review(false, 'a private house')
 
-interface ProjectInput {
-  round: Address
-  project: string
-}
-
-/** Plans the reviewer's decision about one project. */
-export const planDecision =
-  (functionName: 'disqualify' | 'release', title: string) =>
-  async (
-    input: ProjectInput & ReasonOptions & { evidence?: string; milestone?: number },
-    deps: Deps,
-  ): Promise<NamedPlan> => {
-    const { evidence, milestone } = input
-    const reason = evidence === undefined ? await reasonTextOf(input) : ''
-    const hash = evidence === undefined ? hashReason(reason) : parseHash(evidence, '--evidence')
-    const { round } = input
-    return planStep(deps.network, round, async view => {
-      const { projectId, recipient, contributed, released } = projectOf(view, input.project)
-      const context = contextOf(deps)
-      const parts = view.terms.milestoneBps
-      const bps = functionName === 'release' && view.round.status === 'matched' ? parts[released] : undefined
-      const warnings = bps
-        ? await checkRelease(deps.network, round, { project: projectId, evidenceHash: hash, milestone })
-        : []
-      const plan =
-        functionName === 'release'
-          ? await prepareRelease(context, round, projectId, hash)
-          : await disqualifyProject.prepare(context, { round, project: projectId, reason })
-      return {
-        title,
-        calls: await withPublication(deps, plan, input),
-        effects: { projectId, recipient, hash },
-        rows: [
-          ['project', `${projectId} ${recipient}`],
-          ['donations', amountText(contributed, getToken(view, 0))],
-          ...listed('milestone', bps ? [`${released + 1} of ${parts.length}, ${bps / 100} % of its match`] : []),
-          [functionName === 'release' ? 'evidence hash' : 'reason hash', hash],
-          ...listed('warning', warnings),
-        ],
-        only: view.terms.reviewer,
-      }
-    })
-  }
-
-export const disqualify = transaction({
+export const disqualify = roundCommand(disqualifyProject, {
   description: `Remove a project from a round before the review ends, so that its donations can be refunded. ${BY_REVIEWER}`,
   example: `${EXAMPLE_ROUND} 2 --reason "the same project twice"`,
-  args: { round: roundArgument, project: projectArgument },
-  options: { ...roleOptions, ...reasonOptions, ...publishOption },
-  plan: planDecision('disqualify', 'Disqualify a project'),
+  args: ['project'],
+  inputs: { project: projectArgument, ...decisionOptions },
+  only: readReviewer,
+  show: ({ values }) => ({ effects: { hash: hashReason(values.reason) } }),
 })
 
 function parseMilestone(text: string): number {
@@ -197,78 +133,77 @@ export const release = transaction({
   options: {
     evidence: optional('hash', 'Hash of the evidence that the milestone was reached, instead of a reason'),
     milestone: optional('number', 'Release only if this milestone is next, counted from 1', parseMilestone),
-    ...roleOptions,
-    ...reasonOptions,
-    ...publishOption,
+    again: flag(
+      'Release one more milestone within 21 days, without naming it. With --safe: start a new transaction, although an owner has approved the same calls before',
+    ),
+    ...decisionOptions,
   },
-  plan: planDecision('release', 'Release the next milestone payment'),
+  actions: [releaseMilestone, releaseOnEvidence],
+  async plan(input, deps) {
+    const { round, milestone, evidence } = input
+    const view = await roundAt(deps.network, round)
+    const project = parseProject(input.project)
+    // An owner who joins a Safe's transaction confirms what the first owner has chosen.
+    const values = { round, project, milestone, again: input.again === true || input.safeTx !== undefined }
+    const context = commandContext(input)
+    const spec = {
+      hasRoleOptions: true,
+      isReasonPrivate: !input.publishReason,
+      context,
+      only: async () => view.terms.reviewer,
+      show: ({ evidenceHash }: { evidenceHash: Hex }) => showRelease(view, project, evidenceHash),
+    }
+    return evidence === undefined
+      ? planAction(deps, input, releaseMilestone, { ...spec, values: { ...values, reason: await reasonTextOf(input) } })
+      : planAction(deps, input, releaseOnEvidence, { ...spec, values: { ...values, evidence } })
+  },
 })
 
-/** Plans a step of a project's recipient, or of the address that is to become it. */
-export const planRecipientStep =
-  (functionName: 'leaveRound' | 'endRecipientProposal' | 'acceptRecipient', title: string) =>
-  ({ round, project }: ProjectInput, deps: Deps): Promise<NamedPlan> =>
-    planStep(deps.network, round, async view => {
-      const { projectId, recipient } = projectOf(view, project)
-      const action = { leaveRound, endRecipientProposal: keepRecipient, acceptRecipient: acceptAction }[functionName]
-      return {
-        title,
-        calls: namedCalls(await action.prepare(contextOf(deps), { round, project: projectId })),
-        effects: { projectId, recipient },
-        rows: [['project', `${projectId} ${recipient}`]],
-      }
-    })
+function showRelease(view: RoundView, projectId: number, hash: Hex): Shown {
+  const { recipient, released = 0 } = view.round.projects[projectId] ?? {}
+  const parts = view.terms.milestoneBps
+  const bps = view.round.status === 'matched' ? parts[released] : undefined
+  return withRound(view, {
+    effects: { projectId, recipient, hash },
+    rows: [
+      ...listed('milestone', bps ? [`${released + 1} of ${parts.length}, ${bps / 100} % of its match`] : []),
+      ['evidence hash', hash],
+    ],
+  })
+}
 
-export const leave = transaction({
+export const leave = roundCommand(leaveRound, {
   description:
     'Take your own project out of a round before the review ends, so that its donations can be refunded. Only its recipient can.',
   example: `${EXAMPLE_ROUND} 2`,
-  args: { round: roundArgument, project: projectArgument },
-  plan: planRecipientStep('leaveRound', 'Leave the round with a project'),
+  args: ['project'],
+  inputs: { project: projectArgument },
 })
 
-export const proposeRecipient = transaction({
+export const proposeRecipient = roundCommand(proposeAction, {
   description: `Propose another address to be paid for a project that lost its key. It can accept after 30 days; until then only the present recipient can collect. ${BY_REVIEWER}`,
   example: `${EXAMPLE_ROUND} 0 ${EXAMPLE_ACCOUNT} --reason "the phone with the key was stolen"`,
-  args: {
-    round: roundArgument,
+  args: ['project', 'account'],
+  inputs: {
     project: projectArgument,
     account: required('account', 'Address that is to be paid from then on', parseAddress),
+    ...decisionOptions,
   },
-  options: { ...roleOptions, ...reasonOptions, ...publishOption },
-  async plan(input, deps) {
-    const { round, project, account } = input
-    const reason = await reasonTextOf(input)
-    const reasonHash = hashReason(reason)
-    return planStep(deps.network, round, async view => {
-      const { projectId, recipient } = projectOf(view, project)
-      const plan = await proposeAction.prepare(contextOf(deps), { round, project: projectId, account, reason })
-      return {
-        title: 'Propose another address to be paid for a project',
-        calls: await withPublication(deps, plan, input),
-        effects: { projectId, recipient, newRecipient: account, reasonHash },
-        rows: [
-          ['project', `${projectId} ${recipient}`],
-          ['new recipient', `${account}, which can accept after 30 days unless the present one objects`],
-          ['reason hash', reasonHash],
-        ],
-        only: view.terms.reviewer,
-      }
-    })
-  },
+  only: readReviewer,
+  show: ({ input }) => ({ effects: { newRecipient: input.account } }),
 })
 
-export const rejectRecipient = transaction({
+export const rejectRecipient = roundCommand(keepRecipient, {
   description: 'Reject the proposed new recipient of a project. The present recipient and the reviewer can.',
   example: `${EXAMPLE_ROUND} 0`,
-  args: { round: roundArgument, project: projectArgument },
-  plan: planRecipientStep('endRecipientProposal', 'Reject the proposed recipient'),
+  args: ['project'],
+  inputs: { project: projectArgument },
 })
 
-export const acceptRecipient = transaction({
+export const acceptRecipient = roundCommand(acceptAction, {
   description:
     'Become the recipient of a project, 30 days after the reviewer proposed it. Only the proposed address can.',
   example: `${EXAMPLE_ROUND} 0`,
-  args: { round: roundArgument, project: projectArgument },
-  plan: planRecipientStep('acceptRecipient', 'Become the recipient of a project'),
+  args: ['project'],
+  inputs: { project: projectArgument },
 })

@@ -10,36 +10,27 @@ import { csvLines, csvText } from '@nexus/kit/csv'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { zeroAddress } from 'viem'
 import { table } from '../fund/text.ts'
 import { optional, required } from '../shared/fields.ts'
 import { writeBytes } from '../shared/files.ts'
 import { query } from '../shared/query.ts'
-import { transaction } from '../shared/transaction.ts'
-import { contextOf, namedCalls, planStep, projectOf, readingRound } from './chain.ts'
+import { readingRound, roundAt } from './chain.ts'
+import { roundCommand } from './declared.ts'
 import { EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
 import { keepUnlessReport, REPORT_COLUMNS, requireReplaceable } from './report-files.ts'
 import { requireRightTotals } from './show.ts'
 import { doubtedLines } from './text.ts'
 
-export const progress = transaction({
+export const progress = roundCommand(reportProgress, {
   description: 'Publish a progress report of your project on chain. Only its recipient can.',
   example: `${EXAMPLE_ROUND} 0 --text "Two of three wells give water"`,
-  args: { round: roundArgument, project: projectArgument },
-  options: { text: required('text', 'The report. It is public, and cannot be removed') },
-  plan: ({ round, project, text }, deps) =>
-    planStep(deps.network, round, async view => {
-      const { projectId, recipient } = projectOf(view, project)
-      return {
-        title: 'Publish a progress report',
-        calls: namedCalls(await reportProgress.prepare(contextOf(deps), { round, project: projectId, text })),
-        effects: { projectId, text },
-        rows: [
-          ['project', `${projectId} ${recipient}`],
-          ['report', oneLine(text)],
-        ],
-        only: recipient,
-      }
-    }),
+  args: ['project'],
+  inputs: { project: projectArgument, text: required('text', 'The report. It is public, and cannot be removed') },
+  sender: 'anyone',
+  only: async ({ round, project }, { network }) =>
+    (await roundAt(network, round)).round.projects[project]?.recipient ?? zeroAddress,
+  show: ({ values: { text } }) => ({ effects: { text }, rows: [['report', oneLine(text)]], skipsSimulation: false }),
 })
 
 export const report = query({

@@ -1,8 +1,8 @@
 /** The commands of a COCM round: its teller posts the match, anybody checks it, and its guard can void it. */
 
 import { amountText } from '@nexus/actions/asset'
-import { hashReason } from '@nexus/actions/reasons'
 import { placeTellerResults } from '@nexus/chain/teller-results'
+import { adoptResult, lapseRound } from '@nexus/funding/actions/payouts'
 import { postMatch, voidPost } from '@nexus/funding/actions/posts'
 import { dossierOf } from '@nexus/funding/chain/dossier'
 import type { Difference } from '@nexus/funding/chain/forecast'
@@ -17,16 +17,18 @@ import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { countFlag } from '../fund/options.ts'
 import { plural, table } from '../fund/text.ts'
+import { planAction } from '../shared/declared.ts'
 import { optional, required, withDefault } from '../shared/fields.ts'
-import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
+import { roleOptions } from '../shared/named-calls.ts'
 import { listed, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
-import { publishOption, reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
+import type { TransactOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Deps } from '../shared/write.ts'
-import { contextOf, namedCalls, planPlainStep, planStep, roundAt, withPublication } from './chain.ts'
+import { roundAt } from './chain.ts'
+import { commandContext, decisionOptions, roundCommand, withRound } from './declared.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_HASH, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 import { postingRows, postText, type RoundView } from './text.ts'
 
@@ -90,7 +92,7 @@ function requireSame({ address, round }: RoundView, differences: readonly Differ
       ? `Before ${formatUtcSeconds(finalAt)}, the guard must run: nexus round void-post ${address} ${root} --reason TEXT`
       : round.status === 'matched'
         ? 'The round has adopted it, and pays it'
-        : 'It is final. Only `nexus round cancel` can stop it, and only until somebody runs `nexus round adopt`'
+        : 'It is final. Only `nexus round cancel` can stop it, and only until somebody adopts it'
   const message = `the post differs from the computed match for ${differences.length} of ${round.projects.length} projects. ${remedy}`
   throw verificationError('differs', message, { differences })
 }
@@ -127,82 +129,66 @@ export const check = query({
   verify: ({ view, differences }) => requireSame(view, differences),
 })
 
-export const post = transaction({
+export const post = roundCommand(postMatch, {
   description:
     'Compute the match of a COCM round, and post it. Only its teller can, from the end of the review until the deadline.',
   example: EXAMPLE_ROUND,
-  args: { round: roundArgument },
-  options: roleOptions,
-  plan: ({ round }, deps) =>
-    planStep(deps.network, round, async view => {
-      const { teller: only, leftOut } = requireCocm(view.round)
-      const amounts = await computeFinalMatch(view.round)
-      return {
-        title: 'Post the match',
-        calls: namedCalls(await postMatch.prepare(contextOf(deps), { round, amounts: amounts.join() })),
-        effects: { amounts, leftOut },
-        rows: [['left out', plural(leftOut.length, 'donor')], ...listed('match', matchTable(view, amounts))],
-        only,
-        after: async () => postText(requireCocm((await roundAt(deps.network, round)).round).post),
-      }
-    }),
+  inputs: roleOptions,
+  keys: { amounts: null },
+  only: async ({ round }, { network }) => requireCocm((await roundAt(network, round)).round).teller,
+  show({ planned: { amounts }, view }, { network }) {
+    const { leftOut } = requireCocm(view.round)
+    return {
+      effects: { amounts, leftOut },
+      rows: [['left out', plural(leftOut.length, 'donor')], ...listed('match', matchTable(view, amounts))],
+      after: async () => postText(requireCocm((await roundAt(network, view.address)).round).post),
+    }
+  },
 })
 
-export const voidPostCommand = transaction({
+export const voidPostCommand = roundCommand(voidPost, {
   description: 'Void a false post of a COCM round, before it is final. Only its guard can.',
   example: `${EXAMPLE_ROUND} ${EXAMPLE_HASH} --reason "the radio gets too much"`,
-  args: { round: roundArgument, root: required('root', 'Hash of the post, from `nexus round check`', parseHash) },
-  options: { ...roleOptions, ...reasonOptions, ...publishOption },
-  plan: (input, deps) =>
-    planStep(deps.network, input.round, async view => {
-      const { round, root } = input
-      const { guard, post } = requireCocm(view.round)
-      const reason = await reasonTextOf(input)
-      const reasonHash = hashReason(reason)
-      const afterwards =
-        view.round.timestamp < post.deadline
-          ? `the teller can post again until ${formatUtcSeconds(post.deadline)}`
-          : 'the deadline for posts is over, so the round lapses, and no project gets a match'
-      return {
-        title: 'Void a post',
-        calls: await withPublication(deps, await voidPost.prepare(contextOf(deps), { round, root, reason }), input),
-        effects: { root, reasonHash },
-        rows: [
-          ['post', root],
-          ['afterwards', afterwards],
-          ['reason hash', reasonHash],
-        ],
-        only: guard,
-      }
-    }),
+  args: ['root'],
+  inputs: { root: required('root', 'Hash of the post, from `nexus round check`', parseHash), ...decisionOptions },
+  only: async ({ round }, { network }) => requireCocm((await roundAt(network, round)).round).guard,
+  show({ input: { root }, view }) {
+    const { deadline } = requireCocm(view.round).post
+    const afterwards =
+      view.round.timestamp < deadline
+        ? `the teller can post again until ${formatUtcSeconds(deadline)}`
+        : 'the deadline for posts is over, so the round lapses, and no project gets a match'
+    return {
+      effects: { root },
+      rows: [
+        ['post', root],
+        ['afterwards', afterwards],
+      ],
+    }
+  },
 })
 
-const planAdoption = planPlainStep('adoptResult', 'Apply the final posted result')
-const planLapse = planPlainStep('lapse', 'End a round without a match')
-
 /** `round push` for a COCM round: it adopts a final post that is right, or lets the round lapse. */
-export async function planConclusion(view: RoundView, deps: Deps): Promise<NamedPlan> {
+export async function planConclusion(view: RoundView, options: TransactOptions, deps: Deps) {
   const round = view.address
   const { post } = requireCocm(view.round)
   if (view.round.status === 'matched') throw inputError('posted', 'the match of this round is final already', { round })
   const matched = await computeFinalMatch(view.round)
-  if (post.status === 'failed') return planLapse({ round }, deps)
+  const spec = { values: { round }, context: commandContext(options) }
+  if (post.status === 'failed') return planAction(deps, options, lapseRound, { ...spec, show: () => withRound(view) })
   if (post.standing) requireSame(view, comparePost(matched, post.standing.amounts))
   if (post.status !== 'final') throw tryAgainError('too-early', postText(post), { round })
-  return { ...(await planAdoption({ round }, deps)), after: async () => 'The match is final and correct.' }
+  const show = () => withRound(view, { after: async () => 'The match is final and correct.' })
+  return planAction(deps, options, adoptResult, { ...spec, show })
 }
 
-export const adopt = transaction({
+export const adopt = roundCommand(adoptResult, {
   description: 'Apply the final posted result to a round whose match is calculated off chain. Anyone can do this.',
   example: EXAMPLE_ROUND,
-  args: { round: roundArgument },
-  plan: planAdoption,
 })
 
-export const lapse = transaction({
+export const lapse = roundCommand(lapseRound, {
   description:
     'End a round without a match, if no valid result was posted in time. Projects keep their donations. Anyone can do this.',
   example: EXAMPLE_ROUND,
-  args: { round: roundArgument },
-  plan: planLapse,
 })

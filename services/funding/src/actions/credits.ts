@@ -31,8 +31,9 @@ export const offerCredits = defineRoundAction({
       missingAssets,
     }
   },
-  async check(_, { calls }) {
-    if (calls.length === 0) throw refusal('bad-credits', say('creditsOffered'))
+  // A script may repeat the command, which then reports that nothing is left to do.
+  async check({ isCommand }, { calls }) {
+    if (calls.length === 0 && !isCommand) throw refusal('bad-credits', say('creditsOffered'))
   },
 })
 

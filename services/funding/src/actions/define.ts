@@ -10,7 +10,7 @@ import {
 } from '@nexus/actions/action'
 import { isApproval } from '@nexus/actions/approval'
 import type { ActionFields, ActionInput } from '@nexus/actions/fields'
-import type { Message } from '@nexus/actions/message'
+import { type Message, refusal } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { withChainErrors } from '@nexus/actions/reading'
 import { planReason } from '@nexus/actions/reasons'
@@ -20,14 +20,24 @@ import { NexusError } from '@nexus/kit/errors'
 import type { Abi, Address } from 'viem'
 import { roundCall } from '../chain/contribution.ts'
 import { roundsOn } from '../chain/network.ts'
+import type { ComputeCocm } from '../cocm/match.ts'
 import { roundErrorsAbi } from './errors.ts'
 import { say } from './messages.ts'
 import { explainRefusal } from './refusals.ts'
 
+export interface RoundActionContext extends ActionContext {
+  /** A command simulates the calls as its options say, and reports errors in the words and with the statuses of commands. */
+  isCommand?: boolean
+  /** Only the hash of the reason goes on chain. */
+  isReasonPrivate?: boolean
+  /** A page computes the cluster match in a worker. */
+  computeCocm?: ComputeCocm
+}
+
 export interface RoundAction<Fields extends ActionFields = ActionFields, Plan extends ActionPlan = ActionPlan>
-  extends DeclaredAction<Fields> {
-  /** The calls, neither simulated nor followed by their reason. Commands simulate them as their options say. */
-  prepare(context: ActionContext, input: ActionInput<Fields>): Promise<Plan>
+  extends DeclaredAction<Fields, Omit<Plan, 'calls' | 'warnings'> & ActionPlan> {
+  /** The calls, neither simulated nor followed by their reason. */
+  prepare(context: RoundActionContext, input: ActionInput<Fields>): Promise<Plan>
 }
 
 type RoundActionSpec<Fields extends ActionFields, Plan extends ActionPlan> = Omit<
@@ -36,7 +46,15 @@ type RoundActionSpec<Fields extends ActionFields, Plan extends ActionPlan> = Omi
 > & {
   done?: Message
   /** What the simulation cannot show, such as a lack of money behind an approval. @throws Refusal */
-  check?(context: ActionContext, plan: Plan): Promise<void>
+  check?(context: RoundActionContext, plan: Plan): Promise<void>
+}
+
+/** @throws Refusal `no-such-project` */
+async function requireProject({ chain }: ActionContext, round: Address, projectId: number): Promise<void> {
+  const read = { address: round, abi: quadraticRoundAbi, functionName: 'projectCount' } as const
+  const count = Number(await chain.client.readContract(read))
+  if (projectId >= count)
+    throw refusal('no-such-project', say('noProject', { number: projectId, count }), { projectId })
 }
 
 async function simulateFirst({ chain, account }: ActionContext, calls: readonly ActionCall[]): Promise<void> {
@@ -61,21 +79,23 @@ export function defineRoundAction<Fields extends ActionFields, Plan extends Acti
   done = say('done'),
   ...action
 }: RoundActionSpec<Fields, Plan>): RoundAction<Fields, Plan> {
-  async function plan(context: ActionContext, input: ActionInput<Fields>): Promise<ActionPlan> {
+  async function plan(context: RoundActionContext, input: ActionInput<Fields>) {
+    const { round, project, reason }: Record<string, unknown> = input
+    if (typeof project === 'number') await requireProject(context, round as Address, project) // as in `ofProject`
     const prepared = await action.prepare(context, input)
-    await simulateFirst(context, prepared.calls)
+    if (!context.isCommand) await simulateFirst(context, prepared.calls)
     await check?.(context, prepared)
-    const { reason }: Record<string, unknown> = input
-    const published = await planReason(context.chain, typeof reason === 'string' ? reason : undefined)
+    const isPublic = typeof reason === 'string' && !context.isReasonPrivate
+    const published = await planReason(context.chain, isPublic ? reason : undefined)
     const warnings = [...(prepared.warnings ?? []), ...published.warnings]
-    return { calls: inOrder([...prepared.calls, ...published.calls]), warnings }
+    return { ...prepared, calls: inOrder([...prepared.calls, ...published.calls]), warnings }
   }
   return {
     ...action,
     done,
-    plan: (context, input) =>
+    plan: (context: RoundActionContext, input) =>
       withChainErrors(() => plan(context, input)).catch(error => {
-        throw explainRefusal(error)
+        throw context.isCommand ? error : explainRefusal(error)
       }),
   }
 }

@@ -1,8 +1,10 @@
 /** A donation straight to a project's account, for a donor without an attestation. The round never sees it. */
 import { actionCall, inOrder } from '@nexus/actions/action'
+import { requireCaughtUp } from '@nexus/actions/caught-up'
 import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { requireRiskAccepted, riskField } from '@nexus/actions/risk'
 import { transferCall } from '@nexus/chain/token'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, erc20Abi, isAddressEqual } from 'viem'
@@ -14,7 +16,7 @@ import { roundsOn } from '../chain/network.ts'
 import { type ProjectOnChain, type RoundOnChain, readRound } from '../chain/round.ts'
 import { getToken, readRoundTokens } from '../chain/tokens.ts'
 import { defineRoundAction } from './define.ts'
-import { giveToProjects } from './gifts.ts'
+import { giveToProjects, joinSentences } from './gifts.ts'
 import { say } from './messages.ts'
 
 /** A transfer cannot be undone, so it goes to no account that the round itself would not pay now. @throws Refusal */
@@ -43,14 +45,13 @@ const readSent = (chain: Readable, round: Address, token: Address, from: Address
     })
   })
 
-/** Its plan lists as `repeated` the donations that the account has made before, with the same amount. The caller must ask about them. */
 export const giveDirectly = defineRoundAction({
   name: 'round.give-directly',
   title: say('direct'),
   about: say('directAbout'),
   who: say('byAnyone'),
-  fields: giveToProjects.fields,
-  async prepare({ chain, account }, { round, gifts, token = 0 }) {
+  fields: { ...giveToProjects.fields, again: riskField(say('directAgain')) },
+  async prepare({ chain, account }, { round, gifts, token = 0, again }) {
     const known = await readRoundTokens(chain, round)
     const asset = getToken(known, token)
     const donations = checkDonations(
@@ -77,6 +78,7 @@ export const giveDirectly = defineRoundAction({
       const amounts = { amount: amountValue(total, asset), balance: amountValue(balance, asset) }
       throw refusal('not-enough', sayCommon('lacksMoney', amounts))
     }
+    await withChainErrors(() => requireCaughtUp(chain, account))
     const sent = await readSent(chain, round, asset.address, account)
     const repeated = transfers.flatMap(one => {
       const earlier = sent.findLast(({ args }) => isAddressEqual(args.to, one.recipient) && args.value === one.assets)
@@ -91,6 +93,8 @@ export const giveDirectly = defineRoundAction({
     const repetitions = repeated.map(({ projectId: project, assets }) =>
       say('directRepeated', { amount: amountValue(assets, asset), project }),
     )
-    return { calls: inOrder(calls), warnings: [...repetitions, say('directAbout')], transfers, repeated }
+    const details = { transactions: repeated.map(({ tx }) => tx) }
+    if (repeated.length > 0) requireRiskAccepted({ again }, 'already-donated', joinSentences(repetitions), details)
+    return { calls: inOrder(calls), warnings: [...repetitions, say('directAbout')], transfers }
   },
 })

@@ -6,17 +6,18 @@ import { parseAmount } from '@nexus/actions/asset'
 import { type ActionField, addressField, hashField, optionalField } from '@nexus/actions/fields'
 import { amountValue, type Message, refusal } from '@nexus/actions/message'
 import { withChainErrors } from '@nexus/actions/reading'
+import { riskField } from '@nexus/actions/risk'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { type Address, getAddress } from 'viem'
+import type { Address } from 'viem'
 import { toAccount } from 'viem/accounts'
 import type { OwedToPayer } from '../chain/changes.ts'
 import { planContribution } from '../chain/contribution.ts'
 import type { Donation } from '../chain/donation.ts'
 import { readDonor, requireAttestation } from '../chain/donor.ts'
 import { roundsOn } from '../chain/network.ts'
-import { getStrikeDeadline, readRound } from '../chain/round.ts'
+import { getStrikeDeadline, type RoundOnChain, readRound } from '../chain/round.ts'
 import { getToken, type RoundTokens, readRoundTokens } from '../chain/tokens.ts'
-import { readRegistrations } from '../review/registrations.ts'
+import { readSuccessors } from '../review/registrations.ts'
 import { defineRoundAction, nameProject, onRound } from './define.ts'
 import { findRoundToken, ofProject, ofRound, readRoundToken, withToken } from './fields.ts'
 import { say } from './messages.ts'
@@ -40,7 +41,7 @@ const giftsField: ActionField<Donation[]> = {
 }
 
 /** Splits in halves, so that a long list does not nest deeply. */
-function joinSentences(sentences: readonly Message[]): Message {
+export function joinSentences(sentences: readonly Message[]): Message {
   const [first] = sentences
   if (first && sentences.length === 1) return first
   const half = Math.ceil(sentences.length / 2)
@@ -78,14 +79,14 @@ export const withdrawGift = defineRoundAction({
   about: say('withdrawAbout'),
   who: say('byDonor'),
   done: say('withdrawDone'),
-  fields: ofProject,
-  async prepare({ chain, account }, { round, project }) {
+  fields: { ...ofProject, toOldWallet: riskField(say('toOldWallet')) },
+  async prepare({ chain, account }, { round, project, toOldWallet }) {
     const known = await readRoundTokens(chain, round)
     const donations = (await readDonor(chain, known, account)).donations
       .filter(({ projectId }) => projectId === project)
       .map(gift => ({ ...gift, assets: 0n }))
     if (donations.length === 0) throw refusal('nothing-given', say('nothingDue'), { account })
-    const { calls, owedToPayers } = await planContribution(chain, known, toAccount(account), { donations })
+    const { calls, owedToPayers } = await planContribution(chain, known, toAccount(account), { donations, toOldWallet })
     return {
       calls: calls.map(call => actionCall(say('withdrawCall', { project }), call)),
       warnings: warnOfOwed(known, owedToPayers),
@@ -106,20 +107,40 @@ export const registerAsPerson = defineRoundAction({
   },
 })
 
+/** Anybody can do this for an account whose revoked attestation was replaced. */
+export const renewAttestation = defineRoundAction({
+  name: 'round.renew-attestation',
+  title: say('register'),
+  about: say('registerAbout'),
+  who: say('byAnyone'),
+  fields: { ...registerAsPerson.fields, account: addressField(say('account')) },
+  async prepare({ chain }, { round, account, attestation: given }) {
+    const attestation = given ?? (await requireAttestation(chain, await readRoundTokens(chain, round), account))
+    const sentence = say('registerCall', { account: { account } })
+    return { calls: [onRound(sentence, round, 'renewAttestation', [account, attestation])], attestation }
+  },
+})
+
+/** A refund goes to who paid, so that of a lost wallet would be lost too. @throws Refusal `replaced-wallet` */
+async function requireUnreplaced({ chain }: ActionContext, round: RoundOnChain, account: Address): Promise<void> {
+  const [successor] = (await withChainErrors(() => readSuccessors(chain, round, [account]))).values()
+  if (successor)
+    throw refusal('replaced-wallet', say('rowNewWallet', { account: { account: successor } }), { successor })
+}
+
 export const strikeDonor = defineRoundAction({
   name: 'round.strike',
   title: say('strike'),
   about: say('strikeAbout'),
   who: say('byAnyone'),
   fields: { ...ofRound, account: addressField(say('account')) },
-  async prepare({ chain }, { round, account }) {
-    const state = await withChainErrors(() => readRound(roundsOn(chain), round))
+  async prepare(context, { round, account }) {
+    const state = await withChainErrors(() => readRound(roundsOn(context.chain), round))
     const isInTime = state.timestamp < getStrikeDeadline(state) || state.cocm?.leftOut.includes(account)
-    const { successors } = await withChainErrors(() => readRegistrations(chain, state, [getAddress(account)]))
-    const newWallets = [...successors.values()].map(one => say('rowNewWallet', { account: { account: one } }))
+    await requireUnreplaced(context, state, account)
     return {
       calls: [onRound(say('strikeCall', { account: { account } }), round, 'strike', [account])],
-      warnings: isInTime ? newWallets : [say('strikeLate')],
+      warnings: isInTime ? [] : [say('strikeLate')],
     }
   },
 })
@@ -141,6 +162,9 @@ export const refundGift = defineRoundAction({
       readGift(context, round, args),
       readRoundToken(context.chain, round, token),
     ])
+    const state = await withChainErrors(() => readRound(roundsOn(context.chain), round))
+    // The donation to an excluded project goes back to who paid it, whoever registers.
+    if (state.projects[project]?.status === 'accepted') await requireUnreplaced(context, state, contributor)
     const sentence = say('returnCall', { amount: amountValue(assets, asset), account: { account: payer } })
     return { calls: [onRound(sentence, round, 'refund', args)], assets }
   },

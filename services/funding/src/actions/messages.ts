@@ -37,6 +37,12 @@ export const say = defineMessages('round', {
   windowDays: 'Days in which the guard can void a post',
   amounts: 'Shares by project, in base units',
   root: 'Hash of the posted shares',
+  evidence: 'Hash of the evidence',
+  tokenAddress: 'Address of the token',
+  releaseAgain: 'Release one more milestone',
+  directAgain: 'Pay it once more',
+  toOldWallet: 'Send the money to my old wallet',
+  wrongShares: 'Pay the wrong shares',
 
   // Who may act
   byAnyone: 'Anybody can do this.',
@@ -85,6 +91,14 @@ export const say = defineMessages('round', {
   notRegistered: 'This account is not registered in the round.',
   secondToken: 'You donated to this project in another token. Donate in that one, or in the round’s own.',
   shortfall: 'This is more than came by plain transfers.',
+  noProject: 'There is no project {number}. Projects are numbered from 0, and this round has {count}.',
+  releaseRepeated:
+    'Milestone {number} of this project was released at {time}, and this releases one more. If you mean the next one, give its number.',
+  postDiffers:
+    'The posted shares are not those that the donations give. Projects that differ: {count}. Until the shares are made final, the round can still be cancelled.',
+  cannotAdd: 'This plain transfer cannot be added to the pool.',
+  mayReturn: 'The reviewer can return it: nexus round return',
+  cannotReturn: 'This round is of an earlier release, and cannot return plain transfers.',
   refused: 'The contract refuses this now. Look at the round’s page again.',
 
   // Opening, and the powers over rounds
@@ -167,8 +181,6 @@ export const say = defineMessages('round', {
     'For an account whose attestation was revoked. Unless it registers again within half the review, its donations can be refunded.',
   strikeCall: 'Remove the donor {account} from the round.',
   strikeLate: 'It is too late to refund its donations before the review ends. They still count in the match.',
-  markCall:
-    'Record that no table of residents is to confirm these accounts again. Attestations in this transaction: {count}.',
   revokeCall: 'Revoke attestations. In this transaction: {count}.',
   strikeManyCall: 'Remove donors from the round. In this transaction: {count}.',
   refundOneCall: 'Refund the donation of {amount} by {account} to who paid it.',
@@ -345,6 +357,8 @@ export const say = defineMessages('round', {
   refundTask: 'Get back your donation to project {project}',
   renewTask: 'Your confirmation as a person was revoked: register again',
   renewSilent: 'Your donations can be refunded, and then bring their projects no match.',
+  succeedTask: 'Your wallet replaces {account}: register it, so that it takes over your donations',
+  succeedSilent: 'Your donations can lose their match, and a refund would go to the old wallet.',
   owedTask: 'Collect money that a round owes you',
   creditsTask: 'Offer the residents their credits',
   fundCreditsTask: 'Fund the residents’ credits',

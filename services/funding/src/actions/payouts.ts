@@ -1,13 +1,16 @@
 /** The match, and its payment by milestones. */
 
 import { type ActionContext, actionCall } from '@nexus/actions/action'
-import { addressField, numberField, optionalField } from '@nexus/actions/fields'
+import { requireCaughtUp } from '@nexus/actions/caught-up'
+import { type ActionInput, addressField, hashField, numberField, optionalField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
 import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
+import { requireRiskAccepted, riskField } from '@nexus/actions/risk'
 import type { Sender } from '@nexus/actions/send-calls'
+import { TWIN_SECONDS } from '@nexus/actions/twins'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import type { Address, Hex } from 'viem'
+import type { Hex } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { readRoundSteps } from '../chain/applicants.ts'
 import { lineOf } from '../chain/line.ts'
@@ -40,8 +43,19 @@ export const adoptResult = defineRoundAction({
   title: say('adopt'),
   about: say('adoptAbout'),
   who: say('byAnyone'),
-  fields: ofRound,
-  prepare: async (_, { round }) => ({ calls: [onRound(say('adoptCall'), round, 'adoptResult')] }),
+  fields: { ...ofRound, wrongShares: riskField(say('wrongShares')) },
+  async prepare({ chain, computeCocm }, { round, wrongShares }) {
+    const calls = [onRound(say('adoptCall'), round, 'adoptResult')]
+    const { terms } = await readRoundTokens(chain, round)
+    const state = terms.posting && (await readRound(roundsOn(chain), round))
+    const post = state?.cocm?.post
+    if (state?.status !== 'open' || post?.status !== 'final' || !post.standing) return { calls }
+    const { comparePost, computeFinalMatch } = await import('../cocm/check.ts') // most pages compute no match
+    const differences = comparePost(await computeFinalMatch(state, computeCocm), post.standing.amounts)
+    if (differences.length === 0) return { calls }
+    const reason = say('postDiffers', { count: differences.length })
+    return { calls, warnings: [requireRiskAccepted({ wrongShares }, 'wrong-shares', reason, { differences })] }
+  },
 })
 
 export const lapseRound = defineRoundAction({
@@ -79,54 +93,59 @@ export const collectPayouts = defineRoundAction({
   },
 })
 
-/** @param evidenceHash of a reason, or of any other document */
-export async function prepareRelease(context: ActionContext, round: Address, project: number, evidenceHash: Hex) {
-  const sentence = say('releaseCall', await nameProject(context, round, project))
-  return { calls: [onRound(sentence, round, 'release', [project, evidenceHash])] }
+const releaseFields = {
+  ...ofProject,
+  milestone: optionalField(numberField(say('milestone'), 2, MAX_MILESTONES)),
+  again: riskField(say('releaseAgain')),
 }
+type Release = ActionInput<typeof releaseFields>
 
 /**
- * The contract releases whichever milestone is next, so a repeated command would release one more.
- * @param milestone the one that is meant. Without it, only the evidence can show a repetition
- * @returns a warning if the last release had the same evidence, which can be intended
- * @throws NexusError `not-next-milestone`
+ * The contract releases whichever milestone is next, so a repetition would release one more. A release that names no milestone is
+ * therefore the twin of the project's last one, whatever its reason.
+ * @throws Refusal `not-next-milestone`, `already-released`
  */
-export async function checkRelease(
-  chain: ActionContext['chain'],
-  round: Address,
-  { project, evidenceHash, milestone }: { project: number; evidenceHash: Hex; milestone?: number | undefined },
-): Promise<string[]> {
-  if (milestone !== undefined) return requireNext(chain, round, project, milestone).then(() => [])
+async function checkRepetition({ chain, account }: ActionContext, { round, project, milestone, again }: Release) {
+  const { client } = chain
+  await requireCaughtUp(chain, account)
+  if (milestone !== undefined) {
+    const read = { address: round, abi: quadraticRoundAbi, functionName: 'projectOf', args: [project] } as const
+    const next = (await client.readContract(read)).released + 1
+    if (milestone !== next) throw refusal('not-next-milestone', say('notNext', { number: next }), { milestone })
+    return []
+  }
   const releases = (await readRoundSteps(chain, [round])).filter(step => step.eventName === 'MilestoneReleased')
-  const last = releases.findLast(({ args }) => args.projectId === project)?.args
-  if (last?.evidenceHash !== evidenceHash) return []
-  return [
-    `the reviewer has released milestone ${last.released} for the same reason, and this releases one more. With --milestone, a repeated command is refused`,
-  ]
+  const last = releases.findLast(({ args }) => args.projectId === project)
+  if (!last) return []
+  const [then, now] = await Promise.all([client.getBlock({ blockNumber: last.blockNumber }), client.getBlock()])
+  const at = Number(then.timestamp)
+  if (Number(now.timestamp) - at >= TWIN_SECONDS) return []
+  const reason = say('releaseRepeated', { number: last.args.released, time: { at } })
+  return [requireRiskAccepted({ again }, 'already-released', reason, { tx: last.transactionHash })]
 }
 
-async function requireNext({ client }: ActionContext['chain'], address: Address, project: number, milestone: number) {
-  const { released } = await client.readContract({
-    address,
-    abi: quadraticRoundAbi,
-    functionName: 'projectOf',
-    args: [project],
-  })
-  if (milestone !== released + 1)
-    throw refusal('not-next-milestone', say('notNext', { number: released + 1 }), { milestone })
+async function prepareRelease(context: ActionContext, release: Release, evidenceHash: Hex) {
+  const { round, project } = release
+  const warnings = await checkRepetition(context, release)
+  const sentence = say('releaseCall', await nameProject(context, round, project))
+  return { calls: [onRound(sentence, round, 'release', [project, evidenceHash])], warnings, evidenceHash }
 }
+
+const releaseWords = { title: say('release'), about: say('releaseAbout'), who: say('byReviewer') }
 
 export const releaseMilestone = defineRoundAction({
   name: 'round.release',
-  title: say('release'),
-  about: say('releaseAbout'),
-  who: say('byReviewer'),
-  fields: { ...ofProject, milestone: numberField(say('milestone'), 2, MAX_MILESTONES), ...withReason },
-  async prepare(context, { round, project, milestone, reason }) {
-    return { ...(await prepareRelease(context, round, project, hashReason(reason))), round, project, milestone }
-  },
-  // A page that is out of date would release one more.
-  check: ({ chain }, { round, project, milestone }) => requireNext(chain, round, project, milestone),
+  ...releaseWords,
+  fields: { ...releaseFields, ...withReason },
+  prepare: (context, input) => prepareRelease(context, input, hashReason(input.reason)),
+})
+
+/** For evidence that is a document of its own, in place of a reason. */
+export const releaseOnEvidence = defineRoundAction({
+  name: 'round.release-on-evidence',
+  ...releaseWords,
+  fields: { ...releaseFields, evidence: hashField(say('evidence')) },
+  prepare: (context, input) => prepareRelease(context, input, input.evidence),
 })
 
 export const forfeitMilestones = defineRoundAction({

@@ -11,7 +11,9 @@ import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Address } from 'viem'
 import { roundsOn } from '../chain/network.ts'
 import { isLeftoverForFunders, isUnstarted, listUnrefundedFunders, readPoolRefund } from '../chain/payouts.ts'
+import { canReturnTransfers, readPlainTransfers } from '../chain/plain-transfers.ts'
 import { readRound } from '../chain/round.ts'
+import { readToken } from '../chain/tokens.ts'
 import { defineRoundAction, onFactory, onRound } from './define.ts'
 import { findRoundToken, ofRound, readRoundToken, withToken } from './fields.ts'
 import { say } from './messages.ts'
@@ -86,20 +88,31 @@ export const recoverTransfer = defineRoundAction({
   about: say('recoverAbout'),
   who: say('byAnyone'),
   fields: ofRound,
-  prepare: async (_, { round }) => ({ calls: [onRound(say('recoverCall'), round, 'fundPool', [0n])] }),
+  async prepare({ chain }, { round }) {
+    const state = await readRound(roundsOn(chain), round)
+    // Without a plain transfer, the contract refuses the call.
+    const transfer = (await readPlainTransfers(chain, state)).find(({ token }) => token === state.terms.asset)
+    if (transfer?.goesTo === null) {
+      const second = transfer.isReturnable ? say('mayReturn') : say('cannotReturn')
+      throw refusal('cannot-add', say('both', { first: say('cannotAdd'), second }), { round })
+    }
+    return { calls: [onRound(say('recoverCall'), round, 'fundPool', [0n])], transfer }
+  },
 })
 
-/** Also for a token that the round does not accept. */
-export function prepareReturn(round: Address, asset: Asset, to: Address, assets: bigint) {
+/** @throws Refusal `cannot-return` */
+async function prepareReturn(chain: ChainReader, round: Address, asset: Asset, to: Address, assets: bigint) {
+  if (!(await canReturnTransfers(chain, await readRound(roundsOn(chain), round))))
+    throw refusal('cannot-return', say('cannotReturn'), { round })
   const sentence = say('returnCall', { amount: amountValue(assets, asset), account: { account: to } })
   return { calls: [onRound(sentence, round, 'returnPlainTransfer', [asset.address, to, assets])] }
 }
 
+const returnWords = { title: say('return'), about: say('returnAbout'), who: say('byReviewer') }
+
 export const returnTransfer = defineRoundAction({
   name: 'round.return',
-  title: say('return'),
-  about: say('returnAbout'),
-  who: say('byReviewer'),
+  ...returnWords,
   fields: {
     ...ofRound,
     ...withToken,
@@ -107,5 +120,19 @@ export const returnTransfer = defineRoundAction({
     amount: amountField(say('amount'), findRoundToken),
   },
   prepare: async ({ chain }, { round, token, to, amount }) =>
-    prepareReturn(round, await readRoundToken(chain, round, token), to, amount),
+    prepareReturn(chain, round, await readRoundToken(chain, round, token), to, amount),
+})
+
+/** Names the token by its address, so it can be one that the round does not accept. */
+export const returnAnyToken = defineRoundAction({
+  name: 'round.return-any-token',
+  ...returnWords,
+  fields: {
+    ...ofRound,
+    asset: addressField(say('tokenAddress')),
+    to: addressField(say('account')),
+    amount: amountField(say('amount'), (chain, { asset }) => readToken(chain, asset as Address)), // its field came first
+  },
+  prepare: async ({ chain }, { round, asset, to, amount }) =>
+    prepareReturn(chain, round, await readToken(chain, asset), to, amount),
 })

@@ -15,19 +15,25 @@ import { defineRoundAction, nameProject, onRound } from './define.ts'
 import { ofProject, ofRound, withReason } from './fields.ts'
 import { say } from './messages.ts'
 
-/** Also for a document that lies elsewhere. */
-export const prepareApplication = (round: Address, applicant: Address, { hash, uri }: { hash: Hex; uri: string }) => ({
+const prepareApplication = (round: Address, applicant: Address, { hash, uri }: { hash: Hex; uri: string }) => ({
   calls: [onRound(say('applyCall', { recipient: { account: applicant } }), round, 'applyAsProject', [hash, uri])],
 })
 
+const applyWords = { title: say('apply'), about: say('applyAbout'), who: say('byAnyone'), done: say('applyDone') }
+
 export const applyToRound = defineRoundAction({
   name: 'round.apply',
-  title: say('apply'),
-  about: say('applyAbout'),
-  who: say('byAnyone'),
-  done: say('applyDone'),
+  ...applyWords,
   fields: { ...ofRound, text: textField(say('applyText'), MAX_PROJECT_TEXT) },
   prepare: async ({ account }, { round, text }) => prepareApplication(round, account, publishProjectText(text)),
+})
+
+/** Names the document by its hash and its URI, so it can lie elsewhere. */
+export const applyWithDocument = defineRoundAction({
+  name: 'round.apply-with-document',
+  ...applyWords,
+  fields: { ...ofRound, hash: hashField(say('dossier')), uri: textField(say('applyText'), Infinity) },
+  prepare: async ({ account }, { round, ...document }) => prepareApplication(round, account, document),
 })
 
 /** A COCM round with more projects than one transaction can post would lapse. @throws Refusal `too-many-projects` */

@@ -16,6 +16,8 @@ export interface ContributionRequest {
   mode?: DonationMode | undefined
   /** The UID of the attestation that the account is one person. Only its first donation needs one. By default it is looked up. */
   attestation?: Hex | undefined
+  /** Lowers a donation although the money goes back to a revoked wallet, which paid it. */
+  toOldWallet?: boolean | undefined
 }
 
 export interface Contribution {
@@ -39,7 +41,7 @@ export const roundCall = (round: Address, functionName: string, args: readonly u
   args,
 })
 
-/** @throws NexusError `usage`, `bad-gift`, `no-such-token`, `no-attestation`, `other-account`, `paid-by-other` */
+/** @throws NexusError `usage`, `bad-gift`, `no-such-token`, `no-attestation`, `other-account`, `paid-by-other`, `old-wallet` */
 export async function planContribution(
   network: Readable,
   round: RoundTokens,
@@ -56,6 +58,11 @@ export async function planContribution(
   const totals = mode === 'add' ? earlier.map(gift => addToEarlier(gift, address)) : earlier
   const donations = checkDonations(round, totals)
   const changes = changesOf(totals, { contributor: address, payer: address })
+  const owedToPayers = listOwedToPayers(totals, address)
+  if (owedToPayers.length > 0) {
+    const { checkPayers } = await import('../actions/old-wallet.ts') // it loads all texts of rounds
+    await withChainErrors(() => checkPayers(network, round, owedToPayers, request.toOldWallet))
+  }
   const { permits, approvals } = await planPayment(network, round, account, changes)
   const words = donations.map(giftWord)
   const call =
@@ -66,7 +73,7 @@ export async function planContribution(
     calls: [...approvals, approvals.length > 0 ? { ...call, afterOthers: true } : call],
     donations,
     changes,
-    owedToPayers: listOwedToPayers(totals, address),
+    owedToPayers,
     permitCount: permits.length,
   }
 }

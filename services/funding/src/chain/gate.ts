@@ -115,17 +115,6 @@ export function pickAttested(valid: readonly ValidAttestation[], wanted: Readonl
   )
 }
 
-/**
- * The residents who are attested already, each with the attestation.
- * @param wanted what an attestation about each account is to say; accounts in lower case
- */
-export const attestedAlready = async (
-  chain: Pick<RoundsOnChain, 'client' | 'fromBlock'>,
-  gate: Gate,
-  wanted: ReadonlyMap<Address, Hex>,
-): Promise<Map<Address, Hex>> =>
-  pickAttested(await readValidAttestations(chain, gate, account => wanted.has(account)), wanted)
-
 /** A gate for Human Passport reads a contract that is its own attester. Each account has one attestation there, whose UID is the account. */
 export const isPassportGate = ({ attestations, attester }: Gate): boolean => isAddressEqual(attestations, attester)
 

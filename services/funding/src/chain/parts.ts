@@ -49,8 +49,8 @@ async function findClerk({ client, manifest }: Readable, gate: Address): Promise
   }
 }
 
-/** Oldest first. */
-export async function readRoundParts(
+/** Every round, with the account's part in it, which can be none. Oldest first. */
+export async function readAllRoundParts(
   network: Readable,
   account: Address,
   findBodies: FindBodies = async () => [],
@@ -87,7 +87,7 @@ export async function readRoundParts(
   const takesPartIn = (actor: Address) => isOwn(actor) || bodies.some(body => isAddressEqual(body, actor))
   const at = <Event extends { address: Address }>(events: readonly Event[], contract: Address) =>
     events.filter(({ address }) => address.toLowerCase() === contract.toLowerCase())
-  const parts = opened.map(({ args: { round, reviewer, gate, results, metadataURI } }): RoundPart => {
+  return opened.map(({ args: { round, reviewer, gate, results, metadataURI } }): RoundPart => {
     const steps = at(allSteps, round)
     const applicants = listApplicants(steps)
     const wishes = at(given, round).flatMap(({ args }) => args.gifts.map(giftOfWord))
@@ -110,11 +110,14 @@ export async function readRoundParts(
       owedTokens: [...new Set(owed)],
     }
   })
-  return parts.filter(
-    ({ isReviewer, isFunder, isTeller, isGuard, wasClerk, own, gifts, owedTokens }) =>
-      isReviewer || isFunder || isTeller || isGuard || wasClerk || own.length + gifts.length + owedTokens.length > 0,
-  )
 }
+
+export const hasPart = ({ isReviewer, isFunder, isTeller, isGuard, wasClerk, own, gifts, owedTokens }: RoundPart) =>
+  isReviewer || isFunder || isTeller || isGuard || wasClerk || own.length + gifts.length + owedTokens.length > 0
+
+/** The rounds in which the account has a part, oldest first. */
+export const readRoundParts = async (...args: Parameters<typeof readAllRoundParts>): Promise<RoundPart[]> =>
+  (await readAllRoundParts(...args)).filter(hasPart)
 
 /** The same gifts as they stand now: 0 after a refund. */
 export async function readOwnGifts(

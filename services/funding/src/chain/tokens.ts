@@ -25,7 +25,7 @@ export async function readRoundTokens(network: Readable, round: Address): Promis
 }
 
 /** A token without `symbol` or `decimals` counts in base units. A failed request is no such token. */
-const readToken = (network: Readable, address: Address): Promise<Asset> =>
+export const readToken = (network: Readable, address: Address): Promise<Asset> =>
   assetAt(network, address).catch(error => {
     if (error instanceof NexusError && error.exitCode === ExitCode.tryAgain) throw error
     return { address, symbol: 'units', decimals: 0 }

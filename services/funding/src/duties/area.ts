@@ -7,10 +7,10 @@ import { fundPool } from '../actions/pool.ts'
 import { cancelRound, endHold, holdPayouts, openRound } from '../actions/powers.ts'
 import { leaveRound, proposeRecipient, rejectApplication } from '../actions/projects.ts'
 import { roundsOn } from '../chain/network.ts'
-import { hasStep, type RoundPart, readRoundParts } from '../chain/parts.ts'
+import { hasPart, hasStep, type RoundPart, readAllRoundParts } from '../chain/parts.ts'
 import { readTerms } from '../chain/terms.ts'
 import { findClerkDuties } from './clerk.ts'
-import { findOwed, findRefunds, findRenewal } from './donor.ts'
+import { findOwed, findRefunds, findRenewal, findTakeOver } from './donor.ts'
 import { kinds } from './kinds.ts'
 import { findFunderDuties, findOrganiserDuties } from './organiser.ts'
 import { findOwnerDuties } from './owner.ts'
@@ -31,10 +31,11 @@ const finders = {
 
 async function findRoundDuties(context: DutyContext, part: RoundPart): Promise<Duty[]> {
   const { chain, readItem } = context
+  const status = hasStep(part, 'RoundCancelled') ? 'cancelled' : hasStep(part, 'RoundMatched') ? 'matched' : 'open'
+  if (!hasPart(part) && (status !== 'open' || !hasStep(part, 'ProjectAccepted'))) return []
   const terms = await readItem(`round ${part.address}`, () => readTerms(roundsOn(chain), part.address))
   if (!terms) return []
-  const status = hasStep(part, 'RoundCancelled') ? 'cancelled' : hasStep(part, 'RoundMatched') ? 'matched' : 'open'
-  const found = Object.entries(finders).map(([name, find]) =>
+  const found = Object.entries({ ...(hasPart(part) && finders), 'new wallet': findTakeOver }).map(([name, find]) =>
     readItem(`the ${name} of round ${part.address}`, () => find({ ...context, part, terms, status })),
   )
   return (await Promise.all(found)).flatMap(duties => duties ?? [])
@@ -61,7 +62,7 @@ export const createRoundArea = (
   ],
   async findDuties(context) {
     const { chain, account, readItem } = context
-    const parts = await readRoundParts(
+    const parts = await readAllRoundParts(
       chain,
       account,
       async reviewers => (await readItem('who reviews the rounds', () => findBodies(context, reviewers))) ?? [],

@@ -1,12 +1,16 @@
 /** What waits for a donor, and for anybody whose payment failed. */
 import type { Duty } from '@nexus/actions/duty'
 import { amountValue } from '@nexus/actions/message'
-import { isAddressEqual } from 'viem'
+import { isAddressEqual, zeroAddress } from 'viem'
 import { say } from '../actions/messages.ts'
+import { findAttestation } from '../chain/gate.ts'
+import { roundsOn } from '../chain/network.ts'
 import { readOwnGifts } from '../chain/parts.ts'
 import { personAt } from '../chain/person.ts'
+import { readRound } from '../chain/round.ts'
 import { tokensOf } from '../chain/terms.ts'
 import { getToken, readRoundTokens } from '../chain/tokens.ts'
+import { findTimedGate } from '../cocm/donors.ts'
 import { kinds, type RoundContext, roundAt, roundDuty } from './kinds.ts'
 
 /** A token that cannot be read hides only the amount. @param token its number in the round */
@@ -44,6 +48,25 @@ export async function findRenewal(context: RoundContext): Promise<Duty[]> {
   const deadline = Math.min(refundableFrom ?? terms.reviewUntil, terms.reviewUntil)
   const facts = { task: say('renewTask'), ifSilent: say('renewSilent'), deadline, input: { attestation: '' } }
   return [roundDuty(context, kinds.renew, facts)]
+}
+
+/** Only a donor's new wallet can take over the donations of her revoked one. It has no other part in the round until then. */
+export async function findTakeOver(context: RoundContext): Promise<Duty[]> {
+  const { chain, account, part, terms, status, now } = context
+  if (part.gifts.length > 0 || status !== 'open' || now < terms.contributeFrom || now >= terms.reviewUntil) return []
+  const rounds = { ...roundsOn(chain), chainId: chain.manifest.chainId }
+  const gate = await findTimedGate(rounds, terms.gate)
+  const own = gate && (await findAttestation(rounds, terms.gate, account, gate))
+  if (!own) return []
+  const old = await chain.client.readContract({ ...roundAt(context), functionName: 'accountOf', args: [own.identity] })
+  if (old === zeroAddress || isAddressEqual(old, account)) return []
+  const round = await readRound(rounds, part.address)
+  const { isRegistered, isRevoked, refundableFrom } = await personAt(chain, round, old)
+  if ((isRegistered && !isRevoked) || !round.given.some(({ contributor }) => contributor === old)) return []
+  // Another program can refund a struck wallet from that time on.
+  const deadline = Math.min(refundableFrom && refundableFrom > now ? refundableFrom : Infinity, terms.reviewUntil)
+  const facts = { task: say('succeedTask', { account: { account: old } }), ifSilent: say('succeedSilent'), deadline }
+  return [roundDuty(context, kinds.renew, { ...facts, input: { attestation: '' } })]
 }
 
 export async function findOwed(context: RoundContext): Promise<Duty[]> {

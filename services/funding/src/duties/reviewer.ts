@@ -1,7 +1,7 @@
 /** What waits for the reviewer of a round. */
 import type { Duty } from '@nexus/actions/duty'
 import { unlessRefused } from '@nexus/actions/unless-refused'
-import { zeroAddress } from 'viem'
+import { type Address, zeroAddress } from 'viem'
 import { roundErrorsAbi } from '../actions/errors.ts'
 import { say } from '../actions/messages.ts'
 import type { Applicant } from '../chain/applicants.ts'
@@ -10,6 +10,7 @@ import { hasStep } from '../chain/parts.ts'
 import { personAt } from '../chain/person.ts'
 import { readPlainTransfers } from '../chain/plain-transfers.ts'
 import { getStrikeDeadline, readRound } from '../chain/round.ts'
+import { readSuccessors } from '../review/registrations.ts'
 import { kinds, type RoundContext, roundAt, roundDuty } from './kinds.ts'
 
 function listDecisions(context: RoundContext, about: Applicant): Duty[] {
@@ -58,27 +59,34 @@ async function findRevokedDonors(context: RoundContext): Promise<Duty[]> {
   const counted = round.given.filter(({ projectId }) => round.projects[projectId]?.status === 'accepted')
   const leftOut = new Set(round.cocm?.leftOut) // COCM leaves these out without a strike
   const donors = [...new Set(counted.map(({ contributor }) => contributor))].filter(one => !leftOut.has(one))
-  const duties: Duty[] = []
+  const revoked: Address[] = []
   for (let first = 0; first < donors.length; first += DONORS_AT_ONCE) {
     const people = donors.slice(first, first + DONORS_AT_ONCE).map(donor => personAt(chain, round, donor))
-    for (const { account } of (await Promise.all(people)).filter(({ isRevoked }) => isRevoked)) {
-      const task = say('strikeTask', { account: { account } })
-      duties.push(
-        roundDuty(context, kinds.strike, { task, ifSilent: say('checkSilent'), deadline, input: { account } }),
-      )
-    }
+    revoked.push(...(await Promise.all(people)).flatMap(({ account, isRevoked }) => (isRevoked ? account : [])))
   }
-  return duties
+  const successors = await readSuccessors(chain, round, revoked)
+  return revoked
+    .filter(account => !successors.has(account))
+    .map(account => {
+      const task = say('strikeTask', { account: { account } })
+      return roundDuty(context, kinds.strike, { task, ifSilent: say('checkSilent'), deadline, input: { account } })
+    })
 }
 
 /** A gift of a removed donor counts until it is refunded. */
 async function findRemovedGifts(context: RoundContext): Promise<Duty[]> {
   const { chain, part, terms, status, now } = context
   if (status !== 'open' || now >= terms.reviewUntil || !hasStep(part, 'PersonStruck')) return []
-  const { removed, given } = await readRound(roundsOn(chain), part.address)
+  const round = await readRound(roundsOn(chain), part.address)
+  const { removed, given } = round
+  const successors = await readSuccessors(
+    chain,
+    round,
+    removed.map(({ account }) => account),
+  )
   return given.flatMap(({ contributor, projectId, byToken }) => {
     const donor = removed.find(({ account, projectIds }) => account === contributor && projectIds.includes(projectId))
-    if (!donor || now < (donor.refundableFrom ?? 0)) return []
+    if (!donor || successors.has(contributor) || now < (donor.refundableFrom ?? 0)) return []
     return [...byToken.keys()].map(token =>
       roundDuty(context, kinds.removeGift, {
         task: say('removeGiftTask', { account: { account: contributor }, project: projectId }),

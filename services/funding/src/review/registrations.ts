@@ -1,41 +1,34 @@
 /** Reads with which attestations some donors have registered in a round, and which of them have been given a new wallet since. */
 import type { Readable } from '@nexus/actions/reading'
+import { findSuccessors } from '@nexus/actions/successors'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { readEvents } from '@nexus/runtime/events/read'
-import type { Address, Hex } from 'viem'
-import { type Gate, isSamePerson } from '../chain/gate.ts'
+import { type Address, getAddress, type Hex } from 'viem'
+import type { Gate } from '../chain/gate.ts'
 import { roundsOn } from '../chain/network.ts'
 import type { RoundOnChain } from '../chain/round.ts'
 import { findTimedGate } from '../cocm/donors.ts'
-import { type Attestation, readAttestationsOf, readStandingSince } from './revocations.ts'
+import { type Attestation, readAttestationsOf } from './revocations.ts'
 
 export interface Registrations {
   gate: Gate | undefined
   /** The attestations with which each account has registered in this round. */
   registered: ReadonlyMap<Address, Hex[]>
   attestations: ReadonlyMap<Address, Attestation[]>
-  /** By revoked account: the account that the attester has attested as the same person since, as for a lost wallet. */
+  /** By revoked account: the new wallet of the same person, while that can register. */
   successors: ReadonlyMap<Address, Address>
 }
 
-async function findSuccessors(
+/** The successors of these donors that can still register. @returns them by donor */
+export async function readSuccessors(
   network: Readable,
-  gate: Gate | undefined,
-  registered: Registrations['registered'],
-  attestations: readonly Attestation[],
+  { address, terms, status, timestamp, given }: RoundOnChain,
+  accounts: readonly Address[],
 ): Promise<Map<Address, Address>> {
-  const revoked = attestations.filter(
-    ({ uid, account, revokedAt }) => revokedAt > 0 && registered.get(account)?.at(-1) === uid,
-  )
-  if (!gate || revoked.length === 0) return new Map()
-  const since = revoked.reduce((first, { revokedAt }) => Math.min(first, revokedAt), Number.POSITIVE_INFINITY)
-  const newer = (await readStandingSince(network, gate, since)).filter(({ account }) => !registered.has(account))
-  return new Map(
-    revoked.flatMap(old => {
-      const successor = newer.find(one => one.attestedAt >= old.revokedAt && isSamePerson(one.data, old.data))
-      return successor ? [[old.account, successor.account] as const] : []
-    }),
-  )
+  if (status !== 'open' || timestamp >= terms.reviewUntil) return new Map()
+  const donors = new Set(given.map(({ contributor }) => contributor))
+  const asked = accounts.map(account => getAddress(account)).filter(account => donors.has(account))
+  return findSuccessors(roundsOn(network), { round: address, gate: terms.gate }, asked)
 }
 
 /** @param accounts with their checksums */
@@ -64,6 +57,6 @@ export async function readRegistrations(
     gate,
     registered,
     attestations: Map.groupBy(attestations, one => one.account),
-    successors: await findSuccessors(network, gate, registered, attestations),
+    successors: await readSuccessors(network, round, accounts),
   }
 }

@@ -19,9 +19,8 @@ import { getToken, readRoundTokens } from '../chain/tokens.ts'
 import { inChunks, readEach } from '../chunks.ts'
 import { aggregateChunks, asDifference, CALLS_PER_TRANSACTION, MAX_SAFE_STEPS, type RowProblem } from './batches.ts'
 import type { ListedDonor } from './lists.ts'
-import { planMarks } from './marks.ts'
 import { type Registrations, readRegistrations } from './registrations.ts'
-import { listDue, planRevocations } from './revocations.ts'
+import { listUnrevoked, planRevocations } from './revocations.ts'
 
 export interface Refund {
   projectId: number
@@ -32,8 +31,6 @@ export interface Refund {
 
 /** What a plan does with one donor. */
 export interface DonorSteps extends ListedDonor {
-  /** Attestations to mark, so that no list of residents attests the donor again. */
-  mark: Hex[]
   revoke: Hex[]
   strike: boolean
   refunds: Refund[]
@@ -92,7 +89,7 @@ async function planDonor(facts: Facts, donor: ListedDonor): Promise<{ steps: Don
   const { network, round, gate } = facts
   const { address, terms, timestamp } = round
   const { account } = donor
-  const steps: DonorSteps = { ...donor, mark: [], revoke: [], strike: false, refunds: [], refundableFrom: null }
+  const steps: DonorSteps = { ...donor, revoke: [], strike: false, refunds: [], refundableFrom: null }
   const outcome = (...problems: Message[]) => ({ steps, problems })
   const used = facts.registered.get(account) ?? []
   if (used.length === 0) return outcome(say('rowNoDonor'))
@@ -109,13 +106,13 @@ async function planDonor(facts: Facts, donor: ListedDonor): Promise<{ steps: Don
     return outcome(say(canRegister && (!person.isRegistered || person.isRevoked) ? 'rowMustRegister' : 'rowCameBack'))
   // A refund goes to who paid, so that of a lost wallet would be lost too.
   const successor = facts.successors.get(account)
-  if (successor && canRegister) return outcome(say('rowNewWallet', { account: { account: successor } }))
+  if (successor) return outcome(say('rowNewWallet', { account: { account: successor } }))
 
   if (gate && standing.length > 0 && !facts.canRevoke)
     return outcome(say('rowNotRevoked', { attester: { account: gate.attester } }))
   if (standing.some(({ isRevocable }) => !isRevocable) || (!gate && person.isRegistered && !person.isRevoked))
     return outcome(say('rowIrrevocable'))
-  if (facts.canRevoke) Object.assign(steps, listDue(all))
+  if (facts.canRevoke) steps.revoke = listUnrevoked(all)
 
   steps.strike = person.isRegistered && !isCancelled && timestamp < getStrikeDeadline(round)
   if (donations.length === 0) return outcome()
@@ -148,8 +145,8 @@ async function planDonor(facts: Facts, donor: ListedDonor): Promise<{ steps: Don
   return outcome(...problems)
 }
 
-export const countSteps = ({ mark, revoke, strike, refunds }: DonorSteps): number =>
-  Math.max(mark.length, revoke.length, Number(strike)) + refunds.length
+export const countSteps = ({ revoke, strike, refunds }: DonorSteps): number =>
+  Math.max(revoke.length, Number(strike)) + refunds.length
 
 export async function planRemoval(network: Readable, request: RemovalRequest): Promise<RemovalPlan> {
   const tokens = await readRoundTokens(network, request.round)
@@ -165,7 +162,6 @@ export async function planRemoval(network: Readable, request: RemovalRequest): P
     donors.push(steps)
   }
 
-  const marks = donors.flatMap(({ mark }) => mark)
   const uids = donors.flatMap(({ revoke }) => revoke)
   const strikes = donors.flatMap(({ account, strike }) =>
     strike ? onRound(say('strikeCall', { account: { account } }), address, 'strike', [account]) : [],
@@ -183,7 +179,7 @@ export async function planRemoval(network: Readable, request: RemovalRequest): P
   const fits = await readEach(chunks, async chunk => chunk.length === 1 || canAggregate(network, chunk))
   const refundChunks = chunks.flatMap((chunk, n) => (fits[n] ? [chunk] : inChunks(chunk, 1)))
   const calls = [
-    ...(facts.gate ? [...planMarks(facts.gate, marks), ...(await planRevocations(network, facts.gate, uids))] : []),
+    ...(facts.gate ? await planRevocations(network, facts.gate, uids) : []),
     ...aggregateChunks(inChunks(strikes, size), count => say('strikeManyCall', { count })),
     ...aggregateChunks(refundChunks, count => say('refundManyCall', { count })),
   ]

@@ -1,9 +1,10 @@
 import type { SentCall } from '@nexus/actions/send-calls'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
-import { planAttestations, readOwnGate } from '@nexus/funding/chain/attester'
+import { readOwnGate } from '@nexus/funding/chain/attester'
 import { planIndexingOfGate } from '@nexus/funding/indexer/plan'
 import { sendIndexing } from '@nexus/funding/indexer/send'
 import { plainPerson } from '@nexus/funding/residents'
+import { planAttestations } from '@nexus/funding/review/attestations'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
@@ -12,6 +13,7 @@ import { createSigner } from '../signer.ts'
 import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 
 export interface AttestPersonParameters extends WriteParameters {
+  /** The gate, or a round that uses it. */
   gate: Address
   /** The person's account. */
   recipient: Address
@@ -21,7 +23,7 @@ export interface AttestPersonParameters extends WriteParameters {
   index?: boolean | undefined
 }
 
-export type AttestPersonErrorCode = SendErrorCode | 'bad-address' | 'not-attester' | 'no-person'
+export type AttestPersonErrorCode = SendErrorCode | 'bad-address' | 'no-such-gate' | 'not-attester' | 'no-person'
 
 function parsePerson(text: string): string {
   try {

@@ -28,6 +28,7 @@ export type ContributeErrorCode =
   | 'lookup-failed'
   | 'other-account'
   | 'paid-by-other'
+  | 'old-wallet'
   | 'too-little'
 
 /**

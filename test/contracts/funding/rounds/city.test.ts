@@ -1,11 +1,12 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import {
-  attestedAlready,
   attestedData,
   attestTogether,
   findAttestation,
+  pickAttested,
   pseudonymOf,
   readGate,
+  readValidAttestations,
   SECRET_MESSAGE,
 } from '@nexus/funding/chain/gate'
 import { giftWord } from '@nexus/funding/chain/gift'
@@ -81,7 +82,7 @@ describe('A city with a spreadsheet of 200 residents', () => {
       residents.map(({ account, person }) => [account, attestedData(pseudonymOf(signature, person), gate.threshold)]),
     )
     const missing = async () => {
-      const known = await attestedAlready(roundsOn(suite), gate, wanted)
+      const known = pickAttested(await readValidAttestations(roundsOn(suite), gate), wanted)
       return [...wanted].filter(([one]) => !known.has(one)).map(([account, data]) => ({ account, data }))
     }
     const [first, ...later] = attestTogether(gate, await missing())

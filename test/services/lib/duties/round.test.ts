@@ -12,8 +12,10 @@ import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { strikeDonor } from '@nexus/funding/actions/gifts'
+import { releaseMilestone } from '@nexus/funding/actions/payouts'
 import type { NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { attestPerson, prepareWriteAction } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { type Abi, type Address, erc20Abi, getAddress, type Hex } from 'viem'
@@ -80,6 +82,25 @@ describe('the duties of a funding round', () => {
       () => expect.fail('it was planned'),
       (error: NexusError) => error.message,
     )
+  /** The function that the SDK would call, or the code of its refusal. */
+  const bySdk = (account: Account, actionName: string, args: object) =>
+    prepareWriteAction(world.rpc.walletOf(account), {
+      manifest: world.manifest,
+      actionName,
+      args: { round, ...args },
+    }).then(
+      ({ calls }) => calls[0]?.functionName,
+      (error: NexusError) => error.code,
+    )
+  async function byCommand(account: Account, verb: string, ...words: string[]): Promise<string> {
+    const sending = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+    return (await world.nexus(account, 'round', verb, round, ...words, ...sending)).error().code
+  }
+  /** Runs some work, and puts the chain back. */
+  async function aside(work: () => Promise<void>): Promise<void> {
+    const snapshot = await world.rpc.request('evm_snapshot')
+    await work().finally(() => world.rpc.request('evm_revert', snapshot))
+  }
   async function doDuty(account: Account, kind: string, more: Record<string, string> = {}): Promise<void> {
     const { id, action } = (await dutiesOf(account)).find(one => one.kind === `round.${kind}`) ?? expect.fail(kind)
     await act(account, action.name.replace('round.', ''), { ...action.input, ...more })
@@ -218,7 +239,38 @@ describe('the duties of a funding round', () => {
     const again = ['round', 'release', round, '0', '--reason', second.reason]
     const attempt = (...more: string[]) =>
       world.nexus(reviewer, ...again, ...more, ...world.on, '--key-env', 'THE_KEY', '--dry-run')
-    expect((await attempt()).stderr).to.include('released milestone 2 for the same reason')
+    expect((await attempt()).stderr).to.match(
+      /already-released.*Milestone 2 of this project was released.*add --again/s,
+    )
+    expect((await attempt('--again')).status).to.equal(0)
+    const unnamed = { project: 0, reason: 'The same, in other words' }
+    expect(await bySdk(reviewer, 'round.release', unnamed)).to.equal('already-released')
+    expect(await bySdk(reviewer, 'round.release', { ...unnamed, again: true })).to.equal('release')
+    expect(await bySdk(reviewer, 'round.release', { ...unnamed, project: 9 })).to.equal('no-such-project')
+    await aside(async () => {
+      await world.clock.moveBy(21 * DAY - 3_600)
+      expect(await bySdk(reviewer, 'round.release', unnamed)).to.equal('already-released')
+      await world.clock.moveBy(3_600)
+      expect(await bySdk(reviewer, 'round.release', unnamed)).to.equal('release')
+    })
+    // The endpoint shows a first release in a block only after the second has begun its checks.
+    await aside(async () => {
+      const { client, request, walletOf } = world.rpc
+      await request('evm_setAutomine', false)
+      const call = { address: round, abi: quadraticRoundAbi, functionName: 'release', args: [2, hashReason('Sown')] }
+      await walletOf(reviewer).writeContract(call)
+      const getTransactionCount = async asked => {
+        const count = await client.getTransactionCount(asked)
+        if (asked.blockNumber !== undefined) await request('evm_mine')
+        return count
+      }
+      const context = { chain: { ...chain(), client: { ...client, getTransactionCount } }, account: reviewer.address }
+      const second = await planDeclared(context, releaseMilestone, { round, project: '2', reason: 'Sown' }).catch(
+        error => error,
+      )
+      await request('evm_setAutomine', true)
+      expect(second.code).to.equal('already-released')
+    })
     expect((await attempt('--milestone', '2')).stderr).to.include('not-next-milestone')
     expect((await attempt('--milestone', '3')).stderr).to.match(/milestone +3 of 3, 33.34 % of its match/)
     await doDuty(wells, 'collect')
@@ -242,6 +294,47 @@ describe('the duties of a funding round', () => {
     await doDuty(heir, 'take-over')
     await world.clock.moveTo(day(200))
     expect([await waits(reviewer), await waits(wells), await waits(heir)]).to.deep.equal([[], [], [['collect', null]]])
+  })
+
+  it('ask the new wallet of a donor to register, and keep her donation from the lost one', async () => {
+    await open()
+    await act(wells, 'apply', { text: 'Wells' })
+    await doDuty(reviewer, 'review', { reason: 'Needed' })
+    await world.clock.moveTo(day(2))
+    const attest = (recipient: Address, named = round) =>
+      attestPerson(world.rpc.walletOf(attester), {
+        manifest: world.manifest,
+        gate: named,
+        recipient,
+        person: '7',
+        index: false,
+      })
+    expect((await attest(cem.address, world.asset).catch(error => error)).code).to.equal('no-such-gate')
+    await attest(cem.address)
+    await act(cem, 'give', { gifts: '0=100 nxUSD' })
+    await world.clock.moveTo(day(4))
+    await attest(heir.address) // before the revocation, as by a list
+    expect(await waits(heir)).to.deep.equal([])
+    await world.act(attester, 'round', 'revoke', round, cem.address)
+    expect([await waits(heir), await waits(reviewer)]).to.deep.equal([[['renew', day(8)]], [['check', day(8)]]])
+    expect(await byCommand(stranger, 'strike', cem.address)).to.equal('replaced-wallet')
+    expect(await bySdk(stranger, 'round.strike', { account: cem.address })).to.equal('replaced-wallet')
+
+    // Another program strikes the lost wallet.
+    await world.rpc.send(stranger, {
+      address: round,
+      abi: quadraticRoundAbi,
+      functionName: 'strike',
+      args: [cem.address],
+    })
+    const refundableFrom = Number((await world.rpc.client.getBlock()).timestamp) + 2 * DAY
+    expect(await waits(heir)).to.deep.equal([['renew', refundableFrom]])
+    await world.clock.moveTo(refundableFrom)
+    expect([await waits(heir), await waits(reviewer)]).to.deep.equal([[['renew', day(8)]], [['check', day(8)]]])
+    expect(await byCommand(stranger, 'refund', '0', cem.address)).to.equal('replaced-wallet')
+    expect(await bySdk(stranger, 'round.refund', { project: 0, contributor: cem.address })).to.equal('replaced-wallet')
+    await doDuty(heir, 'renew')
+    expect((await world.look('round', 'person', round, heir.address)).json().isRegistered).to.equal(true)
   })
 
   it('tell the payer of a gift that was taken back', async () => {

@@ -107,6 +107,26 @@ describe('a keeper of funding rounds (long)', () => {
       expect(await keeper.settled()).not.to.have.property('alarms')
     })
 
+  it('does not refund a replaced wallet while its successor can register', async () => {
+    const r = await started(s.w)
+    const lost = personOf(r, 0).address
+    const before = await r.usd.balanceOf(lost)
+    await give(r, 0, gift(0, 100n * UNIT))
+    await to(r.terms.contributeUntil)
+    const from = await strike(r, 0)
+    const uid = await attest(r, r.stranger.address, { identity: hash(`person ${lost}`) })
+    await to(from)
+    await keeper.start(s.chain)
+    const { why } = await keeper.shows('the held refund', ({ skipped }) => skipped[0])
+    expect(why).to.include(r.stranger.address)
+    await keeper.settled()
+    expect(await r.usd.balanceOf(lost)).to.equal(before - 100n * UNIT)
+
+    await revoke(r, uid) // the person was false after all
+    await networkHelpers.time.increase(600)
+    await receives(r.usd, lost, before)
+  })
+
   it('raises an alarm if its budget holds back the refund of a removed donor', async () => {
     const r = await started(s.w)
     await give(r, 0, gift(1, 7n * WAD, 1))

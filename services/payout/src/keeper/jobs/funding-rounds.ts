@@ -1,3 +1,4 @@
+import type { RoundsChain } from '@nexus/actions/successors'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Hex } from '@nexus/kit/canonical'
@@ -26,6 +27,8 @@ export interface RoundsDeps {
   account?: Hex | undefined
   /** The rounds that events have named. */
   known(): readonly string[]
+  /** For reads of a round's gate, which can be a stranger's contract. */
+  chain: RoundsChain
   /** The keeper is part of the core, which does not import funding. Without it, it leaves posted results to people. */
   postedResultOf?: ((round: Hex) => Promise<PostedResult>) | undefined
 }
@@ -52,7 +55,7 @@ const resultsAbi = parseAbi(['function finalResult(address round) view returns (
 const noLeaf = { project: 0n, raw: 0n, matched: 0n, before: { raw: 0n, matched: 0n, capped: 0n, cappedRaw: 0n } }
 
 /** Closes funding rounds: computes the match, pays projects, and refunds funders and donors. */
-export function createRoundsJob({ factory, account, known, postedResultOf }: RoundsDeps): Job {
+export function createRoundsJob({ factory, account, known, chain, postedResultOf }: RoundsDeps): Job {
   const posted = new Map<string, PostedResult>()
 
   const stepOf = (
@@ -175,7 +178,7 @@ export function createRoundsJob({ factory, account, known, postedResultOf }: Rou
       const unstarted = now < terms.contributeFrom ? [] : await planUnstarted(round, view, history)
       if (unstarted.length > 0) return { steps: unstarted, overdue: late(unstarted[0]), lookAt: now + DAY }
       if (now < terms.reviewUntil) {
-        const removals = await planRemovals(round, view, history, terms.reviewUntil)
+        const removals = await planRemovals(chain, round, view, history, terms)
         const { steps, lookAt } = await planPlainTransfers(round, view, terms)
         return {
           ...removals,

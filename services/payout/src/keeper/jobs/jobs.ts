@@ -174,6 +174,7 @@ export function createJobs(deps: JobsDeps) {
         factory: fundingRounds,
         account: deps.account,
         known: () => tasks.ids(ROUND),
+        chain: rounds,
         postedResultOf: postedResultOf && (round => postedResultOf(rounds, round)),
       }),
     )

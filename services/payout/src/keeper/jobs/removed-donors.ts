@@ -1,3 +1,4 @@
+import { findSuccessors, type RoundsChain } from '@nexus/actions/successors'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
@@ -22,9 +23,16 @@ const refundableFrom = (round: Hex, view: View, account: string): Promise<number
 
 /**
  * Refunds the donors that were removed and did not register again. A donation counts in the match until it is refunded, and the end of
- * the review freezes it. So these refunds have no minimum amount, and a budget that no other work can use up.
+ * the review freezes it. So these refunds have no minimum amount, and a budget that no other work can use up. A wallet that was
+ * replaced is not refunded: the money would go to the lost wallet, and its successor can register until the review ends.
  */
-export async function planRemovals(round: Hex, view: View, history: RoundHistory, reviewUntil: number): Promise<Plan> {
+export async function planRemovals(
+  chain: RoundsChain,
+  round: Hex,
+  view: View,
+  history: RoundHistory,
+  { gate, reviewUntil }: { gate: Hex; reviewUntil: number },
+): Promise<Plan> {
   const now = view.head.timestamp
   const gifts = [...history.gifts.values()].filter(({ contributor }) => history.removed.has(contributor))
   const donors = await Promise.all(
@@ -34,7 +42,13 @@ export async function planRemovals(round: Hex, view: View, history: RoundHistory
       from: await refundableFrom(round, view, account),
     })),
   )
-  const due = donors.filter(({ from }) => from <= now)
+  const refundable = donors.filter(({ from }) => from <= now)
+  const successors = await findSuccessors(
+    chain,
+    { round, gate },
+    refundable.map(({ account }) => account),
+  )
+  const due = refundable.filter(({ account }) => !successors.has(account))
   const steps = due
     .flatMap(({ gifts, from }) => gifts.map(gift => ({ gift, from })))
     .slice(0, MAX_STEPS)
@@ -61,6 +75,13 @@ export async function planRemovals(round: Hex, view: View, history: RoundHistory
       why: 'the review ends before its time to register again does, so its donations count in the match',
       command: `nexus round show ${round}`,
     }))
-  const lookAt = donors.reduce((min, { from }) => (from > now ? Math.min(min, from) : min), reviewUntil)
-  return { steps, overdue, skipped, lookAt }
+  const replaced = [...successors].map(([account, successor]) => ({
+    what: `refund the removed donor ${account} of round ${round}`,
+    why: `${successor} has replaced that wallet, and takes over its donations if it registers before ${formatUtcSeconds(reviewUntil)}`,
+    command: `nexus round register ${round}`,
+  }))
+  // No event of the round tells that a successor was revoked too.
+  const latest = successors.size > 0 ? Math.min(now + LATE_SECONDS, reviewUntil) : reviewUntil
+  const lookAt = donors.reduce((min, { from }) => (from > now ? Math.min(min, from) : min), latest)
+  return { steps, overdue, skipped: [...skipped, ...replaced], lookAt }
 }
