@@ -101,6 +101,7 @@ async function paymentRates(): Promise<[what: string, rate: string][]> {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-payments-'))
   const shared = path.join(folder, 'shared')
   mkdirSync(shared)
+  process.env['NEXUS_LEDGER_KEY_FILE'] = path.join(folder, 'ledger.key')
   const database = await startPostgres()
   try {
     const alone = await paying(folder, path.join(folder, 'ledger'), PEOPLE)

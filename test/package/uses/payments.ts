@@ -146,7 +146,8 @@ export const withProviders: readonly Use[] = [
   {
     title: 'imports phone numbers from a workbook into PostgreSQL',
     loads: ['fflate', 'libphonenumber-js', 'pg', 'services/runtime/src/database/postgres-worker.js'],
-    async run({ defer, nexus, read, write }) {
+    async run({ defer, env, nexus, read, write }) {
+      env['NEXUS_LEDGER_KEY_FILE'] = 'ledger.key'
       const database = await startPostgres()
       defer(database.stop)
       const people = [

@@ -16,6 +16,7 @@ import { startPostgres } from '../../support/postgres.ts'
 import { serveSanctions } from '../../support/sandbox/sanctions.ts'
 import { openDesk, type TestBrowser, type TestDesk } from './desk-world.ts'
 import { account, iban } from './iso20022/bank-world.ts'
+import { openPlainLedger } from './plain-ledger.ts'
 import { programme } from './programme-world.ts'
 
 const HEADER = 'id,name,phone,amount'
@@ -241,7 +242,7 @@ describe('payments at the desk (long)', () => {
     old.run("INSERT INTO approvers (name, secret, state, since) VALUES ('manager', ?, 'active', ?)", hash, desk.now())
     old.close()
     await close()
-    await open(openLedger(file('old'), { encryptIfNew: false }))
+    await open(openPlainLedger(file('old')))
     programme(ledger).add(['1,0712345021,10'])
     const { body } = await desk.server.inject({ url: '/', headers: { cookie: `nexus-pay=${secret}` } })
     expect(body).to.contain('Approve 10 KES')
@@ -298,7 +299,7 @@ describe('payments at the desk (long)', () => {
     const database = await startPostgres()
     try {
       await close()
-      await open(openLedger(database.url, { encryptIfNew: true, keyFile: file('ledger.key') }))
+      await open(openLedger(database.url, { keyFile: file('ledger.key') }))
       await decideAndRetry()
       await desk.background.run()
       expect(desk.errors).to.deep.equal([])

@@ -199,7 +199,7 @@ describe('lists, commands and the desk', () => {
     await decidePayee(vault, '002', said('confirmed'))
     const stored = vault.all()
     const place = { ledger: file('ledger'), keyFile: file('ledger.key') }
-    const open = () => openLedger(place.ledger, { keyFile: place.keyFile, encryptIfNew: true })
+    const open = () => openLedger(place.ledger, { keyFile: place.keyFile })
     const nameCheck = { result: 'match', name: '' } as const
     const first = open()
     for (const { name, to, bank } of stored) keepName(first, { name, destination: to, bank }, nameCheck)

@@ -28,6 +28,7 @@ import { expectOneEntryEach } from './book/one-entry.ts'
 import { bankFolder, openWorld, orderOf, word } from './fiat-bridge/world.ts'
 import { iban, settings } from './iso20022/bank-world.ts'
 import { openPawaPay } from './pawapay-world.ts'
+import { openPlainLedger } from './plain-ledger.ts'
 import { addList, HOUSEHOLD_DATA, households } from './privacy/world.ts'
 import { noon, programme } from './programme-world.ts'
 
@@ -42,11 +43,14 @@ describe('payments in PostgreSQL', () => {
     await database?.stop()
     rmSync(folder, { recursive: true })
   })
-  const run = async (url: string, ...args: string[]) => {
-    const { status, stdout, stderr } = await nexus(['pay', ...args, '--json'], {
+  const sharedKey = () => path.join(folder, 'shared.key')
+  const attempt = (url: string, keyFile: string, args: string[]) =>
+    nexus(['pay', ...args, '--json'], {
       cwd: folder,
-      env: { ...process.env, HOME: path.join(folder, 'home'), DATABASE_URL: url },
+      env: { ...process.env, HOME: path.join(folder, 'home'), DATABASE_URL: url, NEXUS_LEDGER_KEY_FILE: keyFile },
     })
+  const run = async (url: string, ...args: string[]) => {
+    const { status, stdout, stderr } = await attempt(url, url === database.url ? sharedKey() : '', args)
     expect(status, stderr).to.equal(0)
     return JSON.parse(stdout)
   }
@@ -57,7 +61,20 @@ describe('payments in PostgreSQL', () => {
     writeFileSync(path.join(folder, 'small.json'), JSON.stringify(template))
     const people = Array.from({ length: 100 }, (_, n) => `P${n},Household,07123450${`${n}`.padStart(2, '0')},10`)
     writeFileSync(path.join(folder, 'list.csv'), ['id,name,phone,amount', ...people].join('\n'))
-    const imported = await run(database.url, 'import', 'list.csv', '--provider', 'small.json', '--by', 'officer')
+    const line = ['import', 'list.csv', '--provider', 'small.json', '--by', 'officer']
+    for (const args of [line, ['encrypt']]) {
+      const { code, message } = JSON.parse((await attempt(database.url, '', args)).stderr)
+      expect([code, message.includes('NEXUS_LEDGER_KEY_FILE')], 'without a named key').to.deep.equal([
+        'no-ledger-key',
+        true,
+      ])
+    }
+    const imported = await run(database.url, ...line)
+    const tables = openPostgres(database.url, 'nexus_payments', migrations)
+    const stored = tables.all('SELECT * FROM payments')
+    tables.close()
+    expect(stored).to.have.length(100)
+    expect(JSON.stringify(stored)).not.to.match(/Household|7123450/)
     expect(imported).to.include({ people: 100, number: 1 })
     expect(JSON.stringify(imported)).not.to.contain(new URL(database.url).password)
     await run(database.url, 'approve', '1', '--by', 'manager')
@@ -71,7 +88,7 @@ describe('payments in PostgreSQL', () => {
   })
 
   it('cannot pass a limit by two approvals at once (INV-PAY-40)', async () => {
-    const store = openLedger(database.url)
+    const store = openLedger(database.url, { keyFile: sharedKey() })
     try {
       const { add, adopt } = programme(store)
       adopt("// At most 150 KES a year.\nhousehold.year <= money('150 KES')")
@@ -93,7 +110,7 @@ describe('payments in PostgreSQL', () => {
     server.close()
     const url = Object.assign(new URL(database.url), { pathname: 'encrypted' }).href
     const keyFile = path.join(folder, 'home/.nexus/ledger.key')
-    const connected = openLedger(url, { keyFile, encryptIfNew: false })
+    const connected = openPlainLedger(url, { keyFile })
     const tables = openPostgres(url, 'nexus_payments', migrations)
     try {
       addList(connected, 'May', households(30))
@@ -119,6 +136,19 @@ describe('payments in PostgreSQL', () => {
       connected.close()
       tables.close()
     }
+  })
+
+  it('open without a key if an earlier release has set them up, though nobody is imported yet', () => {
+    const server = openPostgres(database.url, 'public', [])
+    server.run('CREATE DATABASE earlier')
+    server.close()
+    const url = new URL('/earlier', database.url).href
+    const earlier = openPlainLedger(url)
+    programme(earlier).rate('1 USD = 100 KES')
+    earlier.close()
+    const store = openLedger(url)
+    expect(store.all('SELECT rate FROM rates')).to.have.length(1)
+    store.close()
   })
 
   it('are held after the database is dropped and made anew, and once the journal is lost (INV-PAY-14)', () => {
@@ -185,7 +215,7 @@ describe('payments in PostgreSQL', () => {
   })
 
   it('are matched by phone and reported to a donor', () => {
-    const store = openLedger(database.url)
+    const store = openLedger(database.url, { keyFile: sharedKey() })
     try {
       const { pay, rate } = programme(store)
       pay(['Monthly,0733000002,100'], { purpose: 'April', day: '2026-04-04' })

@@ -15,6 +15,7 @@ import { eachEntry } from '../../../services/payments/src/people/register/entrie
 import { releases } from '../../releases/releases.ts'
 import { runFolderFiles } from '../../releases/run-folder.ts'
 import { openBackups } from './journal/disk.ts'
+import { openPlainLedger } from './plain-ledger.ts'
 import { foundIn } from './privacy/search.ts'
 import { useFolder } from './privacy/world.ts'
 
@@ -85,7 +86,7 @@ describe('the register', () => {
     await register([BEN], vault('others'))
     await syncRegister(store, vault())
     expect([numbers(), numbers('others')]).to.deep.equal([['21'], ['22']])
-    const plain = openLedger(at('plain'), { keyFile: at('key'), encryptIfNew: false })
+    const plain = openPlainLedger(at('plain'), { keyFile: at('key') })
     await syncRegister(plain, vault()).finally(plain.close)
     expect(foundIn(at('plain'), ['Moraa'])).to.deep.equal([])
   })

@@ -184,7 +184,7 @@ const commands = {
   }),
   encrypt: action({
     description:
-      'Encrypt the personal data of an existing ledger, in one step. The key is NEXUS_LEDGER_KEY_FILE or ~/.nexus/ledger.key, and is made if there is none. Older releases cannot open the ledger afterwards.',
+      'Encrypt a ledger that an earlier release left in plain text. The key is NEXUS_LEDGER_KEY_FILE or ~/.nexus/ledger.key, and is made if there is none. Older releases cannot open the ledger afterwards.',
     example: '',
     options: encryptOptions,
     run: encrypt,

@@ -43,11 +43,10 @@ async function findOwnBook(options: LedgerOptions, settings: Settings | undefine
   return undefined
 }
 
-function prepareLedger(options: ServeOptions, settings: Settings | undefined): void {
+function prepareLedger(options: ServeOptions): void {
   const folder = folderOf(options)
   const isNew = !hasLedger(folder)
-  // Without a configuration, importers on other computers may share a database, and have no key.
-  const keyFile = using(openLedger(folder, settings ? { encryptIfNew: true } : {}), ledgerKeyFile)
+  const keyFile = using(openLedger(folder), ledgerKeyFile)
   if (isNew) console.error(`new ledger: ${printable(folder)}. Keep it, because it knows who was paid`)
   if (keyFile !== null && (isNew || isPostgresUrl(folder))) console.error(keyNotice(keyFile))
 }
@@ -66,7 +65,7 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const book = await findOwnBook(options, read)
   // The pages of policies would show another ledger as an empty programme.
   const settings = read && { ...read, listRecoveries, ...(!book && { readProgramme: undefined }) }
-  if (!book) prepareLedger(options, settings)
+  if (!book) prepareLedger(options)
   const vault = settings?.payouts?.privateVault
   if (vault && (await import('@nexus/payments/people/vault/set-up-book')).beginBook(folderOf(options), vault))
     console.error(

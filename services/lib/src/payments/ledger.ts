@@ -7,7 +7,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 export interface LedgerParameters {
   /** The programme's ledger: a folder, or the URL of a PostgreSQL database. One action at a time can use a folder. */
   ledger: string
-  /** Default: NEXUS_LEDGER_KEY_FILE, or ~/.nexus/ledger.key */
+  /** Default: NEXUS_LEDGER_KEY_FILE, or ~/.nexus/ledger.key. A new ledger in PostgreSQL needs a named file. */
   keyFile?: string | undefined
 }
 

@@ -184,7 +184,7 @@ export const hasLedger = (folder: string): boolean => isPostgresUrl(folder) || e
 /**
  * Opens the ledger in a folder, or makes one. Only its owner can read it. The URL of a PostgreSQL database gives the ledger there, which several people
  * can use at once. `null` keeps it in memory, to try something.
- * @throws NexusError `no-ledger-key`, `wrong-ledger-key` if it is encrypted
+ * @throws NexusError `no-ledger-key`, `wrong-ledger-key` without its key, or `unusable-key-file` if a new one gets none
  */
 export function openLedger(folder: string | null, options: KeyOptions = {}): Store {
   if (folder === null) return unlockTrial(openStore(':memory:', migrations))
@@ -229,7 +229,7 @@ export function succeedLedger(lost: string, folder: string, at: string): string[
   const old = openTables(lost)
   try {
     requireLostKey(old, lost)
-    const successor = openLedger(folder, { encryptIfNew: true })
+    const successor = openLedger(folder)
     try {
       return closePayouts(old, successor, folder, at)
     } finally {

@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { describeLedger } from '@nexus/payments/accounts/report/describe'
 import { ledgerReportFiles } from '@nexus/payments/accounts/report/files'
 import { newSecret, type Report } from '@nexus/payments/formats/cash/documents'
@@ -305,7 +308,8 @@ describe('cash in the ledger', () => {
 
   it('does the same in PostgreSQL (long)', async () => {
     const database = await startPostgres()
-    const store = openLedger(database.url)
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-cash-'))
+    const store = openLedger(database.url, { keyFile: path.join(folder, 'key') })
     try {
       const shared = openOffice(store)
       shared.issue()
@@ -314,6 +318,7 @@ describe('cash in the ledger', () => {
     } finally {
       store.close()
       await database.stop()
+      rmSync(folder, { recursive: true })
     }
   })
 })

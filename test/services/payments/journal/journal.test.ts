@@ -17,6 +17,7 @@ import { openOffice } from '../cash/world.ts'
 import { openWorld, orderOf } from '../fiat-bridge/world.ts'
 import { at, iban } from '../iso20022/bank-world.ts'
 import { openPawaPay, type PawaPayWorld } from '../pawapay-world.ts'
+import { openPlainLedger } from '../plain-ledger.ts'
 import { openBackups } from './disk.ts'
 
 describe('the journal of payments (INV-PAY-14)', () => {
@@ -78,7 +79,7 @@ describe('the journal of payments (INV-PAY-14)', () => {
 
   it('is found after a ledger in plain text was moved and deleted, and is missed while its disk is away', () => {
     store.close()
-    store = openLedger(world.at('old'), { keyFile: world.at('key'), encryptIfNew: false, journal: world.at('disk') })
+    store = openPlainLedger(world.at('old'), { keyFile: world.at('key'), journal: world.at('disk') })
     approve('A,0712345020,100,')
     sentPhones()
     rmSync(world.at('key.journal'), { recursive: true })

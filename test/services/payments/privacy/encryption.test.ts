@@ -81,11 +81,11 @@ describe('INV-PAY-20: a ledger in a folder', () => {
     expect(await pay(`${again} --purpose June`)).to.include({ people: 3 })
   })
 
-  it('never has its key in its folder, and says when it has none', async () => {
+  it('never has its key in its folder, and is not made without one', async () => {
     const env = { NEXUS_LEDGER_KEY_FILE: at('ledger/key') }
     expect(await refusal(IMPORT, env)).to.include({ code: 'unusable-key-file' })
-    const { status, stderr } = await run(IMPORT.replace('--ledger ledger', '--ledger other'), { HOME: at('flood.csv') })
-    expect([status, stderr.includes('not encrypted')]).to.deep.equal([0, true])
+    const homeless = await refusal(IMPORT.replace('--ledger ledger', '--ledger other'), { HOME: at('flood.csv') })
+    expect(homeless).to.include({ code: 'unusable-key-file' })
   })
 
   describe('that is plain', () => {

@@ -38,7 +38,7 @@ export function setUpBook(settings: BookSettings): string {
  */
 export function beginBook(ledger: string, vault: VaultFiles): boolean {
   if (existsSync(vault.keyFile) || existsSync(vault.folder)) return false
-  const store = openLedger(ledger, { encryptIfNew: true })
+  const store = openLedger(ledger)
   try {
     if (['imports', 'payees', 'book_vault'].some(table => store.get(`SELECT 1 FROM ${table} LIMIT 1`))) return false
   } finally {

@@ -1,4 +1,5 @@
-import { isPostgresUrl } from '@nexus/runtime/database/postgres'
+import { inputError } from '@nexus/kit/errors'
+import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
 import { FENCE, type Row, type Store, type Value } from '@nexus/runtime/database/sqlite'
 import { truncateWal } from '@nexus/runtime/database/sqlite-shared'
 import type { Cipher } from './cipher.ts'
@@ -11,6 +12,7 @@ const ROWS_AT_ONCE = 500
  * INV-PAY-20: encrypts all personal data in one transaction, and shuts out releases that cannot decrypt. Repeating it is harmless.
  * @param store without decryption
  * @returns the rows that had plain text
+ * @throws NexusError `no-ledger-key` for a new ledger in PostgreSQL without a named key file
  */
 export function convert(store: Store, place: string, keyFile: string | undefined): number {
   const isPostgres = isPostgresUrl(place)
@@ -31,6 +33,12 @@ export function convert(store: Store, place: string, keyFile: string | undefined
 }
 
 function addKey(store: Store, place: string, chosen: string | undefined): Cipher {
+  // The default key would lie on this computer alone, and nobody would know that the others need it.
+  if (chosen === undefined && isPostgresUrl(place) && isEmpty(store))
+    throw inputError(
+      'no-ledger-key',
+      `the ledger in ${placeText(place)} is new, and will be encrypted. Name a file for its key in NEXUS_LEDGER_KEY_FILE, such as ~/.nexus/ledger.key. It is made if it is missing, and every computer that uses this ledger needs a copy`,
+    )
   const { cipher, record } = takeKey(place, chosen)
   store.run('INSERT INTO ledger_key VALUES (?, ?, ?, 0)', record.salt, record.proof, record.keyFile)
   if (isPostgresUrl(place)) store.run('UPDATE nexus_migrations SET done = done - ?', FENCE)

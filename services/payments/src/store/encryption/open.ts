@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto'
-import { NexusError } from '@nexus/kit/errors'
 import { isPostgresUrl } from '@nexus/runtime/database/postgres'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { KEY_BYTES } from '../key-file.ts'
@@ -9,28 +8,27 @@ import { chosenKeyFile, findCipher, readKeyRecord } from './key.ts'
 import { decrypting } from './personal.ts'
 
 export interface KeyOptions {
-  /** Default: NEXUS_LEDGER_KEY_FILE, or ~/.nexus/ledger.key */
+  /** Default: NEXUS_LEDGER_KEY_FILE, or ~/.nexus/ledger.key. A new ledger in PostgreSQL needs a named file. */
   keyFile?: string | undefined
-  /** Default: true for a folder. For PostgreSQL only if a key file is named, because other computers need the key too. */
-  encryptIfNew?: boolean
   /** A folder, or the settings of a bucket. Default: NEXUS_LEDGER_JOURNAL, where it was last, or beside the key. */
   journal?: string | undefined
 }
 
-/** Gives a ledger its key, and closes the store if that fails. */
+/** The tables that a programme fills before, or without, its first import. */
+const SET_UP_TABLES = ['approvers', 'rule_files', 'rates', 'offer_rates', 'payee_changes', 'approved_payees', 'sms']
+
+const isSetUp = (store: Store): boolean =>
+  SET_UP_TABLES.some(table => store.get(`SELECT 1 AS found FROM ${table} LIMIT 1`))
+
+/** Gives a ledger its key, and closes the store if that fails. A ledger that holds nobody yet is encrypted first. */
 export function unlock(store: Store, place: string, options: KeyOptions): Store {
   const keyFile = options.keyFile ?? chosenKeyFile()
-  const isAsked = options.encryptIfNew ?? keyFile !== undefined
-  const isDefault = options.encryptIfNew === undefined && !isPostgresUrl(place)
   try {
     const record = readKeyRecord(store)
     if (record?.isScrubbed === 0) finishConversion(store, place)
-    try {
-      if (!record && (isAsked || isDefault) && isEmpty(store)) convert(store, place, keyFile)
-    } catch (error) {
-      // A user without a home folder still gets a ledger. The import says that it is plain.
-      if (isAsked || !(error instanceof NexusError) || error.code !== 'unusable-key-file') throw error
-    }
+    // Other computers may be using such a ledger of an earlier release, and have no key.
+    const isShared = !record && keyFile === undefined && isPostgresUrl(place) && isSetUp(store)
+    if (!record && !isShared && isEmpty(store)) convert(store, place, keyFile)
     return decrypting(store, () => {
       const found = readKeyRecord(store)
       return found && findCipher(store, place, found, keyFile)
