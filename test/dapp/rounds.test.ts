@@ -43,10 +43,9 @@ describe('the page of a funding round', () => {
     const household = await browser.newContext({ viewport: { width: 360, height: 740 }, locale: 'en-KE' })
     const helper = await browser.newContext({ viewport: { width: 1280, height: 900 }, locale: 'en-KE' })
     wallet = await installWallet(helper, run.rpcUrl, accounts.sponsor.privateKey)
-    const answer = (body: string) => (route: Route) =>
-      route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } })
-    await helper.route('https://roof.example/*', answer(ROOF))
-    await household.route('https://roof.example/*', answer(`${ROOF}, and a villa`))
+    const answer = (body: string) => (route: Route) => route.fulfill({ body })
+    await helper.route('**/dossiers/*', answer(ROOF))
+    await household.route('**/dossiers/*', answer(`${ROOF}, and a villa`))
     phone = await household.newPage()
     office = await helper.newPage()
     await office.goto(`${run.url}/#/round/${open.round}`)

@@ -19,9 +19,9 @@ async function fetchChecked(url: string, hash: Hex): Promise<string | null> {
 export const readDocument = async (uri: string, hash: Hex): Promise<string | null> =>
   isOnTheWeb({ uri }) ? fetchChecked(uri, hash) : textIn(uri, hash)
 
-/** The site's own copy comes first, which `nexus round pictures` makes. The applicant's host then sees no visitor. */
-export const readDossierText = async (uri: string, hash: Hex): Promise<string | null> =>
-  (isOnTheWeb({ uri }) ? await fetchChecked(dossierPath(hash), hash) : null) ?? readDocument(uri, hash)
+/** A dossier on the web is read only from the site's copy, which `nexus round pictures` makes. So its host sees no visitor. */
+export const readDossierText = (uri: string, hash: Hex): Promise<string | null> =>
+  isOnTheWeb({ uri }) ? fetchChecked(dossierPath(hash), hash) : readDocument(uri, hash)
 
 export const readDossier = async (uri: string, hash: Hex): Promise<Dossier> =>
   parseDossier(await readDossierText(uri, hash))

@@ -16,7 +16,7 @@ const readText = ({ uri, dossierHash }: Document) =>
 export const useApplicationText = (one: Document) =>
   useRead(`application ${one.dossierHash} ${one.uri}`, () => readText(one)).data
 
-/** Names that are on chain are there at once. Those on other servers follow. */
+/** Names that are on chain are there at once. Those in the site's copies of dossiers follow. */
 export function useNames(applicants: readonly Applicant[]) {
   const { say } = useRoundWords()
   const { data: texts } = useRead(`names ${applicants.map(one => one.applicant + one.dossierHash).join()}`, () =>
