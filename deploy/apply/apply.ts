@@ -45,12 +45,14 @@ import { planKeys } from './steps/keys.ts'
 import { planEndpoints, planNode, planServices, RESTART } from './steps/node.ts'
 import { planOfficers } from './steps/officers.ts'
 import { planPayments } from './steps/payments.ts'
+import { planProtections } from './steps/protections.ts'
 import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSafes } from './steps/safes.ts'
 import { planSeats } from './steps/seats.ts'
 import { planSecrets, requireSecretsUntracked } from './steps/secrets.ts'
 import { planSite } from './steps/site.ts'
+import { planSourceKeys } from './steps/source-keys.ts'
 import { planActivation, planSuccessorContracts, planWeaknesses } from './steps/upgrade.ts'
 import { needsNode } from './systems.ts'
 import { type ApplyDeps, listWorlds, readWorld, type World } from './world.ts'
@@ -71,6 +73,8 @@ const planAllKeys: Step = world => planKeys({ ...(world.proposed ?? world), mani
 
 /** Cards are public before their committee is announced. Site, contacts and arbiters come twice, because the hand-over changes them. */
 const networkSteps: readonly Step[] = [
+  planProtections,
+  planSourceKeys,
   planDeployment,
   planSafes,
   planOfficers,

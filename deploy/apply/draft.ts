@@ -63,7 +63,7 @@ export async function draftNetworkFile(chain: DeployedNetwork['client'], answers
       name: `operator-${n + 1}`,
       url: `https://${hostname}:${port + portOffsets.relayers + n}`,
     })),
-    funding: { gas: formatEther(gasWei), disputes: 1 },
+    funding: { gas: formatEther(gasWei) },
     site: { url: siteUrl, listen: run === 'helm' ? undefined : listenForSite(siteUrl, port) },
     sources,
     run,
@@ -84,22 +84,16 @@ export function trimDraft<Draft extends Awaited<ReturnType<typeof draftNetworkFi
 }
 
 /**
- * Any two owners act for the admin. An officer signs with all of its own keys, and the admin can stand in for one of them.
+ * Any two owners act for the admin. An officer signs with all of her own keys. If she has several, the admin can stand in for one that
+ * is lost. It owns no Safe of one key, for which it could then sign alone; that key is replaced by a recovery.
  * @param officers the keys of each
- * @param options `hasAdmin: false` leaves the admin out. Any one of an officer's keys then signs for her, so a second key is a spare
  */
-export function draftSafes(
-  owners: readonly Address[],
-  officers: readonly (readonly Address[])[],
-  { hasAdmin = true } = {},
-) {
+export function draftSafes(owners: readonly Address[], officers: readonly (readonly Address[])[]) {
   const draft = (name: string, first: Owners) => ({ address: predictSafe(name, first), ...first })
   const admin = draft('admin', { owners, threshold: 2 })
   const others = officers.map((keys, n) => {
     const name = `officer-${n + 1}`
-    const first = hasAdmin
-      ? { owners: [...keys, admin.address], threshold: keys.length }
-      : { owners: keys, threshold: 1 }
+    const first = { owners: keys.length > 1 ? [...keys, admin.address] : keys, threshold: keys.length }
     return [name, { ...draft(name, first), recoverable: true }] as const
   })
   return { admin, ...Object.fromEntries(others) }

@@ -9,6 +9,7 @@ import { createOperator, type NewOperator } from '@nexus/evidence/relayer/operat
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { readTemplate } from '@nexus/payments/formats/template'
+import { checkMemberAccess } from '@nexus/payments/transfers/connections/capabilities'
 import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import { isInside, readSettings } from '@nexus/runtime/backup/named-files'
 import { isChainOf } from '@nexus/runtime/chain/identity'
@@ -69,7 +70,7 @@ export async function joinNetwork(client: DeployedNetwork['client'], options: Jo
   const root = openFolder(options.dir)
   const { place, suffix, portOffset } = await placeGeneration(root, manifest, options)
   const port = options.port + portOffset
-  const member = planMember({ ...options, port }, manifest, provider)
+  const member = await planMember({ ...options, port }, manifest, provider)
 
   const folder = openFolder(root.at(place))
   const read = (name: string): Settings => (folder.has(name) ? readSettings(folder.at(name)) : {})
@@ -197,7 +198,7 @@ function listAllowedStores({ siteUrl, consent }: JoinOptions, { publicStores = [
   )
 }
 
-function planMember(options: JoinOptions, manifest: Manifest, provider?: Provider) {
+async function planMember(options: JoinOptions, manifest: Manifest, provider?: Provider) {
   const { member, siteUrl, rpcUrls, port } = options
   if (!member) return undefined
   if (!provider) throw inputError('usage', `${siteUrl} publishes no payments to confirm: leave out --payments`)
@@ -208,7 +209,8 @@ function planMember(options: JoinOptions, manifest: Manifest, provider?: Provide
       'the network has its own template: get its file from the admin, and add --payments-template',
     )
   readTemplate(template)
-  readConnection(connection)
+  const doubt = await checkMemberAccess(readConnection(connection))
+  if (doubt) throw inputError('bad-config', `${connection} cannot confirm payments: ${doubt}`, { file: connection })
   const listen = listenForSite(url, port, portOffsets.members)
   const chain = describeChain(manifest, rpcUrls)
   const lists = {

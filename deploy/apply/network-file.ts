@@ -128,8 +128,8 @@ function narrowIssue(issue: z.core.$ZodIssue, json: unknown): z.core.$ZodIssue[]
   )
 }
 
-/** The address of a dataset is part of the public evidence. */
-const DATASET_URL = /^(sources|feeds)\.[^.]+\.url$/
+/** The address of a dataset is part of the public evidence. The step that publishes it looks for keys. */
+const DATASET_URL = /^(sources|feeds)\.[^.]+\.url(\.\d(\.url)?)?$/
 
 const findSecrets = (json: unknown): string[] =>
   listSecretPlaces(json, DATASET_URL).map(

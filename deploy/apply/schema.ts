@@ -140,9 +140,14 @@ const firstGenerationSchema = z.strictObject({
   funding: z
     .strictObject({
       gas: gasSchema.describe('For each service. Apply refills an account that has less than half'),
-      disputes: z.int().min(0).max(100).default(1).describe('How many dispute bonds each operator holds'),
+      disputes: z
+        .int()
+        .min(0)
+        .max(100)
+        .optional()
+        .describe('How many dispute bonds each operator holds. Default: one for each feed, and at least one'),
     })
-    .default({ gas: '0', disputes: 1 })
+    .default({ gas: '0' })
     .describe('A network with a node needs it'),
   site: z.strictObject({
     url: publicUrlSchema,
@@ -189,6 +194,10 @@ const firstGenerationSchema = z.strictObject({
     .optional()
     .describe('An outside monitor, which notices when the node stops calling it'),
   backup: backupSchema.optional().describe('The bucket for the encrypted backups of the node'),
+  declines: z
+    .array(z.enum(['alerts', 'backup']))
+    .optional()
+    .describe('What the node goes without. On a real chain, a new network is otherwise refused without these fields'),
   trustee: backupSchema
     .optional()
     .describe("A trustee's bucket and key, for encrypted exports of the book without signing keys or logins"),
@@ -236,6 +245,11 @@ export type SafeEntry = z.infer<typeof safeSchema>
 export type OwnOperator = z.infer<typeof ownOperatorSchema>
 
 export const listOwnOperators = ({ operators }: NetworkFile): OwnOperator[] => operators.filter(one => 'name' in one)
+
+export const countFeeds = ({ feeds = {} }: NetworkFile): number => Object.keys(feeds).length
+
+/** Returns the number of dispute bonds that each operator holds. */
+export const countDisputeBonds = (file: NetworkFile): number => file.funding.disputes ?? Math.max(1, countFeeds(file))
 
 export const createJsonSchema = () =>
   z.toJSONSchema(networkSchema, {

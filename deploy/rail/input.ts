@@ -12,6 +12,7 @@ import { listPlaybooks, type Playbooks } from '@nexus/cover/playbooks/schema'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import type { EncodedWording } from '@nexus/evidence/wording/wording'
 import type { Budget } from '@nexus/governance/rail/actions/action'
+import { publicSchema } from '@nexus/governance/rail/file/private-texts'
 import { type RailFile, railSchema } from '@nexus/governance/rail/file/schema'
 import type { RailTerms } from '@nexus/governance/rail/opening-text'
 import {
@@ -72,7 +73,7 @@ export interface RailInput {
   once<T>(key: string, work: () => Promise<T>): Promise<T>
 }
 
-/** The address of a dataset is part of the public evidence. */
+/** The address of a dataset is part of the public evidence. The adoption of the file looks for keys in these. */
 const PUBLIC_URL = /^(metadataURI$|\$schema$|signals\.[^.]+\.(forecast|feed|fallback|variables)\.)/
 
 export const badRail = (fileName: string, ...problems: string[]) =>
@@ -92,7 +93,7 @@ export async function readInput(deps: RailDeps, fileName: string, sender?: Addre
   requireSystem(network.manifest, 'rails')
   const json = withOwnIds(await deps.readJson(fileName), fileName, network.manifest, deps.sayName)
   const file = parseRailFile(json, fileName)
-  const { $schema: _, ...written } = z.record(z.string(), z.unknown()).parse(json)
+  const { $schema: _, public: __, ...written } = z.record(z.string(), z.unknown()).parse(json)
   const catalogue = loadCatalogue()
   const { hasProgramme } = file.features
   const { book, notes, warnings } = await loadPlaybooks(
@@ -147,7 +148,7 @@ export function parseRailFile(json: unknown, fileName: string): RailFile {
   const parsed = railSchema.safeParse(json)
   if (!parsed.success) throw badRail(fileName, ...explainIssues(parsed.error, json))
   const features = featuresOf(parsed.data.version)
-  if (!features.hasProgramme && !secondVersionSchema.safeParse(json).success)
+  if (!features.hasProgramme && !secondVersionSchema.extend({ public: publicSchema }).safeParse(json).success)
     throw badRail(fileName, `it has fields of a later version: ${WRITE_VERSION}`)
   if (parsed.data.rail === undefined && /\p{Cc}/u.test(parsed.data.name))
     throw badRail(fileName, 'name has a tab, line break or other control character, and can never change: remove it')

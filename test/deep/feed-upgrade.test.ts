@@ -128,10 +128,10 @@ describe('a feed of the seventh release', function () {
       .and.match(/Warning: .* rest on/)
 
     folder.edit({ feeds: { diesel: api.entry, petrol: api.entry } })
-    const { left } = await folder.apply()
+    const { done } = await folder.apply()
     expect(request()).to.deep.equal(before)
     expect(repeat()).to.not.have.any.keys('tolerance', 'valueSecured')
-    expect(`${left.warnings}`).to.include('funding.disputes is 1, and the network has 2 feeds')
+    expect(done.filter(text => /^send operator-\d .*500 nxUSD for disputes/.test(text))).to.have.length(4)
 
     const { contract } = folder.read('network.lock.json').feeds.petrol
     folder.edit({ feeds: { diesel: api.entry } })

@@ -39,6 +39,8 @@ describe('a network under the rules of a fork', () => {
       `deploy init --organisation Club --site http://127.0.0.1:${port + 10} --port ${port} --token test --admin ${admin} --systems ${systems}`,
     )
 
+    folder.edit({ declines: ['alerts', 'backup'] })
+
     async function applyAsPlanned(): Promise<void> {
       await request('hardhat_setBalance', admin, '0x0')
       const { cost, shortfall } = await folder.plan()

@@ -191,7 +191,11 @@ describe('a network that grows', () => {
     const port = await reserveNodePorts()
     function addBridge({ at, write, edit }: NetworkFolder) {
       writeFileSync(at('pawapay.token'), 'secret', { mode: 0o600 })
-      write('pawapay.json', { url: `http://127.0.0.1:${port}`, tokenFile: 'pawapay.token', pawapay: {} })
+      write('pawapay.json', {
+        url: `http://127.0.0.1:${port}`,
+        tokenFile: 'pawapay.token',
+        pawapay: { companyName: 'Demo' },
+      })
       edit({
         payments: { connection: 'pawapay.json', purpose: 'Cover', rate: '129', funding: { premiums: '50 nxUSD' } },
       })

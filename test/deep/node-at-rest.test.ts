@@ -52,14 +52,24 @@ describe("one organisation's node with payments, whose published ports lead nowh
     const options = `--site ${site} --public-rpc ${chain.url} --port ${port} --admin ${person(0).address}`
     await folder.run(`deploy init --organisation Club --token test ${options}`)
     const [provider, ...closed] = await freePorts(5)
-    const connection = { url: `http://127.0.0.1:${provider}`, tokenFile: 'provider.token', pawapay: {} }
+    const connection = {
+      url: `http://127.0.0.1:${provider}`,
+      tokenFile: 'provider.token',
+      pawapay: { companyName: 'Demo' },
+    }
     writeFileSync(folder.at('provider.token'), 'made-up', { mode: 0o600 })
     writeFileSync(folder.at('provider.json'), JSON.stringify(connection), { mode: 0o600 })
     const operators = closed.map((one, n) => ({ name: `operator-${n + 1}`, url: `https://127.0.0.1:${one}` }))
     const settings = operators.map(({ name }, n) => [name, { listen: { port: port + portOffsets.relayers + n } }])
     const funding = { bonds: '1000 nxUSD', gas: '0.1' }
     const payments = { connection: 'provider.json', purpose: 'Weather cover', rate: '129', funding }
-    folder.edit({ operators, settings: Object.fromEntries(settings), alerts: inbox.alerts, payments })
+    folder.edit({
+      operators,
+      settings: Object.fromEntries(settings),
+      alerts: inbox.alerts,
+      declines: ['backup'],
+      payments,
+    })
     await folder.apply()
   }
 

@@ -1,6 +1,5 @@
 /** Makes a feed of an entry, and measures it once with the code that operators run. */
 import { detectLayout } from '@nexus/cover/design/describe-series'
-import { feedAddress } from '@nexus/cover/design/series-address'
 import { describeSignal, type SignalDescription } from '@nexus/cover/playbooks/signal'
 import { findCalendar } from '@nexus/cover/sheet/calendar'
 import { readVariable } from '@nexus/cover/sheet/history'
@@ -23,6 +22,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { findUrlKey } from '@nexus/kit/url-keys'
 import { writeExpression } from './expression.ts'
 import { findRangeProblem, readLongHistory } from './range.ts'
 import { type AddressEntry, type FeedEntry, fixedFields, listAddresses } from './schema.ts'
@@ -48,11 +48,19 @@ function withStatedBounds(signal: SignalDescription, { min, max }: AddressEntry)
   return { ...signal, min: min ?? null, max: max ?? null, definition }
 }
 
+function refuseKeys(entry: FeedEntry): void {
+  for (const { url } of listAddresses(entry)) {
+    const key = findUrlKey(url, entry.public)
+    if (key)
+      throw refuse(
+        `its "url" becomes public for ever, and ${key.place} looks like a key. Move a key into a "loginFile". If anybody may know that value, add it to the entry's list "public"`,
+      )
+  }
+}
+
 /** Checks what needs no request. @throws NexusError */
 function describeEntry(name: string, entry: AddressEntry): SignalDescription {
-  const { url, period, aggregate, settings = {} } = entry
-  const { secret } = feedAddress(url, new Uint8Array())
-  if (secret) throw refuse(`its "url" becomes public, so move "${secret}" into a "loginFile"`)
+  const { period, aggregate, settings = {} } = entry
   if ('address' in settings) throw refuse('remove settings.address: "url" is its address')
   const signal = withStatedBounds(
     describeSignal(name, { ...entry, calendar: entry.calendar ?? period, format: SERIES }),
@@ -186,6 +194,7 @@ export async function compileFeed(
   locked?: { feed?: FeedSpec | undefined },
 ): Promise<CompiledFeed> {
   const { period, licence = 'none' } = entry
+  if (!locked?.feed) refuseKeys(entry)
   const parts = listParts(name, entry)
   const [{ signal }] = parts as [Part] // an entry has at least one address
   const [url = '', ...otherUrls] = parts.map(part => part.entry.url)

@@ -29,6 +29,10 @@ const feedEntrySchema = z.strictObject({
   ...descriptionFields,
   ...signalSchema.pick({ variable: true, settings: true, uncertainty: true, licence: true }).shape,
   ...httpAccessSchema.pick({ loginFile: true, login: true }).shape,
+  public: z
+    .array(z.string())
+    .optional()
+    .describe('Values in "url" that look like keys, and that anybody may know. Others are refused'),
   aggregate: z
     .enum(['sum', 'mean', 'min', 'max', 'last'])
     .optional()
@@ -83,6 +87,6 @@ export type LockedFeed = z.infer<typeof lockedFeedSchema>
 
 /** The fields that the contract is made from. The others can change, and are no part of the feed's ID. */
 export function fixedFields(entry: FeedEntry) {
-  const { login, loginFile, tolerance, valueSecured, decimals = DEFAULT_DECIMALS, ...fixed } = entry
+  const { login, loginFile, public: _, tolerance, valueSecured, decimals = DEFAULT_DECIMALS, ...fixed } = entry
   return { ...fixed, decimals }
 }

@@ -16,6 +16,15 @@ export interface Owners {
 
 export const ownersText = ({ owners, threshold }: Owners): string => `${threshold} of ${owners.join(', ')}`
 
+/** Lists the accounts for which a signer needs nobody else. Safes can own each other, also in a circle. */
+export function listControlled(safes: ReadonlyMap<Address, Owners | undefined>, signer: Address): Set<Address> {
+  const controlled = new Set([signer])
+  for (const _ of controlled)
+    for (const [address, safe] of safes)
+      if (safe && safe.owners.filter(owner => controlled.has(owner)).length >= safe.threshold) controlled.add(address)
+  return controlled
+}
+
 export interface Safe extends Owners {
   address: Address
   nonce: number

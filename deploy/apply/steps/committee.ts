@@ -56,24 +56,20 @@ export async function listUnbonded(world: World, wanted: Wanted) {
   return members.filter((_, n) => bondStates[bonds[n]?.state ?? 0] !== 'posted')
 }
 
-/**
- * Names the payer of each bond that is posted for the wanted committee. `refusals` hold its announcement up. A partner may pay from any
- * wallet, so its bond only gets a warning until the file lists "bondPayers".
- */
+/** Names the payer of each bond that is posted for the wanted committee. `refusals` hold its announcement up. */
 export async function checkPayers(world: World, wanted: Wanted) {
   const { file, manifest, otherAdmins } = world
-  const found = { paid: [] as string[], refusals: [] as Item[], warnings: [] as Item[] }
+  const found = { paid: [] as string[], refusals: [] as Item[] }
   if (!wanted || wanted.isAnnounced || world.bondAssets === 0n) return found
   const { bonds } = await readBondLedger(world)
   const accepted = [file.admin, ...otherAdmins, manifest.governance?.safe, ...(file.bondPayers ?? [])]
   const committee = { committeeId: wanted.id, operators: wanted.args[0] }
   for (const { operator, payer, isKnown } of listBondPayers(bonds, committee, accepted)) {
-    const { name = operator, isOurs = true } = listMembers(world).find(one => one.operator === operator) ?? {}
+    const { name = operator } = listMembers(world).find(one => one.operator === operator) ?? {}
     found.paid.push(`the bond of ${name} paid by ${payer}`)
     if (isKnown) continue
     const problem = `the bond of ${name} was paid by ${payer}, who could end the committee by giving notice. If you trust that account, add it to "bondPayers". Otherwise set "committeeNumber": ${wanted.args[3] + 1n}, and all bonds are posted anew`
-    if (isOurs || file.bondPayers) found.refusals.push(wait(`the new committee is not announced: ${problem}`))
-    else found.warnings.push(warning(problem))
+    found.refusals.push(wait(`the new committee is not announced: ${problem}`))
   }
   return found
 }
@@ -112,7 +108,7 @@ async function planSuccessor(world: World): Promise<Item[]> {
   }
   if (!wanted && !world.hasNode) return [wait("the new committee needs keys: apply on the node's machine first")]
   if (world.awaitsPowers) return [wait(`the new committee waits until ${world.file.admin} has the powers`)]
-  const { paid, refusals, warnings } = await checkPayers(world, wanted)
+  const { paid, refusals } = await checkPayers(world, wanted)
   if (refusals.length > 0) return [...planNoAnnouncement(world), ...refusals]
   const unbonded = await listUnbonded(world, wanted)
   const barred = unbonded.filter(({ isOurs, isSlashed }) => isOurs && isSlashed)
@@ -140,7 +136,7 @@ async function planSuccessor(world: World): Promise<Item[]> {
         `then apply again. It posts your bonds for the new committee, ${amountText(bondAssets * BigInt(unbonded.length - theirs.length), asset)} in all, and announces it`,
       ),
     ]
-  return [...planPosts(world, wanted, unbonded), ...(await planAnnouncement(world, wanted, paid)), ...warnings]
+  return [...planPosts(world, wanted, unbonded), ...(await planAnnouncement(world, wanted, paid))]
 }
 
 /** Has the admin post the bonds of these members. */

@@ -49,7 +49,6 @@ export const planFeeds: Step = async world => {
   }
   // All at once: APIs that hang must not hold up an urgent apply, one after the other.
   items.push(...(await Promise.all(deployed.map(one => warnOfRange(world, ...one)))).flat())
-  items.push(...warnOfFewDisputes(world, Object.keys(entries).length))
   for (const [name, known] of locked) if (!Object.hasOwn(entries, name)) items.push(...planEnd(world, known))
   return items
 }
@@ -61,16 +60,6 @@ function requireAmount({ fileName, asset }: World, name: string, { valueSecured 
     if (!(error instanceof NexusError)) throw error
     throw badNetwork(fileName, `feeds.${name}.valueSecured: ${error.message}`)
   }
-}
-
-/** An operator that cannot pay for a dispute holds the whole committee instead. */
-function warnOfFewDisputes({ file: { funding }, own }: World, feedCount: number): Item[] {
-  if (own.length === 0 || funding.disputes >= feedCount) return []
-  return [
-    warning(
-      `funding.disputes is ${funding.disputes}, and the network has ${feedCount} feed${feedCount === 1 ? '' : 's'}. An operator that cannot dispute a false value holds the whole committee, and all feeds then stop for up to 14 days: write "disputes": ${feedCount}`,
-    ),
-  ]
 }
 
 /** The request has a tolerance only if the entry states one, because earlier releases refuse that field. */

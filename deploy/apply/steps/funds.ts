@@ -6,13 +6,14 @@ import { etherText } from '../../network/requirements.ts'
 import { names } from '../folder.ts'
 import { findKeystore, isRevoked } from '../members.ts'
 import { hasDesk } from '../payments/desk.ts'
+import { countDisputeBonds } from '../schema.ts'
 import { type AnyCall, type Item, type Step, warning } from '../step.ts'
 
 const GAS = 100_000n
 
 export const planFunds: Step = async world => {
   const { file, folder, client, asset, own, partners, serving, slashed, inForce } = world
-  const disputeAssets = world.disputeAssets * BigInt(file.funding.disputes)
+  const disputeAssets = world.disputeAssets * BigInt(countDisputeBonds(file))
   const items: Item[] = []
   async function fund(name: string, to: Hex | undefined, wantedAssets: bigint, gas = file.funding.gas): Promise<void> {
     if (!to && !world.hasNode) return

@@ -15,6 +15,7 @@ import { NOBODY } from '../deliver.ts'
 import { listChanged, requireFitChain } from '../deployment.ts'
 import { names, toJson } from '../folder.ts'
 import type { PendingGrowth } from '../growth.ts'
+import { countDisputeBonds } from '../schema.ts'
 import { deployPlan, type Item, planDecision, planFile, type Step, wait, warning } from '../step.ts'
 import { toParameters } from '../systems.ts'
 import type { World } from '../world.ts'
@@ -164,7 +165,7 @@ function foreseeOperators({ asset, bondAssets, disputeAssets, proposed }: World,
     (sum, total) => sum + (total ? parseStoredAmount(total, asset) : 0n),
     0n,
   )
-  const assets = count * ((proposed ? 0n : bondAssets) + disputeAssets * BigInt(file.funding.disputes)) + bridgeAssets
+  const assets = count * ((proposed ? 0n : bondAssets) + disputeAssets * BigInt(countDisputeBonds(file))) + bridgeAssets
   const desks = file.payments?.premiums ? 1n : 0n
   const wei = (count + desks) * parseEther(file.funding.gas) + parseEther(gas)
   const text = `once the oracle has its roles, apply sets up its services on the node's machine${proposed ? '' : ', and has the committee announced'}. The admin pays ${amountText(assets, asset)} for their ${proposed ? 'funds' : 'bonds and funds'}, and ${etherText(wei, file.chain.id)} for their gas`

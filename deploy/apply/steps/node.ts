@@ -37,7 +37,6 @@ export const planNode: Step = async world => {
     )
   items.push(...listUnknownServers(world).map(warning))
   items.push(...listUnserved(file, world.fileName).map(warning))
-  if (!file.alerts && !isPractice(file)) items.push(warning('nobody is told of alarms: add "alerts"'))
   items.push(...listLosses(world).map(warning))
   if (partners.some(({ card }) => !isLoopback(card.url)))
     for (const { name, url } of own.filter(one => isLoopback(one.url)))
@@ -106,8 +105,6 @@ function requireFreePorts({ file, fileName }: World, services: readonly Service[
 function listLosses({ file, own, partners }: World): string[] {
   if (isPractice(file) || (file.token === 'test token' && isLoopback(file.site.url))) return []
   const losses: string[] = []
-  if (!file.backup && file.run !== 'helm')
-    losses.push('the node makes no backups: add "backup" (docs/how-to/backup.md)')
   if (file.payments?.premiums && !file.trustee && file.run !== 'helm')
     losses.push('only you have the book, so no successor could pay your buyers: add "trustee" (docs/how-to/backup.md)')
   if (partners.length === 0 && own.length > 0 && !own.some(({ store }) => store))

@@ -5,7 +5,7 @@ import { isDevelopmentChain } from '@nexus/runtime/chain/chain'
 import { type Address, getAddress } from 'viem'
 import { describeOfficerConflict, describeOfficerRemedy } from '../../network/officer-safe.ts'
 import { badNetwork } from '../network-file.ts'
-import { type Owners, readSafe } from '../safes/safe.ts'
+import { listControlled, type Owners, readSafe } from '../safes/safe.ts'
 import type { SafeEntry } from '../schema.ts'
 import { type Note, type Step, wait, warning } from '../step.ts'
 import type { World } from '../world.ts'
@@ -28,15 +28,6 @@ async function readOwnership(world: World, accounts: readonly Address[], source:
     for (const owner of safe?.owners ?? []) queue.add(owner)
   }
   return safes
-}
-
-/** The accounts for which a signer needs nobody else. Safes can own each other, also in a circle. */
-function listControlled(safes: Safes, signer: Address): Set<Address> {
-  const controlled = new Set([signer])
-  for (const _ of controlled)
-    for (const [address, safe] of safes)
-      if (safe && safe.owners.filter(owner => controlled.has(owner)).length >= safe.threshold) controlled.add(address)
-  return controlled
 }
 
 async function findSharedKeys(world: World, officers: readonly Address[], source: 'file' | 'chain') {

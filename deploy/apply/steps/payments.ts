@@ -11,7 +11,7 @@ import { setUpBook } from '@nexus/payments/people/vault/set-up-book'
 import { createKeyFile } from '@nexus/payments/store/key-file'
 import { depositAt, depositCalls, ordersAt } from '@nexus/payments/store/onchain/contract'
 import { findBook } from '@nexus/payments/store/place'
-import { whyNoPremiums } from '@nexus/payments/transfers/connections/capabilities'
+import { whyNoMember, whyNoPremiums } from '@nexus/payments/transfers/connections/capabilities'
 import { readConnection } from '@nexus/payments/transfers/connections/connection'
 import { isPostgresUrl, placeText } from '@nexus/runtime/database/postgres'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -65,6 +65,10 @@ function requireSameCountry({ folder, fileName }: World, name: string, template:
     )
 }
 
+/** A network that has had a bridge must go on applying, also with a new key or in a new generation. */
+const hasPaidBefore = ({ folder: { lock }, provider, newest }: World): boolean =>
+  (provider ?? newest ?? lock.keys[names.payments] ?? lock.formerKeys?.[names.payments]) !== undefined
+
 async function requireUsable(world: World, payments: Payments): Promise<void> {
   const { connection: file, premiums } = payments
   const name = nameTemplate(payments)
@@ -72,6 +76,9 @@ async function requireUsable(world: World, payments: Payments): Promise<void> {
   const template = readTemplate(isTemplateFile(name) ? folder.at(name) : name)
   requireSameCountry(world, name, template)
   const connection = readConnection(folder.at(file))
+  const lack = hasPaidBefore(world) ? null : whyNoMember(connection)
+  if (lack)
+    throw badNetwork(fileName, `payments.connection: your operators cannot confirm payments with ${file}: ${lack}`)
   if (!premiums) return
   const problem = whyNoPremiums(connection, template)
   if (problem) throw badNetwork(fileName, `payments.${problem}. Now they are ${name} and ${file}`)

@@ -6,18 +6,17 @@ import { checkSignals } from '@nexus/cover/playbooks/check-signals'
 import { pinPacks } from '@nexus/cover/playbooks/pin'
 import { replayPlaybooks } from '@nexus/cover/playbooks/replay'
 import { listSignalSources } from '@nexus/cover/playbooks/sources'
-import { ADOPTION } from '@nexus/governance/rail/file/proposals'
+import { listUnmarked } from '@nexus/governance/rail/file/private-texts'
+import { ADOPTION, readPublishedFile } from '@nexus/governance/rail/file/proposals'
 import { programmeFields } from '@nexus/governance/rail/file/schema'
 import { describeRailFile } from '@nexus/governance/rail/file/words'
 import { readPath } from '../../apply/overlay.ts'
 import { warning } from '../../engine/items.ts'
+import { badRail } from '../input.ts'
 import { designContext } from '../pools.ts'
 import { listKeptSources, readPoolSources } from '../services/sources.ts'
 import { fact, type RailItem, send } from '../step.ts'
 import type { RailWorld } from '../world.ts'
-
-/** A warning may name a hotline, so this refuses nothing. */
-const PHONE_OR_EMAIL = /\+\d[\d ]{8,18}|[\w.-]{1,64}@[a-z][\w-]{0,62}\.[a-z]{2,24}/gi
 
 export async function planDocuments({
   deps,
@@ -48,8 +47,15 @@ export async function planDocuments({
   return [...items, { kind: 'change', text: `note rail ${rail.id} in the lock file`, run }]
 }
 
+/** A file that is on chain already, such as one on which the members are voting, has nothing left to hide. */
+async function refusePrivateTexts({ network, fileName, file, fileHash, published, adopted }: RailWorld): Promise<void> {
+  const problems = listUnmarked(published, file.public, adopted?.json)
+  if (problems.length > 0 && !(await readPublishedFile(network, fileHash))) throw badRail(fileName, ...problems)
+}
+
 export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
   const { network, book, file, fileHash, published, adopted, folder, year, once } = world
+  await refusePrivateTexts(world)
   const items: RailItem[] = [
     ...world.packWarnings,
     ...listSignalSources(book).unknown,
@@ -67,16 +73,12 @@ export async function planAdoption(world: RailWorld): Promise<RailItem[]> {
     ...before.filter(line => !after.includes(line)).map(line => `No longer: ${line}`),
     ...after.filter(line => !before.includes(line)),
   ]
-  const contacts = JSON.stringify(published).match(PHONE_OR_EMAIL) ?? []
   const isSameProgramme = Object.keys(programmeFields).every(field =>
     isDeepStrictEqual(readPath(adopted?.json, [field]), published[field]),
   )
   return [
     ...items,
     ...replays.flatMap(({ name, warnings }) => warnings.map(text => warning(`${name}: ${text}`))),
-    ...contacts.map(contact =>
-      warning(`the file is published for ever, and has ${contact}: remove it if it is a person's`),
-    ),
     ...[...difference, ...world.packNotes, ...past].map(fact),
     {
       kind: 'motion',

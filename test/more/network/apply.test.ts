@@ -194,6 +194,9 @@ describe('plan and apply', () => {
     await expectRefusal({ seats: seats.map(seat => ({ ...seat, owner: person(1) })) }, 'two seats have the same owner')
     await expectRefusal({ rules: { ...rules, challengeWindow: '10 minutes' } }, 'rules.challengeWindow must be')
     await expectRefusal({ arbiters: { accounts: [], until: '2030-02-30' } }, 'arbiters.until')
+    const feeds = { rain: { url: `${chain.url}/rain?access_key=MADEUPKEY0123456789abcdef`, period: 'day' } }
+    await expectRefusal({ feeds }, 'the value of "access_key" looks like a key')
+    await expectRefusal({ feeds, funding: { gas: '1', disputes: 0 } }, 'remove funding.disputes')
     await expectRefusal({}, 'nothing was sent: send at least')
   })
 
@@ -354,16 +357,16 @@ describe('plan and apply', () => {
     expect(await serveSite(root, local).catch(error => error.code)).to.equal('publishes-keys')
   })
 
-  it("leaves the admin out of the officers' Safes if asked, and says so if not", async () => {
-    const init = (name: string, more = '') =>
-      run(
-        `deploy init ${name}/network.json --organisation Mutual --token test --site ${site.url} --owners ${[1, 2, 3].map(person)} --officer ${person(4)} --officer ${person(5)}${more}`,
-      )
-    for (const name of ['shared', 'alone']) mkdirSync(at(name))
-    expect(await init('shared')).to.match(/can sign alone for "officer-1" and "officer-2".*--officers-alone/)
-    expect(await init('alone', ' --officers-alone')).to.include("The admin owns no officer's Safe")
-    expect(read('alone/network.json').safes['officer-2']).to.deep.include({ owners: [person(5)], threshold: 1 })
-    for (const name of ['shared', 'alone']) rmSync(at(name), { recursive: true })
+  it('writes no Safe of an officer for which the admin could sign alone', async () => {
+    mkdirSync(at('other'))
+    const said = await run(
+      `deploy init other/network.json --organisation Mutual --token test --site ${site.url} --owners ${[1, 2, 3].map(person)} --officer ${person(4)} --officer ${[5, 6].map(person)}`,
+    )
+    expect(said).to.include('"officer-1" must apply once with her own key')
+    const { admin, safes } = read('other/network.json')
+    expect(safes['officer-1']).to.deep.include({ owners: [person(4)], threshold: 1 })
+    expect(safes['officer-2']).to.deep.include({ owners: [person(5), person(6), admin], threshold: 2 })
+    rmSync(at('other'), { recursive: true })
   })
 
   it("waits for a partner's own bond, retires the leaver, and gets the first bonds back", async () => {
@@ -382,8 +385,6 @@ describe('plan and apply', () => {
     edit({ operators: operators.with(0, { card: 'partner/relayer/card.json' }) })
     await run(`deploy mint ${person(1)} --amount 10000nxUSD --yes`, 1)
     await run(`${command} --yes`, 1)
-    expect((await plan()).warnings.join(), 'a partner may pay from any wallet').to.include(`was paid by ${person(1)}`)
-    edit({ bondPayers: [] })
     const refused = await plan()
     expect(refused.waits.join()).to.include(`not announced: the bond of "University" was paid by ${person(1)}`)
     expect(refused.changes.join()).not.to.match(/post|announce/)

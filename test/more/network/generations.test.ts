@@ -80,7 +80,10 @@ describe('two generations before the hand-over', function () {
     const init = `deploy init --organisation Mutual --token test --site http://127.0.0.1:7410 --admin ${admin.address}`
     await nexus(init.split(' '), { cwd: root, env: { HOME: root, NEXUS_RPC: chain.url } })
     writeFileSync(at('pawapay.token'), 'secret', { mode: 0o600 })
-    writeFileSync(at('pawapay.json'), JSON.stringify({ url: chain.url, tokenFile: 'pawapay.token', pawapay: {} }))
+    writeFileSync(
+      at('pawapay.json'),
+      JSON.stringify({ url: chain.url, tokenFile: 'pawapay.token', pawapay: { companyName: 'Demo' } }),
+    )
     const funding = { premiums: '100 nxUSD', bonds: '20 nxUSD', orderBonds: '3 nxUSD' }
     edit({ payments: { connection: 'pawapay.json', purpose: 'Cover', rate: '129', funding } })
     expect((await apply()).left.warnings.join()).not.to.include("not today's")

@@ -129,7 +129,7 @@ describe('a network whose admin is a Safe', () => {
   before(async () => {
     root = mkdtempSync(path.join(tmpdir(), 'nexus-keys-'))
     mkdirSync(at(''))
-    const rich = [0, 1, 2, 3, BEN, CY, DI, DEPLOYER].map(person)
+    const rich = [0, 1, 2, 3, BEN, CY, DI, DEPLOYER, OFFICER].map(person)
     chain = await startPlainNode({ rich, blockTime: 3_600, startsAt: Date.parse('2027-02-01') / 1_000 })
     await chain.request('evm_setAutomine', true)
     remote = await startWeb3Signer([OPERATOR, KEEPER].map(keyAt))
@@ -158,6 +158,7 @@ describe('a network whose admin is a Safe', () => {
     })
     await chain.request('anvil_setBalance', safe, toHex(parseEther('10')))
     await applyOn('server', DEPLOYER)
+    await applyOn('server', OFFICER) // makes her Safe recoverable
   })
   after(async () => {
     remote?.stop()
@@ -220,14 +221,16 @@ describe('a network whose admin is a Safe', () => {
     expect(readRelayerConfig(at('node/operator-2/relayer.json')).chain.rpcUrls).to.deep.equal(deps.rpcUrls)
   })
 
-  it("replaces an owner's and an officer's lost key", async () => {
+  it("replaces an owner's lost key, and an officer's key only with her signature", async () => {
     const { safes } = read('network.json')
     const officer = safes['officer-1'].address
     safes.admin.owners = [BEN, CY, DI].map(person)
     safes['officer-1'].owners = [person(SUCCESSOR), safe]
     edit({ safes })
     await apply(BEN)
-    expect((await apply(CY)).left.changes).to.deep.equal([])
+    await apply(CY)
+    expect(await ownersOf(officer)).to.deep.equal([person(OFFICER)])
+    expect((await apply(OFFICER)).left.changes).to.deep.equal([])
     expect(await ownersOf(safe)).to.have.members(safes.admin.owners)
     expect(await chain.client.readContract({ address: safe, abi: safeAbi, functionName: 'getThreshold' })).to.equal(2n)
     async function signsForOfficer(who: number) {

@@ -124,7 +124,7 @@ describe('payments in the network file', () => {
       `deploy init --organisation Mutual --token test --site http://127.0.0.1:${port + 10} --port ${port} --admin ${admin.address}`,
     )
     writeFileSync(at('pawapay.token'), 'secret', { mode: 0o600 })
-    write('pawapay.json', { url: pawapay.url, tokenFile: 'pawapay.token', pawapay: {} })
+    write('pawapay.json', { url: pawapay.url, tokenFile: 'pawapay.token', pawapay: { companyName: 'Demo' } })
     write('gateway.json', { title: 'Sandbox', url: gateway.url, json: { to: '{phone}', text: '{text}', id: '{id}' } })
     edit({
       rules: { challengeWindow: '1 hour' },
@@ -147,6 +147,11 @@ describe('payments in the network file', () => {
     await Promise.all(running.map(one => one.stop()))
     await Promise.all([chain?.stop(), pawapay?.close(), gateway?.close(), s3?.close()])
     for (const folder of [root, successors]) rmSync(folder, { recursive: true, force: true })
+  })
+
+  it("sets up no member without the name of the provider's account", async () => {
+    write('unnamed.json', { ...read('pawapay.json'), pawapay: {} })
+    expect(await tryEdit({ payments: { connection: 'unnamed.json' } })).to.include('"companyName"')
   })
 
   it('funds the bridge once, even if apply is cut off, and sends the difference of a raised total', async () => {
@@ -229,7 +234,18 @@ describe('payments in the network file', () => {
   async function joinAsPartner(): Promise<string> {
     const [site, member] = [`http://127.0.0.1:${port + 10}`, `http://127.0.0.1:${port + 84}`]
     const urls = `--url https://127.0.0.1:${port + 25} --public-url ${site}/partner --member-url ${member}`
-    await run(`node join ${site} --organisation University ${urls} --payments pawapay.json --dir partner`)
+    const join = (connection: string) =>
+      run(`node join ${site} --organisation University ${urls} --payments ${connection} --dir partner`)
+    for (const [settings, message] of [
+      [{}, 'from the provider itself'],
+      [{ companyName: 'Kitui Mutual' }, 'of another account than'],
+    ] as const) {
+      write('unproven.json', { ...read('pawapay.json'), pawapay: settings })
+      expect(await join('unproven.json').catch(String))
+        .to.include(message)
+        .and.not.include('Demo')
+    }
+    await join('pawapay.json')
     return member
   }
   async function startPayments(

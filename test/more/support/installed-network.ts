@@ -135,7 +135,8 @@ export async function openWorkplace(startsAt: string, chainOptions: Partial<Plai
     /** The edit that every test makes to the network file. */
     editFile(changes: object = {}): void {
       const { rules, ...others } = read('network.json')
-      write('network.json', { ...others, rules: { ...rules, challengeWindow: '1 hour' }, settings: QUICK, ...changes })
+      const own = { rules: { ...rules, challengeWindow: '1 hour' }, settings: QUICK, declines: ['alerts', 'backup'] }
+      write('network.json', { ...others, ...own, ...changes })
     },
     chain,
     miner,

@@ -66,7 +66,7 @@ export async function draftNetwork(world: World, adminUnits: number, initOptions
     `deploy init --organisation Mutual --admin ${admin} --token ${token} ${urls} --port ${port} ${initOptions}`,
   )
   writeFileSync(network.file('pawapay.token'), 'secret', { mode: 0o600 })
-  network.write('pawapay.json', { url: pawapay.url, tokenFile: 'pawapay.token', pawapay: {} })
+  network.write('pawapay.json', { url: pawapay.url, tokenFile: 'pawapay.token', pawapay: { companyName: 'Demo' } })
   network.write('gateway.json', {
     title: 'Sandbox',
     url: gateway,

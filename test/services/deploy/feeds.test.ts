@@ -17,7 +17,7 @@ import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { zeroAddress } from 'viem'
 import { compileFeed } from '../../../deploy/apply/feeds/compile.ts'
-import { feedsSchema } from '../../../deploy/apply/feeds/schema.ts'
+import { feedsSchema, fixedFields } from '../../../deploy/apply/feeds/schema.ts'
 import { watchJobs } from '../../../services/evidence/src/observatory/alarms.ts'
 import { listRepeatJobs } from '../../../services/evidence/src/observatory/repeat-jobs.ts'
 import { planMove } from '../../../services/evidence/src/relayer/operator/move-source.ts'
@@ -123,7 +123,22 @@ describe("a network's own feed", () => {
     const { sample, request } = await compile(DAYS, fields)
     expect(sample).to.equal('7.25')
     expect(JSON.stringify(request)).to.not.match(/sesame|login/)
-    expect(await refusal(DAYS, { url: `${url}?api_key=sesame` })).to.include('move "api_key"')
+  })
+
+  it('refuses a key in any of its addresses before it asks, unless that is public or published already', async () => {
+    const KEY = 'MADEUPKEY0123456789abcdef'
+    const keyed = `${url}?access_key=${KEY}`
+    for (const one of [`${url}?api_key=sesame`, keyed, `${url}/${KEY}`, [url, `${url}-2`, { url: keyed }]])
+      expect(await refusal(503, { url: one }))
+        .to.match(/^2 .*looks like a key/)
+        .and.not.include(KEY)
+    const { request } = await compile(DAYS, { url: keyed, public: [KEY] })
+    const other = await compile(DAYS, { url: keyed, public: [KEY, 'another'] })
+    expect(feedIdOf(other.request.feed)).to.equal(feedIdOf(request.feed))
+    const unmarked = feedsSchema.valueType.parse({ url: keyed, period: 'day' })
+    expect(fixedFields({ ...unmarked, public: [KEY] })).to.deep.equal(fixedFields(unmarked))
+    const upgraded = await compileFeed(catalogue, 'parcels', unmarked, NOW, { feed: request.feed })
+    expect(upgraded.sample).to.equal('7.25')
   })
 
   it('can follow its API to a new address', async () => {

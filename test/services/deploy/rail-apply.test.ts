@@ -95,12 +95,21 @@ describe("a rail's file, applied (long)", () => {
       [{ playbooks: { flood: inPhases }, projects: { dyke } }, 'only a cover with one phase'],
       [{ round: { ...town.round, contributeFrom: '11-19' } }, 'round.contributeFrom'],
       [{ metadataURI: 'https://clerk:word@river.example/' }, 'seems to contain a key'],
+      [{ reason: 'Ask Ann, +254 712 345 678' }, 'reason has "+254 712 345 678"'],
     ]
     for (const [changes, message] of mistakes) {
       await write(changes)
       expect((await clerk.tryApply()).error().message).to.include(message)
     }
     expect(await clerk.sent(ana)).to.equal(before)
+  })
+
+  it('publishes a contact that the file calls public, and not that mark', async () => {
+    const hashWith = async (marks: string[]) => {
+      await write({ reason: 'Our hotline is 0800 720 600', public: marks })
+      return (await clerk.plan()).fileHash
+    }
+    expect(await hashWith(['0800 720 600'])).to.equal(await hashWith(['0800 720 600', 'ann@town.example']))
   })
 
   it('doubts a price while the file can still change it, and misses a layer', async () => {

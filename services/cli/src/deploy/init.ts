@@ -17,7 +17,7 @@ import { getAddress } from 'viem'
 import { nodePortField } from '../node/join.ts'
 import { parsePublicUrl } from '../operator/publish-options.ts'
 import { action } from '../shared/define.ts'
-import { flag, type Input, jsonOption, oneOf, optional, repeated, withDefault } from '../shared/fields.ts'
+import { type Input, jsonOption, oneOf, optional, repeated, withDefault } from '../shared/fields.ts'
 import { requireAbsent, writeJson } from '../shared/files.ts'
 import { openChain, requireRpc, withChainErrors } from '../shared/network.ts'
 import { rpcField } from '../shared/network-options.ts'
@@ -51,7 +51,6 @@ const options = {
     'addresses',
     "With --owners: an officer's key, or two with a comma. It gets a Safe whose keys can be replaced; can be repeated",
   ),
-  officersAlone: flag("Leave the admin out of the officers' Safes. Any one of an officer's keys then signs for her"),
   seats: optional('addresses', 'The holders of the six or seven seats of the NVM, with commas'),
   nvmSafe: optional('address', 'An existing Safe for the NVM to take over. Its owners get the seats', text =>
     parseAddress(text),
@@ -85,11 +84,7 @@ export const init = action({
     ignoreInGit(path.dirname(file), ['admin/', `${names.node}/`, 'contacts.*', 'backup.key'])
     const own = input.admin ?? (await openAdmin(beside('admin')))
     const safes =
-      owners.length > 0
-        ? draftSafes(owners.length < SAFE_OWNERS ? [own, ...owners] : owners, officers, {
-            hasAdmin: !input.officersAlone,
-          })
-        : undefined
+      owners.length > 0 ? draftSafes(owners.length < SAFE_OWNERS ? [own, ...owners] : owners, officers) : undefined
     const admin = safes?.admin.address ?? own
     const draft = trimDraft({
       ...(await withChainErrors(() => draftNetworkFile(client, { ...answers, admin, sources, bond, run, port }))),
@@ -109,30 +104,22 @@ export const init = action({
         ([name, { address, threshold, owners }]) =>
           `Safe "${name}": ${address}, for ${threshold} of ${owners.join(', ')}`,
       ),
-      ...describeOfficers(officers, input.officersAlone === true),
+      ...officers.map(describeOfficer),
       ...(isReal && !safes && !input.admin
         ? ['This one key will hold every power and bond. For real money, start again with --owners.']
         : []),
+      ...(isReal && 'operators' in draft ? ['Add "alerts" and "backup" to the file (docs/how-to/go-live.md).'] : []),
       `Read the file. Next: nexus deploy plan ${file}`,
     ]
     emit(input.json === true, { file, admin, safes }, () => lines.join('\n'))
   },
 })
 
-/** Says what the admin can do in the officers' Safes. */
-function describeOfficers(officers: readonly (readonly string[])[], areAlone: boolean): string[] {
-  if (officers.length === 0) return []
-  if (areAlone)
-    return [
-      "The admin owns no officer's Safe. Each officer must apply once with her own key, to make her Safe recoverable.",
-    ]
-  const alone = officers.flatMap((keys, n) => (keys.length === 1 ? `"officer-${n + 1}"` : []))
-  const power =
-    alone.length === 0
-      ? 'and can stand in for one key of each'
-      : `and can sign alone for ${alone.join(' and ')}${alone.length > 1 ? ', so it could redirect their payouts' : ''}`
-  return [`The admin co-owns the officers' Safes, ${power}. To leave it out, start again with --officers-alone.`]
-}
+/** Says how an officer's lost key is replaced. */
+const describeOfficer = (keys: readonly string[], n: number): string =>
+  keys.length > 1
+    ? `The admin can stand in for one lost key of "officer-${n + 1}", and cannot sign alone for her.`
+    : `"officer-${n + 1}" must apply once with her own key. A recovery of 90 days can then replace that key if it is lost.`
 
 /** A run that failed has left its key, which may have money by now. */
 async function openAdmin(folder: string) {
@@ -176,9 +163,7 @@ async function askForSafes(questions: Questions, input: Input<typeof options>, i
       officers.push(await questions.ask(undefined, { flag: '--officer', text, read: parseAddresses }))
     }
   const named = officers.filter(keys => keys.length > 0)
-  if (input.officersAlone && named.length === 0) throw inputError('usage', '--officers-alone needs --officer')
-  // Without the admin, each key signs alone.
-  requireDifferentOfficers(input.officersAlone ? named.flatMap(keys => [...new Set(keys)].map(key => [key])) : named)
+  requireDifferentOfficers(named)
   return { owners, officers: named }
 }
 

@@ -18,6 +18,17 @@ async function examineContacts(network: CommandNetwork, { contacts: file, manife
 const examineReaders = (network: CommandNetwork): Promise<Finding[]> =>
   withChainErrors(() => checkReaders(network)).catch(error => [notChecked('readers', error)])
 
+/** The network file lies beside its manifest. */
+async function examineProtections({ manifest }: Options): Promise<Finding[]> {
+  if (!manifest) return []
+  const { checkProtections } = await import('@nexus/deploy/doctor/protections')
+  try {
+    return checkProtections(path.dirname(manifest))
+  } catch (error) {
+    return [notChecked('protections', error)]
+  }
+}
+
 function listTrusted({ client }: CommandNetwork): Finding[] {
   const { trustedIndexes } = trustOf(client)
   if (!trustedIndexes) return []
@@ -32,6 +43,7 @@ export const openAndExamine = (options: Options): Promise<Finding[]> =>
         examineNetwork(network),
         examineReaders(network),
         examineContacts(network, options),
+        examineProtections(options),
       ])
       return [...found.flat(), ...listTrusted(network)]
     },

@@ -34,10 +34,6 @@ export function findPublisher({ datasetVersion }: FeedSpec, dataset: string): Pu
   return name === undefined ? undefined : { dataset, name: decode(name), url: url && decode(url) }
 }
 
-/** Addresses become public, so none may have such a parameter in its query. */
-export const isLoginParameter = (name: string): boolean =>
-  /^(?:api[_-]?key|key|(?:access[_-]?|api[_-]?)?token|password|secret|appid)$/i.test(name)
-
 export interface TermsAddress {
   url: string
   /** A table is fetched at exactly this address. The address of a service can have placeholders for days. */

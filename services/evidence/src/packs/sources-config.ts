@@ -43,6 +43,8 @@ const accessSchema = z.discriminatedUnion('kind', [
     kind: z.literal('pinned'),
     path: z.string().min(1),
     url: z.string().min(1),
+    /** Values in `url` that look like keys, and that anybody may know. Apply refuses others. */
+    public: z.array(z.string()).optional(),
     licence: z.string().min(1),
     /** RFC 3339; default: when the file was written. */
     retrievedAt: z.string().min(1).optional(),

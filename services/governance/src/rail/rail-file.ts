@@ -16,6 +16,7 @@ import { type Call, encodeCall } from '../call.ts'
 import { type GovernedNetwork, railsOf } from '../contracts.ts'
 import type { Budget } from './actions/action.ts'
 import { hasBudgets } from './budget.ts'
+import { listUnmarked, publicSchema } from './file/private-texts.ts'
 import { findRail } from './read.ts'
 import { firstVersionSchema, parseRailTerms } from './terms.ts'
 
@@ -62,7 +63,11 @@ export const versionSchema = z.literal([2, 3, 4, 5])
 export function toOpeningFile(json: unknown): object {
   const parsed = z.looseObject({ version: versionSchema }).safeParse(json)
   if (!parsed.success) throw inputError('bad-terms', `terms: expected "version": ${RAIL_FILE_VERSION}`)
-  const { $schema: _, ...file } = parsed.data
+  const { $schema: _, public: marked, ...file } = parsed.data
+  // An opening publishes these fields, and only the hash of the reason.
+  const { name, metadataURI, clauses } = file
+  const [problem] = listUnmarked({ name, metadataURI, clauses }, publicSchema.safeParse(marked).data)
+  if (problem) throw inputError('bad-terms', `terms: ${problem}`)
   if (!featuresOf(file.version).hasProgramme) return file
   const others = Object.keys(file).filter(field => !Object.hasOwn(secondVersionSchema.shape, field))
   if (Array.isArray(file['packs']) && file['packs'].length > 0) others.push('packs')

@@ -9,6 +9,10 @@ import { readActiveConf } from './phone-companies.ts'
 
 const NOTE = 'found-payment'
 
+/** No message names the token's own account. Copied into the file, that name would check nothing. */
+export const PIN_THE_NAME =
+  'take the name of the provider\'s account at pawaPay from the provider itself, and write it into the connection file as "pawapay": { "companyName": "…" }'
+
 export function createAccountCheck(ask: Ask, notes: Notes, pinnedName: string | undefined) {
   let isNoted = false
   return {
@@ -25,13 +29,11 @@ export function createAccountCheck(ask: Ask, notes: Notes, pinnedName: string | 
     async findAccountDoubt(): Promise<string | null> {
       const found = notes.get(NOTE)
       if (found !== undefined && (await findPayout(ask, found))) return null
+      if (pinnedName === undefined) return `its token finds no payment, and may be of another account: ${PIN_THE_NAME}`
       const { companyName } = await readActiveConf(ask, 'PAYOUT')
-      const account = `the token is of the account ${JSON.stringify(companyName ?? '')}`
-      if (pinnedName === undefined)
-        return `${account}, in which it finds no payment. If that is the provider's account, set "pawapay": { "companyName": ${JSON.stringify(companyName ?? '')} } in the connection file`
       return companyName && plainName(companyName) === plainName(pinnedName)
         ? null
-        : `${account}, and the connection file pins ${JSON.stringify(pinnedName)}: ask the provider for a token of its own account`
+        : `the token is of another account than ${JSON.stringify(pinnedName)}, which the connection file pins: check that name with the provider, and ask for a token of its own account`
     },
   }
 }

@@ -6,6 +6,7 @@ import { pawaPayDeposits } from './deposits.ts'
 import { CAUSES } from './failures.ts'
 import { checkLimits, readLimits } from './limits.ts'
 import { withReportedRefusals } from './old-reports.ts'
+import { PIN_THE_NAME } from './own-account.ts'
 import { applyPawaPayReport } from './report.ts'
 import { fetchStatement } from './statement-api.ts'
 import { readStatement } from './statement-file.ts'
@@ -19,6 +20,7 @@ export const pawapay: Provider<PawapaySettings> = {
     requirePrivate(keyFile)
     return { ...settings, signing: { ...settings.signing, keyFile } }
   },
+  whyNoMember: ({ companyName }) => (companyName === undefined ? PIN_THE_NAME : null),
   templateForm: { columns: ['paymentid', 'phone', 'amount', 'currency'], paid: 'completed' },
   payouts(account, memory) {
     const history = memory.reportFiles ? withReportedRefusals(memory.history, memory.reportFiles) : memory.history

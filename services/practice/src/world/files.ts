@@ -81,7 +81,7 @@ export function writeWorldFiles(folder: string, urls: WorldUrls, examples: strin
   const files = {
     'env.sh': formatScript(folder, urls, examples, country),
     'pawapay.token': PAWAPAY_TOKEN,
-    'pawapay.json': { url: urls.pawapay, tokenFile: 'pawapay.token', pawapay: {} },
+    'pawapay.json': { url: urls.pawapay, tokenFile: 'pawapay.token', pawapay: { companyName: 'Demo' } },
     'sms.json': {
       title: 'Practice gateway',
       url: urls.sms,

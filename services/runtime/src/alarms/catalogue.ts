@@ -372,7 +372,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     'provider-account-unproven': {
       when: "A verdict calls a line paid that a member of the payment committee does not find at pawaPay. The member does not dispute it, because nothing shows that its token is of the provider's account.",
       remedy:
-        "Act within the challenge window. Ask the provider for its account's name, and set it as `companyName` in the member's connection file. If the alarm names another account, ask for a new token. Then restart the member.",
+        "Act within the challenge window. Ask the provider for its account's name, and set it as `companyName` in the member's connection file. If the token is of another account, ask for a new one. Then restart the member.",
     },
     'run-refused': {
       when: 'The bridge has given a whole run back. Ends when its officers open another.',

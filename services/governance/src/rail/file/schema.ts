@@ -7,6 +7,7 @@ import { getAddress, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
 import { secondVersionSchema, versionSchema } from '../rail-file.ts'
 import { cedingSchema } from './ceding.ts'
+import { publicSchema } from './private-texts.ts'
 import { dividendSchema, projectsSchema } from './projects.ts'
 
 const account = z
@@ -94,6 +95,7 @@ export const programmeFields = {
 export const railSchema = secondVersionSchema.extend({
   $schema: z.string().optional(),
   version: versionSchema,
+  public: publicSchema,
   rail: z.int().positive().optional().describe("The rail's number. Default: the rail of this name"),
   clerk: account.optional().describe('Default: the first founder'),
   year: z

@@ -2,6 +2,8 @@
 import { inputError } from '@nexus/kit/errors'
 import { httpTransport, type Transport } from '@nexus/runtime/http/transport'
 import { isBank, paysPhones, type Template } from '../../formats/template.ts'
+import { NO_HISTORY } from '../../store/history.ts'
+import { memoryNotes } from '../../store/notes.ts'
 import { type Connection, openAccount } from './connection.ts'
 import type { Deposits } from './deposits.ts'
 import { connectionProvider, listProviders, templateProvider } from './provider-kind.ts'
@@ -28,6 +30,29 @@ export function openPremiums(
   if (!connection || !provider?.premiums || whyNoPremiums(connection, template))
     throw inputError('bad-config', describeNeed())
   return provider.premiums(openAccount(connection, transport, clock), template.currency)
+}
+
+/** Says what a connection lacks for a member of the payment committee; null if nothing. It asks nobody. */
+export function whyNoMember(connection: Connection): string | null {
+  const provider = connectionProvider(connection)
+  return provider?.whyNoMember?.(connection[provider.name]) ?? null
+}
+
+/** Says why a new member's access may not be to the provider's account; null if it is. @throws NexusError without a clear answer */
+export async function checkMemberAccess(connection: Connection): Promise<string | null> {
+  const provider = connectionProvider(connection)
+  const lack = whyNoMember(connection)
+  if (lack || !provider?.whyNoMember) return lack
+  const transport = httpTransport(connection.tls)
+  try {
+    const counterpart = provider.payouts(openAccount(connection, transport), {
+      notes: memoryNotes(),
+      history: NO_HISTORY,
+    })
+    return (await counterpart.findAccountDoubt?.()) ?? null
+  } finally {
+    transport.close()
+  }
 }
 
 /** @returns null if the provider's API has no statements @throws NexusError, a retryable one without a clear answer; Refusal */

@@ -60,6 +60,8 @@ export interface Provider<Settings = unknown> {
   resolveFiles?(settings: Settings, at: (file: string) => string): Settings
   /** How the ledger knows the account, if the URL cannot name it. */
   accountName?(settings: Settings): string
+  /** Says what a member of the payment committee must add to its settings, to know that its token is of the provider's account. */
+  whyNoMember?(settings: Settings): string | null
   /** Recognises stored templates without the field `provider`: by their columns in small letters, and their word for "paid". */
   templateForm?: { columns: readonly string[]; paid: string }
   /** It pays one asset, usually dollars, in every country. */
