@@ -7,7 +7,9 @@ import { sum } from '@nexus/kit/bigint'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
+import { withoutOptions } from '@nexus/kit/tables/answers'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { type ListWarning, SheetQuestion } from '@nexus/kit/tables/sheets'
 import { getAddress, type Hex, toHex } from 'viem'
 import { z } from 'zod'
 import { type LockedFolder, toJson } from '../engine/folder.ts'
@@ -35,7 +37,7 @@ type Folder = Pick<LockedFolder, 'at' | 'has' | 'read' | 'write'>
 export const copyName = (hash: Hex): string => `${FOLDER}/${hash.slice(2, 14)}.json`
 
 /**
- * A row whose person has died or left refuses a new list. A list that was applied already goes on, and `departures` warns of such rows.
+ * A doubtful row or column refuses a new list. A list that was applied already goes on, and `departures` warns of such rows.
  * @param copies of the lists that were applied
  * @throws NexusError `bad-members`, `file-too-large`
  */
@@ -51,12 +53,23 @@ export function readPayeeTable(
   const departures: string[] = []
   try {
     const bytes = readLimited(folder.at(name), MAX_TABLE_BYTES)
-    const payees = readHouseholds(bytes, {
-      onWarning: ({ message }) => warnings.push(`${name}: ${message}`),
-      onExcluded: ({ message }) => departures.push(`${name}: ${message}. To leave them out, remove the rows and apply`),
-    })
-    // Without `onExcluded`, the reader refuses those rows, each with its reason.
-    if (departures.length > 0 && !copies.some(copy => isSameList(copy.payees, payees))) readHouseholds(bytes)
+    const onWarning = ({ message }: ListWarning) => warnings.push(`${name}: ${message}`)
+    const onDoubt = ({ message }: ListWarning) =>
+      departures.push(`${name}: ${message}. To change the list, correct the table and apply`)
+    const read = (sheet?: string) => readHouseholds(bytes, { sheet, onWarning, onDoubt })
+    const isApplied = (found: Household[]) => copies.some(copy => isSameList(copy.payees, found))
+    let payees: Household[]
+    try {
+      payees = read()
+    } catch (error) {
+      // Earlier releases applied the first of several sheets.
+      if (!(error instanceof SheetQuestion) || copies.length === 0) throw error
+      payees = read(error.question.choices[0])
+      if (!isApplied(payees)) throw error
+      departures.push(`${name}: only the first sheet counts: put all payees on one`)
+    }
+    // Without `onDoubt`, the reader refuses those rows, each with its reason.
+    if (departures.length > 0 && !isApplied(payees)) readHouseholds(bytes)
     if (payees.length <= MAX_LISTED_MEMBERS) return { payees, warnings, departures }
     throw refuse(`it has ${payees.length} accounts, and a plan takes at most ${MAX_LISTED_MEMBERS}: make several plans`)
   } catch (error) {
@@ -64,9 +77,8 @@ export function readPayeeTable(
     throw refuse(
       error.code === 'no-column'
         ? COLUMNS
-        : error.message
-            .replace(/name the right one with .*/, 'rename one')
-            .replace(/, or add --ignore-column "[^"]*"/g, ''),
+        : withoutOptions(error.message).replace(/name the right one with .*/, 'rename one') +
+            (error instanceof SheetQuestion ? ': put all payees on one sheet' : ''),
     )
   }
 }

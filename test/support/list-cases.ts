@@ -27,14 +27,14 @@ const csv = (rows: Rows) => Buffer.from(rows.map(cells => cells.join(';')).join(
 export const damaged = Buffer.from(workbook({ North }).toString('latin1').replace('>10<', '>90<'), 'latin1')
 
 /** Where faces differ on purpose. */
-type Trait = 'asks for the sheet' | 'holds hidden rows' | 'holds bad rows' | 'takes a sheet'
+type Trait = 'warns everybody' | 'holds hidden rows' | 'holds bad rows' | 'takes a sheet'
 
 interface ListCase {
   bytes: Buffer
   sheet?: string
   /** How many people are read. Null if the list is refused. */
   count: number | null
-  except?: [Trait, number | null]
+  except?: Partial<Record<Trait, number>>
   says: RegExp[]
 }
 
@@ -47,13 +47,14 @@ const CASES: Record<string, ListCase> = {
   'notes on the first sheet': { bytes: workbook({ Notes, South }), count: 2, says: [/Notes/] },
   'people on two sheets': {
     bytes: workbook({ North, South }),
-    count: 3,
-    except: ['asks for the sheet', null],
+    count: null,
+    except: { 'warns everybody': 5 },
     says: [/South/],
   },
   'two lists behind an empty sheet': {
     bytes: workbook({ Empty: [], North, South }),
     count: null,
+    except: { 'warns everybody': 5 },
     says: [/North/, /South/],
   },
   'a chosen sheet': { bytes: workbook({ North, South }), sheet: 'South', count: 2, says: [] },
@@ -65,20 +66,20 @@ const CASES: Record<string, ListCase> = {
   },
   'a second sheet that cannot be read': {
     bytes: workbook({ North, Wide: [Array(1_001).fill('x')] }),
-    count: 3,
-    except: ['asks for the sheet', null],
+    count: null,
+    except: { 'warns everybody': 3 },
     says: [/1000 columns/],
   },
   'a hidden row': {
     bytes: workbook({ North: [...North, person(4).with(0, '~H4')] }),
-    count: 4,
-    except: ['holds hidden rows', 3],
+    count: null,
+    except: { 'holds hidden rows': 3, 'warns everybody': 4 },
     says: [/hidden|left out/i, row(5)],
   },
   'two bad rows': {
     bytes: csv([HEADER, person(1), wrong(2), person(3), wrong(4)]),
     count: null,
-    except: ['holds bad rows', 2],
+    except: { 'holds bad rows': 2 },
     says: [row(3), row(5)],
   },
   'a flipped bit': { bytes: damaged, count: null, says: [/CRC-32/] },
@@ -97,7 +98,7 @@ export async function checkListCases(
   for (const [title, { bytes, sheet, count, except, says }] of Object.entries(CASES)) {
     if (sheet !== undefined && !traits.includes('takes a sheet')) continue
     const found = await read(bytes, sheet)
-    expect(found.count, `${title}: ${found.said}`).to.equal(except && traits.includes(except[0]) ? except[1] : count)
+    expect(found.count, `${title}: ${found.said}`).to.equal(traits.map(trait => except?.[trait]).find(Boolean) ?? count)
     for (const pattern of says) expect(found.said, title).to.match(pattern)
     if (says.length === 0) expect(found.said, title).to.not.match(/only the sheet|hidden rows/i)
   }

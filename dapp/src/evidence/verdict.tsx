@@ -1,4 +1,4 @@
-import { formatLines } from '@nexus/kit/tables/list'
+import { formatLines } from '@nexus/kit/tables/bad-rows'
 import { connect } from '@nexus/lib/connect'
 import { describeVerdict } from '@nexus/payments/bridge/runs/describe-verdict'
 import type { Hex } from 'viem'

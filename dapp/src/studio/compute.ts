@@ -10,7 +10,7 @@ function startWorker(): Worker {
   started.addEventListener('message', ({ data }: MessageEvent<Reply>) => {
     const caller = waiting.get(data.id)
     waiting.delete(data.id)
-    if ('error' in data) caller?.reject(inputError(data.error.code, data.error.message))
+    if ('error' in data) caller?.reject(inputError(data.error.code, data.error.message, data.error.details))
     else caller?.resolve(data.result)
   })
   started.addEventListener('error', ({ message = 'it could not be loaded' }) => {

@@ -3,6 +3,7 @@ import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer
 import { ONLY_PHONES } from '@nexus/cover/onchain/pools/phone-members'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { sum } from '@nexus/kit/bigint'
+import type { ListAnswers } from '@nexus/kit/tables/answers'
 import type { OfferSummary } from '@nexus/lib/directory/types'
 import { Suspense, useState } from 'react'
 import { type Hex, parseEventLogs } from 'viem'
@@ -16,6 +17,7 @@ import { coverTitle } from '../pools/titles.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Card, Grid, Page, Split } from '../ui/layout.tsx'
+import { asksAboutList, ListProblem, loadAnswers, saveAnswers } from '../ui/list-file.tsx'
 import { ListWarnings } from '../ui/list-warnings.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
@@ -95,6 +97,7 @@ interface Input {
   file: OpenedFile | null
   sum: string
   buysAgain: boolean
+  answers: ListAnswers
 }
 
 export function MembersPage({ coverId }: { coverId: Hex }) {
@@ -102,15 +105,15 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
   const { say } = words
   const { config } = useSuite()
   const { data: offer, pending, again } = useLive(`members ${coverId}`, suite => readOffer(suite, coverId))
-  const [input, setInput] = useState<Input>({ file: null, sum: '', buysAgain: false })
+  const [input, setInput] = useState<Input>({ file: null, sum: '', buysAgain: false, answers: {} })
   const [table, setTable] = useState<MembersTable>()
   const { run, status, error } = useTask()
   const payer = useOwnAccount()
   if (!offer) return pending
   const { pool } = offer
   function change(changes: Partial<Input>): void {
-    const { file, sum, buysAgain } = { ...input, ...changes }
-    setInput({ file, sum, buysAgain })
+    const { file, sum, buysAgain, answers } = { ...input, ...changes }
+    setInput({ file, sum, buysAgain, answers })
     setTable(undefined)
     const reading = {
       coverId,
@@ -118,8 +121,14 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
       assets: assetsIn(sum, pool.asset),
       buysAgain,
       payer: payer ?? undefined,
+      answers,
+      kept: loadAnswers(),
     }
-    if (file) void run(() => compute('readOrder', config, { ...file, ...reading }), setTable)
+    function show(read: MembersTable): void {
+      setTable(read)
+      if (read.kept) saveAnswers(read.kept)
+    }
+    if (file) void run(() => compute('readOrder', config, { ...file, ...reading }), show)
   }
   const hasOnlyPhones = Object(error).code === ONLY_PHONES
   const isList = /\.json$/i.test(input.file?.name ?? '')
@@ -149,7 +158,7 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
           <FileField
             label={say('members.file')}
             hint={say('members.hint')}
-            opened={file => change({ file, buysAgain: false })}
+            opened={file => change({ file, buysAgain: false, answers: {} })}
           />
           <pre>{input.file?.name ?? EXAMPLE}</pre>
           <AmountField
@@ -160,7 +169,11 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
           />
           {table && <Standing {...table} buysAgain={input.buysAgain} changed={buysAgain => change({ buysAgain })} />}
           {table && <ListWarnings warnings={table.warnings} />}
-          {!hasOnlyPhones && status}
+          {asksAboutList(error) ? (
+            <ListProblem error={error} answers={input.answers} changed={answers => change({ answers })} />
+          ) : (
+            !hasOnlyPhones && status
+          )}
         </Card>
         {hasOnlyPhones && <PhonesCard offer={offer} />}
         {table?.order && (

@@ -1,6 +1,6 @@
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 
-/** Further sheets and hidden rows of a list. They are in English, as its errors are. */
+/** The other sheets and unread columns of a list. They are in English, as its errors are. */
 export const ListWarnings = ({ warnings }: { warnings: readonly ListWarning[] }) =>
   warnings.map(({ message }) => (
     <p key={message} role="note" lang="en" dir="ltr">

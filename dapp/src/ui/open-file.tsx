@@ -5,7 +5,7 @@ import { messageOf } from './message.ts'
 interface OpenFileProps {
   label: string
   /** @param text of the file, if it is one in UTF-8 @throws where the file is wrong */
-  opened(text: string, bytes: Uint8Array): void
+  opened(text: string, bytes: Uint8Array, name: string): void
   /** Says why `opened` threw. */
   explain?(error: unknown): string
   /** Endings of the names of files. */
@@ -17,7 +17,7 @@ export function OpenFile({ label, opened, explain = messageOf, types = '.json,.j
   const [problem, setProblem] = useState('')
   async function open(file: File): Promise<void> {
     const bytes = new Uint8Array(await file.arrayBuffer())
-    opened(new TextDecoder().decode(bytes), bytes)
+    opened(new TextDecoder().decode(bytes), bytes, file.name)
     setProblem('')
   }
   return (

@@ -69,11 +69,14 @@ export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Res
     chosen,
     ifMissing: `no column of ${name}s: call it "${name}" in the header, or name it with --${name}-column`,
   })
-  const columns = { account: column('account', options.accountColumn), person: column('person', options.personColumn) }
+  const columns = {
+    account: { ...column('account', options.accountColumn), role: 'account' as const },
+    person: column('person', options.personColumn),
+  }
   const residents: Resident[] = []
   const lines = { account: new Map<string, number>(), person: new Map<string, number>() }
   const checkDuplicate = createDuplicateCheck(options)
-  openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns, statuses: 'refuse' }, options).readRows(
+  openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns, readsStatuses: true }, options).readRows(
     ({ cell, line }) => {
       const account = accountOf(cell('account'), line)
       const person = plainPerson(cell('person'), line)

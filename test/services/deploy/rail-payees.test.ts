@@ -53,7 +53,7 @@ describe("a plan's payees", () => {
     await folder.write('marked.csv', ['account,weight,status', ...rows].join('\n'))
     const read = (applied: typeof payees) => readPayeeTable(folder, 'marked.csv', [{ hash: '0x', payees: applied }])
     expect(read(payees).payees.map(({ weight }) => weight)).to.deep.equal([1n, 2n, 3n])
-    expect(read(payees).departures.join()).to.match(/^marked.csv: .*has died.*: 3\. /)
+    expect(read(payees).departures.join()).to.match(/^marked.csv: .*has died.*line 3\. /)
     expect(() => read(payees.slice(1))).to.throw('line 3: "status" says "deceased"')
   })
 

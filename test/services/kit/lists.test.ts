@@ -54,7 +54,7 @@ describe('A list of people', () => {
       ))
 
   it('is read for warnings', () =>
-    checkListCases(['takes a sheet', 'holds bad rows'], (bytes, sheet) =>
+    checkListCases(['takes a sheet', 'holds bad rows', 'warns everybody'], (bytes, sheet) =>
       orRefused(() => {
         const { people, problems, notes } = readWarned({ file: save(bytes), country: 'KE', sheet })
         return { count: people.length, said: [...problems, ...notes].join('\n') }
@@ -75,7 +75,7 @@ describe('A list of people', () => {
   ])
     it(`is read by \`${name}\``, () =>
       checkListCases(
-        ['takes a sheet', 'asks for the sheet', 'holds bad rows', 'holds hidden rows'],
+        ['takes a sheet', 'holds bad rows', 'holds hidden rows'],
         command(`${name} list ${options} --by officer --dry-run --json`, /"people": ?(\d+)/),
       ))
 
@@ -84,7 +84,7 @@ describe('A list of people', () => {
     const desk = openDesk(ledger)
     const officer = await desk.logIn('Olive', 'officer')
     let uploads = 0
-    await checkListCases(['asks for the sheet', 'holds bad rows', 'holds hidden rows'], async bytes => {
+    await checkListCases(['holds bad rows', 'holds hidden rows'], async bytes => {
       const fields = { purpose: `Flood ${++uploads}`, provider: 'mobile-money' }
       const { body } = await officer.upload('/lists', 'list.xlsx', bytes, fields)
       const said = body.replace(/<[^>]*>/g, ' ').replaceAll('&quot;', '"')
@@ -111,13 +111,15 @@ describe('A list of people', () => {
   const households = (rows: string[]) => readHouseholds(Buffer.from(['account,weight', ...rows].join('\n')))
 
   it('has its wrong weights, accounts and repeats named together', () => {
-    const rows = [`${account(1)},many`, '0x12,1', `${account(2)},1,widow`, `${account(2)},1`, `${account(3)},1,500`]
+    const rows = [`${account(1)},many`, '0x12,1', `${account(2)},1`, `${account(2)},1`, `${account(3)},1,500`]
     expect(() => households(rows))
-      .to.throw(/^line 2: the weight.*\nline 3: .*\nline 5: .*also on line 4.*\nline 6: a comma splits/)
+      .to.throw(/^line 2: the weight.*\nline 3: .*\nline 5: .*also on line 4.*\nline 6: a comma may have split/)
       .that.deep.includes({ code: 'bad-weight', details: { line: 2, lines: '2-3, 5-6' } })
   })
 
   it('is not read beyond a thousand bad rows', () => {
-    expect(() => households(Array(2_000).fill('0x12,1'))).to.throw('lines 22-1001;\nlater lines were not checked')
+    expect(() => households(Array(2_000).fill('0x12,1'))).to.throw(
+      /^lines 2-1001: "0x12" is no account[^\n]*;\nlater lines were not checked$/,
+    )
   })
 })

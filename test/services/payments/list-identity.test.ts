@@ -40,7 +40,7 @@ describe('whom a list is about', () => {
   })
 
   it('names each column with content that it does not read', () => {
-    const [warning] = read('id,phone,Mkulima,Empty,,_uuid', '1,0712345021,Ann,,x,u').warnings
+    const [warning] = read('id,phone,Mkulima,Empty,,_uuid', '1,0712345021,Ann,,7,u').warnings
     expect(warning?.message).to.match(/^the columns "Mkulima", 5 \(no header\) are not read. No names were found/)
     expect(read('id,name,phone,status', '1,Ann,0712345021,Active').warnings).to.deep.equal([])
   })
@@ -53,10 +53,11 @@ describe('whom a list is about', () => {
     expect(paid('Active,DECEASED,Withdrawn,,Amefariki,moved away,Widowed')).to.deep.equal(['Active', '', 'Widowed'])
     expect(paid('Deceased,Deceased')).to.deep.equal([])
     expect(paid('Gone,Gone,Active')).to.deep.equal(['Active'])
-    expect(paid('Grade A,Grade A,Gone')).to.deep.equal(['Grade A', 'Grade A'])
-    expect(list('Status', 'Grade A').warnings[0]?.code).to.equal('unknown-status')
-    expect(paid('deceased,deceased husband', 'Remarks')).to.deep.equal(['deceased husband'])
-    expect(paid('passed away 2026,died on 3rd May,dead cow 2026', 'Remarks')).to.deep.equal(['dead cow 2026'])
+    expect(paid('Grade A,Grade A,Gone')).to.deep.equal([])
+    const dead = (words: string) =>
+      list('Remarks', words).read.problems.map(({ problem }) => problem.includes('says "deceased"'))
+    expect(dead('deceased,deceased husband')).to.deep.equal([true, false])
+    expect(dead('passed away 2026,died on 3rd May,dead cow 2026')).to.deep.equal([true, true, false])
     const remarked = list('Remarks', 'passed away')
     expect(readProblemRows(remarked.table, remarked.read.problems).get(2)?.status).to.equal('deceased')
   })

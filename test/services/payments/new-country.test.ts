@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { PassThrough } from 'node:stream'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { readHouseholds } from '@nexus/cover/terms/distribution/households'
 import { readResidents } from '@nexus/funding/residents'
@@ -10,7 +9,6 @@ import { csvLines, csvText } from '@nexus/kit/csv'
 import type { ListOptions } from '@nexus/kit/tables/list'
 import { expect } from 'chai'
 import { chooseLanguage } from '../../../deploy/apply/payments/services.ts'
-import { settleWarnings } from '../../../services/cli/src/shared/people-list.ts'
 import { readUnits } from '../../../services/payments/src/formats/currency.ts'
 import { nexus } from '../../support/nexus.ts'
 
@@ -33,7 +31,7 @@ describe('an insurer in Mozambique', () => {
 
   it('imports a Portuguese list with local signs, and holds the dead and the refused', async () => {
     const { said } = await run(
-      `${IMPORT} --balance 9000MT`,
+      `${IMPORT} --balance 9000MT --release-row 3`,
       'Código;Nome;Telefone;Valor (MT);Situação;Observações;Decisão;Pai',
       '1;Ana Cossa;841234501;1500 MT;activo;;;falecido',
       '2;Bento Sitoe;841234502;2.500,50 meticais;Ativa;marido faleceu;;',
@@ -63,10 +61,17 @@ describe('an insurer in Mozambique', () => {
       'Lia;;;;03/08/2026',
     ].map((cells, n) => `${n + 1};8412345${n + 10};100;${cells}`)
     const { said } = await run(IMPORT, 'Código;Telefone;Valor;Nome;Observações;Óbito;Vivo?;Data do óbito', ...rows)
-    expect(said).to.contain('6 people')
-    expect(readFileSync(path.join(root, 'list-problems.csv'), 'utf8').match(/^\d+/gm)?.join()).to.equal('4,5,6,7,8')
-    expect(said).to.match(/"Observações" may say .*: 9\D.*11\n/)
-    expect(said).to.match(/"Data do óbito" may say .*: 12\n/)
+    const held = () => readFileSync(path.join(root, 'list-problems.csv'), 'utf8').match(/^\d+/gm)?.join()
+    expect(said).to.contain('0 people').and.not.contain('not read')
+    expect(held()).to.equal('2,3,4,5,6,7,8,9,10,11,12')
+    rmSync(path.join(root, 'list-problems.csv'))
+    const answered = await run(`${IMPORT} --ignore-column Observações --release-row 12`)
+    expect(answered.said).to.contain('6 people')
+    expect(held()).to.equal('4,5,6,7,8')
+    const approval = (await run('pay approve 1 --by Mark --dry-run')).said
+    expect(approval).to.contain('called the column "Observações" harmless')
+    expect(approval).to.contain('Row 9 is not held: "Observações" says "falecido - pagar à viúva"')
+    expect((await run(`${IMPORT} --dry-run`)).said, 'a kept answer lets no death through').to.contain('2 people')
   })
 
   it('reads any word for a death in the columns of the eligible and the deceased, unless told not to', async () => {
@@ -106,6 +111,10 @@ describe('an insurer in Mozambique', () => {
       /line 3: "status" says "deceased".*line 4: "status" says "rejected".*--ignore-column "status"/s,
     )
     expect((await run(`${create} --ignore-column Status`)).said).to.contain('3 households')
+    const next = (word: string) =>
+      run(create.replace('list.json', `${word}.json`), 'account,weight,status', `${account(1)},1,${word}`)
+    expect((await next('tenant')).said, 'the answer is kept').to.contain('1 households')
+    expect((await next('deceased')).status, 'but not for the dead').to.equal(2)
   })
 
   it('texts in Portuguese, unless its bridge was set up in English', () => {
@@ -187,30 +196,19 @@ describe('the statuses of a list with accounts', () => {
         expect(read(table, { ...options, ignoreColumn: [header] })).to.have.length(2)
       }
       expect(read(list('Father', 'alive', 'deceased'), options)).to.have.length(2)
-      expect(read(list('status', 'married', 'transferred'), options)).to.have.length(2)
-      expect(read(list('note', 'husband died', 'died of malaria'), options)).to.have.length(2)
-      expect(read(list('died', '0', '1'), options), 'animals').to.have.length(2)
-      expect(warnings).to.deep.equal(
-        ['status', 'note', 'died'].map(
-          name => `"${name}" has an unknown status in these rows, which count like the others: 3`,
-        ),
-      )
+      for (const [header = '', ...cells] of [
+        ['status', 'married', 'transferred'],
+        ['note', '', 'phone stolen'],
+        ['died', '0', '1'],
+        ['_validation_status', 'Approved', ''],
+      ]) {
+        const table = list(header, `${cells[0]}`, `${cells[1]}`)
+        expect(() => read(table, options), header).to.throw(
+          new RegExp(`^line 3: "${header}" .*--ignore-column "${header}"$`, 's'),
+        )
+        expect(read(table, { ...options, ignoreColumn: [header] })).to.have.length(2)
+      }
+      expect(() => read(list('note', 'widow', 'DO NOT PAY'), { ignoreColumn: ['note'] })).to.throw(/^line 3: [^\n]*$/)
+      expect(warnings).to.deep.equal([])
     })
-
-  it('are a question in a terminal, if a word is unknown', async () => {
-    function answer(text: string) {
-      const input = Object.assign(new PassThrough(), { isTTY: true })
-      const asked = settleWarnings(
-        [{ code: 'unknown-status', message: 'row 3' }],
-        input as never,
-        new PassThrough() as never,
-      ) // streams
-      input.write(`${text}\n`)
-      return asked.then(
-        () => 'goes on',
-        ({ code }) => code,
-      )
-    }
-    expect([await answer('yes'), await answer('no')]).to.deep.equal(['goes on', 'unknown-status'])
-  })
 })

@@ -249,7 +249,7 @@ describeLedgers('amounts owed', newLedger => {
     const rows = ['Yes,Yes,', 'No,Yes,', 'Yes,No,', 'Yes,Yes,left'].map(
       (cells, n) => `${n},Ann,071234502${n},900,073300002${n},${cells}`,
     )
-    expect(() => add(rows, {}, header)).to.throw('have different phone numbers')
+    expect(() => add(rows, {}, header)).to.throw('could hold the accounts in place of')
     add(rows, { columns: { phone: 'Line registered for M-Pesa', excluded: 'Moved' } }, header)
     expect(paymentsOf(store, 1).map(({ destination }) => destination)).to.deep.equal(['+254733000020'])
     const cash = { template: readTemplate('cash'), purpose: 'Cash' }

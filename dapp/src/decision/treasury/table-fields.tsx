@@ -5,8 +5,8 @@ import { type EarlierTable, findTable, type Payment } from '@nexus/governance/tr
 import { NexusError } from '@nexus/kit/errors'
 import { useState } from 'react'
 import { isAddressEqual } from 'viem'
+import { useListFile } from '../../ui/list-file.tsx'
 import { messageOf } from '../../ui/message.ts'
-import { OpenFile } from '../../ui/open-file.tsx'
 import { Impossible } from '../../wallet/sending.tsx'
 import * as formats from '../../words/formats.ts'
 import { useTreasuryWords } from './words.ts'
@@ -15,12 +15,14 @@ const NO_TABLE: { payments: readonly Payment[]; warnings: readonly string[] } = 
 
 export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promise<EarlierTable[]>) {
   const { say, locale } = useTreasuryWords()
-  const [{ payments, warnings }, setTable] = useState(NO_TABLE)
-  function open(bytes: Uint8Array): void {
-    setTable(NO_TABLE) // a bad file must not leave the one before it in place
-    setTable(readPayeeTable(bytes, { tokens }))
-  }
+  const [earlier, setTable] = useState(NO_TABLE)
+  const file = useListFile(say('table'), (bytes, options) => {
+    setTable(NO_TABLE) // a bad file must not leave the last table in place
+    return readPayeeTable(bytes, { ...options, tokens })
+  })
+  const { payments, warnings } = file.list ?? earlier
   async function takeLast(): Promise<void> {
+    file.close()
     try {
       setTable({ payments: findTable(await readHistory(), 'last'), warnings: [] })
     } catch (error) {
@@ -42,7 +44,7 @@ export function usePayeeTable(tokens: readonly Asset[], readHistory: () => Promi
     fields: (
       <>
         <p>{say('table-hint')}</p>
-        <OpenFile label={say('table')} types=".csv,.tsv,.txt,.xlsx" opened={(_, bytes) => open(bytes)} />
+        {file.field}
         <p className="actions">
           <button type="button" onClick={takeLast}>
             {say('last')}

@@ -3,29 +3,27 @@ import type { Message } from '@nexus/actions/message'
 import type { RowProblem } from '@nexus/funding/review/batches'
 import type { ListOptions } from '@nexus/kit/tables/list'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { useState } from 'react'
-import { keccak256 } from 'viem'
+import { concat, keccak256, stringToBytes } from 'viem'
 import { useSay } from '../../actions/say.ts'
+import { useListFile } from '../../ui/list-file.tsx'
 import { ListWarnings } from '../../ui/list-warnings.tsx'
-import { OpenFile } from '../../ui/open-file.tsx'
 import { useRoundWords } from '../words.ts'
 import './lists.css'
 
 /** `list.id` tells one file from another. A file with a bad row leaves no list. */
 export function useList<Row>(label: string, read: (bytes: Uint8Array, options: ListOptions) => Row[]) {
-  const [list, setList] = useState<{ id: string; rows: Row[]; warnings: ListWarning[] }>()
-  function open(bytes: Uint8Array): void {
-    setList(undefined)
+  const { list, field, close } = useListFile(label, (bytes, options) => {
     const warnings: ListWarning[] = []
-    setList({ id: keccak256(bytes), rows: read(bytes, { onWarning: warning => warnings.push(warning) }), warnings })
-  }
-  const field = (
+    const rows = read(bytes, { ...options, onWarning: warning => warnings.push(warning) })
+    return { id: keccak256(concat([bytes, stringToBytes(options.sheet ?? '')])), rows, warnings }
+  })
+  const withWarnings = (
     <>
-      <OpenFile label={label} opened={(_, bytes) => open(bytes)} types=".csv,.tsv,.txt,.xlsx,.ods" />
+      {field}
       {list && <ListWarnings warnings={list.warnings} />}
     </>
   )
-  return { list, field, close: () => setList(undefined) }
+  return { list, field: withWarnings, close }
 }
 
 export interface Remarks {

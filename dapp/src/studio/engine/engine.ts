@@ -110,4 +110,6 @@ export interface Job {
   name: keyof Engine
   args: unknown[]
 }
-export type Reply = { id: number; result: unknown } | { id: number; error: { code: string; message: string } }
+export type Reply =
+  | { id: number; result: unknown }
+  | { id: number; error: { code: string; message: string; details: Record<string, string> } }

@@ -4,6 +4,7 @@ import { compareWithHoldings } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { readList } from '@nexus/cover/terms/distribution/list'
 import { inputError } from '@nexus/kit/errors'
+import type { ListAnswers } from '@nexus/kit/tables/answers'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { connect } from '@nexus/lib/connect'
 import { prepareGroupPurchase, preparePurchase } from '@nexus/lib/purchase'
@@ -30,6 +31,9 @@ export interface MembersFile {
   buysAgain: boolean
   /** The reader's account, if she has signed in. */
   payer?: Address | undefined
+  answers?: ListAnswers
+  /** A worker has no storage, so it gets the kept answers, and gives them back. */
+  kept?: Map<string, readonly string[]>
 }
 
 export interface MembersTable {
@@ -40,13 +44,14 @@ export interface MembersTable {
   /** The table is short enough to add its sums a second time. */
   canBuyAgain: boolean
   warnings: ListWarning[]
+  kept?: MembersFile['kept']
 }
 
 const hashOf = (value: unknown) => keccak256(toBytes(stringify(value)))
 
 /** @throws Refusal for wrong rows; NexusError `bad-list`, `bad-amount` */
 export async function readOrder(site: Site, file: MembersFile): Promise<MembersTable> {
-  const { name, bytes, unit, assets, coverId, payer, buysAgain } = file
+  const { name, bytes, unit, assets, coverId, payer, buysAgain, answers, kept } = file
   if (/\.json$/i.test(name)) {
     const households: unknown = JSON.parse(new TextDecoder().decode(bytes))
     const { terms, entries } = readList(households)
@@ -56,7 +61,11 @@ export async function readOrder(site: Site, file: MembersFile): Promise<MembersT
     return { order, standing: null, canBuyAgain: false, warnings: [] }
   }
   const warnings: ListWarning[] = []
-  const rows = readMembers(bytes, unit, assets ?? undefined, { onWarning: warning => warnings.push(warning) })
+  const rows = readMembers(bytes, unit, assets ?? undefined, {
+    ...answers,
+    kept,
+    onWarning: warning => warnings.push(warning),
+  })
   const network = await connect(clientFor(site), site.manifest)
   const standing = await compareWithHoldings(network, { coverId, members: rows, payer })
   const members = buysAgain ? rows : standing.missing
@@ -69,7 +78,7 @@ export async function readOrder(site: Site, file: MembersFile): Promise<MembersT
     members,
     buysAgain,
   }
-  return { order: members.length > 0 ? order : null, standing, canBuyAgain: rows.length <= MAX_MEMBERS, warnings }
+  return { order: members.length > 0 ? order : null, standing, canBuyAgain: rows.length <= MAX_MEMBERS, warnings, kept }
 }
 
 /** After an interruption it buys the rest, and never more than the page has shown. @throws NexusError as `buyForMembers` */

@@ -7,8 +7,9 @@ async function run({ id, name, args }: Job): Promise<Reply> {
   try {
     return { id, result: await Reflect.apply(engine[name], engine, args) }
   } catch (error) {
-    const { code = 'bug', message = `${error}` } = Object(error)
-    return { id, error: { code: `${code}`, message } }
+    const { code = 'bug', message = `${error}`, details } = Object(error)
+    const { sheets, columns, problem } = Object(details) // the choices of a list's refusal
+    return { id, error: { code: `${code}`, message, details: { sheets, columns, problem } } }
   }
 }
 

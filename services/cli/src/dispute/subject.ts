@@ -2,7 +2,7 @@
 import { amountText } from '@nexus/actions/asset'
 import type { DisputeView } from '@nexus/governance/disputes/view'
 import { NexusError } from '@nexus/kit/errors'
-import { formatLines } from '@nexus/kit/tables/list'
+import { formatLines } from '@nexus/kit/tables/bad-rows'
 import type { VerdictDescription } from '@nexus/payments/bridge/runs/describe-verdict'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'

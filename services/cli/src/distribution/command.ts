@@ -19,6 +19,7 @@ import {
 import { readEntries } from '@nexus/cover/terms/distribution/read-entries'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import { printWarning } from '@nexus/kit/tables/list'
 import { openPlainTable } from '@nexus/kit/tables/table-file'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
@@ -35,7 +36,7 @@ import {
 } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
-import { ignoreColumnOption, settleWarnings } from '../shared/people-list.ts'
+import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { sentText } from '../shared/transact.ts'
@@ -60,29 +61,27 @@ const create = action({
     asset: optional('asset', 'symbol or address of the token (default: the only one of the deployment)'),
     out: required('file', 'file to write the list to; keep it, because claims need it'),
     proofs: optional('file', "file to write each household's own claim to, one a line"),
-    sheet: optional('name', 'sheet of the workbook, if several have households'),
     accountColumn: optional('name', 'column of the accounts, if it has an unusual name'),
     weightColumn: optional('name', 'column of the weights, if it has an unusual name'),
-    ...ignoreColumnOption,
+    ...peopleListOptions,
     equal: flag('give every household the same; no weights are read'),
     public: flag('do not hide the accounts; the same table then always gives the same list'),
     json: flag('print one JSON document'),
     ...networkOptions,
   },
   async run(options) {
-    const { input, out, proofs, accountColumn, weightColumn, ignoreColumn } = options
+    const { input, out, proofs, accountColumn, weightColumn } = options
     const claimsEndAt = parseUtcSeconds(options.claimsEnd)
     const asset = assetAddress(options)
     for (const file of [out, proofs]) if (file) await requireAbsent(file)
     const choice = {
       account: accountColumn,
       weight: weightColumn,
-      sheet: options.sheet,
-      ignoreColumn,
+      ...peopleListChoices(options),
       equal: options.equal === true,
     }
     const { entries, totalWeight, fiat, warnings } = await readTableFile(input, choice, options.public === true)
-    await settleWarnings(warnings)
+    warnings.forEach(printWarning)
     const made = createList(asset, claimsEndAt, entries)
     const at = options.rpc ? await locate(await openNetwork(options), made.terms) : null
     await writeLines(out, listLines({ ...made, fiat }))
@@ -123,7 +122,11 @@ async function locate(network: CommandNetwork, terms: DistributionTerms): Promis
 async function readTableFile(file: string, choice: ColumnChoice, isPublic: boolean) {
   try {
     await sizeOf(file) // says why a file cannot be read
-    return readEntries(openPlainTable(file) ?? (await readBytes(file, MAX_TABLE_BYTES)), choice, isPublic)
+    return readEntries(
+      openPlainTable(file, choice.encoding) ?? (await readBytes(file, MAX_TABLE_BYTES)),
+      choice,
+      isPublic,
+    )
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }

@@ -12,7 +12,7 @@ import { connectSales, type ListedPolicy, type PolicyClient } from '@nexus/payme
 import { suggestIdHeader } from '@nexus/payments/policies/premiums/members'
 import type { ListedSale } from '@nexus/payments/policies/premiums/routes'
 import { reasonTexts } from '@nexus/payments/policies/reasons'
-import { readSaleList, type SaleRows, sellList, sumRows, toSoldRow } from '@nexus/payments/policies/sell-list'
+import { readChangedList, type SaleRows, sellList, sumRows, toSoldRow } from '@nexus/payments/policies/sell-list'
 import { remedyOf } from '@nexus/runtime/alarms/alarms'
 import { requirePrivate } from '@nexus/runtime/files/private-file'
 import { httpTransport } from '@nexus/runtime/http/transport'
@@ -55,7 +55,11 @@ interface BuyersRead extends SaleRows {
   keepColumns?(): Promise<void>
 }
 
-async function readBuyers(options: SellOptions, seller: { country: string; currency: string }): Promise<BuyersRead> {
+async function readBuyers(
+  client: PolicyClient,
+  options: SellOptions,
+  seller: { country: string; currency: string },
+): Promise<BuyersRead> {
   const { list, id, name, phone, amount, network, language, place } = options
   if (list === undefined && id && phone && amount) {
     const person = isScoped(id) ? id : scopedId(options.cooperative, id)
@@ -65,7 +69,10 @@ async function readBuyers(options: SellOptions, seller: { country: string; curre
   if (list === undefined || (id ?? name ?? phone ?? network ?? language ?? place) !== undefined)
     throw inputError('usage', 'give either --list with a spreadsheet, or --id, --phone and --amount, or --policy')
   const bytes = await readBytes(list, MAX_BYTES)
-  const read = withFileErrors(list, () => readSaleList(vaultFiles({}).folder, bytes, seller, listChoices(options)))
+  const earlier = await client.rowChanges(options.cooperative)
+  const read = withFileErrors(list, () =>
+    readChangedList(vaultFiles({}).folder, bytes, seller, listChoices(options), earlier),
+  )
   read.warnings.forEach(printWarning)
   const idHeader = read.hasNoIds && listChoices(options).columns?.person !== '' && suggestIdHeader(read.header.names)
   if (idHeader)
@@ -113,7 +120,7 @@ export function sell(options: SellOptions): Promise<void> {
   const cover = options.cover === undefined ? undefined : parseCoverOrPool(options.cover)
   return withBridge(options, async client => {
     const seller = await client.summary()
-    const read = await readBuyers(options, seller)
+    const read = await readBuyers(client, options, seller)
     if (options.place !== undefined && !seller.hasPools)
       throw inputError('usage', '--place needs an entry with "pool" in premiums.offers of the bridge')
     const request = { consent, by, cooperative, cover, payer, retry, confirmed, isTrial }

@@ -1,8 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import { COLUMNS, type Column, headerKey, usualHeader, wordOf } from '@nexus/payments/people/lists/columns'
 import type { Mapping } from '@nexus/payments/people/lists/header'
-import { encodingOption } from '../shared/encoding.ts'
+import { release } from '@nexus/payments/people/lists/people-table'
 import { type Input, oneOf, optional, optionalRepeated } from '../shared/fields.ts'
+import { peopleListOptions } from '../shared/people-list.ts'
 
 function parseColumn(text: string): [Column, string] {
   const [, field = '', header = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? []
@@ -10,6 +11,11 @@ function parseColumn(text: string): [Column, string] {
   if (column) return [column, header.trim()]
   const fields = COLUMNS.map(usualHeader).join(', ')
   throw inputError('bad-option', `invalid --column "${text}": expected FIELD=HEADER, where FIELD is one of ${fields}`)
+}
+
+function parseRow(text: string): number {
+  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text)
+  throw inputError('bad-option', `invalid --release-row "${text}": expected the number of a row, such as 12`)
 }
 
 /** How a list of people is read, by `nexus pay` and `nexus fiat`. */
@@ -24,13 +30,19 @@ export const listOptions = {
     'Whose list this is, if each cooperative numbers its own members. Give the same name each time',
   ),
   amount: optional('amount', 'One amount for everybody, if the list has none, such as 4500'),
-  sheet: optional('name', 'Sheet of the workbook, if several could have the people'),
+  ...peopleListOptions,
+  releaseRow: optionalRepeated(
+    'row',
+    'Row that counts, although it has a remark or an unknown status. Repeat it for others',
+    parseRow,
+  ),
   decimalMark: optional('mark', 'What stands before the decimals of amounts, if that is not clear', oneOf(['.', ','])),
-  ...encodingOption,
 }
 
 export const listChoices = ({
   column = [],
+  ignoreColumn,
+  releaseRow = [],
   amount,
   sheet,
   decimalMark,
@@ -39,6 +51,8 @@ export const listChoices = ({
 }: Input<typeof listOptions>) => ({
   cooperative,
   columns: Object.fromEntries(column),
+  ignoreColumn,
+  corrections: releaseRow.map(release),
   amount,
   sheet,
   decimalMark,

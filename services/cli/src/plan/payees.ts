@@ -5,11 +5,13 @@ import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import type { Plan } from '@nexus/cover/plan/schema'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import type { ListAnswers } from '@nexus/kit/tables/answers'
+import { printWarning } from '@nexus/kit/tables/list'
 import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
 import { inTurns } from '@nexus/payments/formats/name-check'
 import { exchange } from '@nexus/payments/formats/orders/order'
 import type { Template } from '@nexus/payments/formats/template'
-import { type Problem, readPeople } from '@nexus/payments/people/lists/people'
+import { type Problem, readList } from '@nexus/payments/people/lists/people'
 import { readProviderDeposit } from '@nexus/payments/store/onchain/contract'
 import { findEscrow } from '@nexus/payments/store/onchain/deposits'
 import { chooseTemplate } from '@nexus/payments/transfers/choose-template'
@@ -18,11 +20,11 @@ import { bad, type Finding, good, unknown } from '@nexus/runtime/doctor/finding'
 import { tokenOf } from '../fiat/shared.ts'
 import { kindsOf, writeProblems } from '../pay/import.ts'
 import { MAX_BYTES, people as peopleText, withFileErrors } from '../pay/shared.ts'
-import { encodingOption } from '../shared/encoding.ts'
-import { type Input, optional, required } from '../shared/fields.ts'
+import { type Input, optional, optionalRepeated, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emitFindings } from '../shared/findings.ts'
 import { look, lookOptions } from '../shared/look.ts'
+import { peopleListOptions } from '../shared/people-list.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { planIn } from './file.ts'
 
@@ -36,7 +38,8 @@ export const payeesOptions = {
   currency: optional('code', 'currency in which people are paid, such as UGX (default: that of the template)'),
   account: optional('address', 'account of the provider on chain, to check its deposit for bonds too'),
   asset: optional('symbol', 'token of the deposit, if the chain has several'),
-  ...encodingOption,
+  ...peopleListOptions,
+  ignoreColumn: optionalRepeated('name', 'column of the lists that is harmless, as for `nexus pay import`'),
 }
 type PayeesOptions = Input<typeof payeesOptions>
 
@@ -54,7 +57,7 @@ export async function checkPayees(file: string, options: PayeesOptions): Promise
   try {
     const findings: Finding[] = []
     for (const list of new Set(phases.map(({ payees }) => payees)))
-      findings.push(...(await checkList(path.resolve(path.dirname(file), list), template, link, options.encoding)))
+      findings.push(...(await checkList(path.resolve(path.dirname(file), list), template, link, options)))
     findings.push(await checkBalance(phases, template, link, options.rate))
     if (options.account !== undefined) findings.push(await checkDeposit(phases, options.account, options))
     emitFindings(options.json === true, findings)
@@ -63,10 +66,17 @@ export async function checkPayees(file: string, options: PayeesOptions): Promise
   }
 }
 
-async function checkList(file: string, template: Template, link: Link | null, encoding?: string): Promise<Finding[]> {
+async function checkList(
+  file: string,
+  template: Template,
+  link: Link | null,
+  { sheet, encoding, ignoreColumn }: ListAnswers,
+): Promise<Finding[]> {
   const name = path.basename(file)
   const bytes = await readBytes(file, MAX_BYTES)
-  const { people, problems } = withFileErrors(file, () => readPeople(bytes, template, undefined, encoding))
+  const { read, warnings } = withFileErrors(file, () => readList(bytes, template, { sheet, encoding, ignoreColumn }))
+  warnings.forEach(printWarning)
+  const { people, problems } = read
   const refused: Problem[] = []
   let unanswered = 0
   if (link)

@@ -20,7 +20,7 @@ import type { Address, Hex } from 'viem'
 import { openList } from '../distribution/claims.ts'
 import { readBytes } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
-import { readAsking } from '../shared/people-list.ts'
+import { peopleListChoices } from '../shared/people-list.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints } from './hints.ts'
 import { findingWarnings, measurementAdvice } from './measurement-text.ts'
@@ -39,6 +39,7 @@ interface Purchase {
   members?: string | undefined
   onlyMissing?: boolean | undefined
   sheet?: string | undefined
+  encoding?: string | undefined
   ignoreColumn?: readonly string[] | undefined
   beyondBonds?: boolean | undefined
 }
@@ -98,12 +99,18 @@ async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list,
 async function forMembers(
   deps: Deps,
   poolId: Hex,
-  { offer, amount, list, sheet, ignoreColumn, onlyMissing, beyondBonds }: Purchase,
+  { offer, amount, list, sheet, encoding, ignoreColumn, onlyMissing, beyondBonds }: Purchase,
   file: string,
 ) {
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
   const asset = await assetOfPool(deps.network, poolId)
-  const members = await readMembersFile(file, asset, amount, { sheet, ignoreColumn }, coverIdOf(poolId, offer))
+  const members = await readMembersFile(
+    file,
+    asset,
+    amount,
+    { sheet, encoding, ignoreColumn },
+    coverIdOf(poolId, offer),
+  )
   const parameters = { ...sending(deps), poolId, offer, members, onlyMissing, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
   const { missing, insured, partlyInsured, overInsured, unlisted } = prepared.standing
@@ -159,7 +166,7 @@ async function readMembersFile(
   const eachAssets = each === undefined ? undefined : parseAmount(each, asset)
   const bytes = await readBytes(file, MAX_TABLE_BYTES)
   try {
-    return await readAsking(onWarning => readMembers(bytes, asset, eachAssets, { ...options, onWarning }))
+    return readMembers(bytes, asset, eachAssets, peopleListChoices(options))
   } catch (error) {
     if (error instanceof Refusal && error.code === ONLY_PHONES)
       throw inputError('no-column', `${file}: ${error.message}:\n  ${sellByPhoneCommand(coverId)}`, { file })

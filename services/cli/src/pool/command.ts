@@ -7,7 +7,7 @@ import { planWithdraw } from '../legacy/pool/money.ts'
 import { action, build, group } from '../shared/define.ts'
 import { asPayee, flag, optional, orBridge, orName, repeated, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
-import { ignoreColumnOption } from '../shared/people-list.ts'
+import { peopleListOptions } from '../shared/people-list.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress, poolOf } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -171,8 +171,7 @@ export const poolCommands = {
       onlyMissing: flag(
         'with --members: buy only what each member lacks of its sum, so that a table can be repeated or corrected',
       ),
-      sheet: optional('name', 'sheet of the workbook, if several have members'),
-      ...ignoreColumnOption,
+      ...peopleListOptions,
       beyondBonds,
     },
     plan: (input, deps) => planBuy(deps, input.pool, input),

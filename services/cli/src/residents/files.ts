@@ -8,7 +8,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { optional, orName, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readText } from '../shared/files.ts'
-import { ignoreColumnOption, readAsking } from '../shared/people-list.ts'
+import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { parseAddress } from '../shared/suite.ts'
 
 export const EXAMPLE_REGISTER = '0x71c95911e9a5d330f4d621842ec243ee1343292e'
@@ -26,8 +26,7 @@ export const secretOption = {
 }
 export const listOptions = {
   ...secretOption,
-  sheet: optional('name', 'Sheet of the workbook, if several have residents'),
-  ...ignoreColumnOption,
+  ...peopleListOptions,
   personColumn: optional('name', "Column with each person's permanent number, if it is called something else"),
 }
 
@@ -47,7 +46,7 @@ export function parsePerson(text: string): string {
 export async function readList(input: RegisterListOptions & { list: string }) {
   try {
     const bytes = await readBytes(input.list)
-    return await readAsking(onWarning => readRegisterList(bytes, { onWarning, ...input }))
+    return readRegisterList(bytes, { ...input, ...peopleListChoices(input) })
   } catch (error) {
     throw refusalAsInputError(error, { file: input.list })
   }

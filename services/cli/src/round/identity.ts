@@ -11,7 +11,7 @@ import { planAction } from '../shared/declared.ts'
 import { flag, negated, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { listed, rows } from '../shared/output.ts'
-import { ignoreColumnOption, readAsking } from '../shared/people-list.ts'
+import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -29,7 +29,7 @@ async function parseResidents(
   try {
     if (list !== undefined && account === undefined && person === undefined) {
       const bytes = await readBytes(list)
-      return await readAsking(onWarning => readResidents(bytes, { onWarning, ...input }))
+      return readResidents(bytes, { ...input, ...peopleListChoices(input) })
     }
     if (list === undefined && account !== undefined && person !== undefined)
       return [{ account: parseAddress(account).toLowerCase() as Address, person: plainPerson(person) }]
@@ -54,8 +54,7 @@ export const attest = transaction({
     person: optional('id', 'Number of the resident in your register. On chain it becomes a pseudonym'),
     list: optional('file', 'Table of residents instead, as CSV or .xlsx, with columns such as "account" and "person"'),
     revokeUnlisted: flag('Revoke your attestations that the list lacks, in all your identity checks'),
-    sheet: optional('name', 'Sheet of the workbook, if several have residents'),
-    ...ignoreColumnOption,
+    ...peopleListOptions,
     accountColumn: optional('name', 'Name of the column of accounts, if it is called something else'),
     personColumn: optional('name', 'Name of the column of persons, if it is called something else'),
     score: optional(

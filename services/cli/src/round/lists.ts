@@ -16,7 +16,7 @@ import { type Address, getAddress, zeroAddress } from 'viem'
 import { optional, optionalList, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
-import { readAsking } from '../shared/people-list.ts'
+import { peopleListChoices, peopleListOptions } from '../shared/people-list.ts'
 import { publishOption } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
@@ -25,13 +25,13 @@ import type { Deps, Plan, SentCall } from '../shared/write.ts'
 import { tokensAt } from './chain.ts'
 import { BY_REVIEWER, EXAMPLE_ROUND, roundArgument } from './fields.ts'
 
-const sheetOption = { sheet: optional('name', 'Sheet of the workbook, if several have such a list') }
-
-async function readList<T>(file: string, read: (bytes: Uint8Array, options: ListOptions) => T, sheet?: string) {
+async function readList<T>(file: string, read: (bytes: Uint8Array, options: ListOptions) => T, options: ListOptions) {
   const bytes = await readBytes(file)
-  return readAsking(onWarning => read(bytes, { sheet, onWarning })).catch(error => {
+  try {
+    return read(bytes, peopleListChoices(options))
+  } catch (error) {
     throw refusalAsInputError(error, { file })
-  })
+  }
 }
 
 /** A dry run without a key plans for the account that may send. */
@@ -95,12 +95,12 @@ export const review = transaction({
     ),
     reason: optional('text', 'Reason for the rows that have none'),
     ...publishOption,
-    ...sheetOption,
+    ...peopleListOptions,
   },
   sender: 'anyone',
-  async plan({ round, list, reason, publishReason, sheet }, deps) {
+  async plan({ round, list, reason, publishReason, ...choices }, deps) {
     const read = (bytes: Uint8Array, options: ListOptions) => readDecisions(bytes, { ...options, reason })
-    const decisions = await readList(list, read, sheet)
+    const decisions = await readList(list, read, choices)
     const plan = await planDecisions(deps.network, { round, decisions, ...senderOf(deps) })
     const published = publishReason ? await planPublications(deps.network, plan) : { calls: [], warnings: [] }
     const { planned, done, undecidedCount } = plan
@@ -152,14 +152,14 @@ export const remove = transaction({
       'file',
       'Table instead, as CSV or .xlsx, with the columns "account" and "remove" (yes or no). `nexus round report --groups` writes one',
     ),
-    ...sheetOption,
+    ...peopleListOptions,
   },
   sender: 'anyone',
-  async plan({ round, accounts = [], list, sheet }, deps) {
+  async plan({ round, accounts = [], list, ...choices }, deps) {
     if ((list === undefined) === (accounts.length === 0))
       throw inputError('usage', 'give either the accounts of the donors, or a table of them with --list FILE')
     const named = [...new Set(accounts.map(account => getAddress(account)))].map(account => ({ line: 0, account }))
-    const donors = list === undefined ? named : await readList(list, readRemovals, sheet)
+    const donors = list === undefined ? named : await readList(list, readRemovals, choices)
     const tokens = await tokensAt(deps.network, round)
     const plan = await planChecked(() => planRemoval(deps.network, { round, donors, ...senderOf(deps) }))
     const { next } = plan

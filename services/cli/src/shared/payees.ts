@@ -7,6 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import { asPayee, flag, type Input, optional } from './fields.ts'
 import { readBytes, writeBytes } from './files.ts'
 import { withChainErrors } from './network.ts'
+import { peopleListChoices, peopleListOptions } from './people-list.ts'
 
 export const againOption = {
   again: flag(
@@ -24,7 +25,9 @@ export const tableOptions = {
   table: asPayee(
     optional('file', 'Table of up to 64 payees, as CSV or a workbook, with the columns "address" and "amount"'),
   ),
-  sheet: asPayee(optional('name', 'With --table: the sheet of the workbook')),
+  sheet: asPayee(peopleListOptions.sheet),
+  encoding: asPayee(peopleListOptions.encoding),
+  ignoreColumn: asPayee(peopleListOptions.ignoreColumn),
   repeat: asPayee(optional('id', 'Pay the table of this earlier vote again, or "last" for the newest that was paid')),
   ...againOption,
 }
@@ -37,15 +40,18 @@ interface TableSource {
 
 /** The payments of `--table` or `--repeat`. Warnings about the file go to stderr. */
 export async function readTableOptions(
-  { table, sheet, repeat }: Input<typeof tableOptions>,
+  { table, repeat, ...choices }: Input<typeof tableOptions>,
   { readHistory, ...tokens }: TableSource,
 ): Promise<readonly Payment[]> {
-  if (table === undefined && (sheet ?? tokens.token) !== undefined)
-    throw inputError('usage', '--repeat pays the same tokens and amounts again: leave out --sheet and --token')
+  if (table === undefined && (choices.sheet ?? choices.encoding ?? choices.ignoreColumn ?? tokens.token) !== undefined)
+    throw inputError(
+      'usage',
+      '--repeat pays the same tokens and amounts again: leave out --sheet, --encoding, --ignore-column and --token',
+    )
   if (table === undefined) return withChainErrors(async () => findTable(await readHistory(), repeat ?? 'last'))
   if (repeat !== undefined) throw inputError('usage', 'give either --table or --repeat')
   const { readPayeeTable } = await import('@nexus/governance/treasury/payee-table')
-  const { payments, warnings } = readPayeeTable(await readBytes(table), { ...tokens, sheet })
+  const { payments, warnings } = readPayeeTable(await readBytes(table), { ...tokens, ...peopleListChoices(choices) })
   for (const warning of warnings) process.stderr.write(`warning: ${table}: ${warning}\n`)
   return payments
 }

@@ -1,46 +1,51 @@
-/** What the commands share that read a list of people with accounts. */
+/** The options of every command that reads a list of people with accounts, and the answers that it keeps. */
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { makeFolder, temporaryName } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
-import { printWarning } from '@nexus/kit/tables/list'
-import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { repeated } from './fields.ts'
-import { terminalQuestions } from './questions.ts'
+import type { KeptAnswers, ListAnswers } from '@nexus/kit/tables/answers'
+import type { ListOptions } from '@nexus/kit/tables/list'
+import { nexusHome } from '@nexus/runtime/files/home'
+import { z } from 'zod'
+import { encodingOption } from './encoding.ts'
+import { optional, optionalRepeated } from './fields.ts'
 
-export const ignoreColumnOption = {
-  ignoreColumn: repeated(
+export const peopleListOptions = {
+  sheet: optional('name', 'Sheet of the workbook, if several have such a list'),
+  ...encodingOption,
+  ignoreColumn: optionalRepeated(
     'name',
-    'Column that looks like a status, such as "deceased", and means something else; can be repeated',
+    'Column that is harmless, although it could hold a status, a remark, the amount or the account. Repeat it for others. It is kept for the next table with these headers',
   ),
 }
 
-/** Prints a list's warnings. In a terminal, an unknown status is a question instead. @throws NexusError `unknown-status` */
-export async function settleWarnings(
-  warnings: readonly ListWarning[],
-  input = process.stdin,
-  output: NodeJS.WriteStream = process.stderr,
-): Promise<void> {
-  const doubts = input.isTTY ? warnings.filter(({ code }) => code === 'unknown-status') : []
-  for (const warning of warnings) if (!doubts.includes(warning)) printWarning(warning)
-  if (doubts.length === 0) return
-  const questions = terminalQuestions(input, output)
+const answersFile = () => path.join(nexusHome(), 'harmless-columns.json')
+
+function readAnswers(): Record<string, string[]> {
+  const file = answersFile()
+  if (!existsSync(file)) return {}
   try {
-    for (const { message } of doubts) {
-      const text = `${message}. Is that right (yes or no)?`
-      const isRight = await questions.ask(undefined, {
-        flag: '--ignore-column',
-        text,
-        read: answer => /^y(es)?$/i.test(answer),
-      })
-      if (!isRight) throw inputError('unknown-status', `${message}. Remove those that must not count, and try again`)
-    }
-  } finally {
-    questions.close()
+    return z.record(z.string(), z.array(z.string())).parse(JSON.parse(readFileSync(file, 'utf8')))
+  } catch (cause) {
+    throw inputError('bad-config', `${file} cannot be read: delete it, and give --ignore-column again`, { file }, cause)
   }
 }
 
-/** Reads a list, and settles its warnings. */
-export async function readAsking<T>(read: (onWarning: (warning: ListWarning) => void) => T): Promise<T> {
-  const warnings: ListWarning[] = []
-  const result = read(warning => warnings.push(warning))
-  await settleWarnings(warnings)
-  return result
+const kept: KeptAnswers = {
+  get: header => readAnswers()[header],
+  set(header, columns) {
+    const file = answersFile()
+    const temporary = temporaryName(file)
+    makeFolder(path.dirname(file))
+    writeFileSync(temporary, JSON.stringify({ ...readAnswers(), [header]: columns }), { mode: 0o600 })
+    renameSync(temporary, file)
+  },
 }
+
+/** What a reader of lists takes from `peopleListOptions`. */
+export const peopleListChoices = ({ sheet, encoding, ignoreColumn }: ListAnswers): ListOptions => ({
+  sheet,
+  encoding,
+  ignoreColumn,
+  kept,
+})

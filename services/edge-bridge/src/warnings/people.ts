@@ -1,8 +1,10 @@
 import { readPhone } from '@nexus/kit/destination'
 import { readLimited } from '@nexus/kit/read-file'
 import { languageOf } from '@nexus/kit/sms-languages'
-import { formatLines, openList } from '@nexus/kit/tables/list'
-import type { ListWarning } from '@nexus/kit/tables/sheets'
+import { formatLines } from '@nexus/kit/tables/bad-rows'
+import { openList } from '@nexus/kit/tables/list'
+import { Refusal } from '@nexus/kit/tables/refusal'
+import { type ListWarning, SheetQuestion } from '@nexus/kit/tables/sheets'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms/alarms'
 import type { WarningConfig } from './config.ts'
 
@@ -30,33 +32,54 @@ const COLUMNS = {
   phone: { names: PHONE, isLeftmost: true, ifMissing: 'no column of phone numbers: call it "phone" in the header' },
   language: { names: LANGUAGE, isLeftmost: true },
 }
-/** A status only gives a note: a refused list would leave everybody without a warning. */
 const LIST = {
   noun: 'people',
   maxRows: Number.POSITIVE_INFINITY,
   mayBeEmpty: true,
   columns: COLUMNS,
-  statuses: 'warn',
+  readsStatuses: true,
 } as const
 
 /**
- * A wrong phone keeps nobody else from being warned.
+ * A refused list would leave everybody without a warning. So a wrong phone stops no other, a status only gives a note, and
+ * the people of all sheets are warned unless the settings name one.
  * @returns as `problems` who cannot be warned, and as `notes` what else is unusual in the file
  * @throws Error that says why nobody can be read
  */
 export function readPeople({ file, country, sheet }: NonNullable<WarningConfig['people']>) {
   const people = new Map<string, Warned>()
-  const wrongRows: number[] = []
   const problems: string[] = []
   const notes: string[] = []
-  const onWarning = ({ code, message }: ListWarning) => (code === 'other-list' ? problems : notes).push(message)
-  openList(readLimited(file), LIST, { sheet, onWarning }).readRows(({ cell, line }) => {
-    const found = readPhone(cell('phone'), country)
-    if ('to' in found) people.set(found.to, { phone: found.to, language: cell('language') })
-    else wrongRows.push(line)
-  })
-  if (wrongRows.length > 0)
-    problems.unshift(`${wrongRows.length} people cannot be warned: correct the phone in rows ${formatLines(wrongRows)}`)
+  const bytes = readLimited(file)
+  function readSheet(name: string | undefined, where = ''): void {
+    const wrongRows: number[] = []
+    const onWarning = ({ code, message }: ListWarning) =>
+      (code === 'other-list' ? problems : notes).push(where + message)
+    openList(bytes, LIST, { sheet: name, onWarning, onDoubt: onWarning }).readRows(({ cell, line }) => {
+      const found = readPhone(cell('phone'), country)
+      if ('to' in found) people.set(found.to, { phone: found.to, language: cell('language') })
+      else wrongRows.push(line)
+    })
+    if (wrongRows.length > 0)
+      problems.unshift(
+        `${where}${wrongRows.length} people cannot be warned: correct the phone in rows ${formatLines(wrongRows)}`,
+      )
+  }
+  try {
+    readSheet(sheet)
+  } catch (error) {
+    if (!(error instanceof SheetQuestion) || sheet !== undefined) throw error
+    const { choices } = error.question
+    notes.push(`the people of these sheets are warned: ${choices.join(', ')}`)
+    for (const name of choices)
+      try {
+        readSheet(name, `sheet "${name}": `)
+      } catch (refusal) {
+        if (!(refusal instanceof Refusal)) throw refusal
+        problems.push(`sheet "${name}": ${refusal.message}`)
+      }
+    if (people.size === 0) throw error
+  }
   return { people: [...people.values()], problems, notes }
 }
 

@@ -54,7 +54,7 @@ function readByHeadings(bytes: Uint8Array, personHeadings: readonly string[], op
   const checkDuplicate = createDuplicateCheck(options)
   const { header, readRows } = openList(
     bytes,
-    { noun: 'residents', maxRows: MAX_RESIDENTS, columns, statuses: 'refuse' },
+    { noun: 'residents', maxRows: MAX_RESIDENTS, columns, readsStatuses: true },
     options,
   )
   readRows(({ cell, line }) => {

@@ -7,6 +7,7 @@ import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { hashReason, readReasons } from '@nexus/actions/reasons'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { visibleText } from '@nexus/kit/printable'
 import { type Address, isAddressEqual, stringToHex } from 'viem'
 import { say } from '../actions/messages.ts'
 import { reviewCall } from '../actions/projects.ts'
@@ -185,7 +186,8 @@ export function tableOfApplications(applicants: readonly Applicant[]): string[][
       .map(one => {
         const { name, description } = dossierOf(one)
         const warning = namesakes.has(one.applicant) ? 'another application has this name' : ''
-        return [one.applicant, '', '', name ?? '', name ? (description ?? '') : one.uri, warning, one.dossierHash]
+        const texts = [name, name ? description : one.uri].map(text => visibleText(text) ?? '')
+        return [one.applicant, '', '', ...texts, warning, one.dossierHash]
       }),
   ]
 }

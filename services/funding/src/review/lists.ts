@@ -1,28 +1,42 @@
 /** Reads the reviewer's two lists from spreadsheets: decisions on applications, and donors to remove. */
 import { accountOf } from '@nexus/kit/tables/account'
 import { columnName } from '@nexus/kit/tables/header'
+import { labelOf } from '@nexus/kit/tables/header-words'
 import { hasExtraCells, type ListOptions, openList } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
+import { isNo, isYes } from '@nexus/kit/tables/status-words'
+import { plainWords, wordSet } from '@nexus/kit/tables/words'
 import { type Address, getAddress, type Hex } from 'viem'
 
 const MAX_ROWS = 100_000
 const ACCOUNTS = ['account', 'wallet', 'wallet address', 'account address', 'address']
-const YES = ['yes', 'y', 'true', '1', 'sí', 'si', 'oui', 'ndiyo', 'نعم']
-const NO = ['no', 'n', 'false', '0', 'non', 'hapana', 'لا']
-const ACCEPT = [...YES, 'accept', 'accepted', 'approve', 'approved']
-const REJECT = [...NO, 'reject', 'rejected', 'decline', 'declined']
-const UNDECIDED = ['', 'waiting', 'pending', 'undecided']
-const REMOVE = [...YES, 'x', 'remove', '✓', '✔']
-const KEEP = [...NO, '', 'keep']
-/** Columns that cannot be a choice among the rows. */
-const REMARKS = ['', 'reason', 'note', 'notes', 'comment', 'name']
+/** Words in other languages than English are model-translated. */
+const isAccept = wordSet(
+  'accept, accepted, approve, approved, accepter, accepté, acceptée, approuvé, aceptar, aceptado, aceptada, aprobado, aceitar, aceite, aceito, aprovado, kubali, مقبول',
+)
+const isReject = wordSet(
+  'reject, rejected, decline, declined, rejeter, rejeté, rejetée, refusé, rechazar, rechazado, rechazada, rejeitar, rejeitado, recusado, kataa, مرفوض',
+)
+const isUndecided = wordSet('waiting, pending, undecided')
+/** The columns that a list of removals can have without one of marks. */
+const DESCRIPTIONS = ['reason', 'name']
 
-const wordOf = (cell: string) =>
-  cell
-    .normalize('NFKC')
-    .toLowerCase()
-    .replace(/(?<=\p{L})\.$/u, '')
+/** A cross means "accept" to some, and "reject" to others. So does a sign that has no word, such as a minus. */
+function readDecision(text: string): 'accept' | 'reject' | 'undecided' | undefined {
+  if (text === '' || isUndecided(text)) return 'undecided'
+  if (/^(x|eligible)\.?$|^[-+]/i.test(text)) return undefined
+  return isYes(text) || isAccept(text) ? 'accept' : isNo(text) || isReject(text) ? 'reject' : undefined
+}
+
+/** "OK" beside a donor does not ask to remove her. */
+function readMark(text: string): 'remove' | 'keep' | undefined {
+  const word = plainWords(text)
+  if (text === '' || isNo(text) || word === 'keep') return 'keep'
+  const isTicked = isYes(text) && !/^(ok|eligible)$/.test(word) && !text.startsWith('-')
+  return isTicked || word === 'remove' || /^[✓✔]$/.test(text) ? 'remove' : undefined
+}
+
 const refuse = (code: string, line: number, what: string) => new Refusal(code, `line ${line}: ${what}`, { line })
 
 function requireWholeRow(isSplit: boolean, line: number): void {
@@ -49,24 +63,31 @@ export function readDecisions(bytes: Uint8Array, options: DecisionListOptions = 
   const columns = {
     applicant: {
       names: ['applicant', ...ACCOUNTS, 'recipient'],
+      role: 'account',
       ifMissing: 'no column of applicants: call it "applicant" in the header',
     },
     decision: {
-      names: ['decision', 'verdict', 'status'],
+      names: ['decision', 'verdict', 'status', 'décision', 'decisión', 'decisão', 'uamuzi', 'القرار'],
+      role: 'mark',
+      meaning: readDecision,
       ifMissing: 'no column of decisions: call it "decision" in the header, and write accept or reject in it',
     },
-    reason: { names: ['reason'] },
+    reason: { names: ['reason', 'motif', 'motivo', 'sababu', 'السبب'] },
     dossier: { names: ['dossier', 'dossier hash', 'dossierhash'] },
-  }
-  const list = openList(bytes, { columns, noun: 'applications', maxRows: MAX_ROWS }, { asksForSheet: true, ...options })
+  } as const
+  const list = openList(bytes, { columns, noun: 'applications', maxRows: MAX_ROWS }, options)
   const decisions = new Map<Address, Decision>()
   list.readRows(({ line, cell, fields }) => {
     requireWholeRow(hasExtraCells(fields, list.header), line)
-    const word = wordOf(cell('decision'))
-    if (UNDECIDED.includes(word)) return
-    const isAccepted = ACCEPT.includes(word)
-    if (!isAccepted && !REJECT.includes(word))
-      throw refuse('bad-decision', line, `unknown decision "${excerpt(word)}": write accept or reject, or nothing`)
+    const decision = readDecision(cell('decision'))
+    if (decision === 'undecided') return
+    if (!decision)
+      throw refuse(
+        'bad-decision',
+        line,
+        `unknown decision "${excerpt(cell('decision'))}": write accept or reject, or nothing`,
+      )
+    const isAccepted = decision === 'accept'
     const applicant = getAddress(accountOf(cell('applicant'), line))
     const reason = cell('reason') || options.reason
     if (!reason || isSpreadsheetError(reason))
@@ -97,27 +118,26 @@ export function readRemovals(bytes: Uint8Array, options: ListOptions = {}): List
   const columns = {
     account: {
       names: ['donor', 'voter', 'contributor', ...ACCOUNTS],
+      role: 'account',
       ifMissing: 'no column of accounts: call it "account" in the header',
     },
-    remove: { names: ['remove', 'remove?'] },
-  }
-  const list = openList(bytes, { columns, noun: 'donors', maxRows: MAX_ROWS }, { asksForSheet: true, ...options })
-  const { names, places } = list.header
-  const hasMarks = places.get('remove') !== -1
-  const unknown = names.find((name, at) => at !== places.get('account') && !REMARKS.includes(columnName(name)))
-  if (!hasMarks && unknown !== undefined)
-    throw new Refusal(
-      'no-column',
-      `the list has the column "${excerpt(unknown)}", and none that says who is to be removed: add a column "remove" with yes in those rows, or keep only the accounts`,
-    )
+    remove: { names: ['remove', 'remove?'], role: 'mark', meaning: readMark },
+  } as const
+  const list = openList(bytes, { columns, noun: 'donors', maxRows: MAX_ROWS }, options)
+  const hasMarks = list.header.places.get('remove') !== -1
+  if (!hasMarks) requireOnlyAccounts(list)
   const rows = new Map<Address, ListedDonor & { isMarked: boolean }>()
   list.readRows(({ line, cell, fields }) => {
     requireWholeRow(hasExtraCells(fields, list.header), line)
-    const word = wordOf(cell('remove'))
-    const isMarked = !hasMarks || REMOVE.includes(word)
-    if (!isMarked && !KEEP.includes(word))
-      throw refuse('bad-mark', line, `unknown mark "${excerpt(word)}" under "remove": write yes or no, or nothing`)
-    if (!isMarked && word === '') return
+    const mark = hasMarks ? readMark(cell('remove')) : 'remove'
+    if (!mark)
+      throw refuse(
+        'bad-mark',
+        line,
+        `unknown mark "${excerpt(cell('remove'))}" under "remove": write yes or no, or nothing`,
+      )
+    if (hasMarks && cell('remove') === '') return
+    const isMarked = mark === 'remove'
     const account = getAddress(accountOf(cell('account'), line))
     const other = rows.get(account)
     if (!other) rows.set(account, { line, account, isMarked })
@@ -131,4 +151,27 @@ export function readRemovals(bytes: Uint8Array, options: ListOptions = {}): List
   const marked = [...rows.values()].flatMap(({ isMarked, ...donor }) => (isMarked ? donor : []))
   if (marked.length > 0) return marked
   throw new Refusal('no-rows', 'no row is marked: write yes in the column "remove" for each false donor')
+}
+
+/** A reason that only some rows have is a choice among them. @throws Refusal `no-column` */
+function requireOnlyAccounts(list: ReturnType<typeof openList<'account' | 'remove'>>): void {
+  const { names, places } = list.header
+  const isDescription = (place: number, text: string) =>
+    DESCRIPTIONS.includes(columnName(names[place] ?? '')) && readMark(text) === undefined && !/\bkeep\b/i.test(text)
+  const filled = new Set<number>()
+  const doubtful = new Set<number>()
+  list.eachRow(({ fields }) => {
+    for (let place = 0; place < Math.max(fields.length, names.length); place++) {
+      const text = fields[place]?.trim() ?? ''
+      // An empty cell under "remove later?" marks nobody, so a header alone is a doubt.
+      if (text !== '' || !(names[place] ?? '').match(/^\s*(reason|name|notes?|comment)?\s*$/i)) filled.add(place)
+      if (!isDescription(place, text)) doubtful.add(place)
+    }
+  })
+  const unknown = [...doubtful].filter(place => filled.has(place) && place !== places.get('account'))
+  if (unknown.length > 0)
+    throw new Refusal(
+      'no-column',
+      `${unknown.map(place => `"${excerpt(labelOf(names, place))}"`).join(' and ')} could say who is to be removed: add a column "remove" with yes in those rows, or keep only the accounts`,
+    )
 }

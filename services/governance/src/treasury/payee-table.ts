@@ -4,80 +4,100 @@ import { sumAssets } from '@nexus/kit/bigint'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { accountOf } from '@nexus/kit/tables/account'
-import { isZip } from '@nexus/kit/tables/archive'
-import { columnName, headerCandidates, type NamedHeader } from '@nexus/kit/tables/header'
-import { formatLines, hasExtraCells, type ListRow, openList, tidy } from '@nexus/kit/tables/list'
-import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
+import { formatLines } from '@nexus/kit/tables/bad-rows'
+import { headerCandidates, type NamedHeader } from '@nexus/kit/tables/header'
+import { wordsOf } from '@nexus/kit/tables/header-words'
+import { hasExtraCells, type ListOptions, type ListRow, openList, tidy } from '@nexus/kit/tables/list'
+import { agreedMarkOf } from '@nexus/kit/tables/list-amounts'
+import { plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { plainWords } from '@nexus/kit/tables/words'
 import { getAddress } from 'viem'
 import { type Payment, requirePayable } from './payments.ts'
 
 /** A longer file is refused without counting its rows. */
 const MAX_ROWS = 10_000
 
-const ACCOUNT_NAMES = ['address', 'wallet address', 'wallet', 'account', 'receiver', 'recipient', 'to', 'payee']
 const UNIT_IN_HEADER = /\s*(?:\((.+)\)|\[(.+)\]| in (\S+))$/i
-
-const AMOUNT_NAMES = ['amount', 'value', 'sum', 'salary']
 const ADDRESS = /^0x[\da-f]{40}$/i
 const TOTAL = /^(grand |sub-?)?(total|sum):?$/i
+const DOLLARS = /^(usd|us\$|\$)$/i
 
-const withoutUnit = (field: string): string => columnName(field.trim().replace(UNIT_IN_HEADER, ''))
+const spell = (field: string): string => wordsOf(field).join(' ')
+const withoutUnit = (field: string): string => spell(field.trim().replace(UNIT_IN_HEADER, ''))
+const headers = (names: string): string[] => names.split(',').map(plainWords)
 
+/** Headers in other languages than English are model-translated. */
 const columns = {
-  account: { names: ACCOUNT_NAMES, ifMissing: 'there is no column of accounts: call it "address"' },
+  account: {
+    names:
+      headers(`address, wallet address, wallet, account, receiver, recipient, to, payee, adresse, portefeuille, compte, dirección, billetera,
+      cuenta, endereço, carteira, conta, anwani, akaunti, العنوان, المحفظة, الحساب, አድራሻ`),
+    spellings: [spell],
+    role: 'account',
+    ifMissing: 'there is no column of accounts: call it "address"',
+  },
   amount: {
-    names: AMOUNT_NAMES,
+    names: headers(
+      'amount, value, sum, salary, montant, salaire, monto, importe, salario, valor, montante, kiasi, المبلغ, መጠን',
+    ),
     spellings: [withoutUnit],
+    role: 'amount',
     ifMissing: 'there is no column of amounts: call it "amount"',
   },
-  token: { names: ['token address', 'token', 'asset', 'currency', 'symbol', 'unit'] },
-}
+  token: {
+    names: headers(
+      'token address, token, token symbol, asset, currency, currency code, ccy, coin, symbol, unit, devise, moneda, moeda, sarafu, العملة',
+    ),
+    spellings: [spell],
+    role: 'token',
+  },
+} as const
 type Row = ListRow<keyof typeof columns>
 type Header = NamedHeader<keyof typeof columns>
 
-export interface PayeeTableOptions {
+export interface PayeeTableOptions extends Omit<ListOptions, 'onWarning' | 'onDoubt'> {
   /** The tokens that rows can name. */
   tokens: readonly Asset[]
   /** For rows that name none. By default it is the only one of `tokens`. */
   token?: Asset | undefined
-  sheet?: string | undefined
 }
 
 const refuse = (line: number, what: string) => new Refusal('bad-row', `line ${line}: ${what}`, { line })
 
-/** Takes `1,200.50 USDC` and `USDC 1,200.50` apart. */
+/** Takes `1,200.50 USDC`, `USDC 1,200.50` and `$1,200.50` apart. */
 function splitAmount(text: string): { value: string; unit: string | undefined } {
-  const [, before, value = text, after] =
-    /^(?:([A-Za-z][\w.]*)\s+)?(.*?\d)(?:\s*([A-Za-z]{2}[\w.]*))?$/.exec(text.slice(0, 200)) ?? []
+  const [, word, sign, value = text, after] =
+    /^(?:([A-Za-z][\w.]*)\s+|([A-Z]{0,2}\p{Sc})\s*)?(.*?\d)(?:\s*([A-Za-z]{2}[\w.]*|\p{Sc}))?$/u.exec(
+      text.slice(0, 200),
+    ) ?? []
+  const before = word ?? sign
   return before && after ? { value: text, unit: undefined } : { value, unit: before ?? after }
 }
 
-/** In much of the world, 1.500 means 1500. Only a workbook stores its numbers alike everywhere. */
-function findDecimalMark(rows: readonly Row[], isLocal: boolean): DecimalMark {
-  const cells = rows.map(({ line, cell }) => ({ line, value: splitAmount(cell('amount')).value }))
-  const marked = cells.filter(({ value }) => /[.,]/.test(value))
-  const first = marked.find(({ value }) => value.includes('.'))
-  if (first && isLocal && marked.every(({ value }) => /^[1-9]\d{0,2}[.,]\d{3}$/.test(value)))
-    throw refuse(
-      first.line,
-      `"${first.value}" can be a whole number or a decimal: write it without the point, or with two or four decimals`,
-    )
-  return decimalMarkOf(cells)
+const defaultToken = ({ tokens, token }: PayeeTableOptions) => token ?? (tokens.length === 1 ? tokens[0] : undefined)
+const isDollar = ({ symbol }: Asset): boolean => /usd|dai$/i.test(symbol)
+
+function findToken({ tokens }: PayeeTableOptions, text: string): Asset | undefined {
+  return tokens.find(one => [one.symbol, one.address].some(name => name.toLowerCase() === text.toLowerCase()))
 }
 
 /** @param named by the header, the amount's cell and the token's cell. They must agree */
-function chooseToken({ tokens, token }: PayeeTableOptions, named: readonly string[], line: number): Asset {
-  const known = tokens.map(({ symbol }) => symbol).join(', ')
-  const found = named.map(text => {
-    const isNamed = (one: Asset) => [one.symbol, one.address].some(name => name.toLowerCase() === text.toLowerCase())
-    const match = tokens.find(isNamed)
-    if (!match) throw refuse(line, `"${excerpt(text)}" is no token that can be paid here: use ${known}`)
-    return match
+function chooseToken(options: PayeeTableOptions, named: readonly string[], line: number): Asset {
+  const known = options.tokens.map(({ symbol }) => symbol).join(', ')
+  const dollars = options.tokens.filter(isDollar)
+  const inDollars = named.filter(text => dollars.length > 0 && DOLLARS.test(text) && !findToken(options, text))
+  const found = named.flatMap(text => {
+    const match = findToken(options, text)
+    if (match || inDollars.includes(text)) return match ?? []
+    throw refuse(line, `"${excerpt(text)}" is no token that can be paid here: use ${known}`)
   })
-  const [chosen = token ?? (tokens.length === 1 ? tokens[0] : undefined)] = found
+  const [chosen = defaultToken(options) ?? (inDollars.length > 0 && dollars.length === 1 ? dollars[0] : undefined)] =
+    found
   if (!chosen) throw refuse(line, `the token is not named: add a column "token" with one of ${known}`)
   if (found.some(one => one !== chosen)) throw refuse(line, `the row names different tokens: ${named.join(' and ')}`)
+  if (inDollars.length > 0 && !isDollar(chosen))
+    throw refuse(line, `the amount is in dollars, and ${chosen.symbol} is no dollar`)
   return chosen
 }
 
@@ -95,44 +115,24 @@ function requireHeaderFirst(text: string, { headerLine, delimiter, places }: Hea
   }
 }
 
-/** Of a gross and a net amount, or an old and a new account, only the treasurer knows which is meant. */
-function requireClearColumns({ names, headerLine }: Header, rows: readonly Row[]): void {
-  const rivals = {
-    amounts: names.filter(name => AMOUNT_NAMES.includes(withoutUnit(name))),
-    accounts: names.filter(
-      (name, n) => ACCOUNT_NAMES.includes(columnName(name)) && rows.some(({ fields }) => ADDRESS.test(tidy(fields[n]))),
-    ),
-  }
-  for (const [what, found] of Object.entries(rivals)) {
-    const list = found.map(name => `"${excerpt(name)}"`).join(' and ')
-    if (found.length > 1) throw refuse(headerLine, `${list} can each hold the ${what}: rename all but the right one`)
-  }
-}
-
-/** Without quotes, `1,200.50` spills into the next column. The row is then too long, or has the only number in that column. */
-function hasSplitAmount({ line, fields }: Row, { delimiter, places, names }: Header, rows: readonly Row[]): boolean {
-  const place = places.get('amount') ?? -1
-  const [amount = '', next = ''] = fields.slice(place)
-  if (delimiter !== ',' || !/^\d+(\.\d{3})*$/.test(amount) || !/^(\d{1,3}|\d{3}\.\d+)$/.test(next)) return false
-  const others = rows.filter(other => other.line !== line && !isTotal(other))
-  const hasNumber = (other: Row) => /^[\d.]+$/.test(tidy(other.fields[place + 1]))
-  if (fields.length > names.length || others.some(other => other.fields.length < fields.length)) return true
-  return !others.some(hasNumber)
-}
-
 function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (message: string) => void): Payment[] {
   const onWarning = ({ message }: { message: string }) => warn(message)
-  const listOptions = { sheet: options.sheet, asksForSheet: true, onWarning }
-  const { table, header, eachRow, readRows } = openList(
+  const meaning = (text: string) => (text === '' ? defaultToken(options) : findToken(options, text))?.address ?? text
+  const { table, header, isWorkbook, eachRow, readRows } = openList(
     bytes,
-    { noun: 'payees', maxRows: MAX_ROWS, columns },
-    listOptions,
+    {
+      noun: 'payees',
+      maxRows: MAX_ROWS,
+      columns: { ...columns, token: { ...columns.token, meaning } },
+      readsStatuses: true,
+      hasOwnNotes: true,
+    },
+    { ...options, onWarning },
   )
   requireHeaderFirst(table.start, header)
-  const rows: Row[] = []
-  eachRow(row => rows.push({ ...row, fields: [...row.fields] }))
-  requireClearColumns(header, rows)
-  const mark = findDecimalMark(rows, !isZip(bytes) || header.delimiter === ';')
+  const amounts: { line: number; value: string }[] = []
+  eachRow(({ line, cell }) => amounts.push({ line, value: splitAmount(cell('amount')).value }))
+  const mark = agreedMarkOf(amounts, 'amount', isWorkbook && header.delimiter !== ';')
   const amountHeader = header.names[header.places.get('amount') ?? -1] ?? ''
   const headerUnit = UNIT_IN_HEADER.exec(amountHeader.trim())?.slice(1).find(Boolean)
   const hasTokenColumn = header.places.get('token') !== -1
@@ -157,8 +157,6 @@ function readPayments(bytes: Uint8Array, options: PayeeTableOptions, warn: (mess
     const { line, cell, fields } = row
     if (hasExtraCells(fields, header))
       throw refuse(line, 'it has more cells than the header: put an amount with a comma in quotes')
-    if (!isZip(bytes) && hasSplitAmount(row, header, rows))
-      throw refuse(line, 'a comma may have split its amount: put the amount in quotes, or write it like 1200.00')
     if (isTotal(row)) return void totals.push({ row, count: payments.length })
     const to = getAddress(accountOf(cell('account'), line))
     // Other programs mean the chain's own currency by an empty cell.

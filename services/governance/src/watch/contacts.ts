@@ -2,7 +2,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import type { Columns } from '@nexus/kit/tables/header'
-import { hasExtraCells, openList, tidy } from '@nexus/kit/tables/list'
+import { hasExtraCells, openList, printWarning, tidy } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { decodeText } from '@nexus/kit/tables/text'
 import { channelsSchema } from '@nexus/runtime/alerts/config'
@@ -129,7 +129,11 @@ function visitJson(json: string, names: ContactNames, take: Take): void {
 }
 
 function visitTable(bytes: Uint8Array, names: ContactNames, take: Take): void {
-  const { header, readRows } = openList(bytes, { columns, noun: 'contacts', maxRows: MAX_ROWS, mayBeEmpty: true })
+  const { header, readRows } = openList(
+    bytes,
+    { columns, noun: 'contacts', maxRows: MAX_ROWS, mayBeEmpty: true },
+    { onDoubt: printWarning },
+  )
   readRows(({ cell, fields, line }) =>
     take(() => {
       if (hasExtraCells(fields, header))

@@ -2,6 +2,7 @@
 import { type Dialect, plainName } from './dialect.ts'
 import { recordAt } from './records.ts'
 import { excerpt, Refusal } from './refusal.ts'
+import type { Role, RoleColumn } from './rival-columns.ts'
 
 const DELIMITERS = [',', ';', '\t', '|'] as const
 const ALL_DELIMITERS = [...DELIMITERS, ' '] as const
@@ -58,6 +59,10 @@ export interface ColumnSpec {
   spellings?: readonly ((field: string) => string)[]
   /** The header that the user has named instead. */
   chosen?: string | undefined
+  /** What it decides. An unread column that could hold the same stops the list, unless the user has chosen this one. */
+  role?: Role
+  /** As in `RoleColumn`. */
+  meaning?: RoleColumn['meaning']
   /** The error for a list without it. An optional column has none. */
   ifMissing?: string | undefined
 }
@@ -91,7 +96,7 @@ export function findColumns<Column extends string>(text: string, columns: Column
   return best
 }
 
-const listColumns = <Column extends string>(columns: Columns<Column>) => Object.keys(columns) as Column[] // its own keys
+export const listColumns = <Column extends string>(columns: Columns<Column>) => Object.keys(columns) as Column[] // its own keys
 
 function findPlace(fields: readonly string[], spec: ColumnSpec): number {
   const { names, chosen, isLeftmost, spellings = [plainName, columnName] } = spec

@@ -1,28 +1,23 @@
-/** Reads a list of people. Callers name their columns and check their cells. */
-import { type Columns, findColumns, type ListHeader, requireColumns } from './header.ts'
+/** Reads a list of people or accounts. Callers name their columns and check their cells. */
+import type { KeptAnswers, ListAnswers } from './answers.ts'
+import { type BadRow, formatLines, MAX_BAD_ROWS, refuseBadRows } from './bad-rows.ts'
+import { type Columns, findColumns, type ListHeader, listColumns, type NamedHeader, requireColumns } from './header.ts'
+import { findLabels, isRemarks, labelOf } from './header-words.ts'
+import { createSplitCheck, SPLIT_AMOUNT } from './list-amounts.ts'
 import type { Visit } from './records.ts'
-import { Refusal } from './refusal.ts'
+import { excerpt, Refusal } from './refusal.ts'
+import { describeRivals, findRivals, type RoleColumn } from './rival-columns.ts'
 import { chooseSheet, type ListWarning } from './sheets.ts'
-import { createStatusCheck } from './statuses.ts'
-import { type Table, textTable } from './table.ts'
+import { createStatusCheck, type Objection } from './statuses.ts'
+import { type EachRecord, recordsBelow, type Table, textTable } from './table.ts'
+import { plainWords } from './words.ts'
 
-/** So many bad rows come with their reason; the others with their line. */
-const MAX_REASONS = 20
-/** With more, a whole column is wrong, and reading on would only take time. */
-const MAX_BAD_ROWS = 1_000
-
-export interface ListOptions {
-  /** The sheet of a workbook, if several have a list. */
-  sheet?: string | undefined
-  /** That of a text file, such as `windows-1256`. The default is UTF-8. */
-  encoding?: string | undefined
-  /** Refuses a workbook in which several sheets have a list, unless `sheet` names one. By default the first is read. */
-  asksForSheet?: boolean | undefined
-  /** The headers of columns that look like a status, and mean something else. */
-  ignoreColumn?: readonly string[] | undefined
-  /** For a list that is in force already: rows whose person has died, has left or was refused count, and this gets the warning. */
-  onExcluded?: ((warning: ListWarning) => void) | undefined
-  /** Gets further sheets, hidden rows and unknown statuses. The default is `printWarning`. */
+export interface ListOptions extends ListAnswers {
+  /** Keeps `ignoreColumn` for the next table with this header. */
+  kept?: KeptAnswers | undefined
+  /** For a list that is in force already: doubtful rows and columns do not stop it, and this is told of them. */
+  onDoubt?: ((warning: ListWarning) => void) | undefined
+  /** Is told of other sheets, and of kept answers. The default is `printWarning`. */
   onWarning?: ((warning: ListWarning) => void) | undefined
 }
 
@@ -35,8 +30,10 @@ export interface RowLimit {
 
 export interface ListSpec<Column extends string> extends RowLimit {
   columns: Columns<Column>
-  /** What a row gets whose person has died, has left or was refused. Left out, statuses are not read. */
-  statuses?: 'refuse' | 'warn'
+  /** Reads what the rows say of their people, in statuses, remarks and columns of yes and no. */
+  readsStatuses?: boolean
+  /** Its remarks say what each payment is for, so only a word that excludes counts in them. */
+  hasOwnNotes?: boolean
 }
 
 export interface ListRow<Column> {
@@ -62,13 +59,20 @@ export const hasExtraCells = (fields: readonly string[], { names }: ListHeader):
 export function openList<Column extends string>(
   source: Uint8Array | Table,
   spec: ListSpec<Column>,
-  { sheet, encoding, asksForSheet, ignoreColumn, onExcluded, onWarning = printWarning }: ListOptions = {},
+  options: ListOptions = {},
 ) {
+  const { sheet, encoding, onDoubt, onWarning = printWarning } = options
   const findHeader = (text: string) => findColumns(text, spec.columns)
   const chosen =
     'visitRecords' in source
-      ? { text: source.start, header: findHeader(source.start), hiddenRows: new Set<number>(), warnings: [] }
-      : chooseSheet(source, { findHeader, sheet, encoding, asksForSheet })
+      ? {
+          text: source.start,
+          header: findHeader(source.start),
+          isWorkbook: false,
+          hiddenRows: new Set<number>(),
+          warnings: [],
+        }
+      : chooseSheet(source, { findHeader, sheet, encoding })
   const table = 'visitRecords' in source ? source : textTable(chosen.text)
   const header = requireColumns(chosen.header, spec.columns)
 
@@ -80,39 +84,103 @@ export function openList<Column extends string>(
 
   /** The last pass. `read` throws a Refusal for a bad row. @throws Refusal that names all of them, with the first one's code */
   function readRows(read: (row: ListRow<Column>) => void): void {
+    const eachRecord = recordsBelow(table, header)
+    const answers = readAnswers(header, spec, options)
+    const { rivals, findObjections } = openChecks(header, eachRecord, spec, answers)
+    const amounts = listColumns(spec.columns).find(column => spec.columns[column].role === 'amount')
+    const amountPlace = chosen.isWorkbook || !amounts ? -1 : (header.places.get(amounts) ?? -1)
+    const isSplit = createSplitCheck(header, eachRecord, amountPlace)
     const bad: BadRow[] = []
-    const hidden: number[] = []
-    const excluded: number[] = []
-    const check = spec.statuses && createStatusCheck(header.names, [...header.places.values()], ignoreColumn)
+    const doubtful = new Set<string>()
+    const tolerated: number[] = []
+    if (rivals.length > 0) {
+      const [line, message] = [header.headerLine, describeRivals(header.names, rivals)]
+      if (onDoubt) onDoubt({ code: 'unread-column', message })
+      else {
+        const refusal = new Refusal('doubtful-column', `line ${line}: ${message}: keep only the right column`, { line })
+        bad.push({ line, refusal })
+        for (const { place } of rivals) doubtful.add(labelOf(header.names, place))
+      }
+    }
+
+    function findDoubt({ line, fields }: ListRow<Column>): Refusal | undefined {
+      if (isSplit(fields)) {
+        doubtful.delete(labelOf(header.names, amountPlace + 1))
+        return new Refusal('too-many-fields', `line ${line}: ${SPLIT_AMOUNT}`, { line })
+      }
+      if (chosen.hiddenRows.has(line)) return new Refusal('hidden-row', `line ${line}: ${HIDDEN}`, { line })
+      const objections = findObjections(fields)
+      for (const { column, kind, isRemark } of objections) if (kind !== 'excluded' || !isRemark) doubtful.add(column)
+      return objections[0] && refuseObjection(line, objections[0])
+    }
+
     eachRow(row => {
-      if (chosen.hiddenRows.has(row.line)) hidden.push(row.line)
       try {
-        const found = check?.findExclusion(row.fields, row.line)
-        if (found && spec.statuses === 'refuse' && !onExcluded) throw refuseStatus(row.line, found)
-        if (found) excluded.push(row.line)
+        const doubt = findDoubt(row)
+        if (doubt && !onDoubt) throw doubt
+        if (doubt) tolerated.push(row.line)
         read(row)
       } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal
-        if (bad.push({ line: row.line, refusal }) === MAX_BAD_ROWS) refuseBadRows(bad)
+        if (bad.push({ line: row.line, refusal }) >= MAX_BAD_ROWS) refuseBadRows(bad, onDoubt ? [] : [...doubtful])
       }
     })
-    refuseBadRows(bad)
-    for (const warning of chosen.warnings) onWarning(warning)
-    if (excluded.length > 0) {
-      const message = `these rows say that their person has died, has left or was refused, and count like the others: ${formatLines(excluded)}`
-      const warn = onExcluded ?? onWarning
-      warn({ code: 'unknown-status', message })
-    }
-    for (const { column, lines } of check?.listDoubts() ?? []) {
-      const message = `"${column}" has an unknown status in these rows, which count like the others: ${formatLines(lines)}`
-      onWarning({ code: 'unknown-status', message })
-    }
-    if (hidden.length === 0) return
-    const message = `hidden rows count like the others: ${formatLines(hidden)}. Show them, and delete those that do not belong to the list`
-    onWarning({ code: 'hidden-rows', message })
+    refuseBadRows(bad, onDoubt ? [] : [...doubtful])
+    answers.keep()
+    for (const warning of [...chosen.warnings, ...answers.warnings]) onWarning(warning)
+    if (tolerated.length === 0) return
+    const message = `a row counts even if it is hidden, has a remark, or says that its person has died, has left or was refused: check ${tolerated.length > 1 ? 'lines' : 'line'} ${formatLines(tolerated)}`
+    onDoubt?.({ code: 'unknown-status', message })
   }
 
-  return { table, header, eachRow, readRows }
+  return { table, header, isWorkbook: chosen.isWorkbook, eachRow, readRows }
+}
+
+/** The places of the columns that the user has called harmless, now or for an earlier table with this header. @throws Refusal `no-column` */
+function readAnswers({ names }: ListHeader, { noun }: RowLimit, { ignoreColumn = [], kept }: ListOptions) {
+  const given = ignoreColumn.filter(Boolean)
+  const absent = given.find(name => findLabels(names, [name]).includes(-1))
+  if (absent !== undefined)
+    throw new Refusal('no-column', `no column is called "${excerpt(absent)}": check the name in the header`)
+  const key = `${noun}: ${names.map(plainWords).sort().join()}`
+  // An empty name takes the earlier answer back.
+  const earlier = ignoreColumn.includes('') ? [] : (kept?.get(key) ?? []).filter(name => !given.includes(name))
+  const message = `${earlier.map(name => `"${excerpt(name)}"`).join(' and ')} ${earlier.length > 1 ? 'count' : 'counts'} as harmless, as you said of an earlier table with this header`
+  return {
+    named: findLabels(names, given),
+    kept: findLabels(names, earlier),
+    warnings: earlier.length > 0 ? [{ code: 'unread-column', message } as const] : [],
+    keep: () => ignoreColumn.length > 0 && kept?.set(key, [...earlier, ...given]),
+  }
+}
+
+function openChecks<Column extends string>(
+  { names, places }: NamedHeader<Column>,
+  eachRecord: EachRecord,
+  { columns, readsStatuses, hasOwnNotes }: ListSpec<Column>,
+  { named, kept }: { named: number[]; kept: number[] },
+) {
+  const read = [...places.values()]
+  const takesRemarks = (place: number) => !names[place]?.trim() || isRemarks(names[place] ?? '')
+  const statuses =
+    readsStatuses &&
+    createStatusCheck(names, eachRecord, {
+      // "Deceased" can mean something else in another column, but not in a remark.
+      read: [...read, ...named.filter(place => !takesRemarks(place))],
+      harmless: named,
+      kept: hasOwnNotes ? [...kept, ...[...names.keys()].filter(takesRemarks)] : kept,
+    })
+  const roles = listColumns(columns).flatMap((column): RoleColumn[] => {
+    const { role, meaning, chosen } = columns[column]
+    const place = places.get(column) ?? -1
+    const isOpen = role && chosen === undefined && (place !== -1 || role === 'token')
+    return isOpen ? [{ role, place, meaning }] : []
+  })
+  if (statuses) roles.push({ role: 'mark', place: -1 })
+  return {
+    rivals: findRivals(names, eachRecord, roles, [...read, ...named, ...kept, ...(statuses ? statuses.places : [])]),
+    findObjections: (fields: readonly string[]) => (statuses ? statuses.check(fields).objections : []),
+  }
 }
 
 /** Visits the rows below a header. @throws Refusal `no-rows`, `too-many-rows` */
@@ -128,38 +196,14 @@ export function visitRows(table: Table, header: ListHeader, limit: RowLimit, vis
   if (count === 0 && !mayBeEmpty) throw new Refusal('no-rows', `there are no ${noun} below the header`)
 }
 
-const refuseStatus = (line: number, { column, text }: { column: string; text: string }): Refusal =>
-  new Refusal(
-    'excluded-person',
-    `line ${line}: "${column}" says "${text}": remove the row. If the column means something else, delete it, or add --ignore-column "${column}"`,
-    { line },
-  )
+const HIDDEN = 'the row is hidden, perhaps by a filter: show it if it counts, and delete it otherwise'
 
-interface BadRow {
-  line: number
-  refusal: Refusal
-}
-
-function refuseBadRows(bad: readonly BadRow[]): void {
-  const [first] = bad
-  if (!first) return
-  if (bad.length === 1) throw first.refusal
-  const lines = bad.map(({ line }) => line)
-  const reasons = bad.slice(0, MAX_REASONS).map(({ refusal }) => refusal.message)
-  if (bad.length > MAX_REASONS) reasons.push(`also wrong: lines ${formatLines(lines.slice(MAX_REASONS))}`)
-  if (bad.length === MAX_BAD_ROWS) reasons.push('later lines were not checked')
-  throw new Refusal(first.refusal.code, reasons.join(';\n'), { line: first.line, lines: formatLines(lines) })
-}
-
-/** `3, 7-9` for ascending lines. Of very many, the last are only counted. */
-export function formatLines(lines: readonly number[]): string {
-  const ranges: string[] = []
-  let next = 0
-  while (next < lines.length && ranges.length < MAX_BAD_ROWS) {
-    const from = lines[next++] ?? 0
-    let to = from
-    for (; lines[next] === to + 1; next++) to++
-    ranges.push(from === to ? `${from}` : `${from}-${to}`)
-  }
-  return ranges.join(', ') + (next < lines.length ? ` and ${lines.length - next} more` : '')
+function refuseObjection(line: number, { kind, column, text }: Objection): Refusal {
+  const refuse = (code: string, what: string) =>
+    new Refusal(code, `line ${line}: "${excerpt(column)}" ${what}`, { line })
+  if (kind === 'unreviewed')
+    return refuse('unknown-status', 'has no approval, and other rows do: review it, or remove the row')
+  const says = `says "${excerpt(text)}"`
+  if (kind === 'excluded') return refuse('excluded-person', `${says}: remove the row, or correct the cell`)
+  return refuse('unknown-status', `${says}: remove the row, or empty the cell if this person counts`)
 }

@@ -12,12 +12,12 @@ export interface ListWarning {
   code:
     | 'other-list'
     | 'other-sheet'
-    | 'hidden-sheet'
-    | 'hidden-rows'
     | 'unread-column'
     | 'unknown-status'
     | 'unknown-language'
     | 'similar-rows'
+    | 'kept-changes'
+    | 'no-ids'
   message: string
 }
 
@@ -25,8 +25,6 @@ export interface SheetOptions<Header> {
   findHeader(text: string): Header | null
   /** The name of a sheet of a workbook, or of a file in an archive. */
   sheet?: string | undefined
-  /** Asks if several sheets have a list. Otherwise a list on the first sheet is read, with a warning. */
-  asksForSheet?: boolean | undefined
   /** That of a text file, such as `windows-1256`. The default is UTF-8. */
   encoding?: string | undefined
   /** As for `workbookSheets`. */
@@ -37,6 +35,7 @@ export interface ChosenSheet<Header> {
   /** Null if the file has no other. */
   name: string | null
   text: string
+  isWorkbook: boolean
   hiddenRows: ReadonlySet<number>
   header: Header | null
   warnings: ListWarning[]
@@ -47,8 +46,11 @@ export class SheetQuestion extends Refusal {
   readonly question: { about: 'sheet'; code: string; message: string; choices: string[] }
 
   constructor(message: string, sheets: readonly Sheet[]) {
-    super('which-sheet', `${message}: choose one of ${quote(sheets)} with --sheet, or save it as a file of its own`)
-    this.question = { about: 'sheet', code: this.code, message, choices: sheets.map(({ name }) => name) }
+    const choices = sheets.map(({ name }) => name)
+    super('which-sheet', `${message}: choose one of ${quote(sheets)} with --sheet, or save it as a file of its own`, {
+      sheets: choices.join('\n'),
+    })
+    this.question = { about: 'sheet', code: this.code, message, choices }
   }
 }
 
@@ -70,7 +72,14 @@ export function chooseSheet<Header extends ListHeader>(
   const { sheets, isWorkbook } = listSheets(bytes, options)
   const open = (sheet: Sheet, warnings: ListWarning[]): ChosenSheet<Header> => {
     const { text, hiddenRows } = sheet.read()
-    return { name: sheets.length > 1 ? sheet.name : null, text, hiddenRows, header: options.findHeader(text), warnings }
+    return {
+      name: sheets.length > 1 ? sheet.name : null,
+      text,
+      isWorkbook,
+      hiddenRows,
+      header: options.findHeader(text),
+      warnings,
+    }
   }
   const named = sheets.length === 1 ? sheets[0] : sheets.find(({ name }) => name === options.sheet)
   if (named) return open(named, [])
@@ -79,7 +88,7 @@ export function chooseSheet<Header extends ListHeader>(
   for (const sheet of sheets) surveyed.push(survey(sheet, options, !surveyed.some(({ content }) => content === 'list')))
   if (surveyed.some(({ content, mayBeProse }) => content === 'list' && !mayBeProse))
     for (const sheet of surveyed) if (sheet.mayBeProse) sheet.content = 'text'
-  const chosen = (isWorkbook && !options.asksForSheet && findFirstList(surveyed)) || findOnlyList(surveyed)
+  const chosen = findOnlyList(surveyed)
   return open(chosen, describeOthers(chosen, surveyed))
 }
 
@@ -118,18 +127,14 @@ function survey(sheet: Sheet, { findHeader }: SheetOptions<ListHeader>, keepsLis
   }
 }
 
-/** Released calls read the first sheet, whatever follows it. A hidden one yields to a list that the user can see. */
-function findFirstList([first, ...others]: readonly SurveyedSheet[]): SurveyedSheet | undefined {
-  if (first?.content !== 'list' || !first.hasRows) return undefined
-  const hasRival = others.some(
-    ({ content, isHidden }) => !isHidden && (content === 'list' || content instanceof Refusal),
-  )
-  return (first.isHidden || first.isRepeatGroup) && hasRival ? undefined : first
-}
-
 function findOnlyList(sheets: readonly SurveyedSheet[]): SurveyedSheet {
   const visible = sheets.filter(({ isHidden }) => !isHidden)
-  for (const { content } of visible) if (content instanceof Refusal) throw content
+  for (const sheet of visible) {
+    if (!(sheet.content instanceof Refusal)) continue
+    const candidates = visible.filter(({ content }) => content === 'list' || content instanceof Refusal)
+    if (!candidates.some(({ content }) => content === 'list')) throw sheet.content
+    throw new SheetQuestion(`the sheet ${quote([sheet])} cannot be read (${sheet.content.message})`, candidates)
+  }
   const tables = visible.filter(({ content }) => content === 'list' || content === 'table')
   if (tables.length === 0) {
     // The caller then says which column is missing.
@@ -150,8 +155,6 @@ function describeOthers(chosen: SurveyedSheet, sheets: readonly SurveyedSheet[])
   const rest = others.filter(sheet => !lists.includes(sheet) && !(sheet.content instanceof Refusal))
   const only = `only the sheet ${quote([chosen])} is read`
   const warnings: ListWarning[] = []
-  if (chosen.isHidden)
-    warnings.push({ code: 'hidden-sheet', message: `${only}, which is hidden: show it, and check it` })
   if (lists.length > 0) {
     const message = `${only}, so the people on ${quote(lists)} are left out: if they belong to the list, put all on one sheet`
     warnings.push({ code: 'other-list', message })

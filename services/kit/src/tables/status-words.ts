@@ -78,24 +78,28 @@ export const isYes = wordSet(
 export const isNo = wordSet('no, n, false, 0, non, faux, falso, não, hapana, لا, አይ, አይደለም')
 
 const isRefusal = wordSet(
-  'rejected, refused, not approved, declined, suspended, ineligible, not eligible, excluded',
+  'rejected, refused, not approved, declined, suspended, fraud, ineligible, not eligible, excluded',
   'rejeté, rejetée, refusé, refusée, non approuvé, suspendu, inéligible, non éligible, rechazado, rechazada, no aprobado, suspendido, no elegible',
   'rejeitado, rejeitada, recusado, recusada, recusou, reprovado, reprovada, indeferido, indeferida, não aprovado, não aprovada, suspenso, suspensa',
   'inelegível, não elegível, excluído, excluída, مرفوض, غير موافق عليه, موقوف, imekataliwa, amekataliwa, amesimamishwa, ውድቅ, የታገደ',
 )
 const isPutOff = wordSet(
-  'on hold, has issues, hasIssues, paused, deleted, cancelled, canceled, en espera, em espera, cancelado, cancelada, معلق',
+  'on hold, waiting list, has issues, hasIssues, paused, deleted, cancelled, canceled, en espera, em espera, cancelado, cancelada, معلق',
 )
 /** These hold a row, even if all rows have them. */
 export const isHeld = (text: string): boolean => isRefusal(text) || isPutOff(text)
 
 const MAX_STATUS_LENGTH = 80
 
-/** Whether a cell says that its person has died, has left or was refused, whatever its header is. */
+/** These stop a payment wherever they stand in a cell. */
+const STOP =
+  /(^| )((do not|don t|dont|not to|not to be|never|stop) (pay|paid|payment|send|insure)|already (been )?paid|paid already|ne pas payer|deja payee?|no pagar|ya pagad[oa]|nao pagar|ja pag[oa]|usimlipe|usilipe|ameshalipwa|لا تدفع)( |$)/
+export const saysStop = (text: string): boolean => STOP.test(plainWords(text.slice(0, MAX_REMARK_LENGTH)))
+
+/** Whether a cell says that its person has died, has left, was refused or must not be paid, whatever its header is. */
 export const isExclusion = (text: string): boolean =>
-  text.length <= MAX_STATUS_LENGTH &&
   !/^(0x\w*|[\d\s.,+-]*)$/.test(text) &&
-  (isRefusal(text) || isDepartureRemark(text))
+  (saysStop(text) || (text.length <= MAX_STATUS_LENGTH && (isRefusal(text) || isDepartureRemark(text))))
 
 const isRelative = wordSet(
   'spouse, husband, wife, father, mother, parent, parents, child, children, kin, conjoint, époux, épouse, père, mère, cónyuge, padre, madre',
@@ -111,7 +115,7 @@ const isDenial = wordSet('not, no, não, non, pas')
 const MAX_REMARK_LENGTH = 300
 
 /** "Died, pay his son" may be about the listed person. "Husband died" and "not deceased" are not. */
-function mayBeDeparture(text: string): boolean {
+export function mayBeDeparture(text: string): boolean {
   const words = plainWords(text.slice(0, MAX_REMARK_LENGTH))
   const death = ANY_DEATH.exec(words)
   if (!death) return WITHDRAWN.test(words) || MOVED.test(words)
@@ -119,26 +123,7 @@ function mayBeDeparture(text: string): boolean {
   return !before.some(isRelative) && !isDenial(before.at(-1) ?? '')
 }
 
-export type StatusFinding = 'counts' | 'excluded' | 'unknown'
-
-const asksIfAlive = wordSet('alive, is alive, still alive, vivo, viva, vivo a, está vivo, vivant, en vie')
-const asksIfActive = wordSet('active, is active, activo, ativo, actif')
-
-/** Reads the cells of a column whose header is none of `STATUS_HEADERS`. */
-export function createRemarkRule(header: string): (text: string) => StatusFinding {
-  const ofText = (text: string): StatusFinding =>
-    isExclusion(text) ? 'excluded' : !/^(0x\w*|[\d\s.,+-]*)$/.test(text) && mayBeDeparture(text) ? 'unknown' : 'counts'
-  if (asksIfAlive(header)) return text => (isNo(text) ? 'excluded' : ofText(text))
-  if (asksIfActive(header)) return text => (isNo(text) ? 'unknown' : ofText(text))
-  const asksIfGone = isDepartureRemark(header)
-  const words = plainWords(header)
-  if (!asksIfGone && !ANY_DEATH.test(words) && !/\bdeath\b/.test(words)) return ofText
-  // A number can count dead animals, and a date of death can be that of the person whose heir is paid.
-  return text => {
-    if (isExclusion(text) || (asksIfGone && isYes(text) && text !== '1')) return 'excluded'
-    return text === '' || isPlaceholder(text) || isNo(text) ? 'counts' : 'unknown'
-  }
-}
+export const mentionsDeath = (header: string): boolean => ANY_DEATH.test(header) || /\bdeath\b/.test(header)
 
 /** The remark in "Ana Cossa (falecida)" or "Ana Cossa - died in May", if it says that she has died or left. */
 export function findDepartureInName(name: string): string | undefined {

@@ -1,71 +1,215 @@
-/** Finds the rows of a list whose person has died, has left or was refused. It drops none: the same table must give the same list. */
-import { excerpt, Refusal } from './refusal.ts'
+/** Judges what each row of a list says of its person. A row counts only if it says nothing, or something that is known to be good. */
+import { headerWith, isRemarks, labelOf, namesText, wordsOf } from './header-words.ts'
 import {
-  createRemarkRule,
+  findDepartureInName,
   isAboutRelative,
+  isActive,
+  isDepartureRemark,
+  isExclusion,
   isHeld,
   isNo,
   isOrdinaryStatus,
   isYes,
+  mayBeDeparture,
+  mentionsDeath,
   readDeparture,
   STATUS_HEADERS,
-  type StatusFinding,
 } from './status-words.ts'
-import { plainWords, wordSet } from './words.ts'
+import type { EachRecord } from './table.ts'
+import { isPlaceholder, plainWords, wordSet } from './words.ts'
 
-const [isStatus, isEligible, isExcluded] = [
-  wordSet(STATUS_HEADERS.status),
-  wordSet(STATUS_HEADERS.eligible),
-  wordSet(STATUS_HEADERS.excluded),
-]
+/** Why a row does not count. `departure` is a text such as "died, pay his son", which may be about the listed person. */
+export type ObjectionKind = 'excluded' | 'departure' | 'unknown-status' | 'remark' | 'unreviewed'
+
+export interface Objection {
+  kind: ObjectionKind
+  /** As `labelOf` names it. */
+  column: string
+  text: string
+  /** The program whose review the column holds. */
+  program?: 'Kobo' | 'ODK' | '121' | undefined
+  /** The column is one of remarks, so it cannot mean something else. */
+  isRemark: boolean
+}
+
+type StatusColumn = keyof typeof STATUS_HEADERS
+type Rule = (text: string) => ObjectionKind | undefined
+
+export interface StatusOptions {
+  /** The places of the columns that the caller reads itself. */
+  read: readonly number[]
+  /** The places of people's names, which may end with a remark. */
+  names?: readonly number[]
+  /** Where the caller has found such columns, besides those with a usual header. */
+  found?: Readonly<Record<StatusColumn, readonly number[]>>
+  /** The headers that the user has chosen in their place. An empty one says that the list has no such column. */
+  chosen?: Readonly<Partial<Record<StatusColumn, string>>>
+  /** The user has called these columns harmless, so only a word that excludes counts in them. */
+  harmless?: readonly number[]
+  /** She has said so of an earlier file. A text that may tell of a death still counts. */
+  kept?: readonly number[]
+}
+
+const isUsualHeader = {
+  status: wordSet(STATUS_HEADERS.status),
+  eligible: wordSet(STATUS_HEADERS.eligible),
+  excluded: wordSet(STATUS_HEADERS.excluded),
+}
+const hasStatusWord = headerWith('status, statut')
+const isOtherStatus = headerWith(
+  'marital, civil, matrimonial, residence, residency, displacement, refugee, hiv, health, nutrition, nutritional, disability, pregnancy, employment',
+  'education, literacy, tenure, land, housing, tax',
+)
+const asksIfAlive = wordSet('alive, is alive, still alive, vivo, viva, vivo a, está vivo, vivant, en vie')
+const asksIfActive = wordSet('active, is active, activo, ativo, actif')
+
+/** Not a consent to photos or to another interview. */
+const isConsent = (header: string): boolean =>
+  /consent|موافقه/.test(header) &&
+  !/photo|foto|pictur|video|record|market|research/.test(header) &&
+  /^(informed )?\S+( given)?$|data|shar|pay|donnee|dato|بيانات/.test(header)
+
+/*
+ * The programs that collect lists export rejected rows too:
+ * - KoboToolbox has `_validation_status`: a label, or a code such as `validation_status_on_hold` (`ValidationStatusCopyField` in kobotoolbox/formpack).
+ * - ODK Central has `ReviewState`: empty, `edited`, `approved`, `hasIssues` or `rejected` (getodk/central-backend).
+ * - 121 has `status`, and pays those who are `included` (`RegistrationStatusEnum` in global-121/121-platform).
+ */
+const isApproved = wordSet(
+  'approved, validation_status_approved, approuvé, approuvée, aprobado, aprobada, aprovado, aprovada, موافق عليه, تمت الموافقة, معتمد, مقبول',
+)
+const isUnreviewed = wordSet(', edited, received')
+const keyOf = (header: string): string => plainWords(header).replaceAll(' ', '')
+
+const isBlank = (text: string): boolean => text === '' || isPlaceholder(text)
+const isOut = (text: string): boolean => isHeld(text) || isExclusion(text) || readDeparture(text) !== undefined
+const isNumber = (text: string): boolean => /^(0x\w*|[\d\s.,+-]*)$/.test(text)
+
+const ofText: Rule = text =>
+  isNumber(text) ? undefined : isExclusion(text) ? 'excluded' : mayBeDeparture(text) ? 'departure' : undefined
+const ofName: Rule = text => (findDepartureInName(text) === undefined ? undefined : 'excluded')
+const ofRemark: Rule = text => (isBlank(text) ? undefined : isHeld(text) ? 'excluded' : (ofText(text) ?? 'remark'))
+const ofStatus: Rule = text =>
+  isOut(text) || isNo(text) ? 'excluded' : isOrdinaryStatus(text) ? undefined : (ofText(text) ?? 'unknown-status')
+const ofEligible: Rule = text =>
+  isOut(text) || isNo(text) ? 'excluded' : isBlank(text) || isYes(text) || isActive(text) ? undefined : 'unknown-status'
+const ofExcluded: Rule = text =>
+  isOut(text) || isYes(text) ? 'excluded' : isBlank(text) || isNo(text) || isActive(text) ? undefined : 'unknown-status'
+
+/** A number can count dead animals, and a date of death can be that of the person whose heir is paid. */
+const ofDeathColumn =
+  (asksIfGone: boolean): Rule =>
+  text => {
+    if (isExclusion(text) || (asksIfGone && isYes(text) && text !== '1')) return 'excluded'
+    return isBlank(text) || isNo(text) ? undefined : 'remark'
+  }
+
+interface Judge {
+  rule: Rule
+  program?: Objection['program']
+  isRemark?: boolean
+  /** Its header does not say what the column is, so it is only searched for words that exclude. */
+  isUnknown?: boolean
+}
+
 /** Statuses repeat, and names do not. */
 const MAX_KNOWN = 1_000
 
-function chooseRule(name: string): (text: string) => StatusFinding {
-  const header = name.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
-  const isOut = (text: string) => isHeld(text) || readDeparture(text) !== undefined
-  if (isStatus(header)) return text => (isOut(text) ? 'excluded' : isOrdinaryStatus(text) ? 'counts' : 'unknown')
-  if (isEligible(header)) return text => (isNo(text) || isOut(text) ? 'excluded' : 'counts')
-  const ofRemark = createRemarkRule(header)
-  return isExcluded(header) ? text => (isYes(text) || isOut(text) ? 'excluded' : ofRemark(text)) : ofRemark
+function chooseJudge(
+  names: readonly string[],
+  place: number,
+  eachRecord: EachRecord,
+  options: StatusOptions,
+): Judge | null {
+  const { read, found, chosen = {} } = options
+  const name = names[place]?.trim() ?? ''
+  const [key, header] = [keyOf(name), wordsOf(name).join(' ')]
+  const program = /^(submission)?validationstatus(uid|label)?$/.test(key)
+    ? 'Kobo'
+    : /^(system)?reviewstate$/.test(key) && 'ODK'
+  if (program) {
+    let hasApprovals = false
+    eachRecord(fields => {
+      hasApprovals ||= isApproved(fields[place] ?? '')
+    })
+    const unreviewed = hasApprovals ? 'unreviewed' : undefined
+    return { program, rule: text => (isApproved(text) ? undefined : isUnreviewed(text) ? unreviewed : 'excluded') }
+  }
+  if (key === 'duplicatestatus')
+    return { program: '121', rule: text => (plainWords(text) === 'duplicate' ? 'excluded' : undefined) }
+  const isOpen = (column: StatusColumn) => chosen[column] === undefined && !read.includes(place)
+  const is = (column: StatusColumn) =>
+    found?.[column].includes(place) || (isOpen(column) && isUsualHeader[column](header))
+  if (is('status')) {
+    const is121 = names.some(one => ['referenceid', 'paymentamountmultiplier'].includes(keyOf(one)))
+    if (!is121) return { rule: ofStatus }
+    return { program: '121', rule: text => (plainWords(text) === 'included' ? undefined : 'excluded') }
+  }
+  // In a column that the user chose, an empty cell or an unknown word excludes too.
+  if (is('eligible')) return { rule: chosen.eligible ? text => (isYes(text) ? undefined : 'excluded') : ofEligible }
+  if (is('excluded'))
+    return { rule: chosen.excluded ? text => (text === '' || isNo(text) ? undefined : 'excluded') : ofExcluded }
+  if (chosen.eligible !== '' && !read.includes(place) && isConsent(header))
+    return { rule: text => (isNo(text) || isHeld(text) ? 'excluded' : undefined) }
+  if (chosen.status === '') return null
+  if (options.names?.includes(place)) return { rule: ofName }
+  if (read.includes(place) || isAboutRelative(name)) return null
+  if (isRemarks(name)) return { rule: ofRemark, isRemark: true }
+  if (name === '')
+    return { rule: text => (isNumber(text) ? undefined : ofRemark(text)), isRemark: true, isUnknown: true }
+  if (isOpen('status') && hasStatusWord(name) && !isOtherStatus(name) && !name.startsWith('_'))
+    return { rule: ofStatus }
+  // Whoever has chosen the column of the excluded, or none, has said that no other header means it.
+  if (chosen.excluded === undefined) {
+    if (asksIfAlive(header)) return { rule: text => (isNo(text) ? 'excluded' : ofText(text)) }
+    if (asksIfActive(header)) return { rule: text => (isNo(text) ? 'unknown-status' : ofText(text)) }
+    if (isDepartureRemark(header) || mentionsDeath(header)) return { rule: ofDeathColumn(isDepartureRemark(header)) }
+  } else if (isUsualHeader.excluded(header)) return { rule: ofText }
+  const isName = namesText(name) && !/reason|description|purpose|warning/.test(header)
+  return {
+    rule: isName ? text => ofName(text) ?? (isExclusion(text) ? 'excluded' : undefined) : ofText,
+    isUnknown: true,
+  }
 }
 
-/**
- * @param read the places of the columns that the caller reads itself
- * @param ignored the headers of columns that mean something else
- * @throws Refusal `no-column`
- */
-export function createStatusCheck(names: readonly string[], read: readonly number[], ignored: readonly string[] = []) {
-  const keys = names.map(plainWords)
-  const absent = ignored.find(name => !keys.includes(plainWords(name)))
-  if (absent !== undefined)
-    throw new Refusal('no-column', `no column is called "${excerpt(absent)}": check the name in the header`)
-  const isIgnored = (name: string) => isAboutRelative(name) || ignored.map(plainWords).includes(plainWords(name))
-  const columns = names.flatMap((name, place) =>
-    read.includes(place) || isIgnored(name)
-      ? []
-      : {
-          name: excerpt(name.trim()),
-          place,
-          rule: chooseRule(name),
-          known: new Map<string, StatusFinding>(),
-          unknown: [] as number[],
-        },
-  )
+export interface RowVerdict {
+  /** Why the row does not count. Words that exclude come first. */
+  objections: readonly Objection[]
+  /** What would be an objection without the user's answer. */
+  passed: readonly Objection[]
+}
+const NOTHING: RowVerdict = { objections: [], passed: [] }
+
+export function createStatusCheck(names: readonly string[], eachRecord: EachRecord, options: StatusOptions) {
+  const { harmless = [], kept = [] } = options
+  const open = (place: number) => {
+    const judge = chooseJudge(names, place, eachRecord, options)
+    return judge && { ...judge, known: new Map<string, ObjectionKind | undefined>() }
+  }
+  const judges = names.map((_, place) => open(place))
   return {
-    /** @returns why the row's person does not count, or undefined */
-    findExclusion(fields: readonly string[], line: number): { column: string; text: string } | undefined {
-      for (const { name, place, rule, known, unknown } of columns) {
-        const text = fields[place]?.trim() ?? ''
-        const finding = known.get(text) ?? rule(text)
-        if (known.size < MAX_KNOWN) known.set(text, finding)
-        if (finding === 'unknown') unknown.push(line)
-        if (finding === 'excluded') return { column: name, text: excerpt(text) }
+    /** The places of the columns that are read for what they say of a person. */
+    places: judges.flatMap((judge, place) => (judge && !judge.isUnknown ? place : [])),
+    check(fields: readonly string[]): RowVerdict {
+      let verdict = NOTHING
+      while (judges.length < fields.length) judges.push(open(judges.length))
+      for (let place = 0; place < judges.length; place++) {
+        const judge = judges[place]
+        if (!judge) continue
+        const { rule, known, program, isRemark = false } = judge
+        const cell = fields[place]?.trim() ?? ''
+        const kind = known.has(cell) ? known.get(cell) : rule(cell)
+        if (known.size < MAX_KNOWN) known.set(cell, kind)
+        if (!kind) continue
+        const text = (kind === 'excluded' && !isRemark && findDepartureInName(cell)) || cell
+        const one = { kind, column: labelOf(names, place), text, program, isRemark }
+        const { objections, passed } = verdict
+        if (kind === 'excluded') verdict = { objections: [one, ...objections], passed }
+        else if (harmless.includes(place) || (kind !== 'departure' && kept.includes(place)))
+          verdict = { objections, passed: [...passed, one] }
+        else verdict = { objections: [...objections, one], passed }
       }
-      return undefined
+      return verdict
     },
-    /** The columns of statuses with unknown words, after all rows were checked. */
-    listDoubts: () =>
-      columns.flatMap(({ name, unknown }) => (unknown.length > 0 ? { column: name, lines: unknown } : [])),
   }
 }

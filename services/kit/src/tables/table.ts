@@ -13,3 +13,11 @@ export const textTable = (text: string): Table => ({
   start: text,
   visitRecords: (dialect, visit) => readRecords(text, dialect, visit),
 })
+
+/** One pass over the rows below a header. */
+export type EachRecord = (visit: (fields: readonly string[]) => void) => void
+
+export const recordsBelow =
+  (table: Table, header: Dialect): EachRecord =>
+  visit =>
+    table.visitRecords(header, (fields, line) => line > header.headerLine && visit(fields))

@@ -24,6 +24,8 @@ export interface ListParameters {
   sheet?: string
   /** Headers by field, such as `{ person: 'Member', phone: 'M-Pesa line' }`. */
   columns?: Record<string, string>
+  /** The columns that are harmless, although they could hold a status, a remark, the amount or the number. */
+  ignoreColumn?: readonly string[]
   /** One amount for everybody. */
   amount?: string
   /** IDs that are held, and whose rows are right. */

@@ -7,11 +7,18 @@ import type { Hex } from 'viem'
 import { personKey } from '../formats/same-person.ts'
 import type { Problem } from '../people/lists/people.ts'
 import type { ListQuestion } from '../people/lists/question.ts'
+import { keepRowChanges, type ListChanges } from '../people/lists/row-changes.ts'
 import { exclude } from '../people/register/exclusions.ts'
 import { scopedId } from '../people/register/identity.ts'
 import { personal, requireEncrypted } from '../store/encryption/personal.ts'
 import { attempt, importOf } from '../store/ledger.ts'
-import { importList, type ListOutcome, type ListRequest, originalTable } from '../transfers/import-list.ts'
+import {
+  findEarlierChanges,
+  importList,
+  type ListOutcome,
+  type ListRequest,
+  originalTable,
+} from '../transfers/import-list.ts'
 import { findRepeats, type Repeat } from '../transfers/repeats.ts'
 import { type Changes, keepOrigin } from './imports.ts'
 import type { Provider, Settings } from './settings.ts'
@@ -33,10 +40,21 @@ export interface SaleTerms {
 /** All that officers have said about a file. */
 export type Answers = Pick<
   ListRequest,
-  'columns' | 'amount' | 'encoding' | 'decimalMark' | 'sheet' | 'firstDay' | 'retry' | 'cooperative' | 'rests'
+  | 'columns'
+  | 'ignoreColumn'
+  | 'amount'
+  | 'encoding'
+  | 'decimalMark'
+  | 'sheet'
+  | 'firstDay'
+  | 'retry'
+  | 'cooperative'
+  | 'rests'
 > & {
   corrections: NonNullable<ListRequest['corrections']>
   leftOut: number[]
+  /** Its rows could not be read yet, so it lacks the changes that officers made to earlier uploads. */
+  awaitsChanges?: boolean | undefined
   /** Only for a list of members to insure. */
   sale?: SaleTerms
 }
@@ -126,6 +144,23 @@ export function changeList(store: Store, list: List, changes: Partial<Answers>, 
   )
 }
 
+/** Makes the changes of earlier uploads the list's own, so that the officer sees them and can undo them. */
+export function adoptChanges(
+  store: Store,
+  list: List,
+  { corrections, leftOut }: ListChanges,
+  by: string,
+  at: string,
+): void {
+  const { answers } = list
+  const changes = {
+    corrections: [...corrections, ...answers.corrections],
+    leftOut: [...new Set([...leftOut, ...answers.leftOut])],
+    awaitsChanges: undefined,
+  }
+  changeList(store, list, changes, by, at)
+}
+
 export const discardList = (store: Store, number: number): void =>
   void store.run('DELETE FROM desk_lists WHERE number = ?', number)
 
@@ -166,6 +201,13 @@ function toRequest(
 /** What submitting would do. */
 export const tryList = (store: Store, list: List, reading: UploadContext): ListOutcome =>
   importList(store, { ...toRequest(list, reading), isTrial: true })
+
+/** Call it after an upload or a change. @throws NexusError if the list cannot be read */
+export function settleList(store: Store, number: number, reading: UploadContext): void {
+  const list = readList(store, number)
+  if (tryList(store, list, reading).kind === 'question' || !list.answers.awaitsChanges) return
+  adoptChanges(store, list, findEarlierChanges(store, toRequest(list, reading)), reading.by, reading.at)
+}
 
 /** As `tryList`, with the other imports that have the same payments. */
 export const previewList = (
@@ -262,6 +304,9 @@ export function submitList(store: Store, list: List, reading: UploadContext): nu
       changes: describeChanges(store, outcome.number, request, outcome.problems),
     })
     keepExclusions(store, list, request, importOf(store, outcome.number).purpose)
+    const scope = { purpose: list.purpose, cooperative: request.cooperative, submitted: outcome.number, at: reading.at }
+    // Whom she left out is among the exclusions.
+    keepRowChanges(store, scope, originalTable(store, request), { corrections: list.answers.corrections, leftOut: [] })
     // Paying a refused number again is a decision for one import.
     changeList(store, list, { retry: false, rests: undefined }, reading.by, reading.at)
     store.run('UPDATE desk_lists SET import = ?, isOpen = 0 WHERE number = ?', outcome.number, list.number)

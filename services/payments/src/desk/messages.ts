@@ -17,6 +17,8 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/\. `nexus pay screen \d+` names them/, ''],
   [/, or import again with --provider-country/, ''],
   [/^held, because /, ''],
+  [/: read it\. If the row is right, add --release-row .*$/, ''],
+  [/, or add --column status=$/, ''],
   [/: if this is the same person, say so on the desk[^)]*/, ', so this may be the same person'],
   [/\. If the row is right, confirm it on the desk or with --confirm ID/, ''],
   [/add --column place=HEADER/, 'choose other columns'],

@@ -3,10 +3,19 @@ import { inputError } from '@nexus/kit/errors'
 import { SheetQuestion } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { type ListQuestion, Question } from '../people/lists/question.ts'
+import { carryChanges, keepRowChanges, readRowChanges } from '../people/lists/row-changes.ts'
 import { suggestIdHeader } from '../policies/premiums/members.ts'
 import { type ListResult, readSaleList, type SaleList, sellList } from '../policies/sell-list.ts'
 import type { Job } from './jobs.ts'
-import { ABSENT_HEADER, type List, type ListSummary, listVersion, readList, type SaleTerms } from './lists.ts'
+import {
+  ABSENT_HEADER,
+  adoptChanges,
+  type List,
+  type ListSummary,
+  listVersion,
+  readList,
+  type SaleTerms,
+} from './lists.ts'
 import { requireProgramme, withSales } from './programme.ts'
 import type { Visit } from './routes.ts'
 
@@ -50,6 +59,17 @@ export function readRows(visit: Visit, { bytes, answers }: Upload): SaleList | L
     if (error instanceof Question || error instanceof SheetQuestion) return withSuggestion(error.question, answers)
     throw error
   }
+}
+
+/** Call it after an upload or a change. @throws Refusal if the list cannot be read */
+export function settleMemberList(visit: Visit, number: number): void {
+  const { store, user, at } = visit
+  const list = readMemberList(store, number)
+  if (!list.answers.awaitsChanges) return void readRows(visit, list)
+  const rows = readRowsToSell(visit, list)
+  if ('about' in rows) return
+  const earlier = readRowChanges(store, { cooperative: list.answers.cooperative })
+  adoptChanges(store, list, carryChanges(rows.table, earlier), user.name, at)
 }
 
 /** The question about columns, also where they are settled. */
@@ -102,6 +122,13 @@ export function startSale(visit: Visit, list: MemberList, rows: SaleList): Job<L
         store.run('UPDATE desk_lists SET isOpen = ? WHERE number = ?', Number(isOpen), list.number)
       setOpen(true)
       await rows.keepColumns()
+      keepRowChanges(
+        store,
+        { cooperative: list.answers.cooperative, submitted: 0, at: visit.at },
+        rows.table,
+        list.answers,
+        [...rows.buyers, ...rows.refused],
+      )
       const result = await send(visit, list, rows, false, advance).finally(() => previews.forget(list.number))
       setOpen(result.counts.unknown > 0)
       return result

@@ -47,3 +47,6 @@ export const cashDestination = (cell: string, person: string): string =>
 
 /** Makes names comparable that people typed. */
 export const plainText = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase()
+
+/** The ID of a member whose list has none. It stays when her number changes. */
+export const phoneId = (phone: string): string => `tel-${phone.replace('+', '')}`

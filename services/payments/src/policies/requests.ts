@@ -60,6 +60,8 @@ const refusedRow = buyer.extend({
 
 export const refusalsRequest = z.strictObject({ ...context, rows: z.array(refusedRow).max(MAX_BUYERS) })
 
+export const changesRequest = z.strictObject({ cooperative: text.optional() })
+
 export const policyRequest = z.strictObject({ policy: text, by: text })
 
 export const correctionRequest = policyRequest.extend({

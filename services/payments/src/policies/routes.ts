@@ -1,5 +1,6 @@
 import type { FastifyInstance } from '@nexus/runtime/http/server'
 import type { z } from 'zod'
+import { readRowChanges } from '../people/lists/row-changes.ts'
 import { cancelPolicy, confirmApplication, correctPolicy, identifyApplication } from './actions.ts'
 import { removeApplication } from './applications.ts'
 import type { SellerDeps } from './premiums/deps.ts'
@@ -8,6 +9,7 @@ import { startSales } from './premiums/start.ts'
 import { keepRefusal } from './refusals.ts'
 import {
   applicationRequest,
+  changesRequest,
   correctionRequest,
   parse,
   policyRequest,
@@ -64,6 +66,7 @@ export function servePolicies(
     log.info({ application, by }, 'row dismissed')
     return { application }
   })
+  routes.post('/sales/changes', options, async ({ body }) => readRowChanges(store, parse(changesRequest, body)))
   routes.post('/sales/refusals', options, async ({ body }) => {
     const { rows, ...request } = parse(refusalsRequest, body)
     store.atomically(() => {

@@ -3,6 +3,7 @@ import { type Hex, isHex } from 'viem'
 import { findUsualAmount } from '../formats/usual-amount.ts'
 import { readFallbackHeader } from '../people/lists/columns.ts'
 import type { ListChoices, Problem } from '../people/lists/people.ts'
+import { carryChanges, type RowChange, warnOfCarried } from '../people/lists/row-changes.ts'
 import { idMatcher, readScope, scopedId } from '../people/register/identity.ts'
 import { namesCover } from './premiums/catalogue.ts'
 import type { PolicyClient } from './premiums/client.ts'
@@ -85,6 +86,23 @@ export function readSaleList(
   })
   const isPlaceGuessed = !list.header.mapping.place && readFallbackHeader(list.columns.place ?? '') === 'place'
   return { ...list, buyers: sellable, refused, isPlaceGuessed }
+}
+
+/** As `readSaleList`. A row that is as in an earlier upload keeps what the officer made of it. @throws Refusal */
+export function readChangedList(
+  folder: string,
+  bytes: Uint8Array,
+  market: Pick<SalesSummary, 'country' | 'currency'>,
+  choices: ListChoices,
+  earlier: readonly RowChange[],
+): SaleList {
+  const list = readSaleList(folder, bytes, market, choices)
+  const carried = carryChanges(list.table, earlier)
+  const warnings = warnOfCarried(carried)
+  if (warnings.length === 0) return list
+  const corrections = [...carried.corrections, ...(choices.corrections ?? [])]
+  const changed = readSaleList(folder, bytes, market, { ...choices, corrections, leftOut: carried.leftOut })
+  return { ...changed, warnings: [...changed.warnings, ...warnings] }
 }
 
 export interface ListRequest extends Pick<SalesRequest, 'isByPlace'> {

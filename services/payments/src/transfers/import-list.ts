@@ -6,12 +6,13 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../formats/currency.ts'
 import type { Finding } from '../formats/finding.ts'
 import { paysCash, type Template } from '../formats/template.ts'
-import { type Column, columnsOf } from '../people/lists/columns.ts'
-import type { Header, Mapping } from '../people/lists/header.ts'
+import { type Column, columnsOf, wordOf } from '../people/lists/columns.ts'
+import { type Header, listHarmless, type Mapping, toKeptColumns } from '../people/lists/header.ts'
 import { keepMapping, keptMappings } from '../people/lists/mappings.ts'
 import { type ListChoices, type Problem, readList, targetColumn } from '../people/lists/people.ts'
 import { readTable, type Table } from '../people/lists/people-table.ts'
 import { type ListQuestion, Question } from '../people/lists/question.ts'
+import { carryChanges, type ListChanges, readRowChanges, warnOfCarried } from '../people/lists/row-changes.ts'
 import { usedColumns } from '../people/lists/settle-columns.ts'
 import { readSheet } from '../people/lists/sheets.ts'
 import { attempt } from '../store/ledger.ts'
@@ -35,7 +36,7 @@ export interface ListRequest
 /** A row with a problem, as the officer needs it to type a correction. It has personal data, unlike the problem. */
 export interface Fix {
   row: number
-  /** The cell to correct, and its text. Null if no cell can be, as in a rejected row. */
+  /** The cell to correct, and its text. Null if no cell can be, as in a rejected row. A row that can be released has `status`, and its remarks. */
   column: Column | null
   value: string
   name: string
@@ -83,11 +84,24 @@ export function importList(ledger: Store | (() => Store), request: ListRequest):
 function readAndImport(ledger: Store | (() => Store), request: ListRequest): ListImported {
   const { bytes, template, by, at, firstDay } = request
   const kept = typeof ledger === 'function' ? undefined : keptMappings(ledger)
-  const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, { ...request, kept })
-  const store = typeof ledger === 'function' ? ledger() : ledger
-  const { header } = table
   const file = path.basename(request.file)
   const purpose = request.purpose?.trim() || path.basename(file, path.extname(file))
+  // An upload on the desk has the earlier changes among its own, where the officer can undo them.
+  const carried =
+    typeof ledger === 'function' || request.list !== undefined
+      ? NO_CHANGES
+      : findEarlierChanges(ledger, { ...request, purpose })
+  const corrections = [...carried.corrections, ...(request.corrections ?? [])]
+  const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, { ...request, corrections, kept })
+  warnings.push(...warnOfCarried(carried))
+  for (const { row, column } of carried.corrections)
+    read.remarks?.push({
+      row,
+      text: `an officer corrected its ${wordOf(column)} in an earlier upload`,
+      isHeld: read.problems.some(one => one.row === row),
+    })
+  const store = typeof ledger === 'function' ? ledger() : ledger
+  const { header } = table
   // A copy would make the list of all IDs, which only corrections need.
   const whole = Object.assign(read, {
     template,
@@ -106,12 +120,14 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
       cooperative: request.cooperative ?? null,
       numbers: paysCash(template) ? '' : (usedHeaders(header, template)[targetColumn(template)] ?? ''),
       otherPhones,
+      harmless: listHarmless(header),
     },
   })
   const done = attempt(store, request.isTrial === true, () => {
     const imported = importPeople(store, whole)
     requireBalance(imported.total, request.balance ?? null, template.currency)
-    if (Object.keys(request.columns ?? {}).length > 0) keepMapping(store, header.signature, header.mapping, by, at)
+    if (Object.keys(request.columns ?? {}).length > 0 || request.ignoreColumn?.length)
+      keepMapping(store, header.signature, toKeptColumns(header), by, at)
     const check = imported.number === null ? null : checkApproval(store, imported.number, at)
     return { ...imported, breaches: check?.findings.filter(finding => finding.check === 'rule') ?? [] }
   })
@@ -125,6 +141,14 @@ export function originalTable(store: Store, request: ListRequest): Table {
   return readTable(readSheet(bytes, template, { ...request, kept: keptMappings(store) }), template, { amount })
 }
 
+const NO_CHANGES: ListChanges = { corrections: [], leftOut: [] }
+
+/** What officers made of these rows in earlier uploads of this purpose. @throws Refusal */
+export function findEarlierChanges(store: Store, request: ListRequest): ListChanges {
+  const kept = readRowChanges(store, request)
+  return kept.length === 0 ? NO_CHANGES : carryChanges(originalTable(store, request), kept)
+}
+
 export const usedHeaders = ({ names, places }: Header, template: Template): Mapping =>
   Object.fromEntries(
     usedColumns(template).flatMap(column => places[column].slice(0, 1).map(place => [column, names[place]])),
@@ -134,11 +158,17 @@ function listFixes({ eachRow }: Table, problems: readonly Problem[], template: T
   if (problems.length === 0) return []
   const columns = new Map(problems.map(({ row, column = null }) => [row, column]))
   const fixes: Fix[] = []
-  eachRow(({ row, cell }) => {
+  eachRow(({ row, cell, remark }) => {
     const column = columns.get(row)
     if (column === undefined) return
     const cells = Object.fromEntries(columnsOf(template).map(one => [one, cell(one)]))
-    fixes.push({ row, column, value: column ? cell(column) : '', name: cell('name') || cell('person'), cells })
+    fixes.push({
+      row,
+      column,
+      value: column === 'status' ? remark : column ? cell(column) : '',
+      name: cell('name') || cell('person'),
+      cells,
+    })
   })
   return fixes
 }

@@ -8,6 +8,7 @@ import { paymentId } from '../formats/payment-id.ts'
 import { plainText } from '../formats/same-person.ts'
 import { isBank, paysCash, paysVouchers, type Template } from '../formats/template.ts'
 import type { PeopleRead, Person, Problem } from '../people/lists/people.ts'
+import { keepRemarks } from '../people/lists/remarks.ts'
 import { corrects, keepSource, type ListSource } from '../people/lists/source.ts'
 import { compareWithRegister, type Differences, differencesText } from '../people/register/compare.ts'
 import { carryHits } from '../people/sanctions/earlier-hits.ts'
@@ -132,7 +133,9 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     }
     for (const one of waiting) store.run('DELETE FROM held_rows WHERE import = ?', one.number)
     keepHeld(store, list, [...plan.held, ...strangers])
-    if (number !== null && request.source) keepSource(store, number, request.source)
+    if (number === null) return
+    if (request.source) keepSource(store, number, request.source)
+    keepRemarks(store, number, request.remarks ?? [])
   }
   /** Made when it is needed: a long list must fit into memory. */
   const toPayment = (person: Person): Planned => {

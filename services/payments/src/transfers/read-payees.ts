@@ -5,7 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
 import { paysCash, type Template } from '../formats/template.ts'
 import { type Column, columnsOf } from '../people/lists/columns.ts'
-import type { Mapping } from '../people/lists/header.ts'
+import { type KeptColumns, toKeptColumns } from '../people/lists/header.ts'
 import { type ListChoices, readList, readProblemRows } from '../people/lists/people.ts'
 import { usedHeaders } from './import-list.ts'
 
@@ -28,17 +28,20 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
     }
   async function keepColumns(inferred: readonly Column[] = []): Promise<void> {
     const isChosen = ([column]: [string, string]) => !inferred.some(one => one === column)
-    if (!Object.entries(choices.columns ?? {}).some(isChosen)) return
-    kept.set(table.header.signature, Object.fromEntries(Object.entries(table.header.mapping).filter(isChosen)))
+    if (!Object.entries(choices.columns ?? {}).some(isChosen) && !choices.ignoreColumn?.length) return
+    kept.set(
+      table.header.signature,
+      toKeptColumns(table.header, Object.fromEntries(Object.entries(table.header.mapping).filter(isChosen))),
+    )
     mkdirSync(folder, { recursive: true, mode: 0o700 }) // a seller's vault can be on another computer
     await writeFileDurably(file, [JSON.stringify(Object.fromEntries(kept))], 0o600)
   }
   const problemRows = () => readProblemRows(table, read.problems, choices.cooperative)
   const columns = usedHeaders(table.header, template)
-  return { read, problemRows, sheet, warnings, columns, header: table.header, keepColumns }
+  return { read, problemRows, sheet, warnings, columns, table, header: table.header, keepColumns }
 }
 
-function readMappings(file: string): Map<string, Mapping> {
+function readMappings(file: string): Map<string, KeptColumns> {
   try {
     return new Map(existsSync(file) ? Object.entries(JSON.parse(readLimited(file).toString())) : [])
   } catch (cause) {

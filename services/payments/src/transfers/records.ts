@@ -32,6 +32,7 @@ export function eraseBefore(store: Store, before: string, at: string, keepsOwed 
     before,
   )
   store.run('DELETE FROM desk_lists WHERE changedAt < ?', before) // also uploads that nobody submitted
+  store.run('DELETE FROM row_changes WHERE changedAt < ?', before)
   if (!keepsOwed) store.run('DELETE FROM held_rows WHERE purpose NOT IN (SELECT purpose FROM imports)')
   const unclear = contradictionsIn(store)
   const completed = [...findParts(store).values()].filter(

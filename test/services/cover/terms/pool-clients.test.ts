@@ -166,7 +166,7 @@ describe('a table of members', () => {
   it('refuses what could be misread', () => {
     for (const [row, message] of [
       [`${a},1.200`, 'can be 1200 or 1.2'],
-      [`${a},1,500`, 'more cells than the header'],
+      [`${a},1,500`, 'a comma may have split'],
       [`${a},100 KES`, 'no number of nxUSD'],
       [`${a},0`, 'above zero'],
       [`${a},0.0000001`, 'more than 6 decimals'],

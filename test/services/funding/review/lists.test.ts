@@ -1,3 +1,5 @@
+import { publishProjectText } from '@nexus/funding/chain/dossier'
+import { tableOfApplications } from '@nexus/funding/review/decisions'
 import { readDecisions, readRemovals } from '@nexus/funding/review/lists'
 import { expect } from 'chai'
 import { getAddress } from 'viem'
@@ -15,6 +17,19 @@ describe('a list of decisions', () => {
       { line: 4, applicant: A, isAccepted: true, reason: 'Très bien', dossierHash: null },
       { line: 7, applicant: C, isAccepted: false, reason: 'See the minutes', dossierHash: null },
     ])
+  })
+
+  it('is read in Portuguese', () => {
+    const decisions = readDecisions(bytesOf('applicant,decisão,motivo', `${A},Sim,Útil`, `${B},NÃO,Sem orçamento`))
+    expect(decisions.map(({ isAccepted }) => isAccepted)).to.deep.equal([true, false])
+  })
+
+  it('is refused if another column decides otherwise', () => {
+    for (const header of ['decision', 'After the appeal']) {
+      const list = (second: string) => bytesOf(`applicant,decision,reason,${header}`, `${A},accept,Useful,${second}`)
+      expect(() => readDecisions(list('rejected'))).to.throw(`"${header}" is not read, and could say which rows count`)
+      expect(readDecisions(list('yes'))).to.have.length(1)
+    }
   })
 
   it('names every bad row at once', () => {
@@ -45,7 +60,24 @@ describe('a list of donors to remove', () => {
   it('is refused if it is unclear who is meant', () => {
     expect(() => removed('account,remove', `${A},`)).to.throw('no row is marked')
     expect(() => removed('account,false?', `${A},yes`, `${B},no`)).to.throw('add a column "remove"')
+    for (const [header, first, second] of [
+      ['comment', 'yes', 'no'],
+      ['', 'x', ''],
+      ['note', 'a copy of another', 'she is real'],
+      ['reason', 'one phone', ''],
+    ])
+      expect(() => removed(`account,${header}`, `${A},${first}`, `${B},${second}`), header).to.throw(
+        'add a column "remove"',
+      )
     expect(() => removed('account,remove', `${A},perhaps`)).to.throw('line 2: unknown mark')
     expect(() => removed('account,remove', `${A},yes`, `${A},no`)).to.throw('line 3: line 2 says the opposite')
+  })
+})
+
+describe('the table of applications', () => {
+  it('has nothing that moves the cursor or turns the text', () => {
+    const { hash, uri } = publishProjectText('Wells\u001b[2J\u202e\n\nWater\u001b for all')
+    const [, row] = tableOfApplications([{ applicant: A, status: 'waiting', uri, dossierHash: hash }] as never) // it reads no more
+    expect(row?.slice(3, 5)).to.deep.equal(['Wells[2J', 'Water for all'])
   })
 })

@@ -1,4 +1,5 @@
 /** What goes wrong while an officer sells on the desk. The guide's test has the whole season, in a browser. */
+import { writeFileSync } from 'node:fs'
 import { tryAgainError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import { zeroHash } from 'viem'
@@ -12,6 +13,7 @@ import { applicationsOf } from '../../../../services/payments/src/policies/appli
 import { searchFarmers } from '../../../../services/payments/src/policies/farmer/search.ts'
 import { saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
 import { policiesOf } from '../../../../services/payments/src/policies/policies.ts'
+import { nexus } from '../../../support/nexus.ts'
 import { openDesk, type TestBrowser, type TestDesk } from '../desk-world.ts'
 import { offerRecord } from './offer-record.ts'
 import { EAST, type Office, openOffice, WEST } from './office.ts'
@@ -201,6 +203,47 @@ describe('selling on the desk', () => {
     expect(office.pools.covers()).to.deep.equal([2000, 4000])
     expect(office.moves(AMINA)).to.deep.equal([])
     expect((await olive.get('/')).body).not.to.include('uploaded list')
+  })
+
+  it('keeps what the officer made of a row when it comes again, on the desk and by command', async () => {
+    const rows = [
+      ...ROWS,
+      '3,Cara Otieno,0712000350,East,5000',
+      '4,Dan Kip,07120,East,1000',
+      '5,Eve Auma,0712000550,East,1500',
+    ]
+    await upload(rows, 'cooperative')
+    await post('/sell/1/row', { row: '4', column: 'amount', value: '3000' })
+    await post('/sell/1/row', { row: '3', column: 'phone', value: '0712000259' })
+    await post('/sell/1/row', { row: '6', column: 'out' })
+    await sell(await post('/sell/1/cells', { 'cell.5.phone': '0712000450' }))
+    await office.settle()
+    expect(office.pools.covers()).to.deep.equal([1000, 2000, 3000, 4000])
+
+    const sorted = [HEADER, ...rows.slice(1).reverse()]
+    expect((await upload(sorted, 'cooperative')).body)
+      .to.include('The book has all of this list already')
+      .and.include('4 changes to the file')
+    async function sellByCommand(lines: string[]) {
+      writeFileSync(office.file('hill.csv'), lines.join('\n'))
+      const line = `fiat sell --list hill.csv --cooperative Hill --paid-by Hill --consent forms --by Olive --bridge ${office.url} --token-file token`
+      const { stdout, stderr } = await nexus(line.split(' '), { cwd: office.file(''), env: { HOME: office.file('') } })
+      await office.settle()
+      return stdout + stderr
+    }
+    expect(await sellByCommand(rows)).to.include('keep what the officer made of them: 3-6')
+    expect(office.pools.covers()).to.deep.equal([1000, 2000, 3000, 4000])
+    await sellByCommand(rows.map(row => row.replace('East,5000', 'East,6000')))
+    expect(office.pools.covers(), 'a changed row counts as it is').to.deep.equal([1000, 2000, 4000, 6000])
+  })
+
+  it('holds a row with a remark until the officer releases it', async () => {
+    const preview = await upload([`${HEADER},Comments`, `${ROWS[1]},`, `${ROWS[2]},moves in <June>`])
+    expect(preview.body)
+      .to.include('Sell to 1 person')
+      .and.include('moves in &lt;June&gt;')
+      .and.not.include('--release')
+    expect((await post('/sell/1/cells', { 'release.3': 'yes' })).body).to.include('Sell to 2 people')
   })
 
   it('asks for a column that it does not know, and names one that it does not read', async () => {

@@ -23,7 +23,7 @@ import { foundIn } from './search.ts'
 import { AT, useFolder } from './world.ts'
 
 const LIST = [
-  'id,name,phone,amount,date of birth,language,place,remarks',
+  'id,name,phone,amount,date of birth,language,place,marital status',
   'HH-70001,Wanjiru Kamau,0712340021,4500,1980-05-17,Kiswahili,Garsen,widowed',
   'HH-70002,Otieno Odhiambo,0712340022,4500,1961-02-03,English,Garsen,',
   'HH-70003,Halima Abdi,0712340001,4500,1975-11-30,English,Garsen,',

@@ -5,10 +5,11 @@ import { scaleDecimal } from '@nexus/kit/decimal'
 import { accountOf } from '@nexus/kit/tables/account'
 import { columnName } from '@nexus/kit/tables/header'
 import { hasExtraCells, type ListOptions, openList, tidy } from '@nexus/kit/tables/list'
+import { agreedMarkOf } from '@nexus/kit/tables/list-amounts'
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { type Address, getAddress } from 'viem'
-import { ACCOUNT_COLUMNS, markOf } from '../../terms/distribution/households.ts'
+import { ACCOUNT_COLUMNS } from '../../terms/distribution/households.ts'
 import { MAX_LISTED_MEMBERS, type Member } from './buy.ts'
 import { ONLY_PHONES } from './phone-members.ts'
 
@@ -17,9 +18,17 @@ const COLUMNS = {
   account: {
     names: ACCOUNT_COLUMNS,
     spellings: [columnName],
+    role: 'account',
     ifMissing: 'no column of accounts: call it "account" in the header',
   },
   earlier: { names: ['earlier accounts', 'earlier account'], spellings: [columnName] },
+  sum: { names: SUM_COLUMNS, spellings: [(field: string) => splitHeader(field).name], role: 'amount' },
+} as const
+
+/** Takes `Sum insured (nxUSD)` apart. */
+function splitHeader(field: string): { name: string; unit: string | undefined } {
+  const [, name = '', unit] = /^(.*?) ?(?:[([]([^()[\]]*)[)\]])?$/.exec(columnName(field)) ?? []
+  return { name, unit }
 }
 
 const LIMIT = { noun: 'members', maxRows: MAX_LISTED_MEMBERS }
@@ -43,7 +52,7 @@ interface Row {
  * @throws Refusal
  */
 export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, options: ListOptions = {}): Member[] {
-  const list = openMembers(bytes, options)
+  const list = openMembers(bytes, unit, options)
   const place = sumPlace(list.header.names, unit, eachAssets === undefined)
   const sums: Row[] = []
   list.eachRow(({ fields, line }) => sums.push({ value: tidy(fields[place]), line }))
@@ -74,9 +83,10 @@ export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, 
   return members
 }
 
-function openMembers(bytes: Uint8Array, options: ListOptions) {
+function openMembers(bytes: Uint8Array, { symbol }: Unit, options: ListOptions) {
+  const token = { names: [], role: 'token', meaning: (text: string) => (text || symbol).toLowerCase() } as const
   try {
-    return openList(bytes, { ...LIMIT, columns: COLUMNS, statuses: 'refuse' }, options)
+    return openList(bytes, { ...LIMIT, columns: { ...COLUMNS, token }, readsStatuses: true }, options)
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== 'no-column') throw error
     openList(bytes, { ...LIMIT, columns: PHONE_COLUMNS }, options) // without phones, it refuses in the same words
@@ -89,7 +99,7 @@ function openMembers(bytes: Uint8Array, options: ListOptions) {
 
 function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolean): number {
   const names = header.map(field => {
-    const [, name = '', stated] = /^(.*?) ?(?:[([]([^()[\]]*)[)\]])?$/.exec(columnName(field)) ?? []
+    const { name, unit: stated } = splitHeader(field)
     if (stated !== undefined && SUM_COLUMNS.includes(name) && stated !== columnName(symbol))
       throw new Refusal('other-unit', `the column "${excerpt(field)}" is not in ${symbol}: convert its sums`)
     return name
@@ -108,7 +118,7 @@ function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolea
 
 function sumReader(rows: readonly Row[], { symbol, decimals }: Unit): (row: Row) => bigint {
   const bare = (value: string) => (value.endsWith(symbol) ? value.slice(0, -symbol.length).trim() : value)
-  const mark = markOf(
+  const mark = agreedMarkOf(
     rows.map(({ value, line }) => ({ value: bare(value), line })),
     'sum',
   )

@@ -1,8 +1,9 @@
 import { accountOf } from '@nexus/kit/tables/account'
 import { plainName } from '@nexus/kit/tables/dialect'
-import type { NamedHeader } from '@nexus/kit/tables/header'
-import { hasExtraCells, type ListOptions, type ListRow, openList } from '@nexus/kit/tables/list'
-import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
+import type { Columns, NamedHeader } from '@nexus/kit/tables/header'
+import { type ListOptions, type ListRow, openList } from '@nexus/kit/tables/list'
+import { agreedMarkOf } from '@nexus/kit/tables/list-amounts'
+import { type DecimalMark, plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import type { Table } from '@nexus/kit/tables/table'
 import type { Address } from 'viem'
@@ -15,7 +16,7 @@ const COLUMNS = {
   account: ['account', 'wallet', 'wallet address', 'account address', 'recipient', 'payee', 'beneficiary', 'address'],
   weight: ['weight', 'share', 'shares', 'amount', 'members', 'people', 'household size'],
 } as const
-type Column = keyof typeof COLUMNS
+type Column = keyof typeof COLUMNS | 'recipientId' | 'initiator' | 'approver'
 export const ACCOUNT_COLUMNS: readonly string[] = COLUMNS.account
 
 export interface ColumnChoice extends ListOptions {
@@ -54,11 +55,17 @@ const NO_WEIGHTS = 'no column of weights: call it "weight" in the header, name i
 
 /** Finds the columns, and adds the weights up. It keeps no row, but reads the table again for each pass. @throws Refusal */
 export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice = {}): HouseholdTable {
-  const columns = {
-    account: { names: COLUMNS.account, chosen: choice.account, ifMissing: NO_ACCOUNTS },
-    weight: choice.equal ? { names: [] } : { names: COLUMNS.weight, chosen: choice.weight, ifMissing: NO_WEIGHTS },
+  const columns: Columns<Column> = {
+    // `visitFiatRecipients` reads these.
+    recipientId: { names: ['recipient id'] },
+    initiator: { names: ['initiator'] },
+    approver: { names: ['approver'] },
+    account: { names: COLUMNS.account, role: 'account', chosen: choice.account, ifMissing: NO_ACCOUNTS },
+    weight: choice.equal
+      ? { names: [] }
+      : { names: COLUMNS.weight, role: 'amount', chosen: choice.weight, ifMissing: NO_WEIGHTS },
   }
-  const list = openList(source, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns, statuses: 'refuse' }, choice)
+  const list = openList(source, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns, readsStatuses: true }, choice)
   if (!choice.equal && choice.weight === undefined) requireOneWeight(list.header)
   let count = 0
   // The decimal mark depends only on the shapes of the numbers, so the first cell of each shape is enough.
@@ -71,7 +78,7 @@ export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice 
   })
   const { totalWeight, weigh } = choice.equal
     ? { totalWeight: BigInt(count), weigh: () => 1n }
-    : readWeights(list.eachRow, markOf([...shapes.values()]))
+    : readWeights(list.eachRow, agreedMarkOf([...shapes.values()], 'weight'))
   return {
     table: list.table,
     count,
@@ -88,7 +95,6 @@ export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice 
             `line ${line}: ${account} is also on line ${before}: remove one, or add their weights up in one row`,
             { line },
           )
-        requireWholeWeight(row, list.header)
         visit({ account, weight: weigh(row) })
       })
     },
@@ -102,35 +108,6 @@ function requireOneWeight({ names }: NamedHeader<Column>): void {
       'which-column',
       `"${found.join('" and "')}" can both be the weight: name the right one with --weight-column`,
     )
-}
-
-/** An unquoted 1,500 would weigh 1. A note beside a row does no harm. */
-function requireWholeWeight({ fields, line }: Row, header: NamedHeader<Column>): void {
-  if (header.delimiter !== ',' || !hasExtraCells(fields, header)) return
-  const place = header.places.get('weight') ?? -1
-  const joined = `${fields[place]},${fields[place + 1]}`.trim()
-  if (/^\d+,\d{1,3}(\.\d+)?$/.test(joined))
-    throw new Refusal('too-many-fields', `line ${line}: a comma splits the weight ${joined}: put quotes around it`, {
-      line,
-    })
-}
-
-/**
- * Where no number of the column says what a point means, 1.200 can be 1200: a household would get a thousandth of its part.
- * @param what the numbers are, for the message
- */
-export function markOf(cells: readonly { value: string; line: number }[], what = 'weight'): DecimalMark {
-  const mark = decimalMarkOf(cells)
-  const withPoint = cells.filter(({ value }) => value.includes('.'))
-  const [unclear] = withPoint
-  if (mark === ',' || !unclear || !withPoint.every(({ value }) => /^[1-9]\d{0,2}(\.\d{3})+$/.test(value))) return mark
-  if (withPoint.some(({ value }) => value.split('.').length > 2)) return ',' // 1.200.000
-  const { value, line } = unclear
-  throw new Refusal(
-    'ambiguous-number',
-    `line ${line}: the ${what} "${value}" can be ${value.replace('.', '')} or ${Number(value)}: write all ${what}s as whole numbers`,
-    { line },
-  )
 }
 
 /** Whole numbers in the proportions of the column: 1.5 and 2 become 15 and 20. */

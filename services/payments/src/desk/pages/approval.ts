@@ -143,6 +143,14 @@ const approveForm = ({ forms, user }: Visit, { number, money, sums, desk }: Open
     ? quiet('You worked on this list, so another approver must approve it.')
     : forms.form(`/approve/${number}`, button(`Approve ${money(sums.all.units)}`, true))
 
+/** A remark can have a name or a number, which auditors do not see. */
+const remarksNote = ({ user }: Visit, remarks: readonly string[]): Content =>
+  when(
+    remarks.length > 0 && user.role !== 'auditor',
+    () =>
+      html`<div class="notice"><strong>Remarks in the file</strong><ul>${remarks.map(one => html`<li>${text(one)}</li>`)}</ul></div>`,
+  )
+
 /** An import on the approver's first page. */
 export function waitingCard(visit: Visit, one: OpenImport): Content {
   const { store, at, log } = visit
@@ -165,6 +173,7 @@ export function waitingCard(visit: Visit, one: OpenImport): Content {
       when(isOutdated, () => note(`${capital(NEWER_LIST)}.`)),
       repeatNotice(repeats, overview.people),
       check.warnings.map(warning => note(text(pageMessage(warning)))),
+      remarksNote(visit, check.remarks),
       when(check.numbersFrom, () => quiet(text(`Numbers from the column "${check.numbersFrom}".`))),
       warnings(visit, one, overview),
       peopleTable(visit, one, overview.list, view),
@@ -269,6 +278,7 @@ export function approvalPage(visit: Visit): Page {
     when(one.sentAt === null, () => repeatNotice(check.repeats, overview.people)),
     sanctionsCards(visit, one),
     when(isWaiting, () => check.warnings.map(warning => note(text(pageMessage(warning))))),
+    when(isWaiting, () => remarksNote(visit, check.remarks)),
     when(isWaiting, () => warnings(visit, one, overview)),
     html`<div class="columns">${card('Checks', checks)}${answerCard(visit, one, isAllowed && !isOutdated)}</div>`,
     leftOutCard(visit, one),

@@ -3,12 +3,13 @@ import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import { COLUMNS, type Column, wordOf } from '../../people/lists/columns.ts'
 import type { Mapping } from '../../people/lists/header.ts'
-import type { Correction } from '../../people/lists/people-table.ts'
+import type { Problem } from '../../people/lists/people.ts'
+import { type Correction, release } from '../../people/lists/people-table.ts'
 import { button, choiceButton, hidden, type Submission } from '../forms.ts'
 import { type Answers, type List, listPath } from '../lists.ts'
 import { type Content, capital, card, count, facts, folded, link, quiet, table, text, when } from '../parts.ts'
 import type { Visit } from '../routes.ts'
-import { decimalsForm } from './list-questions.ts'
+import { decimalsForm, harmlessForm } from './list-questions.ts'
 
 interface Edit {
   /** For the access log. */
@@ -19,6 +20,12 @@ interface Edit {
 /** A cell to type into. The form also says what it held, so that only changes count. */
 export const cellInput = (row: number, column: Column, value: string): Content =>
   html`${hidden(`was.${row}.${column}`, value)}<input name="cell.${row}.${column}" value="${value}" aria-label="${capital(wordOf(column))} in row ${row}" type="text" dir="auto" autocomplete="off">`
+
+/** What a held row says, and the box by which the officer lets it count. */
+export const releaseInput = (forms: Visit['forms'], row: number, remark: string): Content => [
+  html`<small>${text(remark)}</small>`,
+  forms.checkbox(`release.${row}`, html`It is right<span class="unseen">: release row ${row}</span>`),
+]
 
 export const readCorrections = (sent: Submission): Correction[] =>
   [...sent.fields.keys()].flatMap(name => {
@@ -33,8 +40,10 @@ export const rowsText = (rows: readonly number[]): string =>
 
 /** What was typed or ticked beside the problems, or null. */
 export function readCellChanges(sent: Submission, list: List): Edit | null {
-  const corrections = readCorrections(sent)
-  const out = [...sent.fields.keys()].flatMap(name => /^out\.(\d{1,9})$/.exec(name)?.slice(1).map(Number) ?? [])
+  const ticked = (box: string) =>
+    [...sent.fields.keys()].flatMap(name => new RegExp(`^${box}\\.(\\d{1,9})$`).exec(name)?.slice(1).map(Number) ?? [])
+  const corrections = [...readCorrections(sent), ...ticked('release').map(release)]
+  const out = ticked('out')
   const rows = [...corrections.map(({ row }) => row), ...out]
   if (rows.length === 0) return null
   const leftOut = [...new Set([...list.answers.leftOut, ...out])]
@@ -61,7 +70,13 @@ export function withoutChanges<T extends List>(list: T, row: number): T {
   return { ...list, answers: { ...list.answers, corrections, leftOut } }
 }
 
-export function changesCard(visit: Visit, list: List, columns: Mapping, editable: readonly Column[]): Content {
+export function changesCard(
+  visit: Visit,
+  list: List,
+  columns: Mapping,
+  editable: readonly Column[],
+  held: readonly Problem[],
+): Content {
   const { forms } = visit
   const path = listPath(list)
   const { corrections, leftOut } = list.answers
@@ -96,6 +111,7 @@ export function changesCard(visit: Visit, list: List, columns: Mapping, editable
       ),
       html`<p>${link(`${path}/columns`, 'Choose other columns')}</p>`,
     ]),
+    harmlessForm(visit, list, held),
     decimalsForm(visit, list),
     discardForm(forms, list),
   ])

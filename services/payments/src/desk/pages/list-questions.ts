@@ -3,7 +3,9 @@
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import { excerpt } from '@nexus/kit/tables/refusal'
+import type { Problem } from '../../people/lists/people.ts'
 import type { FieldChoice, ListQuestion } from '../../people/lists/question.ts'
+import { doubtedColumn } from '../../people/lists/review.ts'
 import { button, type Choice, type Submission } from '../forms.ts'
 import { type Answers, type List, listPath } from '../lists.ts'
 import { pageMessage } from '../messages.ts'
@@ -31,6 +33,28 @@ export const decimalsForm = ({ forms }: Visit, list: List): Content =>
     ),
   )
 
+/** Lets the rows count that are held for what one column says. */
+export function harmlessForm({ forms }: Visit, list: List, problems: readonly Problem[]): Content {
+  const columns = [...new Set(problems.flatMap(({ problem }) => doubtedColumn(problem) ?? []))]
+  return when(columns.length, () =>
+    folded(
+      'A column of remarks or statuses is harmless',
+      forms.form(
+        `${listPath(list)}/answers`,
+        forms.select(
+          'harmless',
+          'Column',
+          columns.map(name => [name, name]),
+        ),
+        quiet(
+          'Your answer is kept for the next file with these columns. A row stays held if it says that its person has died or must not be paid.',
+        ),
+        actions(button('Release its rows')),
+      ),
+    ),
+  )
+}
+
 /** A header with a value from below it, which is how people know their columns. */
 export const headerChoices = (headers: readonly { name: string; samples: string[] }[]): Choice[] =>
   headers.map(({ name, samples: [sample] }) => [name, sample ? `${name} (${excerpt(sample)})` : name])
@@ -56,6 +80,7 @@ export function questionCard({ forms }: Visit, list: List, question: ListQuestio
   const isShown = (one: FieldChoice) => isMain(one) || (list.answers.sale !== undefined && one.column === 'place')
   return card('Which column is which?', [
     why,
+    when(question.doubtful, () => quiet('Check the columns below. If you continue, the others count as harmless.')),
     forms.form(
       action,
       selects(question.fields.filter(isShown)),
@@ -73,16 +98,23 @@ export function questionCard({ forms }: Visit, list: List, question: ListQuestio
 /** Columns that the import found by itself stay as they are: it may be checking several. */
 export function readAnswer(sent: Submission, list: List, question: ListQuestion): Partial<Answers> {
   if (question.about === 'purpose') throw inputError('which-purpose', question.message)
+  const ignore = (more: readonly string[]) => [...new Set([...(list.answers.ignoreColumn ?? []), ...more])]
+  if (sent.fields.has('harmless')) return { ignoreColumn: ignore([sent.required('harmless', 'a column')]) }
   if (sent.fields.has('decimalMark')) return { decimalMark: sent.oneOf('decimalMark', ['.', ','], 'a sign') }
   if (question.about === 'decimalMark') return { decimalMark: sent.oneOf('choice', ['.', ','], 'a sign') }
   if (question.about !== 'columns') return { [question.about]: sent.oneOf('choice', question.choices, 'an answer') }
-  const chosen = question.fields.flatMap(({ column, chosen, candidates }) => {
+  const chosen = question.fields.flatMap(({ column, chosen, candidates, isRequired }) => {
     const header = sent.fields.get(`column.${column}`)
-    const isAnswer = header !== null && header !== chosen && (header !== '' || chosen !== null || candidates.length > 0)
+    // A list of members goes on without IDs unasked.
+    const isOpen = chosen !== null || candidates.length > 0 || (column === 'person' && isRequired && !list.answers.sale)
+    const isAnswer = header !== null && header !== chosen && (header !== '' || isOpen)
     return isAnswer ? [[column, header]] : []
   })
   return {
     columns: { ...list.answers.columns, ...Object.fromEntries(chosen) },
     amount: sent.text('amount') || undefined,
+    ...(question.doubtful && {
+      ignoreColumn: ignore(question.doubtful.filter(name => !chosen.some(([, header]) => header === name))),
+    }),
   }
 }

@@ -25,8 +25,8 @@ import {
   previewList,
   readList,
   requireProvider,
+  settleList,
   submitList,
-  tryList,
 } from '../lists.ts'
 import { pageWords } from '../messages.ts'
 import {
@@ -47,7 +47,15 @@ import {
 } from '../parts.ts'
 import { describeFailure, type Outcome, type Routes, readNumber, type Visit } from '../routes.ts'
 import { findingList, repeatNotice } from './import-frame.ts'
-import { cellInput, changesCard, discardForm, readCellChanges, readRowChange, withoutChanges } from './list-changes.ts'
+import {
+  cellInput,
+  changesCard,
+  discardForm,
+  readCellChanges,
+  readRowChange,
+  releaseInput,
+  withoutChanges,
+} from './list-changes.ts'
 import { questionCard, readAnswer } from './list-questions.ts'
 
 const CORRECTIONS_FORM = 'corrections'
@@ -63,6 +71,7 @@ function problemsCard({ forms, query, settings }: Visit, list: List, { problems,
   const correction = ({ row, kind }: Problem) => {
     const fix = byRow.get(row)
     if (!fix?.column) return ''
+    if (fix.column === 'status') return releaseInput(forms, row, fix.value)
     // Either the ID or the number of a duplicate can be the wrong one.
     const columns: Column[] = kind === 'duplicate' ? ['person', target] : [fix.column]
     return columns.map(column => [
@@ -171,7 +180,7 @@ function summary(visit: Visit, list: List, outcome: ListImported, repeats: reado
     when(replaced.length, () => note(`This replaces import ${replaced.join(', ')}, which nobody has approved.`)),
     when(problems.length, () => problemsCard(visit, list, outcome)),
     outcome.people === 0 ? quiet('Nobody in this list is left to pay.') : actions(submitButton(visit, list, outcome)),
-    changesCard(visit, list, outcome.columns, [...new Set<Column>([...columnsOf(template), 'name'])]),
+    changesCard(visit, list, outcome.columns, [...new Set<Column>([...columnsOf(template), 'name'])], problems),
   ]
 }
 
@@ -198,7 +207,7 @@ export function applyChange(visit: Visit, list: List, what: string, changes: Par
   const { store, user, at, change } = visit
   change(`${what} of list ${list.number}`, () => {
     changeList(store, list, changes, user.name, at)
-    tryList(store, readList(store, list.number), reading(visit))
+    settleList(store, list.number, reading(visit))
   })
   return { to: `/lists/${list.number}` }
 }

@@ -11,8 +11,8 @@ import {
   askMemberColumns,
   type MemberList,
   readMemberList,
-  readRows,
   readRowsToSell,
+  settleMemberList,
   startPreview,
   startSale,
 } from '../sale-lists.ts'
@@ -78,7 +78,7 @@ async function listPage(visit: Visit): Promise<Outcome> {
       list,
       chosenOffer(visit, list),
       salePreview(visit, list, rows, result),
-      changesCard(visit, list, rows.columns, FIELDS),
+      changesCard(visit, list, rows.columns, FIELDS, rows.read.problems),
     )
   } catch (error) {
     const advice = 'Reload this page to see what is left to sell. Nobody is asked twice.'
@@ -109,7 +109,7 @@ function applyChange(visit: Visit, list: MemberList, what: string, changes: Part
   requireIdle(visit, list)
   change(`${what} of list ${list.number}`, () => {
     changeList(store, list, changes, user.name, at)
-    readRows(visit, openList(visit))
+    settleMemberList(visit, list.number)
   })
   return { to: `/sell/${list.number}` }
 }

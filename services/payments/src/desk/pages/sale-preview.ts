@@ -31,7 +31,7 @@ import {
 } from '../parts.ts'
 import type { Visit } from '../routes.ts'
 import type { MemberList } from '../sale-lists.ts'
-import { cellInput } from './list-changes.ts'
+import { cellInput, releaseInput } from './list-changes.ts'
 
 const MAX_MISSING = 20
 
@@ -73,10 +73,12 @@ const personCell = ({ name, person, row }: SoldRow): Content =>
 
 function problemTable({ forms }: Visit, read: SaleList, shown: SoldRow[], currency: string): Content {
   const unread = new Map(read.read.problems.map(({ row, column }) => [row, column]))
+  const remarks = shown.some(({ row }) => unread.get(row ?? 0) === 'status') ? read.problemRows() : undefined
   function correction({ row, outcome, person, phone, place, name, sumAmount }: SoldRow): Content {
     const reason = 'reason' in outcome ? outcome.reason : undefined
     const column = unread.get(row ?? 0) ?? (reason && SUSPECTS[reason])
     if (!column || row === null) return ''
+    if (column === 'status') return releaseInput(forms, row, remarks?.get(row)?.remark ?? '')
     const amount = sumAmount ? unscaleDecimal(sumAmount, currencyDecimals(currency)).replace(/\.0+$/, '') : ''
     const cells: Partial<Record<Column, string>> = { person: memberId(person), phone, place, name, amount }
     return [

@@ -7,7 +7,7 @@ import type { Page } from '../layout.ts'
 import { addList, KEPT_DAYS } from '../lists.ts'
 import { actions, badge, card, count, folded, link, quiet, table, text, when } from '../parts.ts'
 import type { Outcome, Routes, Visit } from '../routes.ts'
-import { listCooperatives, listMemberLists, readRows } from '../sale-lists.ts'
+import { listCooperatives, listMemberLists, settleMemberList } from '../sale-lists.ts'
 import type { TaskSource } from '../tasks.ts'
 import { listOfferChoices } from './sale-offer.ts'
 import { openUpload } from './upload.ts'
@@ -73,11 +73,18 @@ async function uploadList(visit: Visit): Promise<Outcome> {
     payer: isPrepaid ? sent.required('cooperative', 'the cooperative that pays') : undefined,
     cover: sent.text('cover') || undefined,
   })
-  const answers = { corrections: [], leftOut: [], cooperative, retry: sent.fields.has('retry'), sale }
-  readRows(visit, { bytes, answers }) // a file that cannot be read is not kept
+  const answers = {
+    corrections: [],
+    leftOut: [],
+    awaitsChanges: true,
+    cooperative,
+    retry: sent.fields.has('retry'),
+    sale,
+  }
   const purpose = readScope(scopedId(cooperative, ''))
   return store.atomically(() => {
     const number = addList(store, { purpose, provider: '', file, bytes, answers, editors: [user.name], changedAt: at })
+    settleMemberList(visit, number) // a file that cannot be read is not kept
     log('changed', `uploaded list ${number}`)
     return { to: `/sell/${number}` }
   })

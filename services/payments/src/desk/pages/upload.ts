@@ -4,7 +4,7 @@ import { ledgerIdentity } from '../../store/ledger-identity.ts'
 import { findParts } from '../../store/owed/parts.ts'
 import { button } from '../forms.ts'
 import type { Page } from '../layout.ts'
-import { addList, listPurposes, readList, requireProvider, tryList } from '../lists.ts'
+import { addList, listPurposes, requireProvider, settleList } from '../lists.ts'
 import { actions, folded, when } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
 
@@ -78,6 +78,7 @@ export function addUpload(routes: Routes): void {
           answers: {
             corrections: [],
             leftOut: [],
+            awaitsChanges: true,
             cooperative: sent.text('cooperative') || undefined,
             rests: sent.fields.has('rests') || undefined,
             ...(firstDay ? { firstDay } : {}),
@@ -85,7 +86,7 @@ export function addUpload(routes: Routes): void {
           editors: [user.name],
           changedAt: at,
         })
-        tryList(store, readList(store, number), { settings, by: user.name, at }) // a file that cannot be read is not kept
+        settleList(store, number, { settings, by: user.name, at }) // a file that cannot be read is not kept
         log('changed', `uploaded list ${number}`)
         return { to: `/lists/${number}` }
       })

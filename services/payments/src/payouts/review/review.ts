@@ -1,5 +1,6 @@
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
+import { readRemarks } from '../../people/lists/remarks.ts'
 import { readSource } from '../../people/lists/source.ts'
 import { findBatch } from '../../store/batches.ts'
 import { describeDoubted } from '../../store/journal/payments.ts'
@@ -11,10 +12,12 @@ import { findNamesakes } from './namesakes.ts'
 import { reviewRate } from './rate.ts'
 import { findUnusual } from './unusual.ts'
 
-/** All that an approver must know of a list or a batch of orders. Findings stop the approval; repeats and warnings are hers to judge. It names no payee. */
+/** All that an approver must know of a list or a batch of orders. Findings stop the approval; repeats and warnings are hers to judge. Only the remarks can name a payee. */
 export interface Review extends ApprovalCheck {
   repeats: Repeat[]
   warnings: string[]
+  /** What the file says of its rows, in its own words. */
+  remarks: string[]
   /** The header of the column that gave the numbers. */
   numbersFrom: string | null
   /** At which tokens become local money. */
@@ -48,6 +51,7 @@ export function reviewImport(store: Store, number: number, at: string): Review {
     unusual.people > 0 &&
       `${counted(unusual.people, 'unusual amount')}: the typical one is ${moneyText(unusual.median, currency)}`,
     ...(source?.otherPhones ?? []).map(header => `The column "${header}" has other phone numbers, which are not paid`),
+    ...(source?.harmless ?? []).map(header => `An officer has called the column "${header}" harmless`),
     rests > 0 &&
       `${counted(rests, 'payment')} for the rest of a part: the provider must have confirmed that no more is coming`,
     held.length > 0 && `${counted(held.length, 'row')} held: ${moneyText(heldUnits, currency)} stay owed`,
@@ -56,16 +60,18 @@ export function reviewImport(store: Store, number: number, at: string): Review {
     ...checkApproval(store, number, at),
     repeats: findRepeats(store, number, at),
     warnings: warnings.filter(text => typeof text === 'string'),
+    remarks: readRemarks(store, number),
     numbersFrom: source?.numbers || null,
     exchange: rate?.text ?? null,
   }
 }
 
-/** Repeats and warnings, as sentences. */
-export const reviewWarnings = ({ repeats, warnings }: Review): string[] => [
+/** Repeats, warnings and remarks, as sentences. */
+export const reviewWarnings = ({ repeats, warnings, remarks }: Review): string[] => [
   ...repeats.map(
     ({ other, people }) =>
       `This may pay people twice: import ${other.number} ("${other.purpose}") has ${counted(people, 'payment')} with the same number and amount`,
   ),
   ...warnings,
+  ...remarks,
 ]

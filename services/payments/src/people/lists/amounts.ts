@@ -1,5 +1,5 @@
-import { markOf } from '@nexus/cover/terms/distribution/households'
 import { scaleDecimal } from '@nexus/kit/decimal'
+import { markOf } from '@nexus/kit/tables/list-amounts'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { currencyDecimals, moneyText, readUnits } from '../../formats/currency.ts'

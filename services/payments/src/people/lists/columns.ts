@@ -158,6 +158,8 @@ const isOtherPerson = wordSet(
   'alternative, proxy, enquêteur, superviseur, conjoint, témoin, encuestador, supervisora, cónyuge, testigo, الباحث, meta',
 )
 
+export const isAboutOtherPerson = (header: string): boolean => plainWords(header).split(' ').some(isOtherPerson)
+
 export interface Meaning {
   /** Columns that have this header as their name. */
   named: readonly Column[]
@@ -176,7 +178,7 @@ export function readHeader(header: string, groupMark: RegExp): Meaning {
   if (whole) return { named: whole, described: [] }
   const groups = header.split(groupMark)
   const question = groups.pop() ?? ''
-  if (groups.some(group => plainWords(group).split(' ').some(isOtherPerson))) return NOTHING
+  if (groups.some(isAboutOtherPerson)) return NOTHING
   const bare = findCurrencies(question).rest
   const named = BY_NAME.get(headerKey(question)) ?? BY_NAME.get(headerKey(bare))?.filter(one => one === 'amount') ?? []
   const described = BY_CORE.get(coreKey(question)) ?? BY_CORE.get(coreKey(bare))?.filter(one => one === 'amount') ?? []

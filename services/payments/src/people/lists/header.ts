@@ -1,21 +1,27 @@
 import { createHash } from 'node:crypto'
 import type { Dialect } from '@nexus/kit/tables/dialect'
 import { headerCandidates } from '@nexus/kit/tables/header'
+import { findLabels, labelOf } from '@nexus/kit/tables/header-words'
 import { tidy } from '@nexus/kit/tables/list'
 import { withoutDirection, wordSet } from '@nexus/kit/tables/words'
 import { findCurrencies, withCurrencyCode } from '../../formats/currency-signs.ts'
-import { isBank, type Template, usesValue } from '../../formats/template.ts'
+import { isBank, paysCash, type Template, usesValue } from '../../formats/template.ts'
 import { COLUMNS, type Column, columnsOf, headerKey, readFallbackHeader, readHeader } from './columns.ts'
 
 /** The header of each column that the officer has chosen. An empty one says that the list has no such column. */
 export type Mapping = Partial<Record<Column, string>>
 
+/** What is kept for the next file with the same headers. */
+export type KeptColumns = Mapping & { harmless?: string[] }
+
 export interface HeaderChoices {
   columns?: Mapping | undefined
+  /** The columns that are harmless, although they could hold a status, a remark, the amount or the number. An empty name takes earlier answers back. */
+  ignoreColumn?: readonly string[] | undefined
   /** One amount for everybody, for a list that has none. */
   amount?: string | undefined
   /** Earlier choices, by the `signature` of their headers. */
-  kept?: ReadonlyMap<string, Mapping> | undefined
+  kept?: ReadonlyMap<string, KeptColumns> | undefined
   /** A list of members to insure, which needs places, and can do without IDs. */
   isOfMembers?: boolean | undefined
 }
@@ -29,6 +35,10 @@ export interface Header extends Dialect {
   title: string
   /** The choices that apply: those kept, and the new ones. */
   mapping: Mapping
+  /** The choices that were kept. */
+  keptMapping: Mapping
+  /** The places of the columns that the officer has called harmless, of this file and of an earlier one. */
+  harmless: { named: number[]; kept: number[] }
   /** Where each column may be. */
   places: Record<Column, number[]>
   /** Required columns without a place. */
@@ -64,19 +74,28 @@ export const NAME_PARTS = ['givenName', 'middleName', 'familyName'] as const
 function placeColumns(
   fields: readonly string[],
   template: Template,
-  { columns, amount, kept, isOfMembers }: HeaderChoices,
+  { columns, ignoreColumn = [], amount, kept, isOfMembers }: HeaderChoices,
 ) {
   const plain = fields.map(field => tidy(withoutDirection(field)).replace(/\s+/g, ' '))
   const names = numberRepeats(plain)
   const signature = createHash('sha256').update(names.map(headerKey).filter(Boolean).sort().join()).digest('hex')
-  const mapping = { ...kept?.get(signature), ...columns }
+  const { harmless: earlier = [], ...keptMapping } = kept?.get(signature) ?? {}
+  const mapping = { ...keptMapping, ...columns }
+  const harmless = {
+    named: findLabels(names, ignoreColumn.filter(Boolean)),
+    kept: ignoreColumn.includes('') ? [] : findLabels(names, earlier).filter(place => place >= 0),
+  }
   const isOdk = plain.includes('SubmitterID') || plain.includes('meta-instanceID')
   const isForm = isOdk || plain.includes('_uuid') || plain.includes('_submission_time')
   // In a form, `phonenumber` is the SIM card of the enumerator's device, and ODK's `Status` is about decryption.
   const isDevice = (name: string) => (isForm && /^(.*[/-])?phonenumber$/.test(name)) || (isOdk && name === 'Status')
   const coded = plain.map(name => withCurrencyCode(name, template.currency))
   const meanings = coded.map(name => readHeader(isDevice(name) ? '' : name, isOdk ? /[/-]/ : /\//))
-  const required = columnsOf(template).filter(column => column !== 'amount' || amount === undefined)
+  const required = columnsOf(template).filter(
+    column =>
+      (column !== 'amount' || amount === undefined) &&
+      (column !== 'person' || isOfMembers || !hasNoIds(mapping, template)),
+  )
   // A list with the usual names is taken by them: "Household name" beside "Name" is then just another column.
   const isUsual = !isForm && required.every(column => meanings.some(({ named }) => named.includes(column)))
   const find = (column: Column): number[] => {
@@ -112,7 +131,19 @@ function placeColumns(
   else fallBack(...required.filter(column => column !== 'name'))
   separateIds(places, plain, mapping)
   const missing = required.filter(column => places[column].length === 0 && !(column === 'name' && hasParts))
-  return { names, signature, mapping, places, missing }
+  return { names, signature, mapping, keptMapping, harmless, places, missing }
+}
+
+/** The officer has said that the list has no IDs, so each number stands for one person. Cash has no number. */
+export const hasNoIds = ({ person }: Mapping, template: Template): boolean => person === '' && !paysCash(template)
+
+export const listHarmless = ({ names, harmless }: Header): string[] => [
+  ...new Set([...harmless.kept, ...harmless.named].map(place => labelOf(names, place))),
+]
+
+export function toKeptColumns(header: Header, mapping = header.mapping): KeptColumns {
+  const harmless = listHarmless(header)
+  return harmless.length > 0 ? { ...mapping, harmless } : mapping
 }
 
 /** Beside a national ID, the list's own ID is the person's. Alone, "ID number" may be a member's number, which other lists use too. */

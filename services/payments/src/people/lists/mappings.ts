@@ -1,14 +1,14 @@
 import type { Store } from '@nexus/runtime/database/sqlite'
-import type { Mapping } from './header.ts'
+import type { KeptColumns } from './header.ts'
 
-export const keptMappings = (store: Store): Map<string, Mapping> =>
+export const keptMappings = (store: Store): Map<string, KeptColumns> =>
   new Map(
     store
       .all<{ signature: string; mapping: string }>('SELECT signature, mapping FROM column_mappings')
       .map(({ signature, mapping }) => [signature, JSON.parse(mapping)]),
   )
 
-export function keepMapping(store: Store, signature: string, mapping: Mapping, by: string, at: string): void {
+export function keepMapping(store: Store, signature: string, mapping: KeptColumns, by: string, at: string): void {
   store.run('DELETE FROM column_mappings WHERE signature = ?', signature)
   store.run(
     'INSERT INTO column_mappings (signature, mapping, chosenBy, chosenAt) VALUES (?, ?, ?, ?)',

@@ -1,13 +1,17 @@
+import { readPhone } from '@nexus/kit/destination'
+import { findLabels } from '@nexus/kit/tables/header-words'
 import { hasExtraCells, tidy, visitRows } from '@nexus/kit/tables/list'
-import { Refusal } from '@nexus/kit/tables/refusal'
+import { createSplitCheck, SPLIT_AMOUNT } from '@nexus/kit/tables/list-amounts'
+import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { textTable } from '@nexus/kit/tables/table'
+import { recordsBelow, textTable } from '@nexus/kit/tables/table'
 import { withoutDirection } from '@nexus/kit/tables/words'
 import { latinDigits, plainWords } from '../../formats/letters.ts'
-import type { Template } from '../../formats/template.ts'
+import { phoneId } from '../../formats/same-person.ts'
+import { isBank, paysPhones, type Template } from '../../formats/template.ts'
 import type { Column } from './columns.ts'
-import { type Header, NAME_PARTS } from './header.ts'
-import { reviewReader } from './review.ts'
+import { type Header, hasNoIds, NAME_PARTS } from './header.ts'
+import { explain, openStatusCheck } from './review.ts'
 import { requireSettled } from './settle-columns.ts'
 import type { ListSheet } from './sheets.ts'
 import { warnOfUnread } from './unread-columns.ts'
@@ -24,8 +28,14 @@ export interface Correction {
   value: string
 }
 
+/** The correction by which an officer says that a row counts, although it has a remark or an unknown status. */
+export const release = (row: number): Correction => ({ row, column: 'status', value: 'active' })
+
 export interface TableChoices {
   amount?: string | undefined
+  ignoreColumn?: readonly string[] | undefined
+  /** The column of amounts was chosen by its header, and not by the officer. */
+  isAmountGuessed?: boolean | undefined
   corrections?: readonly Correction[] | undefined
   /** Rows that are read as if the file did not have them. */
   leftOut?: readonly number[] | undefined
@@ -42,7 +52,9 @@ export interface TableRow {
   /** The form's own ID in Kobo or ODK, or empty. A form that was sent twice has it twice. */
   submission?: string
   /** Why it is not paid, whatever its cells say. */
-  held: { kind: 'not approved' | 'left out' | 'wrong amount'; problem: string } | null
+  held: { kind: 'not approved' | 'left out' | 'wrong amount'; problem: string; column?: 'status' } | null
+  /** Its remarks and unusual statuses with their headers, whether or not they hold it. */
+  remark: string
 }
 
 export interface Table {
@@ -51,6 +63,8 @@ export interface Table {
   findWarnings?(): ListWarning[]
   /** It can be called again: a list of many people must not be in memory as a whole. */
   eachRow(visit: (row: TableRow) => void): void
+  /** The rows as the file has them, before the officer's changes. */
+  eachOriginalRow(visit: (row: TableRow) => void): void
 }
 
 const NUMBERS: ReadonlySet<Column> = new Set([
@@ -65,17 +79,28 @@ const NUMBERS: ReadonlySet<Column> = new Set([
 ])
 
 /** The rows of a sheet by their columns. @throws Refusal */
-export function readTable({ text, header, hiddenRows }: ListSheet, template: Template, choices: TableChoices): Table {
+export function readTable(
+  { text, header, hiddenRows, isWorkbook }: ListSheet,
+  template: Template,
+  choices: TableChoices,
+): Table {
   if (!header)
     throw new Refusal(
       'no-column',
       'there is no header: the first row names the columns, such as id, name, phone and amount',
     )
-  requireSettled(text, header, template, choices.amount)
+  const absent = choices.ignoreColumn?.find(name => name && findLabels(header.names, [name]).includes(-1))
+  if (absent) throw new Refusal('no-column', `no column is called "${excerpt(absent)}": spell it as in the header`)
+  requireSettled(text, header, template, choices)
   const { places } = header
   const corrections = Map.groupBy(choices.corrections ?? [], ({ row }) => row)
   const leftOut = new Set(choices.leftOut)
-  const review = reviewReader(header, text)
+  const eachRecord = recordsBelow(textTable(text), header)
+  const statuses = openStatusCheck(header, eachRecord)
+  /** The columns that have said something of a row. */
+  const remarked = new Set<string>()
+  const isSplit = createSplitCheck(header, eachRecord, isWorkbook ? -1 : (places.amount[0] ?? -1))
+  const isByNumber = hasNoIds(header.mapping, template)
   const submissionPlace = header.names.findIndex(name => /^(_uuid|(meta[-/])?instanceID)$/.test(name))
   const hasParts = NAME_PARTS.some(part => places[part].length > 0)
   let fields: readonly string[] = []
@@ -87,36 +112,63 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
   const cell: Cell = column => {
     const typed = typedIn(column)
     if (typed !== undefined) return clean(typed, column)
+    if (column === 'person' && isByNumber) return idOfNumber(cell, template)
     return column === 'name' && hasParts ? joinName(own) : own(column)
   }
   const cells = (column: Column) =>
     correction(column) === undefined ? places[column].map(place => clean(fields[place], column)) : [cell(column)]
-  const held = (row: number): TableRow['held'] => {
-    const problem = review(fields, row)
-    if (problem !== null) return { kind: 'not approved', problem }
-    if (hiddenRows.has(row))
-      return {
-        kind: 'left out',
-        problem: 'the row is hidden, perhaps by a filter: show it if this person is to be paid',
-      }
-    if (!isShifted(fields, header)) return null
-    return {
-      kind: 'wrong amount',
-      problem: 'the row has more cells than the header: put quotes around a cell such as "4,500"',
+  const judge = (row: number): Pick<TableRow, 'held' | 'remark'> => {
+    if (isSplit(fields)) return { held: { kind: 'wrong amount', problem: SPLIT_AMOUNT }, remark: '' }
+    const { objections, passed } = statuses.check(fields)
+    const said = [...objections, ...passed]
+    for (const { column } of said) remarked.add(column)
+    const remark = said
+      .map(({ column, text }) => `"${excerpt(column)}" ${text ? `says "${text}"` : 'is empty'}`)
+      .sort()
+      .join(', ')
+    const isShifted = [',', ' '].includes(header.delimiter) && hasExtraCells(fields, header)
+    const isReleased = correction('status') === release(row).value
+    const objection = objections.find(({ kind }) => kind === 'excluded' || !(isReleased || isShifted))
+    if (objection) {
+      const held = { kind: 'not approved', problem: explain(objection, row) } as const
+      return { held: objection.kind === 'excluded' ? held : { ...held, column: 'status' }, remark }
     }
+    if (hiddenRows.has(row)) return { held: { kind: 'left out', problem: HIDDEN }, remark }
+    return { held: isShifted ? { kind: 'wrong amount', problem: SHIFTED } : null, remark }
   }
+  const eachRow = (isChanged: boolean) => (visit: (row: TableRow) => void) =>
+    visitRows(textTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
+      if (isChanged && leftOut.has(row)) return
+      fields = record
+      corrected = isChanged ? corrections.get(row) : undefined
+      const { held, remark } = judge(row)
+      visit({ row, cell, cells, written, held, remark, submission: fields[submissionPlace] ?? '' })
+    })
   return {
     header,
-    findWarnings: () => [...warnOfUnread(text, header, template, review.places), ...review.listWarnings()],
-    eachRow(visit) {
-      visitRows(textTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
-        if (leftOut.has(row)) return
-        fields = record
-        corrected = corrections.get(row)
-        visit({ row, cell, cells, written, held: held(row), submission: fields[submissionPlace] ?? '' })
-      })
-    },
+    findWarnings: () => [
+      ...warnOfUnread(text, header, template, [...statuses.places, ...findLabels(header.names, [...remarked])]),
+      ...(isByNumber
+        ? [{ code: 'no-ids', message: 'the list has no IDs, so each number counts as one person' } as const]
+        : []),
+    ],
+    eachRow: eachRow(true),
+    eachOriginalRow: eachRow(false),
   }
+}
+
+const HIDDEN = 'the row is hidden, perhaps by a filter: show it if this person is to be paid'
+const SHIFTED = 'the row has more cells than the header: put quotes around a cell such as "4,500"'
+
+/** The same for each spelling of a number. A wrong number gets an ID too, so that the row is held for its number. */
+function idOfNumber(cell: Cell, template: Template): string {
+  if (isBank(template) || !paysPhones(template))
+    return `account-${[cell('bank'), cell('account')]
+      .map(part => part.replace(/\W/g, '').toUpperCase())
+      .filter(Boolean)
+      .join('-')}`
+  const number = readPhone(cell('phone'), template.country)
+  return phoneId('to' in number ? number.to : cell('phone'))
 }
 
 function clean(field: string | undefined, column: Column): string {
@@ -133,12 +185,4 @@ function joinName(cell: Cell): string {
     name !== '' && plainWords(part) !== '' && ` ${plainWords(name)} `.includes(` ${plainWords(part)} `) ? '' : part,
   )
   return (given ? [given, middle, name, family] : [name, middle, family]).filter(Boolean).join(' ')
-}
-
-/** Whether a delimiter inside a cell has split it: `4,500` without quotes would be paid as 4. */
-function isShifted(fields: readonly string[], header: Header): boolean {
-  const { delimiter, names, places } = header
-  if (fields.length <= names.length || (delimiter !== ',' && delimiter !== ' ')) return false
-  const [place = -2] = places.amount
-  return hasExtraCells(fields, header) || /^\s*\d{1,3} \d{2,3}(\.\d+)?$/.test(`${fields[place]} ${fields[place + 1]}`)
 }

@@ -23,6 +23,7 @@ import { readCountry } from './countries.ts'
 import { indexByKey } from './key-index.ts'
 import { findOtherPhones } from './other-phones.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
+import type { Remark } from './remarks.ts'
 import { departureIn } from './review.ts'
 import { readSheet, type SheetChoices } from './sheets.ts'
 
@@ -77,6 +78,7 @@ export interface PeopleRead {
   ids: ReadonlySet<string>
   /** Rows with a problem whose amount is owed all the same. */
   held?: HeldRow[]
+  remarks?: Remark[]
 }
 
 /** The officer's answers to what a file leaves open. */
@@ -113,6 +115,7 @@ export function readList(
   const readAmount = listAmounts(table, template, choices)
   const readRow = rowReader(template, readAmount, choices.cooperative)
   const held: HeldRow[] = []
+  const remarks: Remark[] = []
   const submissions = new Map<number, string>()
   const isCash = paysCash(template)
   const problems: Problem[] = []
@@ -121,6 +124,7 @@ export function readList(
   const others: string[] = []
   table.eachRow(row => {
     const found = readRow(row)
+    if (row.remark) remarks.push({ row: row.row, text: row.remark, isHeld: 'problem' in found })
     if ('problem' in found) {
       problems.push({ row: row.row, ...found })
       const person = row.cell('person') && scopedId(choices.cooperative, row.cell('person'))
@@ -140,6 +144,7 @@ export function readList(
     if (twice.has(row) && !copies.has(row)) held.push({ row, person, amount, kind: 'duplicate' })
   const read = {
     held,
+    remarks,
     people: twice.size === 0 ? people : people.filter(({ row }) => !twice.has(row)),
     problems: [...problems, ...twice.values()].sort((a, b) => a.row - b.row),
     // Only who corrects an earlier list needs them.
@@ -171,6 +176,7 @@ export interface ProblemRow {
   phone: string
   place: string
   nationalId: string
+  remark: string
   status: 'deceased' | 'withdrawn' | undefined
 }
 
@@ -182,7 +188,7 @@ export function readProblemRows(
 ): Map<number, ProblemRow> {
   const wanted = new Set(problems.map(({ row }) => row))
   const rows = new Map<number, ProblemRow>()
-  eachRow(({ row, cell, cells, held }) => {
+  eachRow(({ row, cell, cells, held, remark }) => {
     if (!wanted.has(row)) return
     rows.set(row, {
       person: cell('person') && scopedId(cooperative, cell('person')),
@@ -190,6 +196,7 @@ export function readProblemRows(
       phone: cell('phone'),
       place: cell('place'),
       nationalId: readNationalId(cell('nationalId')),
+      remark,
       status: cells('status').map(readDeparture).find(Boolean) ?? departureIn(held?.problem ?? ''),
     })
   })

@@ -15,9 +15,14 @@ export interface FieldChoice {
   candidates: string[]
 }
 
-/** What the officer must say before a list can be imported. `about` names the field of the request that takes the answer. */
+/** What the officer must say before a list can be imported. `about` names the field of the request that takes the answer, and `doubtful` the columns for `ignoreColumn`. */
 export type ListQuestion = { code: string; message: string } & (
-  | { about: 'columns'; headers: { name: string; samples: string[] }[]; fields: FieldChoice[] }
+  | {
+      about: 'columns'
+      headers: { name: string; samples: string[] }[]
+      fields: FieldChoice[]
+      doubtful?: string[] | undefined
+    }
   | { about: 'encoding' | 'decimalMark' | 'sheet'; choices: string[] }
   | { about: 'purpose'; purpose: string; import: number; people: number }
 )

@@ -1,11 +1,14 @@
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt } from '@nexus/kit/tables/refusal'
+import { recordsBelow, textTable } from '@nexus/kit/tables/table'
+import { wordSet } from '@nexus/kit/tables/words'
 import { latinDigits } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 import { type Column, columnsOf, resembles, usualHeader, wordOf } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
-import { findOtherPhones, isForPayment } from './other-phones.ts'
+import type { TableChoices } from './people-table.ts'
 import { type FieldChoice, Question } from './question.ts'
+import { findDoubtfulColumns } from './rivals.ts'
 
 const MAX_SAMPLES = 3
 const MAX_SUGGESTED = 5
@@ -45,15 +48,21 @@ function takesSeveral(column: Column, template: Template): boolean {
 }
 
 interface Doubt {
-  code: 'no-column' | 'which-column'
+  code: 'no-column' | 'which-column' | 'doubtful-column'
+  doubtful?: string[]
   columns: readonly Column[]
   message: string
   advice: string
 }
 
 /** Makes sure that each column has one place. @throws Question about `columns` */
-export function requireSettled(text: string, header: Header, template: Template, amount: string | undefined): void {
-  const doubt = findDoubt(text, header, template, amount)
+export function requireSettled(
+  text: string,
+  header: Header,
+  template: Template,
+  { amount, isAmountGuessed }: TableChoices,
+): void {
+  const doubt = findDoubt(text, header, template, amount) ?? findRivalDoubt(text, header, template, isAmountGuessed)
   if (!doubt) return
   const { names, places } = header
   const fields = usedColumns(template).map((column): FieldChoice => {
@@ -69,8 +78,11 @@ export function requireSettled(text: string, header: Header, template: Template,
       candidates: found.length > 0 ? found : suggest(header, column),
     }
   })
-  const { code, message, advice } = doubt
-  throw new Question({ about: 'columns', code, message, headers: sampleColumns(text, header), fields }, advice)
+  const { code, message, advice, doubtful } = doubt
+  throw new Question(
+    { about: 'columns', code, message, headers: sampleColumns(text, header), fields, doubtful },
+    advice,
+  )
 }
 
 const quote = (names: readonly string[], word: string): string =>
@@ -96,6 +108,9 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
       likely.length > 0 && ` (${quote(likely, 'or')}?)`,
       missing.includes('amount') && '. If everybody gets the same, add --amount',
       first === 'person' && '. Give each person an ID that never changes: it keeps anybody from being paid twice',
+      first === 'person' &&
+        !paysCash(template) &&
+        '. If the list has none, add --column id= to know people by their numbers',
     ]
     const message = `no column of the ${missing.map(wordOf).join(', ')}`
     return { code: 'no-column', columns: missing, message, advice: advice.filter(Boolean).join('') }
@@ -111,14 +126,12 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
     const message = `${quote(named(double), 'and')} can both be the ${wordOf(double)}`
     return which(double, message, `: choose one with ${option(double)}`)
   }
-  const rivals =
-    names.some(isForPayment) && !named('phone').some(isForPayment)
-      ? findOtherPhones(text, header, template).filter(isForPayment)
-      : []
-  if (rivals.length > 0) {
-    const message = `${quote([...named('phone'), ...rivals], 'and')} have different phone numbers`
-    return which('phone', message, `: choose the one to pay, such as ${option('phone', rivals[0])}`)
-  }
+  if (mapping.person && mapping.person !== header.keptMapping.person && isRowNumber(text, header))
+    return which(
+      'person',
+      `${quote(named('person'), '')} only numbers the rows, so the next list would give these IDs to other people. Choose another column, or say that the list has no IDs`,
+      ` with ${option('person', '')}`,
+    )
   const [amountPlace] = places.amount
   if (amountPlace === undefined) return null
   const clash = used.find(
@@ -137,6 +150,33 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
     `${quote(named('amount'), '')} may or may not include ${quote(named('multiplier'), '')}`,
     `: to multiply, add ${option('multiplier', names[factor])}; if it does, add ${option('multiplier', '')}`,
   )
+}
+
+function findRivalDoubt(text: string, header: Header, template: Template, isAmountGuessed?: boolean): Doubt | null {
+  const found = findDoubtfulColumns(text, header, template, isAmountGuessed)
+  if (!found) return null
+  const ignore = found.columns.map(name => `--ignore-column "${name}"`).join(' ')
+  const advice = `: choose the right column with --column "FIELD=HEADER", or add ${ignore}`
+  return { code: 'doubtful-column', columns: [], doubtful: found.columns, message: found.message, advice }
+}
+
+const namesRowNumber = wordSet(
+  ', no, n, nr, nro, num, number, numéro, s/n, sn, s/no, sno, sl no, sr no, serial, serial no, row, line, na, رقم, م, ተ.ቁ',
+)
+
+/** Whether the column of IDs has a header such as "No", and counts 1, 2, 3. */
+function isRowNumber(text: string, header: Header): boolean {
+  const [place = -1] = header.places.person
+  if (!namesRowNumber((header.names[place] ?? '').replace('°', ''))) return false
+  let [count, isRunning] = [0, true]
+  recordsBelow(
+    textTable(text),
+    header,
+  )(fields => {
+    const number = Number.parseInt(latinDigits(fields[place] ?? ''), 10)
+    if (!Number.isNaN(number)) isRunning &&= number === ++count
+  })
+  return isRunning && count > 0
 }
 
 function hasCell(text: string, header: Header, place: number, pattern: RegExp): boolean {

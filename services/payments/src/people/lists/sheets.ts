@@ -17,7 +17,6 @@ export function readSheet(bytes: Uint8Array, template: Template, choices: SheetC
       findHeader: text => findHeader(text, template, choices),
       sheet: choices.sheet,
       encoding: choices.encoding,
-      asksForSheet: true,
       isUnit: text => readCurrency(text).length > 0 || isOwnSign(text, template.currency, true),
     })
   } catch (cause) {

@@ -13,6 +13,8 @@ export interface ListSource {
   numbers: string
   /** Columns with other phone numbers. */
   otherPhones: string[]
+  /** The columns that an officer has called harmless. */
+  harmless?: string[]
 }
 
 export function keepSource(store: Store, number: number, source: ListSource): void {

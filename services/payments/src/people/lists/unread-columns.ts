@@ -3,7 +3,6 @@ import { excerpt } from '@nexus/kit/tables/refusal'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import type { Template } from '../../formats/template.ts'
 import { type Header, NAME_PARTS } from './header.ts'
-import { isRemarks } from './review.ts'
 import { usedColumns } from './settle-columns.ts'
 
 /** What Kobo and ODK add to each submission. */
@@ -21,7 +20,12 @@ export function warnOfUnread(
   const used = usedColumns(template).flatMap(column =>
     column === 'currency' || column === 'country' ? places[column] : places[column].slice(0, 1),
   )
-  const known = new Set([...used, ...reviewed, ...names.keys().filter(place => METADATA.test(names[place] ?? ''))])
+  const known = new Set([
+    ...used,
+    ...reviewed,
+    ...header.harmless.named,
+    ...names.keys().filter(place => METADATA.test(names[place] ?? '')),
+  ])
   const unread = new Set<number>()
   readRecords(text, header, (fields, line) => {
     if (line <= headerLine) return
@@ -37,7 +41,5 @@ export function warnOfUnread(
   const advice = hasNames
     ? ''
     : '. No names were found, so nobody is checked by name: if a column has them, call it "name"'
-  const hasRemarks = header.mapping.status !== '' && [...unread].some(place => isRemarks(names[place] ?? ''))
-  const exception = hasRemarks ? '. Remarks are only checked for a death, a withdrawal or a refusal' : ''
-  return [{ code: 'unread-column', message: `${subject} not read${exception}${advice}` }]
+  return [{ code: 'unread-column', message: `${subject} not read${advice}` }]
 }

@@ -8,6 +8,7 @@ import { erasePolicies } from '../../policies/privacy.ts'
 import { personal } from '../../store/encryption/personal.ts'
 import { attempt } from '../../store/ledger.ts'
 import { eraseNameChecks } from '../../transfers/records.ts'
+import { eraseRowChanges } from '../lists/row-changes.ts'
 import { erasePayeeRecords } from '../payees/privacy.ts'
 import { eraseScreenings } from '../sanctions/records.ts'
 import type { KeptEntry, OpenVault } from '../vault/types.ts'
@@ -34,6 +35,7 @@ function eraseInLedger(store: Store, vault: OpenVault, person: string, entries: 
   erasePayouts(store, person)
   // An uploaded file cannot lose one row, so her cooperative's lists of members go whole.
   store.run("DELETE FROM desk_lists WHERE provider = '' AND purpose = ?", readScope(person))
+  eraseRowChanges(store, person)
   for (const entry of entries) {
     eraseEntry(store, entry.payee)
     eraseScreenings(store, toScreenable(entry))
@@ -75,6 +77,7 @@ export function eraseFromRegister(store: Store, vault: OpenVault, erasure: Erasu
   if (rows.length === 0) return eraseEntries(store, vault, entries, erasure)
   attempt(store, erasure.isTrial, () => {
     eraseCorrespondence({ store, vault }, person, [])
+    eraseRowChanges(store, person)
     erasePolicies(store, person)
   })
   if (!erasure.isTrial) erasure.scrub()

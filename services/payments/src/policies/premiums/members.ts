@@ -3,7 +3,7 @@
 import { readPhone } from '@nexus/kit/destination'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { findCurrencies } from '../../formats/currency-signs.ts'
-import { personKey } from '../../formats/same-person.ts'
+import { personKey, phoneId } from '../../formats/same-person.ts'
 import { isBank, type TableTemplate, type Template } from '../../formats/template.ts'
 import { COLUMNS, type Column, headerKey, readFallbackHeader } from '../../people/lists/columns.ts'
 import type { Mapping } from '../../people/lists/header.ts'
@@ -11,7 +11,7 @@ import type { ListChoices } from '../../people/lists/people.ts'
 import { type FieldChoice, Question } from '../../people/lists/question.ts'
 import { isScoped, scopedId } from '../../people/register/identity.ts'
 import { readPayees } from '../../transfers/read-payees.ts'
-import { isPhoneId, phoneId } from './person.ts'
+import { isPhoneId } from './person.ts'
 import type { ListedSale } from './routes.ts'
 import type { Buyer } from './sales-request.ts'
 
@@ -74,6 +74,7 @@ export function readMembers(
     return readPayees(folder, bytes, template, choices)
   } catch (error) {
     if (!(error instanceof Question) || error.question.about !== 'columns') throw error
+    if (error.question.doubtful) throw error
     const { fields, headers } = error.question
     const guessed = guessColumns(
       headers.map(({ name }) => name),
@@ -83,7 +84,11 @@ export function readMembers(
     // Kept, the sum insured would count as the amount of a payment too.
     const inferred = COLUMNS.filter(column => guessed[column])
     if (inferred.length > 0) {
-      const list = readMembers(folder, bytes, template, { ...choices, columns: { ...choices.columns, ...guessed } })
+      const list = readMembers(folder, bytes, template, {
+        ...choices,
+        columns: { ...choices.columns, ...guessed },
+        isAmountGuessed: true,
+      })
       return { ...list, keepColumns: () => list.keepColumns(inferred) }
     }
     const [id, phone] = (['person', 'phone'] as const).map(name => fields.find(({ column }) => column === name))

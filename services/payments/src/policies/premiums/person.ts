@@ -23,6 +23,4 @@ export const isSelfSold = ({ soldBy }: Sale): boolean => soldBy === 'ussd' || so
 /** The same in SQL. */
 export const SELF_SOLD = "soldBy IN ('ussd', 'shop')"
 
-/** The ID of a member whose list has none. It stays when her number changes. */
-export const phoneId = (phone: string): string => `tel-${phone.replace('+', '')}`
 export const isPhoneId = (person: string): boolean => /(^|::)tel-\d{8,15}$/.test(person)

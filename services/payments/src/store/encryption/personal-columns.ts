@@ -17,6 +17,8 @@ export const personalColumns: Record<string, readonly string[]> = {
   payment_answers: ['reason', 'receipt'],
   name_checks: ['name', 'destination', 'bank', 'found'],
   exclusions: ['person', 'name', 'reason'],
+  import_remarks: ['remarks'],
+  row_changes: ['fingerprint', 'person', 'change'],
   payees: ['entry', 'person', 'member', 'account', 'phone'],
   policies: ['person', 'nationalId'],
   applications: ['person', 'name', 'phone', 'nationalId', 'language', 'place', 'problem'],

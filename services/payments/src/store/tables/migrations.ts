@@ -3,7 +3,7 @@ import { accountsMigration } from './accounts.ts'
 import { sharedBookMigration } from './book.ts'
 import { farmerTextsMigration, orderNewsMigration, searchMigration } from './farmer.ts'
 import { groupSalesMigration } from './groups.ts'
-import { verificationMigration } from './lists.ts'
+import { rowChangesMigration, verificationMigration } from './lists.ts'
 import { shillingsMigration } from './local-currency.ts'
 import { offersMigration } from './offers.ts'
 import { payeeChangesMigration, pinnedPaymentsMigration } from './payees.ts'
@@ -36,4 +36,5 @@ export const bookMigrations: readonly string[] = [
   outcomesMigration,
   leftOutMigration,
   verificationMigration,
+  rowChangesMigration,
 ]

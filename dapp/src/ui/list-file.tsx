@@ -1,0 +1,114 @@
+/** The field for a list of people, with the choices that commands take as `--sheet`, `--encoding` and `--ignore-column`. */
+import { type ListAnswers, readChoices, withoutOptions } from '@nexus/kit/tables/answers'
+import type { ListOptions } from '@nexus/kit/tables/list'
+import { useState } from 'react'
+import { useWords } from '../words/words.tsx'
+import { Choices, Select } from './form.tsx'
+import { messageOf } from './message.ts'
+import { OpenFile } from './open-file.tsx'
+import { storage } from './storage.ts'
+
+const KEY = 'harmless columns'
+
+/** The columns that this browser's user has called harmless, by the header of their table. */
+export function loadAnswers(): Map<string, readonly string[]> {
+  try {
+    return new Map(JSON.parse(storage.get(KEY) ?? '[]'))
+  } catch {
+    return new Map() // she is asked again
+  }
+}
+
+export function saveAnswers(kept: ReadonlyMap<string, readonly string[]>): void {
+  if (kept.size > 0) storage.set(KEY, JSON.stringify([...kept]))
+}
+
+interface ListProblemProps {
+  error: unknown
+  answers: ListAnswers
+  changed(answers: ListAnswers): void
+}
+
+export const asksAboutList = (error: unknown): boolean => Object.values(readChoices(error)).flat().length > 0
+
+/** Why a list is refused, one reason a line, and the answers that would let it be read. */
+export function ListProblem({ error, answers, changed }: ListProblemProps) {
+  const { say, locale } = useWords()
+  const { sheets, encodings, columns } = readChoices(error)
+  const ignore = () => changed({ ...answers, ignoreColumn: [...(answers.ignoreColumn ?? []), ...columns] })
+  return (
+    <>
+      <div role="alert" lang="en" dir="ltr">
+        {withoutOptions(messageOf(error))
+          .split(';\n')
+          .map(reason => (
+            <p key={reason}>{reason}</p>
+          ))}
+      </div>
+      {sheets.length > 0 && (
+        <Choices
+          label={say('table.sheet')}
+          options={sheets}
+          textOf={name => name}
+          changed={sheet => changed({ ...answers, sheet })}
+        />
+      )}
+      {encodings.length > 0 && (
+        <Select
+          label={say('table.encoding')}
+          options={[...encodings.keys()]}
+          value={encodings.indexOf(answers.encoding ?? 'utf-8')}
+          textOf={n => encodings[n] ?? ''}
+          changed={n => changed({ ...answers, encoding: encodings[n] })}
+        />
+      )}
+      {columns.length > 0 && (
+        <p className="actions">
+          <button type="button" onClick={ignore}>
+            {say('table.harmless', { columns: new Intl.ListFormat(locale).format(columns) })}
+          </button>
+        </p>
+      )}
+    </>
+  )
+}
+
+interface Opened<List> {
+  name: string
+  bytes: Uint8Array
+  answers: ListAnswers
+  list?: List
+  error?: unknown
+}
+
+/** A refused file leaves no list, not even the one before it. */
+export function useListFile<List>(label: string, read: (bytes: Uint8Array, options: ListOptions) => List) {
+  const [opened, setOpened] = useState<Opened<List>>()
+  function open(name: string, bytes: Uint8Array, answers: ListAnswers): void {
+    const kept = loadAnswers()
+    try {
+      setOpened({ name, bytes, answers, list: read(bytes, { ...answers, kept }) })
+      saveAnswers(kept)
+    } catch (error) {
+      setOpened({ name, bytes, answers, error })
+    }
+  }
+  const field = (
+    <>
+      <OpenFile label={label} types=".csv,.tsv,.txt,.xlsx,.ods" opened={(_, bytes, name) => open(name, bytes, {})} />
+      {opened && (
+        <p>
+          <bdi>{[opened.name, opened.answers.sheet].filter(Boolean).join(': ')}</bdi>
+        </p>
+      )}
+      {opened?.error !== undefined && (
+        <ListProblem
+          error={opened.error}
+          answers={opened.answers}
+          changed={answers => open(opened.name, opened.bytes, answers)}
+        />
+      )}
+    </>
+  )
+  return { list: opened?.list, field, close: () => setOpened(undefined) }
+}

@@ -1,0 +1,174 @@
+/** Finds the unread columns that could change what a list means. Lists of headers are never complete, so the cells decide. */
+import { headerWith, labelOf, namesCount, namesMoney, namesOtherNumber, namesText } from './header-words.ts'
+import { excerpt } from './refusal.ts'
+import { isAboutRelative, isNo, isYes } from './status-words.ts'
+import type { EachRecord } from './table.ts'
+import { isPlaceholder, latinDigits, plainWords } from './words.ts'
+
+/** What a column can hold that decides who gets what. The `mark` says which rows count. */
+export type Role = 'account' | 'amount' | 'token' | 'mark'
+
+export interface RoleColumn {
+  role: Role
+  /** The column that is read for it, or -1. */
+  place: number
+  /** Gives the same text for cells that mean the same. For a mark, it gives undefined for a cell that is none. */
+  meaning?: ((text: string) => string | undefined) | undefined
+}
+
+export interface Rival {
+  place: number
+  role: Role
+  /** The place of the column that is read instead, or -1. */
+  readPlace: number
+}
+
+const namesAccount = headerWith('address, account, wallet, receiver, recipient, payee, adresse, compte, cuenta, conta')
+const namesOtherAccount = headerWith(
+  'token, contract, grant, project, round, initiator, approver, from, sender, payer, earlier, previous, old, former',
+)
+const namesToken = headerWith(
+  'token, currency, ccy, coin, symbol, denomination, devise, monnaie, moneda, moeda, sarafu, العملة',
+)
+const namesTokenDetail = headerWith('type, id, decimals, price, rate, amount')
+const namesMark = headerWith(
+  'decision, verdict, remove, paid, pay, approved, approval, hold, skip, include, included, selected',
+)
+const namesOtherMark = headerWith('consent, photo, has, have, does, do, own, owns')
+
+const ADDRESS = /^0x[\da-f]{40}$/i
+const TOKEN_SYMBOL = /^([a-z]{0,2}(ETH|BTC|USD|EUR)[A-Za-z.]{0,3}|W(ETH|BTC|XDAI)|x?DAI|CELO|MATIC|POL|[$€£])$/
+let currencies: Set<string> | undefined
+function isCurrency(text: string): boolean {
+  currencies ??= new Set(Intl.supportedValuesOf('currency'))
+  return currencies.has(text) || TOKEN_SYMBOL.test(text)
+}
+
+/** The whole part of an amount, whichever marks it has. Dates, phone numbers and codes with a zero in front are NaN. */
+function sizeOf(text: string): number {
+  const [, digits] =
+    /^(?:[\p{L}\p{Sc}]{1,5}\.? ?)?(\d[\d\s.,'’]*)(?:[\p{L}\p{Sc}]{1,5}|\/[=-])?$/u.exec(latinDigits(text)) ?? []
+  if (digits === undefined || /^0\d|^\d{9,}$|^\d\d?\.\d\d?\.\d{4}$/.test(digits) || /^\p{L}+\d+$/u.test(text))
+    return Number.NaN
+  return Number(
+    digits
+      .trim()
+      .replace(/[.,](\d{1,2}|\d{4,})$/, '')
+      .replace(/\D/g, ''),
+  )
+}
+
+const readYesOrNo = (text: string): string | undefined =>
+  /\d|^s$/i.test(text) ? undefined : isYes(text) || /^[✓✔]$/.test(text) ? 'yes' : isNo(text) ? 'no' : undefined
+
+/** It sees each row's cell beside the one that is read, and then says whether the column is a rival. */
+interface Watch {
+  see(text: string, own: string): void
+  isRival(): boolean
+}
+
+function watchAny(differs: (text: string, own: string) => boolean): Watch {
+  let isFound = false
+  return {
+    see(text, own) {
+      isFound ||= text !== '' && differs(text, own)
+    },
+    isRival: () => isFound,
+  }
+}
+
+/** Running numbers are no amounts. Without a word for money in their header, neither are numbers far below every amount. */
+function watchAmounts(isMoney: boolean): Watch {
+  let [numbers, others, last, isRunning, isNear] = [0, 0, Number.NaN, true, false]
+  return {
+    see(text, own) {
+      if (text === '') return
+      const size = sizeOf(text)
+      if (Number.isNaN(size)) return void others++
+      isRunning &&= numbers === 0 ? size <= 1 : size === last + 1
+      numbers++
+      last = size
+      const digits = (cell: string) => cell.replace(/[.,]0{1,2}$/, '').replace(/\D/g, '')
+      isNear ||= digits(text) !== digits(own) && (isMoney || 10 * size >= sizeOf(own))
+    },
+    isRival: () => isNear && (isMoney || (numbers > others && !(isRunning && numbers > 1))),
+  }
+}
+
+/** Where no column of marks is read, one of yes and no could choose the rows. */
+function watchChoice(isMark: boolean): Watch {
+  const seen = new Set<string | undefined>()
+  return {
+    see(text) {
+      if (!seen.has(undefined)) seen.add(text === '' ? '' : readYesOrNo(text))
+    },
+    isRival: () => !seen.has(undefined) && (seen.size > 1 || (isMark && !seen.has('') && seen.size > 0)),
+  }
+}
+
+/** @returns null if the header says that the column is something else */
+function watch(header: string, { role, place, meaning }: RoleColumn): Watch | null {
+  const isNamed = namesText(header) || namesCount(header) || namesOtherNumber(header)
+  if (role === 'account') {
+    if (namesOtherAccount(header) || (isNamed && !namesAccount(header))) return null
+    return watchAny((text, own) => ADDRESS.test(text) && text.toLowerCase() !== own.toLowerCase())
+  }
+  if (role === 'amount')
+    return namesCount(header) || (isNamed && !namesMoney(header)) ? null : watchAmounts(namesMoney(header))
+  if (role === 'token') {
+    const isToken = namesToken(header) && !namesTokenDetail(header)
+    if (namesText(header) && !isToken) return null
+    const read = meaning ?? plainWords
+    return watchAny((text, own) => (isToken || isCurrency(text)) && read(text) !== read(own))
+  }
+  const isMark = namesMark(header)
+  if (!isMark && (isNamed || namesOtherMark(header) || isAboutRelative(header))) return null
+  if (place === -1 || !meaning) return watchChoice(isMark)
+  return watchAny(
+    (text, own) => meaning(text) !== meaning(own) && (isMark || (!/\d/.test(text) && meaning(text) !== undefined)),
+  )
+}
+
+/** @param settled the places of the columns that are read, or that the user has called harmless */
+export function findRivals(
+  names: readonly string[],
+  eachRecord: EachRecord,
+  roles: readonly RoleColumn[],
+  settled: readonly number[],
+): Rival[] {
+  const watched = names.flatMap((name, place) =>
+    // Kobo's own columns begin with an underscore.
+    settled.includes(place) || /^\s*_/.test(name)
+      ? []
+      : roles.flatMap(column => {
+          const one = watch(name, column)
+          return one ? { ...one, rival: { place, role: column.role, readPlace: column.place } } : []
+        }),
+  )
+  if (watched.length === 0) return []
+  const read = (cell = '') => (isPlaceholder(cell.trim()) ? '' : cell.trim())
+  eachRecord(fields => {
+    for (const { see, rival } of watched) see(read(fields[rival.place]), read(fields[rival.readPlace]))
+  })
+  const rivals = watched.flatMap(({ isRival, rival }) => (isRival() ? rival : []))
+  return rivals.filter((one, n) => rivals[n - 1]?.place !== one.place)
+}
+
+const HOLDS: Readonly<Record<Role, string>> = {
+  account: 'hold the accounts',
+  amount: 'hold the amounts',
+  token: 'name another token or currency',
+  mark: 'say which rows count',
+}
+
+/** One sentence for all doubtful columns. */
+export function describeRivals(names: readonly string[], rivals: readonly Rival[]): string {
+  const quote = (place: number) => `"${excerpt(labelOf(names, place))}"`
+  const parts = [...new Set(rivals.map(({ role }) => role))].map(role => {
+    const some = rivals.filter(one => one.role === role)
+    const readPlace = some[0]?.readPlace ?? -1
+    const subject = `${some.map(({ place }) => quote(place)).join(' and ')} ${some.length > 1 ? 'are' : 'is'} not read`
+    return `${subject}, and could ${HOLDS[role]}${readPlace === -1 ? '' : ` in place of ${quote(readPlace)}`}`
+  })
+  return parts.join('; ')
+}

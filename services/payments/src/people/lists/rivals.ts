@@ -1,0 +1,71 @@
+/** The unread columns of a list that could hold its amounts, its numbers or a choice among its rows. */
+import { headerWith, labelOf } from '@nexus/kit/tables/header-words'
+import { describeRivals, findRivals, type Rival, type RoleColumn } from '@nexus/kit/tables/rival-columns'
+import { isAboutRelative } from '@nexus/kit/tables/status-words'
+import { recordsBelow, textTable } from '@nexus/kit/tables/table'
+import { findCurrencies } from '../../formats/currency-signs.ts'
+import { isBank, paysCash, paysPhones, type Template } from '../../formats/template.ts'
+import { isAboutOtherPerson } from './columns.ts'
+import type { Header } from './header.ts'
+import { findOtherPhones, isForPayment } from './other-phones.ts'
+import { openStatusCheck } from './review.ts'
+
+const namesSecondNumber = headerWith('contact, other, second, secondary, backup, emergency, alt, old, previous, id')
+const namesAccount = headerWith('account, iban, compte, cuenta, conta, akaunti, الحساب')
+const namesAccountDetail = headerWith('name, holder, type, bank, branch, currency, old, previous')
+
+/** The places of other numbers that could be the ones to pay. Their cells decide for phones, and their headers for accounts. */
+function findNumbers(text: string, header: Header, template: Template): Rival[] {
+  const { names, places, mapping } = header
+  if (paysCash(template)) return []
+  const isByPhone = !isBank(template) && paysPhones(template)
+  const [readPlace = -1] = isByPhone ? places.phone : places.account
+  const isOfOthers = (name: string) => isAboutOtherPerson(name) || isAboutRelative(name)
+  if (isByPhone) {
+    if (isForPayment(names[readPlace] ?? '')) return []
+    const isSpare = (name: string) => isOfOthers(name) || namesSecondNumber(name) || /^(.*[/-])?phonenumber$/.test(name) // a form's own SIM card
+    const others = findOtherPhones(text, header, template).filter(name => isForPayment(name) || !isSpare(name))
+    return others.map(name => ({ place: names.indexOf(name), role: 'account', readPlace }))
+  }
+  if (mapping.account !== undefined) return []
+  const open = [...names.keys()].filter(place => {
+    const name = names[place] ?? ''
+    return namesAccount(name) && !namesAccountDetail(name) && !isOfOthers(name)
+  })
+  const found = new Set<number>()
+  const read = (cell = '') => cell.replace(/\W/g, '')
+  if (open.length > 1 || open[0] !== readPlace)
+    recordsBelow(
+      textTable(text),
+      header,
+    )(fields => {
+      for (const place of open)
+        if (/\d{6}/.test(read(fields[place])) && read(fields[place]) !== read(fields[readPlace])) found.add(place)
+    })
+  return [...found].map(place => ({ place, role: 'account', readPlace }))
+}
+
+/** @returns null if no column is doubtful */
+export function findDoubtfulColumns(text: string, header: Header, template: Template, isAmountGuessed = false) {
+  const { names, places, mapping, harmless } = header
+  const eachRecord = recordsBelow(textTable(text), header)
+  const [amountPlace] = places.amount
+  const roles: RoleColumn[] = []
+  if (amountPlace !== undefined && (mapping.amount === undefined || isAmountGuessed))
+    roles.push({ role: 'amount', place: amountPlace })
+  if ((mapping.status ?? mapping.eligible ?? mapping.excluded) === undefined) roles.push({ role: 'mark', place: -1 })
+  // `Amount (USD)` beside `Amount (KES)` is for the donor.
+  const isForeign = (place: number) => {
+    const { codes } = findCurrencies(names[place] ?? '')
+    return codes.length > 0 && !codes.includes(template.currency)
+  }
+  const named = [...harmless.named, ...harmless.kept]
+  const read = [...Object.values(places).flat(), ...openStatusCheck(header, eachRecord).places]
+  const numbers = findNumbers(text, header, template).filter(
+    ({ place }) => !named.includes(place) && !places.nationalId.includes(place),
+  )
+  const settled = [...read, ...named, ...numbers.map(({ place }) => place), ...names.keys().filter(isForeign)]
+  const rivals = [...numbers, ...findRivals(names, eachRecord, roles, settled)]
+  if (rivals.length === 0) return null
+  return { message: describeRivals(names, rivals), columns: rivals.map(({ place }) => labelOf(names, place)) }
+}

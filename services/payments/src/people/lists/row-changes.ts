@@ -1,0 +1,125 @@
+/** What officers made of the rows of uploaded lists. A row that comes again as it was gets the same changes. */
+import { hash } from 'node:crypto'
+import { formatLines } from '@nexus/kit/tables/bad-rows'
+import type { ListWarning } from '@nexus/kit/tables/sheets'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { personKey, plainText } from '../../formats/same-person.ts'
+import { personal } from '../../store/encryption/personal.ts'
+import { readScope, scopedId } from '../register/identity.ts'
+import type { Correction, Table } from './people-table.ts'
+
+export interface RowChange {
+  /** Stands for the row as its file had it, wherever it stood. */
+  fingerprint: string
+  cells: Omit<Correction, 'row'>[]
+  isLeftOut: boolean
+}
+
+export interface ListChanges {
+  corrections: readonly Correction[]
+  leftOut: readonly number[]
+}
+
+export interface ChangeScope {
+  /** Left out for a list of members to insure. */
+  purpose?: string | undefined
+  cooperative?: string | undefined
+}
+
+const COMPARED = ['person', 'name', 'phone', 'account', 'amount', 'place', 'nationalId'] as const
+
+const keyOf = ({ purpose = '', cooperative }: ChangeScope) => [plainText(purpose), readScope(scopedId(cooperative, ''))]
+
+/** By row. Equal rows are told apart by their order and their number, so that leaving out a copy never leaves out the only one. */
+function takeFingerprints(table: Table): Map<number, string> {
+  const equal = new Map<string, number[]>()
+  table.eachOriginalRow(({ row, cell, remark }) => {
+    const key = hash('sha256', JSON.stringify([...COMPARED.map(cell), remark]), 'base64')
+    const rows = equal.get(key)
+    if (rows) rows.push(row)
+    else equal.set(key, [row])
+  })
+  return new Map(
+    [...equal].flatMap(([key, rows]) => rows.map((row, n) => [row, `${key} ${n + 1}/${rows.length}`] as const)),
+  )
+}
+
+/** Changes that an approver has refused are not among them. */
+export const readRowChanges = (store: Store, scope: ChangeScope): RowChange[] =>
+  store
+    .all<{ change: string }>(
+      `SELECT change FROM row_changes WHERE purpose = ? AND cooperative = ?
+       AND submitted NOT IN (SELECT number FROM imports WHERE refusedAt IS NOT NULL)`,
+      ...keyOf(scope),
+    )
+    .map(({ change }) => JSON.parse(change))
+
+/** The changes for those rows of a table that are as they were. */
+export function carryChanges(table: Table, kept: readonly RowChange[]): ListChanges {
+  const changes: { corrections: Correction[]; leftOut: number[] } = { corrections: [], leftOut: [] }
+  if (kept.length === 0) return changes
+  const byFingerprint = new Map(kept.map(one => [one.fingerprint, one]))
+  for (const [row, fingerprint] of takeFingerprints(table)) {
+    const { cells = [], isLeftOut } = byFingerprint.get(fingerprint) ?? {}
+    changes.corrections.push(...cells.map(cell => ({ ...cell, row })))
+    if (isLeftOut) changes.leftOut.push(row)
+  }
+  return changes
+}
+
+export function warnOfCarried({ corrections, leftOut }: ListChanges): ListWarning[] {
+  const rows = [...new Set([...corrections.map(({ row }) => row), ...leftOut])].sort((a, b) => a - b)
+  const message = `these rows are as in an earlier upload, and keep what the officer made of them: ${formatLines(rows)}`
+  return rows.length > 0 ? [{ code: 'kept-changes', message }] : []
+}
+
+/**
+ * Replaces what is kept of a table's rows, so a change that was undone is forgotten.
+ * @param scope `submitted` is the import that was made of it, or 0 for a sale
+ * @param people the IDs of rows as they were read, where the table's own are phone numbers
+ */
+export function keepRowChanges(
+  store: Store,
+  scope: ChangeScope & { submitted: number; at: string },
+  table: Table,
+  { corrections, leftOut }: ListChanges,
+  people: readonly { row: number | null; person: string }[] = [],
+): void {
+  const key = keyOf(scope)
+  const kept = store.all<{ fingerprint: string }>(
+    'SELECT fingerprint FROM row_changes WHERE purpose = ? AND cooperative = ?',
+    ...key,
+  )
+  if (kept.length + corrections.length + leftOut.length === 0) return
+  const fingerprints = takeFingerprints(table)
+  const present = new Set(fingerprints.values())
+  const byRow = Map.groupBy(corrections, ({ row }) => row)
+  const out = new Set(leftOut)
+  const ids = new Map(people.map(({ row, person }) => [row, person]))
+  store.atomically(() => {
+    for (const { fingerprint } of kept.filter(one => present.has(one.fingerprint)))
+      store.run(
+        'DELETE FROM row_changes WHERE purpose = ? AND cooperative = ? AND fingerprint = ?',
+        ...key,
+        personal(store, fingerprint),
+      )
+    table.eachOriginalRow(({ row, cell }) => {
+      const cells = (byRow.get(row) ?? []).map(({ column, value }) => ({ column, value }))
+      if (cells.length === 0 && !out.has(row)) return
+      const change: RowChange = { fingerprint: fingerprints.get(row) ?? '', cells, isLeftOut: out.has(row) }
+      const id = cells.findLast(({ column }) => column === 'person')?.value ?? cell('person')
+      store.run(
+        'INSERT INTO row_changes (purpose, cooperative, fingerprint, person, change, submitted, changedAt) VALUES (?, ?, ?, ?, ?, ?, ?)',
+        ...key,
+        ...[change.fingerprint, personKey(ids.get(row) ?? scopedId(scope.cooperative, id)), JSON.stringify(change)].map(
+          value => personal(store, value),
+        ),
+        scope.submitted,
+        scope.at,
+      )
+    })
+  })
+}
+
+export const eraseRowChanges = (store: Store, person: string): void =>
+  void store.run('DELETE FROM row_changes WHERE person = ?', personal(store, personKey(person)))
