@@ -1,15 +1,16 @@
 /** The forms of the reader's address book. */
-import { decodeText } from '@nexus/kit/tables/text'
+
 import { useState } from 'react'
 import { getAddress } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
 import { AddressField } from '../../ui/address.tsx'
 import { saveNames, useAddressBook } from '../../ui/address-book.ts'
 import { Dialog } from '../../ui/dialog.tsx'
+import { useEncodingChoice } from '../../ui/encoding-choice.tsx'
 import { Field, Form, type Typed } from '../../ui/form.tsx'
 import { OpenFile } from '../../ui/open-file.tsx'
 import { Who } from '../../ui/who.tsx'
-import { MAX_NAME_LENGTH, parseAddressFile, tidyName, toAddressFile } from './address-file.ts'
+import { MAX_NAME_LENGTH, tidyName, toAddressFile } from './address-file.ts'
 import { useMemberWords } from './words.ts'
 
 const MAX_NAMED_LINES = 10
@@ -83,15 +84,20 @@ export function AddressBook() {
     setAddedCount(addedCount + 1) // the next form is empty
   }
   /** A file with a wrong line is not read at all, so that the reader can correct it and try again. */
-  function open(_: string, bytes: Uint8Array): void {
+  async function open({ bytes }: { bytes: Uint8Array }): Promise<void> {
     setReport('')
-    const file = parseAddressFile(decodeText(bytes), chainId)
+    const [{ parseAddressFile }, { tableText }] = await Promise.all([
+      import('./parse-address-file.ts'),
+      import('@nexus/kit/tables/table-text'),
+    ])
+    const file = parseAddressFile(tableText(bytes), chainId)
     if (!file) throw new Error(say('book.no-header'))
     const lines = file.badLines.slice(0, MAX_NAMED_LINES).join(', ')
     if (lines) throw new Error(say('book.bad-lines', { lines }))
     saveNames(chainId, file.names)
     setReport(say('book.imported', { count: Object.keys(file.names).length, others: file.otherChainCount }))
   }
+  const table = useEncodingChoice(open)
   const saved = `data:text/csv;charset=utf-8,${encodeURIComponent(toAddressFile(names, chainId))}`
   return (
     <Dialog button={say('book.title')}>
@@ -103,7 +109,8 @@ export function AddressBook() {
           <button type="submit">{say('book.add')}</button>
         </Field>
       </Form>
-      <OpenFile label={say('book.import')} types=".csv,.txt" opened={open} />
+      <OpenFile label={say('book.import')} types=".csv,.txt" opened={(_, bytes) => table.open({ bytes })} />
+      {table.problem}
       <p role="status">{report}</p>
       {Object.keys(names).length > 0 && (
         <a className="button" href={saved} download="address-book.csv">

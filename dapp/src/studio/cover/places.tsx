@@ -2,6 +2,7 @@ import { MIN_PLACES } from '@nexus/cover/pricing/statistics'
 import { csvText } from '@nexus/kit/csv'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { useState } from 'react'
+import { useEncodingChoice } from '../../ui/encoding-choice.tsx'
 import { Select } from '../../ui/form.tsx'
 import { Card } from '../../ui/layout.tsx'
 import { Facts } from '../../ui/lists.tsx'
@@ -28,6 +29,9 @@ export function PlacesCard(props: PlacesProps) {
   const { state, change } = props
   const { stations, priced, error, isCurrent } = props.price
   const { run, status } = useTask()
+  const table = useEncodingChoice((file: { name: string; bytes: Uint8Array }) =>
+    run(() => compute('readPlaces', state, file), change),
+  )
   const chosen = state.places ?? stations
   const used = new Set(chosen.map(({ station }) => plainName(station)))
   const unused = stations.filter(({ station }) => !used.has(plainName(station)))
@@ -87,11 +91,8 @@ export function PlacesCard(props: PlacesProps) {
           )}
           <details>
             <summary>{say('places.spreadsheet')}</summary>
-            <FileField
-              label={say('places.file')}
-              hint={say('places.file.hint')}
-              opened={file => run(() => compute('readPlaces', state, file), change)}
-            />
+            <FileField label={say('places.file')} hint={say('places.file.hint')} opened={table.open} />
+            {table.problem}
             {status}
             <button
               type="button"
