@@ -383,6 +383,8 @@ export type NexusActions = {
     execute: ActionMethod<{
       /** Decision */
       decision: Code
+      /** Pay it again */
+      again?: boolean | undefined
     }>
     /** The seats can extend a stop that they began, once, by at most 72 hours. The decision has a delay, and must be carried out before the stop ends. Only the holder of a seat can do this. */
     extendPause: ActionMethod<{
@@ -427,6 +429,8 @@ export type NexusActions = {
       reason: string
       /** Link to its discussion */
       discussion?: string | undefined
+      /** Pay it again */
+      again?: boolean | undefined
     }>
     /** A guardian stops it at once. A seat proposes it and votes yes, and a second one has to vote yes too. Only a guardian or the holder of a seat can do this. */
     pause: ActionMethod<{
@@ -648,6 +652,8 @@ export type NexusActions = {
       rail?: Code | undefined
       /** Proposal */
       proposal: Code
+      /** Pay it again */
+      again?: boolean | undefined
     }>
     /** Give money to the treasury of a rail. It buys no vote, and you cannot take it back. Anybody can do this. */
     fund: ActionMethod<{
@@ -678,6 +684,8 @@ export type NexusActions = {
       description: string
       /** Link to its discussion */
       discussion?: Code | undefined
+      /** Pay it again */
+      again?: boolean | undefined
     }>
     /** Queue a proposal that has passed. It can be carried out after the rail’s delay. Anybody can do this. */
     queue: ActionMethod<{
@@ -749,6 +757,8 @@ export type NexusActions = {
     adopt: ActionMethod<{
       /** Address of the round */
       round: Address
+      /** Pay the wrong shares */
+      wrongShares?: boolean | undefined
     }>
     /** Write what you plan, where, and for whom. The first line is the name of the project. Everybody can read these words, for ever. The account that you send them with gets the money. Anybody can do this. */
     apply: ActionMethod<{
@@ -974,7 +984,9 @@ export type NexusActions = {
       /** Number of the project */
       project: number
       /** Number of the milestone */
-      milestone: number
+      milestone?: number | undefined
+      /** Release one more milestone */
+      again?: boolean | undefined
       /** Your reason. It becomes public for ever. */
       reason: string
     }>
@@ -1032,6 +1044,8 @@ export type NexusActions = {
       round: Address
       /** Number of the project */
       project: number
+      /** Send the money to my old wallet */
+      toOldWallet?: boolean | undefined
     }>
   }
   staking: {

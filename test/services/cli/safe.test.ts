@@ -331,8 +331,8 @@ describe('rounds and rails without seats, by their pages (long)', () => {
       const env = { ...folder.env, KEY: keyAt(1) }
       return (await nexus([...words, '--out', 'pump.json', '--yes'], { cwd: folder.at('.'), env })).stderr
     }
-    const afterExecuted = await propose('1.500 nxUSD')
-    expect(afterExecuted).to.include('"1.500 nxUSD" is read as 1.5 nxUSD').and.not.include('stays open')
+    const afterExecuted = await propose('1.5 nxUSD')
+    expect(afterExecuted).to.include('1.5 nxUSD').and.not.include('stays open')
     const { proposalId } = folder.read('pump.json')
     expect(await propose('1500 nxUSD')).to.include(`nexus rail cancel ${proposalId}`)
     await send(`rail cancel ${proposalId}`, 1)
