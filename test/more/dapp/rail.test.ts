@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { findRail, type Rail } from '@nexus/governance/rail/read'
+import { cancelRailProposal, proposeToRail } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Browser, Locator, Page } from 'playwright-core'
@@ -359,15 +360,22 @@ describe('a rail in the browser', function () {
     await draft(supplier.address, '400', 'Buy a boat')
     expect(await warnings()).to.deep.equal([])
     await propose()
+    await draft(site.manifest.assets['nxUSD'] ?? '', '149.5', 'Paste the wrong address', 'the money would be lost')
+    // The treasury holds 549.50.
+    await draft(supplier.address, '149.51', 'Mend the jetty')
+    expect((await warnings()).join()).to.match(/^Other open proposals want 400 nxUSD .* only 549.50 nxUSD/)
+    // Another member proposes the same while this review is open.
+    const action = { kind: 'spend', to: supplier.address, assets: 149_510_000n } as const
+    const [rival, ofRail] = [site.rpc.walletOf(south), { manifest: site.manifest, rail: 1 }]
+    const { proposalId } = await proposeToRail(rival, { ...ofRail, action, description: 'A jetty' })
+    await press('Continue with Test Wallet')
+    await page.getByText('The same payment is open already').filter({ visible: true }).waitFor()
+    await cancelRailProposal(rival, { ...ofRail, proposalId })
     await draft(supplier.address, '400', 'Buy it twice', 'The same payment is open already')
     await page.getByLabel('Pay even what is open already').check()
     await press('See what it does')
     await says('This repeats a payment on purpose.')
     expect((await warnings()).join()).to.include('which is still open: 1')
-    await draft(site.manifest.assets['nxUSD'] ?? '', '149.5', 'Paste the wrong address', 'the money would be lost')
-    // The treasury holds 549.50.
-    await draft(supplier.address, '149.51', 'Mend the jetty')
-    expect((await warnings()).join()).to.match(/^Other open proposals want 400 nxUSD .* only 549.50 nxUSD/)
     await page.goto(`${site.siteUrl}/#/rail/1`)
     const row = page.locator('.row', { hasText: 'Buy a boat' })
     expect(await row.locator('q').textContent()).to.equal('Buy a boat')
