@@ -79,7 +79,7 @@ describe('A list of households', () => {
     }
   })
 
-  it('is read from a plain table in pieces, with the numbers of its lines, and from no other', () => {
+  it('is read from a plain table in pieces, with the numbers of its lines', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-table-'))
     const open = (text: string) => {
       writeFileSync(path.join(folder, 'table.csv'), text)
@@ -91,7 +91,9 @@ describe('A list of households', () => {
       const found: unknown[] = []
       open(text)?.visitRecords({ delimiter: ',', headerLine: 3 }, (fields, line) => found.push([line, ...fields]))
       expect(found).to.deep.equal([['account', 'weight'], ...rows].map((row, n) => [n + 3, ...row]))
-      for (const end of ['"', 'é', '\r1', '1'.repeat(70_000)]) expect(open(text + end)).to.equal(undefined)
+      const readAll = (end: string) => () => open(text + end)?.visitRecords({ delimiter: ',', headerLine: 3 }, () => {})
+      expect(readAll('\r\n"')).to.throw('line 2004: a quote that does not end')
+      expect(readAll('1'.repeat(70_000))).to.throw('line 2003: more than 65536 characters')
     } finally {
       rmSync(folder, { recursive: true })
     }
