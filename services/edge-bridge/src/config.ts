@@ -38,6 +38,8 @@ export const deviceSchema = z.strictObject({
   place: z.tuple([z.number().min(-90).max(90), z.number().min(-180).max(180)]).optional(),
   /** The values that this site can have, in signed units: `{ "power": [0, 50] }`. */
   ranges: rangesSchema.optional(),
+  /** When somebody last checked its units. It ends the hold on values that seem to have changed their unit before then. */
+  unitConfirmedAt: z.iso.datetime({ offset: true, error: 'a time such as 2027-03-01T09:30:00Z' }).optional(),
   /** It sends by LoRaWAN. */
   lorawan: lorawanDeviceSchema.optional(),
   /** It sends its maker's JSON by HTTP or MQTT. */

@@ -14,6 +14,7 @@ import { MESSAGE_ORIGIN } from './counters/source.ts'
 import { metricSchema } from './intake/mapping.ts'
 import { errorCodeText, isCounter, type Measured, measure } from './intake/measure.ts'
 import { type MessageValue, parseBody, readMessage } from './intake/message.ts'
+import { createScaleHold } from './intake/scale-hold.ts'
 import type { OwnClock } from './own-clock.ts'
 import { doubtIn, isSuddenCode, valueInRange, watchRegister } from './plausible.ts'
 import type { Spool } from './spool.ts'
@@ -86,6 +87,7 @@ export function createReceiver({
   const atomically = own?.atomically ?? (<T>(work: () => T) => work())
   const byId = new Map(devices.map(device => [device.id, device]))
   const byName = new Map(devices.map(device => [device.name, device]))
+  const findUnitDoubt = createScaleHold(spool)
   const nowSeconds = () => Math.floor(clock.nowMs() / 1_000)
   const acknowledge = (device: Hex) => {
     const { sequence, hash } = spool.headOf(device)
@@ -143,6 +145,8 @@ export function createReceiver({
     if (isCode && isSuddenCode(spool, site, reading)) return missing(errorCodeText(value))
     const checked = { ...reading, value: valueInRange(site, reading) }
     if (checked.value === null && value !== null) return missing(`${value} is outside the range of the site`)
+    const unitDoubt = findUnitDoubt(site, checked)
+    if (unitDoubt !== undefined) return missing(unitDoubt)
     watchRegister(spool, site, checked)
     return checked
   }

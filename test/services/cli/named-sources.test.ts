@@ -213,6 +213,7 @@ describe('nexus with a named source', () => {
     expect(await refusal(...args, ...more))
       .to.include('needs a login')
       .and.include('--login')
+    expect(await refusal(...args, '--pays', '200 cases: 0 %, 0 cases: 100 %')).to.include('absent= is missing')
     const { notes } = await run(...args, ...more, '--login', 'token')
     expect(notes.join()).to.match(/"dhis2-at-127-0-0-1-\d+-dhis2": \{"kind":"http"/)
     expect(notes.join()).to.include('without a row counts as 0')

@@ -14,6 +14,7 @@ import { nexus } from '../../support/nexus.ts'
 
 const catalogue = loadCatalogue()
 const COVER = { name: 'July', station: 'weather.csv', limit: '3100 USD', season: '07-01..07-31' }
+const FIRST_VERSIONS = { models: { expression: '1.0.0' }, sources: { variables: '1.0.0' } }
 const july = (year: number, n: number) => `${year}-07-${`${n + 1}`.padStart(2, '0')}`
 
 async function backtest(sheet: Partial<WrittenDesign>, history: string) {
@@ -156,7 +157,7 @@ describe('a stored design with an earlier reader', () => {
     const rows = Array.from({ length: 12 * 31 }, (_, n) => [2012 + Math.floor(n / 31), n % 31] as const)
     write('weather.csv', `date,tmax (°F),tmin\n${rows.map(day => `${july(...day)},${high(...day)},50\n`).join('')}`)
     const heat = { index: 'max(runs(tmax >= 90))', variables: { tmax: { unit: '°F' } }, pays: 'from 5 days: 100 %' }
-    write('heat.json', JSON.stringify({ ...COVER, ...heat }))
+    write('heat.json', JSON.stringify({ ...COVER, ...heat, versions: FIRST_VERSIONS }))
   })
   afterEach(() => rmSync(cwd, { recursive: true }))
 
@@ -199,7 +200,7 @@ describe('a stored design with an earlier reader', () => {
     expect(await run('cover backtest simple.json --upgrade'))
       .to.include('and the rule for gaps')
       .and.include('6 of 12')
-    const frost = { ...COVER, index: 'count(tmin < 0)', pays }
+    const frost = { ...COVER, index: 'count(tmin < 0)', pays, versions: FIRST_VERSIONS }
     write('frost.json', JSON.stringify(frost))
     expect(await run('cover backtest frost.json')).to.include('assumes a unit')
     expect(await run('cover backtest frost.json --upgrade')).to.include('was not upgraded')

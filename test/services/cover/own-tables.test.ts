@@ -184,19 +184,16 @@ describe("a new design on an insurer's own table", () => {
     expect([named, dated].map(({ stdout }) => stdout.includes('has no effect'))).to.deep.equal([false, true])
   })
 
-  it('refuses without a terminal, unless earlier releases read the table and no row speaks against that', async () => {
-    const [skipping, unknown, plain] = await Promise.all([
-      newOutbreak('skipping', weekly('year,week', apart)),
+  it('refuses without a terminal what it would ask', async () => {
+    const [unknown, plain] = await Promise.all([
       newOutbreak(
         'quando',
         weekly('quando', ({ day }) => day),
       ),
       newOutbreak('plain', weekly('year,week', apart, 2016)),
     ])
-    expect([skipping.status, unknown.status, plain.status]).to.deep.equal([2, 2, 0])
-    expect(skipping.stderr).to.match(/weeks=iso.*weeks=mmwr/)
+    expect([unknown.status, plain.status]).to.deep.equal([2, 2])
     expect(unknown.stderr).to.include('time=quando')
-    expect(plain.stdout).to.include('count as ISO 8601 weeks')
-    expect(`${(await backtest(stored('plain'))).codeWarnings}`).to.include('count as ISO 8601 weeks')
+    expect(plain.stderr).to.match(/weeks=iso.*weeks=mmwr/)
   })
 })

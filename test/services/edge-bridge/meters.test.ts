@@ -77,6 +77,37 @@ describe('A bridge that reads meters', () => {
     expect(listAlarms()).to.deep.equal([])
   })
 
+  it('signs no level that goes on in feet, also after a restart, until its unit is confirmed', async () => {
+    let count = 0
+    const send = async (metric: string, unit: string, ...values: number[]) => {
+      for (const value of values) expect((await post(600 * count++, metric, value, unit)).ok).to.equal(true)
+      return (await signed(count))?.slice(-values.length).map(text => text.split(' ')[1])
+    }
+    const restart = async (more: object) => {
+      await stops.pop()?.()
+      await start({ devices: configWith({}).devices.map(one => ({ ...one, ...more })) })
+    }
+    await start()
+    expect((await send('level', 'm', 2, 6.56, 6.56, 6.6, 6.6, 6.6, 5))?.join()).to.equal(
+      '2,6.56,6.56,6.6,6.6,null,null',
+    )
+    await restart({})
+    expect(await send('level', 'm', 6.6)).to.deep.equal(['null'])
+    await restart({ unitConfirmedAt: new Date(1_000 * (AT + 600 * count - 1)).toISOString() })
+    expect(await send('level', 'm', 6.6, 6.7)).to.deep.equal(['6.6', '6.7'])
+  })
+
+  it('signs a level that comes back, and a flood that keeps rising, but no rain in other tips', async () => {
+    await start()
+    const levels = [2, 6.56, 6.56, 6.6, 6.6, 6.6, 2, 2, 2, 2, 2, 2, 6.56, 8, 9, 9.5, 9.6, 9.6]
+    const rain = [0.2, 0.4, 0.2, 0.6, 0.2, 0.2, 5.08, 10.16, 5.08, 5.08, 15.24, 5.08, 5.08, 0]
+    for (const [n, value] of levels.entries()) await post(3_600 * n, 'level', value, 'm')
+    for (const [n, value] of rain.entries()) await post(3_600 * (levels.length + n), 'rain', value, 'mm')
+    const values = (await signed(levels.length + rain.length))?.map(text => text.split(' ')[1])
+    const missing = values?.flatMap((value, n) => (value === 'null' ? n : []))
+    expect(missing).to.deep.equal([5, levels.length + 12, levels.length + 13])
+  })
+
   it('reads a scale factor and adds tariffs, and signs no value if either is in doubt', async () => {
     const [port = 0] = await freePorts(1)
     const words = [3_000, 0xffff, 1, 0, 0, 4_464, 0x8000]

@@ -7,6 +7,7 @@ import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { suggestPays } from '@nexus/cover/design/templates'
 import { subsidyOf } from '@nexus/cover/onchain/pools/shares'
+import { SHEET_SETTINGS } from '@nexus/cover/sheet/fit-history'
 import { SERIES_INDEX } from '@nexus/cover/sheet/series-index'
 import { sheetWording } from '@nexus/cover/sheet/wording'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
@@ -71,9 +72,14 @@ export function openHistory(history: HistoryFile) {
   /** Any rule of the right direction gives the indexes of the past. */
   function writeTrial(draft: CoverDraft, places: readonly PlaceDraft[]): WrittenDesign {
     const rules = listNames(places).map(() => draft.phases.map(() => anyRule(draft)))
-    return withCode({ ...write(draft, places, rules), name: 'trial', pricing: undefined, loadings: {} })
+    const written = write(draft, places, rules)
+    // A simple model suggests the rule, and its reader does not know the settings of a term sheet.
+    const known = Object.entries(written.settings ?? {}).filter(([name]) => !SHEET_SETTINGS.includes(name))
+    const isSimple = !draft.sheet && written.settings && written.index !== SERIES_INDEX
+    const settings = isSimple && { settings: Object.fromEntries(known) }
+    return withCode({ ...written, ...settings, name: 'trial', pricing: undefined, loadings: {} })
   }
-  async function chooseRules(draft: CoverDraft, places: readonly PlaceDraft[]): Promise<Rule[][]> {
+  async function chooseRules(draft: CoverDraft, places: readonly PlaceDraft[]): Promise<(Rule | null)[][]> {
     const { side } = draft.template
     // A place that was chosen alone keeps its rule when the next file has only that station.
     const only = draft.places?.length === 1 && places.length === 0 ? draft.places[0]?.name : undefined
@@ -82,10 +88,10 @@ export function openHistory(history: HistoryFile) {
     )
     for (const [at, rules] of typed.entries())
       for (const rule of rules) if (rule) requireDirection(rule, side, places[at]?.name)
-    const past = !draft.sheet && typed.flat().includes(null) ? await studies.backtest(writeTrial(draft, places)) : []
+    const past = !draft.sheet && typed.flat().includes(null) ? await studies.trial(writeTrial(draft, places)) : []
     return typed.map((rules, at) => {
       const report = past[at]?.report
-      return rules.map((rule, n) => rule ?? (report?.counted ? suggestRule(report, n, side) : anyRule(draft)))
+      return rules.map((rule, n) => rule ?? (report?.counted ? suggestRule(report, n, side) : null))
     })
   }
   const listStations = (draft: CoverDraft) => studies.listStations(writeTrial(draft, []))
@@ -99,13 +105,18 @@ export function openHistory(history: HistoryFile) {
 
   async function price(draft: CoverDraft, { year, place, language = 'en' }: View = {}): Promise<Priced> {
     const places = choosePlaces(draft, await listStations(draft))
-    const rules = await chooseRules(draft, places)
+    const chosen = await chooseRules(draft, places)
+    const rules = chosen.map(own => own.map(rule => rule ?? anyRule(draft)))
     const written = write(draft, places, rules)
     if (year !== undefined) written.pricing = { ...written.pricing, year }
     const design = withCode(await fit(draft, written))
     const results = await studies.backtest(design, draft.losses ?? undefined)
     if (results.length > rules.length)
       throw inputError('several-places', 'the file has several stations: name one in the options, as station=NAME')
+    // The rule that stands in for a missing suggestion must never get a price.
+    const unruled = results.find(({ report }, at) => report?.premium && !draft.sheet && chosen[at]?.includes(null))
+    if (unruled)
+      throw inputError('too-few-years', `the past of ${unruled.name} suggests no payout: type a trigger and an exit`)
     const sold = results.filter(({ report }) => report?.premium)
     const shown = sold.find(({ name }) => name === place) ?? sold[0] ?? results[0]
     if (!shown?.report) throw inputError('no-result', `no place has a price. ${shown?.name}: ${shown?.problem}`)

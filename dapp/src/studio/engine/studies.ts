@@ -41,6 +41,9 @@ export function openStudies(history: Uint8Array) {
     results(['backtest', design, `${losses}`], async () => backtestEveryPlace(await open(design, losses)))
   return {
     backtest,
+    /** Gives the indexes of the past, from which a payout is suggested. */
+    trial: (design: WrittenDesign) =>
+      results(['trial', design], async () => backtestEveryPlace({ ...(await open(design)), isTrial: true })),
     workbook: async (design: WrittenDesign, place: string | undefined) =>
       designWorkbook(await open(design), { kind: 'portfolio', places: await backtest(design) }, place),
     /** As `nexus cover new` does. A dragged trigger changes nothing here. */

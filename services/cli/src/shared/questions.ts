@@ -1,19 +1,12 @@
 import { createInterface } from 'node:readline/promises'
-import type { Questions } from '@nexus/cover/design/questions'
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { NO_QUESTIONS, type Questions } from '@nexus/cover/design/questions'
+import { NexusError } from '@nexus/kit/errors'
 
 export type { Questions }
 
 /** Asks on the terminal until the answer is of use. Without a terminal, an option that is missing is an error. */
 export function terminalQuestions(input: NodeJS.ReadStream, output: NodeJS.WriteStream): Questions {
-  if (!input.isTTY)
-    return {
-      async ask(given, { flag, text, read }) {
-        if (given === undefined) throw inputError('usage', `${flag} is missing: ${text}`)
-        return read(given)
-      },
-      close() {},
-    }
+  if (!input.isTTY) return NO_QUESTIONS
   const terminal = createInterface({ input, output })
   return {
     async ask(given, { text, read }) {

@@ -11,10 +11,12 @@ import { findOddValues } from './odd-values.ts'
 import { premiumOf } from './premium.ts'
 import type { Report } from './report.ts'
 import type { Study } from './study.ts'
+import { requireTodaysResult } from './unversioned.ts'
 
 /** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
 export async function backtestHistory(study: Study): Promise<Report> {
   const measured = await measureHistory(study)
+  await requireTodaysResult(study, measured)
   const { cover, facts } = measured
   const { design } = facts
   const { index, limit } = design

@@ -30,6 +30,10 @@ export async function orThirdRelease<T>(
   return first
 }
 
+/** Whether the code of a back-test was chosen by its design or its certificate. Its result then never changes. */
+export const namesCode = ({ design, isCertified }: Study): boolean =>
+  isCertified === true || design.written.versions !== undefined
+
 /** Refusals of a form of table that newer adapters may know. */
 const OF_FORM = ['out-of-order', 'duplicate-date', 'no-station', 'no-column', 'unknown-param']
 const READERS = ['csv', 'series', 'temperature-csv', 'river-csv', 'yield-csv']

@@ -5,8 +5,10 @@ import { designVersions } from '../design/versions.ts'
 import { readModelWeather } from '../pricing/model-weather.ts'
 import { measureSheet } from '../sheet/measure.ts'
 import { isSimpleModel } from '../sheet/simple-models.ts'
-import { codeWarnings, skipsMissingDays } from './earlier-code.ts'
+import { codeWarnings, namesCode, skipsMissingDays } from './earlier-code.ts'
 import { withFallback } from './fallback.ts'
+import { refuseDatedMonths } from './history/dated-months.ts'
+import { fileName } from './history/file-name.ts'
 import { inspectData } from './history/inspect.ts'
 import { withMissingDayRain } from './history/missing-days.ts'
 import { measureRain } from './history/rain-scale.ts'
@@ -28,11 +30,22 @@ export async function measureHistory(study: Study): Promise<Measured> {
   const { index, adapter, settings, versions } = study.design
   const catalogue = withVersions(study.catalogue, versions)
   const isOneOfMany = study.station !== undefined && study.sealedReaderOnly !== true
-  const reading = [historyHash, study.bytes.length, file, study.station, index.model, adapter, settings, versions]
+  const reading = [
+    historyHash,
+    study.bytes.length,
+    file,
+    study.station,
+    index.model,
+    adapter,
+    settings,
+    versions,
+    study.isTrial,
+  ]
   const cached: Memo = (key, compute) => memo([reading, key], compute)
   const history = await cached(['history'], () =>
     readHistory({ ...study, ...study.design, catalogue, file, model: index.model, isOneOfMany }),
   )
+  if (!namesCode(study) && history.source.adapter === 'csv') refuseDatedMonths(fileName(file), history.dataset)
   const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
   if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
     throw inputError(

@@ -1,11 +1,14 @@
 import type { Dataset } from '@nexus/kit/observation'
 import type { Trace } from '../../../../oracles/models/expression/trace.ts'
 import type { PhaseWeather } from '../pricing/weather.ts'
+import type { Past } from '../sheet/past.ts'
 import type { BacktestInput } from './backtest.ts'
 import type { Report } from './report.ts'
 
 /** The indexes of one place, before any price. */
 export interface Measured {
+  /** How each variable of a term sheet was read. */
+  parts?: Past['parts']
   /** Of a term sheet: how the index of a past season came about. Phases count from 0. */
   trace?(phase: number, year: number): Trace
   cover: BacktestInput

@@ -12,6 +12,7 @@ import { type StationTable, tableBytes } from './history/stations.ts'
 import { type Losses, lossesAt } from './losses.ts'
 import type { Place, Report } from './report.ts'
 import type { OnPlace, PlaceInput, Study } from './study.ts'
+import { EARLIER_READER } from './unversioned.ts'
 
 export type BacktestResult = { kind: 'single'; report: Report } | { kind: 'portfolio'; places: Place[] }
 
@@ -152,6 +153,9 @@ async function backtestEachPlace(given: Study, onPlace: OnPlace): Promise<Place[
     all.length >= MIN_PARALLEL_PLACES && study.host.backtestInParallel
       ? await study.host.backtestInParallel(study, all, onPlace)
       : await oneByOne({ ...study, keepsWeather: all.length < MIN_PARALLEL_PLACES }, all, onPlace)
+  // The versions are those of the whole design, so one place decides for all.
+  const misread = places.find(place => place.report === null && place.problemCode === EARLIER_READER)
+  if (misread) throw inputError(EARLIER_READER, misread.problem)
   const [first, ...others] = places.flatMap(({ report }) => report ?? [])
   if (first) requireEffect(first, others)
   const written = Array.isArray(design.written.places) ? design.written.places : []

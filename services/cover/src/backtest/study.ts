@@ -33,6 +33,10 @@ export interface Study extends History {
   losses: Losses | null
   /** The design was never stored, so the newest adapters read its history. */
   isNew?: boolean
+  /** It only serves to suggest a payout. */
+  isTrial?: boolean
+  /** A certificate names its code, whatever the design says. */
+  isCertified?: boolean
   /** The sealed parser reads every row, also of many stations: for a sale. */
   sealedReaderOnly?: boolean
   /** Keeps what does not depend on the payout rule, for the next back-test of the same history. */

@@ -27,7 +27,15 @@ export interface HistoryForDesign extends History {
 const MAX_MISSING_DAYS = 5
 
 const readStation = ({ catalogue, file, design }: HistoryForDesign, bytes: Uint8Array) =>
-  readHistory({ catalogue, file, bytes, model: design.index.model, adapter: null, settings: design.settings })
+  readHistory({
+    catalogue,
+    file,
+    bytes,
+    model: design.index.model,
+    adapter: null,
+    settings: design.settings,
+    isTrial: true,
+  })
 
 /** The code for a new design: the newest, unless only the third release's gives this series an index, as on weekday data. */
 export async function chooseCode(history: HistoryForDesign, seasons: readonly Season[]): Promise<Catalogue> {

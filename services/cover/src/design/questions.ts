@@ -1,3 +1,5 @@
+import { inputError } from '@nexus/kit/errors'
+
 /** One thing that only the user knows. */
 export interface Question<T> {
   /** The option that answers it. */
@@ -11,4 +13,13 @@ export interface Questions {
   /** The value of the option, else the user's answer. */
   ask<T>(given: string | undefined, question: Question<T>): Promise<T>
   close(): void
+}
+
+/** Stands in where nobody can be asked: a question without its option is refused. */
+export const NO_QUESTIONS: Questions = {
+  async ask(given, { flag, text, read }) {
+    if (given === undefined) throw inputError('usage', `${flag} is missing: ${text}`)
+    return read(given)
+  },
+  close() {},
 }

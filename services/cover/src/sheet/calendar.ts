@@ -37,6 +37,7 @@ export function requireCalendar(name: string, { calendar = 'day' }: Variable, da
   throw inputError(
     'wrong-calendar',
     `${name} is by the ${calendar}, and its history has one value for each ${found}: give the signal or variable "calendar": "${found}", or use another table`,
+    { found },
   )
 }
 

@@ -7,7 +7,11 @@ import { compile, sealed, toWindow } from './rule.ts'
 import type { Sheet } from './schema.ts'
 import { countFillable, MIN_SEASONS } from './seasons.ts'
 
-type PhaseFill = { kind: 'by-default' | 'if-stated' | 'events' } | { kind: 'never'; reason: string }
+/** A new design fills up to this share of a season's values, because its price counts such seasons. */
+const FILLED_PERCENT = 10
+
+/** The kind `by-share` is a phase in which that share is more than the default. */
+type PhaseFill = { kind: 'by-default' | 'by-share' | 'if-stated' | 'events' } | { kind: 'never'; reason: string }
 
 function describePhases({ cover, facts: { design } }: Measured): (PhaseFill & { name: string })[] {
   return design.phases.map(({ name, params }, n) => {
@@ -28,7 +32,9 @@ function describePhases({ cover, facts: { design } }: Measured): (PhaseFill & { 
       return params['maxFilled']
         ? { name, kind: 'by-default' }
         : never(`its history has fewer than ${MIN_SEASONS} seasons`)
-    return { name, kind: countFillable(rule, window, undefined) > 0 ? 'by-default' : 'if-stated' }
+    const byDefault = countFillable(rule, window)
+    if (countFillable(rule, window, { filledPercent: FILLED_PERCENT }) > byDefault) return { name, kind: 'by-share' }
+    return { name, kind: byDefault > 0 ? 'by-default' : 'if-stated' }
   })
 }
 
@@ -45,14 +51,21 @@ export function warnOfUnfilled(measured: Measured): string[] {
   )
 }
 
-/** A stated `maxFilled` replaces the default in all phases, so it is written only if the default fills nothing in any of them. */
+/**
+ * Writes how many gaps a new design fills. A stated `maxFilled` replaces the default in all phases, so it is written only if the default
+ * fills nothing in any of them.
+ */
 export function fitGaps(measured: Measured): { gaps?: Sheet['gaps']; notes: string[] } {
   const { sheet, written } = measured.facts.design
   const [phases, notes] = [describePhases(measured), warnOfUnfilled(measured)]
+  if (sheet?.gaps.maxFilled !== undefined) return { notes }
+  const has = (wanted: PhaseFill['kind']) => phases.some(({ kind }) => kind === wanted)
+  const raised = has('by-share') && { gaps: { filledPercent: FILLED_PERCENT, ...written.gaps } }
   const short = phases.filter(({ kind }) => kind === 'if-stated').map(({ name }) => name)
-  if (short.length === 0 || (sheet?.gaps.maxFilled ?? sheet?.gaps.minFilled) !== undefined) return { notes }
-  if (phases.some(({ kind }) => kind === 'by-default'))
+  if (short.length === 0 || sheet?.gaps.minFilled !== undefined) return { ...raised, notes }
+  if (has('by-default') || has('by-share'))
     return {
+      ...raised,
       notes: [
         ...notes,
         `Missing values of ${short.join(', ')} are not filled, because of the few values in the season. ${CONSEQUENCE}. To fill one, write "minFilled": 1 in "gaps"`,

@@ -1,7 +1,7 @@
 /** Fits a new design to its history: the calendars of its variables, and the rule for gaps. */
 
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
-import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { listNodes } from '../../../../oracles/models/expression/syntax.ts'
 import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
@@ -9,10 +9,12 @@ import { tableBytes } from '../backtest/history/stations.ts'
 import type { Study } from '../backtest/study.ts'
 import { describeIndex } from '../design/describe-index.ts'
 import { type Design, readDesign } from '../design/design.ts'
+import type { Questions } from '../design/questions.ts'
 import { RAIN, type WrittenDesign } from '../design/schema.ts'
 import { designVersions } from '../design/versions.ts'
 import { perilOf } from '../terms/peril.ts'
 import { findCalendar } from './calendar.ts'
+import { askForFlags, isUnanswered, requireCalendarSaid } from './doubts.ts'
 import { fitDelay, fitGaps } from './fit-gaps.ts'
 import { readVariable } from './history.ts'
 import { lookUp } from './language.ts'
@@ -21,7 +23,8 @@ import { compile } from './rule.ts'
 import { isSheet } from './schema.ts'
 import { isSimpleModel } from './simple-models.ts'
 
-type Past = Omit<Study, 'design' | 'losses'>
+/** Without `questions`, what only the seller knows is refused. */
+type Past = Omit<Study, 'design' | 'losses'> & { questions?: Questions }
 
 export interface Fitted {
   design: WrittenDesign
@@ -48,12 +51,14 @@ export function readWritten(catalogue: Catalogue, written: WrittenDesign): Desig
  * @throws NexusError what the history of a term sheet is refused for
  */
 export async function fitToHistory(written: WrittenDesign, past: Past): Promise<Fitted> {
+  if (!isSheet(written) && !isSimpleModel(`${written.index ?? RAIN}`)) return { design: written, notes: [] }
+  await requireCalendarSaid(written, past.bytes)
   if (isSheet(written)) return fitSheet(written, past)
-  if (!isSimpleModel(`${written.index ?? RAIN}`)) return { design: written, notes: [] }
   try {
     return await fitSheet({ ...written, ...toTermSheet(readWritten(past.catalogue, written)) }, past)
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
+    if (isUnanswered(error) || (error.code === 'wrong-calendar' && error.details['found'] === 'month')) throw error
     // No simple model could read this history either.
     if (listSheetSettings(written).length > 0 || error.details['param'] === 'time') throw error
     return {
@@ -64,14 +69,16 @@ export async function fitToHistory(written: WrittenDesign, past: Past): Promise<
 }
 
 /** The settings that of all designs on tables only term sheets and the model `series` can use. */
-export const SHEET_SETTINGS = ['finalAfterDays', 'weeks']
+export const SHEET_SETTINGS = ['finalAfterDays', 'weeks', 'step', 'missingIf']
 
 export const listSheetSettings = ({ settings = {} }: Pick<WrittenDesign, 'settings'>): string[] =>
   SHEET_SETTINGS.filter(name => name in settings)
 
 /** Tries a term sheet, and writes what its calendars and its history mean for the delay and the gaps. @throws NexusError as `trySheet` */
 export async function fitSheet(written: WrittenDesign, past: Past): Promise<Fitted> {
-  const tried = await measureWritten(written, past)
+  const first = await measureWritten(written, past)
+  const said = await askForFlags(first.design, first, first.measured?.parts ?? [], past.questions)
+  const tried = said === first.design ? first : await measureWritten(said, past).catch(refuseAnswer)
   const delayed = fitDelay(tried.design, tried.measured?.facts.design.sheet?.variables ?? {})
   const { design, measured } = delayed.design === tried.design ? tried : await measureWritten(delayed.design, past)
   const { gaps, notes = [] } = measured ? fitGaps(measured) : {}
@@ -79,6 +86,12 @@ export async function fitSheet(written: WrittenDesign, past: Past): Promise<Fitt
     design: { ...design, ...(gaps && { gaps }) },
     notes: [...(measured?.facts.codeWarnings ?? []), ...delayed.notes, ...notes],
   }
+}
+
+/** The code `usage` keeps a model that reads no flags from taking over. */
+function refuseAnswer(error: unknown): never {
+  if (!(error instanceof NexusError)) throw error
+  throw inputError('usage', `the table cannot be read with its flags: ${error.message}`, error.details, error)
 }
 
 /** The side on which these models pay for their peril. Rain's peril follows from the expression. */
@@ -114,9 +127,8 @@ async function measureWritten(written: WrittenDesign, past: Past) {
     if (['event', 'year', 'workday'].includes(`${variable.calendar}`) || !suitsAnyCalendar(stated, name)) continue
     if (written.tables?.[name]) continue
     const table = { file: past.file, bytes, format: stated.adapter, settings: stated.settings }
-    const calendar = findCalendar(
-      (await readVariable(catalogue, table, name, { ...variable, calendar: 'day' })).dataset,
-    )
+    const { dataset } = await readVariable(catalogue, table, name, { ...variable, calendar: 'day' })
+    const calendar = findCalendar(dataset)
     if (calendar === undefined || calendar === variable.calendar) continue
     // One value a year may be that of the season's only month.
     if (calendar === 'year' && written.season !== '01-01..12-31') continue
@@ -125,7 +137,7 @@ async function measureWritten(written: WrittenDesign, past: Past) {
   const fitted = { ...readWritten(catalogue, design), name: place?.name ?? stated.name }
   const own = fitted.gauges || !station ? {} : { bytes, station: station.name, stationColumn: station.column }
   const measured = fitted.sheet && (await measureSheet({ ...past, ...own, design: fitted, losses: null }, fitted.sheet))
-  return { design, measured }
+  return { design, measured, bytes: fitted.gauges ? past.bytes : bytes }
 }
 
 /** None if the file can be read as it is, whatever its other columns are. */

@@ -11,6 +11,7 @@ import {
   withWholeWeekPhases,
   withWholeWeeks,
 } from './calendar.ts'
+import { isUnanswered, requireCalendarSaid } from './doubts.ts'
 import { type Fitted, fitSheet, trySheet } from './fit-history.ts'
 import type { Variable } from './schema.ts'
 import { findObstacle, gapsOfSeries } from './series-index.ts'
@@ -20,10 +21,11 @@ type Past = Parameters<typeof trySheet>[1]
 
 /** @param name of its variable. A design that cannot be a term sheet comes back as it is, with the reason */
 export async function fitSeries(written: WrittenDesign, name: string, past: Past): Promise<Fitted> {
+  await requireCalendarSaid(written, past.bytes)
   try {
     return await convert(written, name, past)
   } catch (error) {
-    if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
+    if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input || isUnanswered(error)) throw error
     // The model series would misread these times too.
     if (error.code === 'ambiguous-column' && error.details['param'] === 'time') throw error
     const note = `This design is no term sheet, so it pays nothing early, and a season with gaps may have no result (${error.message})`

@@ -5,6 +5,7 @@ import { VARIABLES, variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { isExactReader } from '@nexus/evidence/packs/reader-faults'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset } from '@nexus/kit/observation'
+import { countDatedMonths } from '../backtest/history/dated-months.ts'
 import { readPlainDays } from '../backtest/history/plain-days.ts'
 import { checkRainUnit } from '../backtest/history/seasons.ts'
 import { hasNewerReader } from './model-version.ts'
@@ -45,8 +46,9 @@ export async function readVariable(
       const understood = read.map(one => one.understood).join('; ')
       if (reader.adapter === TABLE && variable.quantity === 'rain') checkRainUnit(dataset, understood, reader.options)
       if (isExactReader(source)) requirePlausibleUnit({ name, dataset, understood }, variable)
-      const shown =
-        isExactReader(source) && variable.quantity !== 'rain' ? withoutOffSeason(understood, dataset) : understood
+      const counted =
+        variable.calendar === 'month' && reader.adapter === TABLE ? countDatedMonths(understood, dataset) : understood
+      const shown = isExactReader(source) && variable.quantity !== 'rain' ? withoutOffSeason(counted, dataset) : counted
       if (!table.isLive && hasNewerReader({ sources: { [VARIABLES]: source.version } }))
         refuseUnclearMark(name, understood)
       const pinned = pinDecimalMark(pinUnit(reader, understood), understood)

@@ -73,14 +73,8 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
   const filled = design.phases.map(phase => {
     const fill = sealed(() =>
       sheet.gaps.fill === 'trigger'
-        ? triggerFillParams(compile(phase.params), listSeasons(phase), sheet.gaps.maxFilled, sheet.gaps.minFilled)
-        : fillParams(
-            compile(phase.params),
-            ownData(phase),
-            listSeasons(phase),
-            sheet.gaps.maxFilled,
-            sheet.gaps.minFilled,
-          ),
+        ? triggerFillParams(compile(phase.params), listSeasons(phase), sheet.gaps)
+        : fillParams(compile(phase.params), ownData(phase), listSeasons(phase), sheet.gaps),
     )
     return { ...phase, params: { ...phase.params, ...fill } }
   })
@@ -124,6 +118,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
   }
   return {
     trace,
+    parts: past.parts,
     cover,
     weather: () => design.phases.map(phase => readSheetWeather(phase.params, ownData(phase), listSeasons(phase))),
     dataset: past.dataset,

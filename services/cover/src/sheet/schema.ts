@@ -75,6 +75,8 @@ export const gapsSchema = z.strictObject({
   maxFilled: z.int().min(0).max(366).optional(),
   /** Raises the default to so many, where the history has five seasons. `maxFilled` goes before it. */
   minFilled: z.int().min(1).max(366).optional(),
+  /** Raises the default to this share of each season's values, rounded down. `maxFilled` goes before it. */
+  filledPercent: z.int().min(1).max(49).optional(),
   /** What a filled value counts as. Default: the long-term mean of its date. */
   fill: z.enum(['mean', 'trigger']).optional(),
   waitDays: z.int().min(1).max(150).optional(),

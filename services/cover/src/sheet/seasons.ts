@@ -16,6 +16,7 @@ import { type Season, type SeasonDays, seasonsWithin, seasonText, yearsAfter } f
 import type { SeasonIndex } from '../backtest/season-total.ts'
 import { findMaxFillable } from './calendar.ts'
 import { sealed, toWindow } from './rule.ts'
+import type { Sheet } from './schema.ts'
 import { findTrigger } from './trigger-fill.ts'
 
 const STEPS = [undefined, 'certain', 'fallback', 'filled', 'lowest'] as const
@@ -84,50 +85,42 @@ const VALUES_PER_FILL = 20
 /** A mean of fewer seasons is no long-term mean. */
 export const MIN_SEASONS = 5
 
-/** @param min raises the default, and no stated number */
+type FillRule = Pick<Sheet['gaps'], 'maxFilled' | 'minFilled' | 'filledPercent'>
+
+/** Counts the values of a season that the terms fill. A stated `maxFilled` replaces the default, and the other fields raise it. */
 export function countFillable(
   { variables, fillable }: Rule,
   window: Window,
-  stated: number | undefined,
-  min = 0,
+  { maxFilled, minFilled = 0, filledPercent = 0 }: FillRule = {},
 ): number {
   const counts = [...variables.values()]
     .filter(({ name }) => fillable.has(name))
     .map(({ calendar, holidays }) => listPeriods(calendar, window, holidays).length)
   const count = Math.min(...counts)
-  return Math.min(stated ?? Math.max(min, Math.round(count / VALUES_PER_FILL)), findMaxFillable(count))
+  const share = filledPercent && Math.floor((count * filledPercent) / 100)
+  return Math.min(maxFilled ?? Math.max(minFilled, share, Math.round(count / VALUES_PER_FILL)), findMaxFillable(count))
 }
 
 /** The parameters that count a few gaps as the trigger. They need no past. @throws NexusError `bad-design` */
-export function triggerFillParams(
-  rule: NewestRule,
-  seasons: readonly SeasonDays[],
-  stated: number | undefined,
-  min = 0,
-) {
+export function triggerFillParams(rule: NewestRule, seasons: readonly SeasonDays[], gaps: FillRule) {
   const [trigger, last, [name]] = [findTrigger(rule), seasons.at(-1), rule.fillable]
   if (trigger === null)
     throw inputError(
       'bad-design',
       'gaps: "fill": "trigger" needs an index such as mean(wind) that pays on one side only. Write "fill": "mean"',
     )
-  const maxFilled = last && name ? countFillable(rule, toWindow(last), stated, min) : 0
+  const maxFilled = last && name ? countFillable(rule, toWindow(last), gaps) : 0
   return maxFilled > 0 ? { [`${name}.fill`]: trigger, maxFilled: `${maxFilled}` } : {}
 }
 
 /** The parameters that fill a few gaps with long-term means. None for spells and extremes. */
-export function fillParams(
-  rule: Rule,
-  data: Data,
-  seasons: readonly SeasonDays[],
-  stated: number | undefined,
-  min = 0,
-) {
+export function fillParams(rule: Rule, data: Data, seasons: readonly SeasonDays[], gaps: FillRule) {
   const windows = seasons.map(toWindow)
   const last = windows.at(-1)
   const fillable = [...rule.variables.values()].filter(({ name }) => rule.fillable.has(name))
-  if (last === undefined || fillable.length === 0 || (stated === undefined && windows.length < MIN_SEASONS)) return {}
-  const maxFilled = countFillable(rule, last, stated, min)
+  if (last === undefined || fillable.length === 0 || (gaps.maxFilled === undefined && windows.length < MIN_SEASONS))
+    return {}
+  const maxFilled = countFillable(rule, last, gaps)
   if (maxFilled <= 0) return {}
   const means = fillable.flatMap(({ name }): [string, string][] => {
     const fill = longTermMeans(rule, data, name, windows)

@@ -1,16 +1,23 @@
 /** Finds out how a table says its times, where its header leaves a doubt: by which calendar it numbers weeks, and in which column. */
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { inputError } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'
-import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { tableText } from '../../../../oracles/shared/intake/table-text.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
-import { readTime } from '../../../../oracles/sources/series/v3/times.ts'
+import { bareName, DAYS_OF_YEAR, DEKADS, MONTHS, PENTADS } from '../../../../oracles/shared/table/names.ts'
+import { openDocument } from '../../../../oracles/sources/series/v6/editable.ts'
 import {
   findUnknownTime,
   NOT_STATED_WEEKS,
   prepare,
   UNUSED_WEEKS,
 } from '../../../../oracles/sources/series/v6/prepare.ts'
-import { WEEK_CALENDARS, WEEK_CHOICES, type WeekCalendar } from '../../../../oracles/sources/series/v6/weeks.ts'
+import {
+  findTimeFields,
+  WEEK_CALENDARS,
+  WEEK_CHOICES,
+  type WeekCalendar,
+} from '../../../../oracles/sources/series/v6/weeks.ts'
 import type { Question, Questions } from '../design/questions.ts'
 
 export const WEEKS_QUESTION: Question<WeekCalendar> = {
@@ -38,17 +45,17 @@ export function warnOfAssumedWeeks(understood: readonly string[]): string[] {
 }
 
 /**
- * Asks once for the calendar of a table's numbered weeks. Where nobody can be asked, a table that earlier releases read as ISO weeks stays
- * so, unless its rows speak against that; its back-test then warns.
- * @param settings those that find its rows, such as `value` and `time`
+ * Asks once for the calendar of a table's numbered periods.
+ * @param settings those of the design
  * @returns the setting for the design; none for a table of dates. @throws NexusError `usage`, with the question
  */
 export async function askForWeeks(
   bytes: Uint8Array,
-  settings: Params,
+  all: Params,
   questions: Questions,
-): Promise<{ weeks?: WeekCalendar }> {
-  if (settings['weeks'] !== undefined) return { weeks: WEEKS_QUESTION.read(`${settings['weeks']}`) }
+): Promise<{ weeks?: WeekCalendar; step?: string }> {
+  if (all['weeks'] !== undefined) return { weeks: WEEKS_QUESTION.read(`${all['weeks']}`) }
+  const settings = Object.fromEntries(Object.entries(all).filter(([name]) => FIND_ROWS.includes(name)))
   let found: ReturnType<typeof prepare>['weeks']
   try {
     found = prepare(bytes, settings).weeks
@@ -57,25 +64,45 @@ export async function askForWeeks(
     // Reading the history reports any other fault.
     return error.code === 'ambiguous-week' ? { weeks: await questions.ask(undefined, WEEKS_QUESTION) } : {}
   }
-  if (!found?.calendar) return {}
-  if (!found.isAssumed) return { weeks: found.calendar }
+  if (found?.calendar)
+    return { weeks: found.isAssumed ? await questions.ask(undefined, WEEKS_QUESTION) : found.calendar }
+  const period = all['step'] === undefined ? findNumberedPeriod(bytes, settings) : null
+  return period === null ? {} : questions.ask(undefined, periodQuestion(period))
+}
+
+const FIND_ROWS = ['value', 'rows', 'time', 'where']
+const NAMES_MONTHS = /month|mm$|^ym$|date|datum|fecha|^data$/
+
+/** Finds a time such as 202010 under a header that does not say whether it counts weeks or months. */
+function findNumberedPeriod(bytes: Uint8Array, settings: Params): string | null {
+  const said = settings['time'] === undefined ? null : `${settings['time']}`.split(',').map(plainName)
+  if (said === null && settings['value'] === undefined) return null
   try {
-    return { weeks: await questions.ask(undefined, WEEKS_QUESTION) }
+    const { names, rows } = openDocument(tableText(bytes), {
+      rows: `${settings['rows'] ?? ''}`,
+      needed: said ?? [],
+      isHeader: header => said !== null || findTimeFields(header) !== null,
+    }).document
+    const fields = said ?? findTimeFields(names) ?? []
+    const name = bareName(fields.at(-1) ?? '')
+    if (NAMES_MONTHS.test(name) || [...MONTHS, ...DAYS_OF_YEAR, ...DEKADS, ...PENTADS].includes(name)) return null
+    const times = rows.map(row => fields.map(field => row.cell(field) ?? '').join(' ')).filter(time => /\d/.test(time))
+    return times.every(time => /^(?:19|20)\d\d(?:[0-5]\d| [0-5]?\d)$/.test(time)) ? (times.at(-1) ?? null) : null
   } catch (error) {
-    if (!(error instanceof NexusError) || skipsWeek53(found.days ?? [])) throw error
-    return {}
+    if (error instanceof Refusal) return null // reading the history reports it
+    throw error
   }
 }
 
-/** A table that goes from week 52 to week 1 where ISO 8601 has a week 53 counts by another calendar. @param days the first of each week */
-function skipsWeek53(days: readonly string[]): boolean {
-  const present = new Set(days)
-  return [...new Set(days.map(day => day.slice(0, 4)))].some(year => {
-    const first = parseDay(readTime(`${year}-W53`, null, 0)?.time ?? '')
-    const has = (offset: number) => first !== null && present.has(formatDay(first + offset))
-    return has(-7) && !has(0) && has(7)
-  })
-}
+const periodQuestion = (period: string): Question<{ weeks?: WeekCalendar; step?: string }> => ({
+  flag: 'weeks= or step=',
+  text: `Is the time ${period} a week or a month? Answer step=1month for months, or ${WEEK_CHOICES}:`,
+  read(answer) {
+    if (/^(?:step=)?1?months?$/i.test(answer)) return { step: '1month' }
+    if (/^weeks?$/i.test(answer)) throw inputError('usage', `name the calendar of the weeks: ${WEEK_CHOICES}`)
+    return { weeks: WEEKS_QUESTION.read(answer) }
+  },
+})
 
 /** Asks for the column of times, if the table has its values and no column with a usual name of a time. @throws NexusError `usage` */
 export async function askForTime(

@@ -9,7 +9,7 @@ const WET = { min: 6, max: 24 }
 const MIN_RATIO = 10
 
 /**
- * Looks for values that go on in another unit. Nature can look the same, so this only asks.
+ * Looks for values that go on in another unit. Nature can look the same, so a person decides.
  * @param points in the signed unit and in order of time. Rain comes as amounts
  */
 export function findScaleChange(metric: Metric, points: readonly Point[]): string | undefined {

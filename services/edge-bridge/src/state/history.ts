@@ -7,6 +7,7 @@ import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { type Finding, findingsIn, selectRecent } from '../alerts/findings.ts'
 import type { DeviceConfig } from '../config.ts'
 import { findScaleChange } from '../intake/scale-change.ts'
+import { confirmedUntil } from '../intake/scale-hold.ts'
 import type { Spool } from '../spool.ts'
 
 interface Examined {
@@ -53,7 +54,8 @@ export function readRecent(spool: Spool, { id, name }: DeviceConfig, lowBattery:
   }
 }
 
-export function readHistory(spool: Spool, { id, name }: DeviceConfig, silentSeconds: number): History {
+export function readHistory(spool: Spool, device: DeviceConfig, silentSeconds: number): History {
+  const { id } = device
   const { sequence, at } = spool.headOf(id)
   const part = { from: at - HISTORY_SECONDS, to: at + 1, top: MAX_READINGS, skip: 0, newestFirst: true }
   const metrics = Object.keys(METRICS) as Metric[] // its own keys
@@ -71,12 +73,18 @@ export function readHistory(spool: Spool, { id, name }: DeviceConfig, silentSeco
     count: all.length,
     lastGoodAt: findLastGood(all),
     days: dailyRain(records, usualInterval(rain), 0),
-    findings: series.flatMap(readings => judgeSensor(name, readings, at, silentSeconds)),
+    findings: series.flatMap(readings => judgeSensor(device, readings, at, silentSeconds)),
   }
 }
 
 /** @param readings of one metric. @param lastAt of the device's last reading, of any metric */
-function judgeSensor(name: string, readings: readonly Reading[], lastAt: number, silentSeconds: number): Finding[] {
+function judgeSensor(
+  device: DeviceConfig,
+  readings: readonly Reading[],
+  lastAt: number,
+  silentSeconds: number,
+): Finding[] {
+  const { name } = device
   const [first, last] = [readings[0], readings.at(-1)]
   if (!first || !last) return []
   const { metric, unit } = first
@@ -96,7 +104,10 @@ function judgeSensor(name: string, readings: readonly Reading[], lastAt: number,
     const message = `${name}: ${metric} has been ${good?.value} ${unit} for ${stillDays} days: is the sensor stuck?`
     findings.push({ kind: 'frozen', subject, message })
   }
-  const change = findScaleChange(metric, points)
+  const change = findScaleChange(
+    metric,
+    points.filter(({ at }) => at > confirmedUntil(device)),
+  )
   if (change) findings.push({ kind: 'scale', subject, message: `${name}: ${change}` })
   return findings
 }

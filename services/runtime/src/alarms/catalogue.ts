@@ -482,9 +482,9 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy: 'Compare with the neighbours. If the value is false, inspect the sensor.',
     },
     scale: {
-      when: 'Values go on as if in another unit. They are still signed.',
+      when: 'Values go on as if in another unit. The gateway signs the following ones as missing.',
       remedy:
-        "Check the logger's unit at once, and correct `unit` or `scale`. A rain counter then begins anew, so that day is missing.",
+        "Check the logger's unit at once, and correct `unit` or `scale`. Then write the present time into the device's `unitConfirmedAt`, and restart the gateway. A corrected rain counter begins anew, so that day is missing.",
     },
     'low-battery': {
       when: 'The battery has less than 11.8 V, or `alerts.lowBattery`.',

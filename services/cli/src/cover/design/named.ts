@@ -2,6 +2,7 @@
 
 import { rm } from 'node:fs/promises'
 import { extname } from 'node:path'
+import { askForAbsent } from '@nexus/cover/design/absent-reports'
 import { fetchHistoryFile, isFromInterruptedRun } from '@nexus/cover/design/history-file'
 import { bindFeed, describeFeed, takesPoint } from '@nexus/cover/design/named-feed'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
@@ -87,11 +88,17 @@ export async function namedDesign(
   const isChoice = (name: string) => name === 'address' || choiceNames(source).includes(name)
   const settings = Object.fromEntries(Object.entries(given).filter(([name]) => !isChoice(name)))
   const places = await placesFor(source, asked)
-  const choices = await readChoices(
+  const named = await readChoices(
     source,
     Object.entries(given).filter(([name]) => isChoice(name)),
     questions,
   )
+  const cover = {
+    catalogue,
+    template: template && { ...template, settings: { ...template.settings, ...settings } },
+    pays: options.pays,
+  }
+  const choices = { ...named, ...(await askForAbsent(source, named, cover, questions)) }
   const variables = template?.design && Object.keys(listSheetVariables(applyTemplate(template.design, { settings })))
   const needed =
     variables && template?.variable === undefined ? variables : [template === null ? 'rain' : template.variable]
@@ -262,7 +269,7 @@ function withFeed(
 }
 
 const ABSENT_IS_ZERO =
-  'Warning: a week or month without a row counts as 0, even if nobody reported. If no row comes in or after a season, its premium returns. For a cover that pays on low counts, add absent=none'
+  'A week or month without a row counts as 0, even if nobody reported. If no row comes in or after a season, its premium returns'
 
 function notesOn(source: NamedSource, { dataset, options, choices, variable }: Bound): string[] {
   const { id, licence, service } = source

@@ -134,7 +134,7 @@ function ownTemplate({ index, season, pays, limit, template, table, pack }: NewO
 
 async function fitted(
   design: WrittenDesign,
-  { file, catalogue, notes, chosen, isOwnFile }: Asked,
+  { file, catalogue, notes, chosen, isOwnFile, questions }: Asked,
 ): Promise<WrittenDesign> {
   // A series that names its code needs that of an earlier release.
   const variable = design.index === SERIES && !design.versions ? chosen?.template?.variable : undefined
@@ -148,7 +148,7 @@ async function fitted(
   }
   const station = resolve(dirname(file), `${design.station}`)
   if (!isSheet(design) && !existsSync(station)) return variable ? design : { ...design, gaps: {} }
-  const past = { ...(await readHistoryFiles([station])), host: nodeHost, catalogue }
+  const past = { ...(await readHistoryFiles([station])), host: nodeHost, catalogue, questions }
   const found = await (variable ? fitSeries(design, variable, past) : fitToHistory(design, past))
   notes.push(...found.notes.map(printable))
   if (design.source === undefined)
@@ -396,7 +396,7 @@ async function readBadYearsFile(
   }
 }
 
-/** The settings `time` and `weeks`, where the user's own table leaves them open. */
+/** The settings `time`, `weeks` and `step`, where the user's own table leaves them open. */
 async function askAboutTimes(
   { questions, isOwnFile }: Asked,
   { index, design }: Template,
@@ -408,10 +408,10 @@ async function askAboutTimes(
   if (!isOwnFile || !existsSync(station) || isStated || !(isSeries || design || isSimpleModel(index))) return {}
   const { bytes } = await readHistoryFiles([station])
   const ofTable = Object.fromEntries(
-    Object.entries(settings).filter(([name]) => ['value', 'rows', 'time', 'where', 'weeks'].includes(name)),
+    Object.entries(settings).filter(([name]) => ['value', 'rows', 'time', 'where'].includes(name)),
   )
   const time = isSeries ? await askForTime(bytes, ofTable, questions) : {}
-  return { ...time, ...(await askForWeeks(bytes, { ...ofTable, ...time }, questions)) }
+  return { ...time, ...(await askForWeeks(bytes, { ...settings, ...time }, questions)) }
 }
 
 /** Those of the command, and what only the user knows. */

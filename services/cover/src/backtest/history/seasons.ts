@@ -9,6 +9,7 @@ import type { Dataset, Observation, Params } from '@nexus/kit/observation'
 import { type Season, type SeasonDays, seasonDays, seasonsWithin, seasonText, yearsAfter } from '../season.ts'
 import { columnTotals, type SeasonIndex, seasonTotals } from '../season-total.ts'
 import { indexByModel } from './by-model.ts'
+import { withDatedMonths } from './dated-months.ts'
 import { observationDay } from './day-of.ts'
 import { fileName } from './file-name.ts'
 import { readPlainTable } from './plain-days.ts'
@@ -27,6 +28,8 @@ export interface HistoryInput {
   settings: readonly string[]
   /** Time counts, since there are many such tables. */
   isOneOfMany?: boolean
+  /** It only serves to suggest a payout, so monthly totals with dates count as months, as a term sheet will read them. */
+  isTrial?: boolean
 }
 
 /** A file of past measurements, read once for all phases. */
@@ -84,7 +87,7 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
     )
   return {
     file,
-    dataset,
+    dataset: input.isTrial && source.adapter === 'csv' ? withDatedMonths(dataset) : dataset,
     understood,
     source,
     options,

@@ -24,7 +24,7 @@ export async function checkCertificate(json: unknown, file: string): Promise<Cer
   const method = hasFirstMethod(known) && ({ pricingMethod: 1 } as const)
   const repeated = createCertificate(
     known.design,
-    await backtestReports({ ...study, ...method, design, losses }),
+    await backtestReports({ ...study, ...method, design, losses, isCertified: true }),
     losses,
   )
   const found = differences(known, JSON.parse(JSON.stringify(repeated)))

@@ -1,0 +1,160 @@
+import assert from 'node:assert/strict'
+import { createStudy } from '@nexus/cover/backtest/from-data'
+import { backtestEveryPlace, requireSinglePlace } from '@nexus/cover/backtest/run'
+import { NO_QUESTIONS } from '@nexus/cover/design/questions'
+import { fitToHistory } from '@nexus/cover/sheet/fit-history'
+import { askForWeeks } from '@nexus/cover/sheet/weeks'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { expect } from 'chai'
+import { openHistory } from '../../../dapp/src/studio/engine/pricing.ts'
+import { draftFor, ownFile, phase } from './studio/drafts.ts'
+
+const catalogue = loadCatalogue()
+const TODAY = { models: { expression: '2.0.0' }, sources: { variables: '3.0.0' } }
+const COVER = {
+  name: 'April',
+  station: 'rain.csv',
+  limit: '100 USD',
+  season: '04-01..04-30',
+  pays: '90 mm: 0 %, 30 mm: 100 %',
+}
+const YEARS = Array.from({ length: 12 }, (_, n) => 2010 + n)
+const two = (n: number) => `${n}`.padStart(2, '0')
+
+/** One row for each year and number from 1 to the count. */
+const table = (header: string, count: number, row: (year: number, n: number) => string) =>
+  `${header}\n${YEARS.flatMap(year => Array.from({ length: count }, (_, n) => `${row(year, n + 1)}\n`)).join('')}`
+const april = (cell: (year: number, day: number) => unknown, header = 'rain (mm)') =>
+  table(`date,${header}`, 30, (year, day) => `${year}-04-${two(day)},${cell(year, day)}`)
+
+const study = (design: object, history: string) => createStudy(catalogue, { design: { ...COVER, ...design }, history })
+const answering = (answer: string) => ({ ask: async (_, { read }) => read(answer), close() {} })
+const draft = async (design: object, history: string, questions?: object) =>
+  (await fitToHistory({ ...COVER, ...design }, { ...study(design, history), questions })).design
+async function paid(design: object, history: string) {
+  const { years } = await requireSinglePlace(study(design, history))
+  return years.flatMap(({ year, payout }) => (payout?.wad ? `${year} ${payout.wad / 10n ** 16n} %` : [])).join()
+}
+
+describe('a new design with gaps in its history', () => {
+  const drought = (gaps: number) => april((year, day) => (year !== 2015 ? 5 : day <= gaps ? '' : 0))
+
+  it('pays a drought that lacks a tenth of its days, and none that lacks more', async () => {
+    const design = { ...(await draft({}, drought(3))), versions: TODAY }
+    expect([await paid(design, drought(3)), await paid(design, drought(4))]).to.deep.equal(['2015 100 %', ''])
+    expect(await paid({ ...design, gaps: {} }, drought(3)), 'a stored design').to.equal('')
+  })
+
+  it('fills a tenth of each phase, and never fewer than the default', async () => {
+    const phases = ['04-01..04-10', '04-11..04-30'].map(season => ({ season, pays: COVER.pays }))
+    const design = await draft({ season: undefined, pays: undefined, phases }, drought(0))
+    const report = await requireSinglePlace(study({ ...design, versions: TODAY }, drought(0)))
+    expect(report.design.phases.map(({ params }) => params['maxFilled'])).to.deep.equal(['1', '2'])
+  })
+})
+
+describe('a new design on a table with flags', () => {
+  const flood = { index: 'max(rain)', pays: 'from 100 mm: 100 %' }
+  const odd = { 2012: '150,estimated', 2018: '300,wrong' }
+  const flagged = (header: string) => april((year, day) => (day === 9 && odd[year]) || '5,ok', header)
+  const history = flagged('rain (mm),QC')
+
+  it('is refused until it says which are good, also with a simple model', async () => {
+    for (const design of [flood, {}]) await assert.rejects(draft(design, history), /missingIf=QC!=ok/)
+    const results = []
+    for (const answer of ['OK', 'ok, estimated', 'ok,estimated,wrong'])
+      results.push(await paid({ ...(await draft(flood, history, answering(answer))), versions: TODAY }, history))
+    expect(results).to.deep.equal(['', '2012 100 %', '2012 100 %,2018 100 %'])
+  })
+
+  it('needs no answer for the flags of a column that it does not read', async () => {
+    const other = april((_, day) => `5,3,${day === 9 ? 'wrong' : 'ok'}`, 'rain (mm),wind,wind_flag')
+    expect((await draft(flood, other)).settings).to.equal(undefined)
+  })
+
+  it('is refused by the studio, which takes the answer as an option', async () => {
+    const price = openHistory(ownFile(history))
+    const cover = draftFor('drought', {
+      hasGapRule: true,
+      phases: [{ ...phase('04-01', '04-30', '', ''), rule: null }],
+    })
+    await assert.rejects(price(cover), /missingIf=/)
+    const { design } = await price({ ...cover, options: 'missingIf=QC!=ok' })
+    expect(design.settings).to.deep.equal({ missingIf: 'QC!=ok' })
+  })
+})
+
+describe('a new design on numbered periods', () => {
+  const numbered = (header: string) => Buffer.from(table(`${header},cases`, 12, (year, n) => `${year}${two(n)},7`))
+  const ask = (header: string, questions: object) =>
+    askForWeeks(numbered(header), { value: 'cases', time: header }, questions)
+
+  it('asks whether they are weeks or months, unless the header says so', async () => {
+    await assert.rejects(ask('zeitraum', NO_QUESTIONS), /202112 a week or a month/)
+    expect(await ask('zeitraum', answering('month'))).to.deep.equal({ step: '1month' })
+    expect(await ask('zeitraum', answering('weeks=mmwr'))).to.deep.equal({ weeks: 'mmwr' })
+    expect(await ask('month', NO_QUESTIONS)).to.deep.equal({})
+  })
+
+  it('is refused by the studio until its options name the calendar', async () => {
+    const price = openHistory(ownFile(table('year,week,cases', 20, (year, n) => `${year},${n},${year - 2000}`)))
+    const phases = [phase('02-01', '02-28', '60', '80')]
+    const cover = draftFor('outbreak', { hasSectorSheet: true, needs: { value: 'cases' }, phases })
+    await assert.rejects(price(cover), /weeks=iso.*weeks=mmwr/)
+    expect((await price({ ...cover, options: 'weeks=mmwr' })).design.settings).to.include({ weeks: 'mmwr' })
+  })
+})
+
+describe('monthly totals of rain with dates', () => {
+  const monthly = (day: string) =>
+    table('date,rain (mm)', 12, (year, month) => `${year}-${two(month)}${day},${100 + 3 * (year - 2010)}`)
+  const cover = draftFor('drought', { hasGapRule: true, phases: [{ ...phase('03-01', '05-31', '', ''), rule: null }] })
+
+  it('get the suggestion and the payouts of the same totals by month', async () => {
+    const results = []
+    for (const day of ['', '-01', '-15']) {
+      const { rules, backtest } = await openHistory(ownFile(monthly(day)))(cover)
+      expect(backtest.understood).to.include('144 months, 0 missing')
+      results.push([rules, backtest.years.map(({ payout }) => payout)])
+    }
+    expect(Number(results[0][0][0].trigger)).to.be.within(300, 330)
+    expect(results.slice(1)).to.deep.equal([results[0], results[0]])
+  })
+
+  it('are refused by a cover that reads days', async () => {
+    await assert.rejects(paid({}, monthly('-01')), { code: 'wrong-calendar' })
+    const spell = { index: 'dry-spell', settings: { days: 10 } }
+    await assert.rejects(draft(spell, monthly('-01')), { code: 'wrong-calendar' })
+  })
+})
+
+describe('a design without versions', () => {
+  const drought = (zero: string) => april(year => (year === 2015 ? zero : 5))
+  // 89.595 °F are just below 32 °C, and the earlier reader rounds them up to it.
+  const heat = (high: string) => april(year => (year === 2015 ? high : 70), 'tmax (°F)')
+  const hotDays = { index: 'hot-days', settings: { atLeast: 32 }, pays: 'from 5 days: 100 %' }
+  const cases = [
+    ['a term sheet', { index: 'sum(rain)' }, drought('0.0'), drought('-0.0'), ['', '2015 100 %']],
+    ['a simple model', hotDays, heat('95'), heat('89.595'), ['2015 100 %', '']],
+  ] as const
+
+  for (const [name, design, clear, misread, results] of cases) {
+    it(`is refused as ${name} only where today's reader pays differently, and both remedies work`, async () => {
+      expect(await paid(design, clear)).to.equal('2015 100 %')
+      const error = await paid(design, misread).catch(cause => cause)
+      expect(error.message).to.match(/another payout for 2015\..*--upgrade.*"versions"/)
+      const remedies = [{ versions: error.details.versions }, { gaps: {}, versions: TODAY }]
+      expect(await Promise.all(remedies.map(one => paid({ ...design, ...one }, misread)))).to.deep.equal(results)
+    })
+
+    it(`is refused as ${name} for all its places if one is misread`, async () => {
+      const rows = (place: string, text: string) => text.replace(/^.*\n/, '').replace(/^(?=\d)/gm, `${place},`)
+      const history = `station,${clear.split('\n')[0]}\n${rows('Hill', clear)}${rows('Lake', misread)}`
+      const places = ['Hill', 'Lake'].map(place => ({ name: place, pays: { ...COVER, ...design }.pays }))
+      await assert.rejects(backtestEveryPlace(study({ ...design, pays: undefined, places }, history)), {
+        code: 'earlier-reader',
+        message: /^Lake/,
+      })
+    })
+  }
+})
