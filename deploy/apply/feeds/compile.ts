@@ -23,6 +23,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { findUrlKey } from '@nexus/kit/url-keys'
+import { listFarCodes } from './codes.ts'
 import { writeExpression } from './expression.ts'
 import { findRangeProblem, readLongHistory } from './range.ts'
 import { type AddressEntry, type FeedEntry, fixedFields, listAddresses } from './schema.ts'
@@ -152,7 +153,7 @@ async function findOptions(
   const { name: file = '', bytes = new Uint8Array() } = pages[0] ?? {}
   if (/^[\s\d.-]*$/.test(new TextDecoder().decode(bytes))) throw refuse(NO_ROWS)
   const layout = detectLayout(bytes, definition.column ?? variable, definition.settings?.['rows']?.toString())
-  // With `verbatim`, the reader guesses no codes and no bounds.
+  // With `verbatim`, the reader guesses no codes and no bounds, so the specification lists them.
   const settings = Object.entries({ ...layout, verbatim: true }).map(pair => pair.join('='))
   const table = { file, bytes, format: SERIES, settings }
   // A single page is refused as incomplete, so several are first read when they are measured.
@@ -171,11 +172,22 @@ async function findOptions(
   }
 }
 
+/** Adds the usual codes to those that the entry lists for this address. @returns the added ones */
+function addCodes(part: Part, { observations }: Dataset): string[] {
+  const stated = `${part.options['missing'] ?? ''}`.split(',').filter(Boolean)
+  const history = observations.filter(({ attributes }) => attributes['variable'] === part.variable)
+  const added = listFarCodes(part.entry, history).filter(code => !stated.includes(code))
+  if (added.length > 0) part.options = { ...part.options, missing: [...stated, ...added].join(',') }
+  return added
+}
+
 export interface CompiledFeed {
   /** It begins with the newest period that has a value. */
   request: RepeatRequest
   /** That value, with its unit. */
   sample: string
+  /** The numbers that it takes for a missing value, although its entry does not list them. */
+  codes: string[]
   /** About its history, if that comes near the limits of its decimals. */
   warning?: string | undefined
 }
@@ -217,9 +229,13 @@ export async function compileFeed(
     })
     inputs.push(...pages)
   }
+  const readRows = async ({ source: { adapter, codeHash, options } }: FeedSpec) =>
+    (await parseInputs({ source: catalogue.source(adapter, codeHash), options, inputs })).dataset
+  const draft = locked?.feed ?? specify(catalogue, entry, parts)
+  const history = (await readLongHistory(asking, draft, now)) ?? (await readRows(draft))
+  const codes = locked?.feed ? [] : [...new Set(parts.flatMap(part => addCodes(part, history)))]
   const feed = locked?.feed ?? specify(catalogue, entry, parts)
-  const { adapter, codeHash, options } = feed.source
-  const { dataset } = await parseInputs({ source: catalogue.source(adapter, codeHash), options, inputs })
+  const dataset = await readRows(feed)
   const { observations } = dataset
   if (observations.length === 0) throw refuse(NO_ROWS)
   for (const { variable } of parts) {
@@ -227,7 +243,7 @@ export async function compileFeed(
     refuseSparseRows(signal, { ...dataset, observations: own })
   }
   const origin = (signal.calendar === 'week' && observations[0]?.time.slice(0, 10)) || A_MONDAY
-  const problem = findRangeProblem(entry, (await readLongHistory(asking, feed, now)) ?? dataset, origin)
+  const problem = findRangeProblem(entry, history, origin)
   if (problem?.isFatal && !locked) throw refuse(problem.text)
   const obtain = [url, ...otherUrls].some(one => one.includes('{')) ? undefined : async () => inputs
   for (const window of listPeriods({ period, firstDay: origin }, since, now).slice(0, -1).reverse()) {
@@ -238,6 +254,7 @@ export async function compileFeed(
     return {
       request: { name, url, ...(otherUrls.length > 0 && { otherUrls }), licence, period, firstDay, dueAfterDays, feed },
       sample,
+      codes,
       warning: problem?.text,
     }
   }

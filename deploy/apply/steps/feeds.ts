@@ -16,6 +16,7 @@ import { DAY } from '@nexus/kit/time'
 import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import { getAddress, toHex } from 'viem'
 import { planRemoval } from '../../engine/files.ts'
+import type { CompiledFeed } from '../feeds/compile.ts'
 import { type FeedEntry, fixedFields, type LockedFeed } from '../feeds/schema.ts'
 import { names, openFolder, toJson } from '../folder.ts'
 import { openGenerationFolder } from '../generations/folder.ts'
@@ -141,7 +142,7 @@ async function planNew(world: World, name: string, entry: FeedEntry): Promise<It
     const compiled = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now, locked)
     const request = withTolerance(compiled.request, entry)
     return [
-      planContract(world, entry, request, compiled.sample),
+      planContract(world, entry, request, compiled),
       ...planRequest(world, request),
       ...(compiled.warning ? [warning(`feeds.${name}: ${compiled.warning}`)] : []),
     ]
@@ -157,7 +158,7 @@ function planContract(
   { file, folder, manifest }: World,
   entry: FeedEntry,
   request: RepeatRequest,
-  sample: string,
+  { sample, codes }: CompiledFeed,
 ): Change {
   const { name, feed, licence, period, firstDay } = request
   const specification = toHex(feedSpecBytes(feed))
@@ -179,7 +180,11 @@ function planContract(
     }
     await folder.saveLock()
   }
-  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}. Its tolerance is ${toleranceText(request)}`
+  const missing =
+    codes.length > 0
+      ? `. It takes ${codes.join(', ')} for a missing value. If one can be true, state a "min" or "max" that includes it`
+      : ''
+  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}. Its tolerance is ${toleranceText(request)}${missing}`
   return { kind: 'change', text, gas: FEED_GAS, run }
 }
 

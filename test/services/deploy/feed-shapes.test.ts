@@ -126,8 +126,10 @@ describe("the shapes of a feed's API", () => {
     ['wei with an exponent', '[{"date":"2027-03-07","v":1.5e+21}]', { settings: { factor: 1e-18 } }, '1500'],
     ['18 whole digits', rows('123456789012345678'), { settings: { factor: '0.000000001' } }, '123456789.01234568'],
     ['a long small number', rows('4.6912345678901e-9'), { settings: { factor: '1000000' } }, '0.00469123'],
-    ['999 after small values', rows(30, 20, 25, 999), {}, '999'],
-    ['-999 after small values', rows(30, 20, 25, -999), {}, '-999'],
+    ['999 within a stated bound', rows(30, 20, 25, 999), { max: 5000 }, '999'],
+    ['-999 within a stated bound', rows(30, 20, 25, -999), { min: -5000 }, '-999'],
+    ['999 among its like', rows(950, 1020, 999), {}, '999'],
+    ['-999 among its like', rows(-400, 20, -999), {}, '-999'],
     ['the heat of a furnace', rows(880, 900), { unit: '°C' }, '900 °C'],
   ]
   for (const [what, body, fields, value] of readable)
@@ -136,6 +138,31 @@ describe("the shapes of a feed's API", () => {
   it('takes 999 for a code if the entry says so, and names the factor for too many digits', async () => {
     expect(await outcome(always(rows(30, 25, 999)), { settings: { missing: '999' } })).to.equal('25 on 03-06')
     expect(await outcome(always(rows('123456789012345678')))).to.include('"settings": { "factor": "1e-9" }')
+  })
+
+  it('lists the usual codes that lie far from its history, and signs none of them later', async () => {
+    const measure = async ({ request }: Awaited<ReturnType<typeof compile>>, value: unknown) => {
+      serve = always(rows(31, 30, value))
+      const { sources } = toRepeatSettings(request)
+      const produced = await produceAep({ catalogue, feed: request.feed, sources, clock, window: MARCH_7, sequence: 1 })
+      return produced.kind === 'aep' ? Number(produced.result.index.value) : null
+    }
+    const heat = await compile(always(rows(31, 30, 32)), { unit: '°C', settings: { missing: '-1' } })
+    expect(heat.codes).to.include.members(['-99', '-999', '-9999', '999.9', '9999'])
+    for (const code of [-999, '-999.0', -99.9, 9999, -1]) expect(await measure(heat, code), `${code}`).to.equal(null)
+    for (const value of [-12, 998]) expect(await measure(heat, value)).to.equal(value)
+    expect(await outcome(always(rows(30, 25, -999))), 'a code in the history').to.equal('25 on 03-06')
+
+    const tenths = await compile(always(rows(310, 300, 320)), { settings: { factor: '0.1' } })
+    expect([await measure(tenths, 999), await measure(tenths, 9999)]).to.deep.equal([99.9, null])
+
+    const { source } = heat.request.feed
+    const options = Object.fromEntries(Object.entries(source.options).filter(([name]) => !name.endsWith('.missing')))
+    const feed = { ...heat.request.feed, source: { ...source, options } }
+    const entry = feedsSchema.valueType.parse({ url, period: 'day', column: 'v', unit: '°C' })
+    serve = always(rows(31, 30, -999))
+    const deployed = await compileFeed(catalogue, 'meter', entry, NOW, { feed })
+    expect([deployed.request.feed, deployed.codes, deployed.sample]).to.deep.equal([feed, [], '-999 °C'])
   })
 
   it('takes the last value of a period, and no earlier one in its place', async () => {

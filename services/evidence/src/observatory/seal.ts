@@ -181,7 +181,7 @@ async function sealUnder(
     const stated = waitingFor.length > 0 ? waitingFor : [`the data give no index: ${result.quality.flags.join(', ')}`]
     const reasons =
       job.repeats && !stated.some(isOutOfRange)
-        ? ['the source has no final value for this period, or one beyond its bounds']
+        ? ['the source has no final value for this period, or one beyond its bounds, or a code for a missing value']
         : stated
     state.postpone(job, 'no-index', nowMs + newsMs, reasons)
     log.warn({ job: job.name, flags: result.quality.flags, waitingFor: reasons }, 'nothing is sealed or sent')

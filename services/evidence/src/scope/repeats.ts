@@ -84,6 +84,12 @@ export function listPeriods({ period, firstDay }: Cadence, since: number, now: n
 export const isPeriod = (cadence: Cadence, { from, to }: Window): boolean =>
   listPeriods(cadence, from, from).some(window => window.from === from && window.to === to)
 
+/** As `isPeriod`, also before the first day: a feed that was removed and added again has true periods there. */
+export function fitsCalendar({ period, firstDay }: Cadence, window: Window): boolean {
+  const sameWeekday = new Date(Date.parse(firstDay) % (7 * DAY * 1_000)).toISOString().slice(0, 10)
+  return isPeriod({ period, firstDay: sameWeekday }, window)
+}
+
 /** The longest time from the end of a period to the end of the second one after it. */
 const TWO_PERIODS_DAYS: Record<Period, number> = { day: 2, workday: 4, pentad: 11, week: 14, dekad: 21, month: 62 }
 /** For publishing, signing and recording. A period without evidence raises an alarm after it. */

@@ -250,9 +250,9 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       await w.clock.moveBy(Math.round(0.6 * w.challengeSeconds))
       await w.pass(5)
     }
-    async function agree(dueAfterDays = 0) {
+    async function agree(dueAfterDays = 0, cadence = {}) {
       const repeat = { feed: w.village.feed, period: 'day', firstDay: '1970-01-01', dueAfterDays, tolerance: '0.5' }
-      const scope = scopeConfigSchema.parse({ repeats: { 'village-rain': repeat } })
+      const scope = scopeConfigSchema.parse({ repeats: { 'village-rain': { ...repeat, ...cadence } } })
       await w.restart({ scope, disputes: disputesSchema.parse({ confirmMs: 90_000 }) })
       w.source.isLive = true
     }
@@ -285,6 +285,36 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       const lie = await w.anchor({ ...UNSOLD, day: 5, seconds: 2 * 86_400, value: 315n })
       await returnLate()
       expect(await w.states(lie)).to.deep.equal(['disputed'])
+    })
+
+    it('disputes a true value of a window that is no period, unless a cover is sold on it', async () => {
+      await agree(0, { period: 'week' })
+      await w.fund(2)
+      const [unsold, sold] = [await w.anchor({ ...UNSOLD, value: 0n }), await w.anchor({ day: 1, value: 315n })]
+      await w.pass(5)
+      expect(await outcome(unsold, sold)).to.equal('disputed anchored false-evidence')
+      expect(w.alarms()['false-evidence']).to.contain('its window is no week of the feed, and no cover is sold on it')
+    })
+
+    it('risks no bond on such a window while it cannot see the sales, and goes on when it can', async () => {
+      await agree(0, { period: 'week' })
+      await w.fund(2)
+      w.source.areCoversDown = true
+      const [unsold, sold] = [await w.anchor({ ...UNSOLD, value: 0n }), await w.anchor({ day: 1, value: 315n })]
+      await w.clock.moveBy(Math.round(0.8 * w.challengeSeconds))
+      await w.pass(5)
+      expect(await outcome(unsold, sold)).to.equal('anchored anchored evidence-not-checked')
+      w.source.areCoversDown = false
+      await w.pass(12)
+      expect(await outcome(unsold, sold)).to.equal('disputed anchored false-evidence')
+    })
+
+    it('accepts a true period from before the first day, as of a feed that was added again', async () => {
+      await agree(0, { firstDay: '2999-01-01' })
+      await w.fund(1)
+      const truth = await w.anchor({ ...UNSOLD, value: 0n })
+      await w.pass(5)
+      expect(await outcome(truth)).to.equal('anchored')
     })
 
     it('takes no period for dropped that the source is still to publish', async () => {

@@ -10,7 +10,7 @@ import { windowKey } from '@nexus/runtime/unpaid/events'
 import { readDocument } from '../../aep/pack.ts'
 import { findGapDeadline } from '../../packs/expression.ts'
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
-import type { Repeat } from '../../scope/repeats.ts'
+import { fitsCalendar, type Repeat } from '../../scope/repeats.ts'
 import { signersOf } from '../committee.ts'
 import { type EvaluateDeps, listInputs } from '../evaluate.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
@@ -51,6 +51,8 @@ export interface CheckerDeps {
     listEditions?: ListEditions
     /** The operator's agreement, if it measures the feed in each period. */
     findRepeat?(feedId: Hex): Repeat | undefined
+    /** Whether a cover is sold on an anchor's window, by a list that has every such sale. @throws if there is no such list */
+    isSold?(anchor: AnchorRecord): Promise<boolean>
     /** Those that the configuration names. */
     listed: readonly Hex[] | undefined
     compute: Compute
@@ -71,6 +73,10 @@ interface Attempts {
   anchoredAt?: number
   /** Why the last one gave no result. */
   failure?: string | undefined
+  /** A cover was seen on its window. That stays so when the cover closes. */
+  isSold?: boolean | undefined
+  /** Why a true value does not confirm it yet. */
+  windowDoubt?: string | undefined
 }
 
 /** Whether a pack has these fields of an anchor, and its provisional flag. */
@@ -98,6 +104,49 @@ export function createChecker(deps: CheckerDeps) {
   function agree(aepId: Hex): void {
     ledger.agree(aepId)
     attempts.delete(aepId)
+  }
+
+  /** For an anchor whose value and level are true. */
+  function confirm(aepId: Hex): void {
+    const attempt = attempts.get(aepId)
+    if (attempt?.windowDoubt) {
+      attempt.failure = attempt.windowDoubt
+      ledger.withdraw(aepId)
+    } else agree(aepId)
+  }
+
+  /**
+   * INV-REL-19: contracts read a repeating feed's newest anchor, so a true value of another window misleads them as a false one does.
+   * @returns whether the anchor is contradicted for its window
+   */
+  async function judgeWindow(anchor: AnchorRecord, attempt: Attempts, now: number): Promise<boolean> {
+    const { aepId, feedId } = anchor
+    const repeat = feeds?.findRepeat?.(feedId)
+    const before = ledger.contradiction(aepId)
+    attempt.windowDoubt = undefined
+    if (repeat && feeds?.isSold && !fitsCalendar(repeat, anchor)) {
+      const problem = `its window is no ${repeat.period} of the feed`
+      try {
+        attempt.isSold ||= await feeds.isSold(anchor)
+      } catch (error) {
+        attempt.windowDoubt = `${problem}, which only a sold cover allows, and ${errorFields(error).error}`
+        return before?.isOffPeriod === true
+      }
+      if (!attempt.isSold) {
+        // An endpoint may still lack the sale, so a later look must find none either.
+        const sinceMs = before?.isOffPeriod ? before.sinceMs : clock.nowMs()
+        const isConfirmed = clock.nowMs() >= sinceMs + deps.confirmMs
+        if (!isConfirmed) attempt.nextAtMs = Math.min(attempt.nextAtMs, sinceMs + deps.confirmMs)
+        const [reason, verdict] = [
+          `${problem}, and no cover is sold on it`,
+          isConfirmed ? 'false' : 'suspected',
+        ] as const
+        ledger.contradict(aepId, { reason, dataAt: now, sinceMs, verdict, isOffPeriod: true })
+        return true
+      }
+    }
+    if (before?.isOffPeriod) ledger.withdraw(aepId)
+    return false
   }
 
   /** The pack of an anchor, unless the report misstates it. */
@@ -216,7 +265,7 @@ export function createChecker(deps: CheckerDeps) {
   function judgeLevel(anchor: AnchorRecord, feed: FeedSpec, own: OwnReading, now: number): void {
     const eql = findMaxLevel(anchor, feed, own)
     const reason = levelText(eql, anchor.eql)
-    if (anchor.eql <= eql) agree(anchor.aepId)
+    if (anchor.eql <= eql) confirm(anchor.aepId)
     else ledger.contradict(anchor.aepId, { reason, dataAt: now, sinceMs: clock.nowMs(), verdict: 'overrated', eql })
   }
 
@@ -281,6 +330,7 @@ export function createChecker(deps: CheckerDeps) {
       attempt.nextAtMs = nowMs + Math.min(MAX_PAUSE_MS, (nowMs - attempt.firstAtMs) / 2)
       attempts.set(aepId, attempt)
       try {
+        if (await judgeWindow(anchor, attempt, now)) continue
         specification ??= findFeed(feedId)
         const feed = await specification
         // Such as the feeds of payment committees. No cover pays on them, but a pack may still come.

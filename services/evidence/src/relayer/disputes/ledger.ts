@@ -40,6 +40,8 @@ export interface Contradiction {
   drift?: Drift | undefined
   /** Whether the signers' pack is here, or this operator is still waiting for it. Only set with `drift`. */
   isPackShown?: boolean | undefined
+  /** Its window is no period of its repeating feed, and no cover is sold on it. Its value was not compared. */
+  isOffPeriod?: boolean | undefined
 }
 
 /** The results of comparisons. They outlast a restart: what a source said before a revision cannot be asked again. */
@@ -61,6 +63,8 @@ export function openLedger(store: Store) {
         .map(({ aep_id }) => aep_id),
     agree: (aepId: Hex) => save(aepId, null),
     contradict: (aepId: Hex, contradiction: Contradiction) => save(aepId, JSON.stringify(contradiction)),
+    /** The anchor is then neither confirmed nor contradicted. */
+    withdraw: (aepId: Hex) => void store.run('DELETE FROM anchor_checks WHERE aep_id = ?', aepId),
     contradiction(aepId: Hex): Contradiction | undefined {
       const row = store.get<{ contradiction: string | null }>(
         'SELECT contradiction FROM anchors JOIN anchor_checks USING (aep_id, feed_id, header) WHERE aep_id = ?',

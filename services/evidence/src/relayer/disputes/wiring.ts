@@ -51,6 +51,7 @@ export function createDisputeLoop(parts: Parts): Pick<LoopOptions, 'idleMs' | 's
       isRevised: async feed => (await listRevising(evaluation.catalogue, feed)).length > 0,
       listEditions: createEditions({ ...evaluation, collection, sources: config.sources, clock }),
       findRepeat: feedId => repeats.get(feedId),
+      isSold: anchor => isSold(parts, anchor),
       listed: config.feeds,
       compute: evaluation.compute,
       maxLevel: (feed, own) => computeMaxLevel(evaluation.catalogue, feed, own),
@@ -110,6 +111,14 @@ async function readCovers({ config, registry, unpaid }: Parts): Promise<FindCove
   const byFeed = Map.groupBy(listed, ({ feedId }) => feedId)
   const find: FindCovers = anchor => (byFeed.get(anchor.feedId) ?? []).filter(cover => paysOn(cover, anchor))
   return Object.assign(find, { isUnknown: !sold })
+}
+
+/** A cover is sold before its window starts, so a list from after the window has it. One in any token counts: its signers were honest. */
+async function isSold({ config, registry, unpaid }: Parts, anchor: AnchorRecord): Promise<boolean> {
+  const head = registry.head()
+  if (!head || !config.chain.coverPools)
+    throw tryAgainError('covers-unknown', 'the sold covers cannot be read: check chain.coverPools')
+  return (await unpaid.sold(head, anchor.to)).some(cover => paysOn(cover, anchor))
 }
 
 /** Lies that pay nothing must not take the time and the bonds from one that pays. */
