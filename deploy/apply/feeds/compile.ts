@@ -13,6 +13,7 @@ import { EXPRESSION } from '@nexus/evidence/packs/expression'
 import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { type ObtainedInput, obtainSource } from '@nexus/evidence/packs/fetch'
+import { MEDIAN } from '@nexus/evidence/packs/median'
 import { editionWithPublishers } from '@nexus/evidence/packs/publishers'
 import { DEFAULT_DECIMALS, ROUNDED_EDITION } from '@nexus/evidence/scope/feeds/range'
 import { datasetOfAddress, listPeriods, maxAgeSeconds, type RepeatRequest } from '@nexus/evidence/scope/repeats'
@@ -26,7 +27,7 @@ import { findUrlKey } from '@nexus/kit/url-keys'
 import { listFarCodes } from './codes.ts'
 import { writeExpression } from './expression.ts'
 import { findRangeProblem, readLongHistory } from './range.ts'
-import { type AddressEntry, type FeedEntry, fixedFields, listAddresses } from './schema.ts'
+import { type AddressEntry, DEFAULT_SPREAD, type FeedEntry, fixedFields, listAddresses } from './schema.ts'
 
 const A_MONDAY = '1970-01-05'
 /** The shortest and the longest step between two rows. Other calendars have a row on each day. */
@@ -103,6 +104,8 @@ interface Part {
 function listParts(name: string, entry: FeedEntry): Part[] {
   const first = `${name}-${sha256Hex(canonicalBytes(fixedFields(entry))).slice(2, 10)}`
   const addresses = listAddresses(entry)
+  if (entry.spread !== undefined && addresses.length === 1)
+    throw refuse('"spread" is for the median of three addresses: remove it, or list three as "url"')
   const readings = addresses.map(({ url, column, settings }) =>
     sha256Hex(canonicalBytes({ url, column: column ?? '', settings })),
   )
@@ -126,16 +129,16 @@ function specify(catalogue: Catalogue, entry: FeedEntry, parts: readonly Part[])
     signal.publisher ? { dataset, name: signal.publisher } : [],
   )
   const edition = `each ${entry.period}${entry.decimals === DEFAULT_DECIMALS ? ROUNDED_EDITION : ''}`
+  const [{ variable, signal }] = parts as [Part] // there is at least one
+  const isMedian = parts.length > 1
   return feedSpecFor({
     catalogue,
-    model: EXPRESSION,
+    model: isMedian ? MEDIAN : EXPRESSION,
     params: {
-      expression: writeExpression(
-        entry.aggregate,
-        parts.map(({ variable }) => variable),
-      ),
-      gapDays: 0, // it has no rule for gaps to wait for
-      ...Object.fromEntries(parts.flatMap(({ variable, signal }) => variableParams(variable, signal.definition))),
+      expression: writeExpression(entry.aggregate, variable),
+      // A feed has no rule for gaps to wait for.
+      ...(isMedian ? { spread: entry.spread ?? DEFAULT_SPREAD } : { gapDays: 0 }),
+      ...Object.fromEntries(variableParams(variable, signal.definition)),
     },
     ...variablesSource(Object.fromEntries(sources)),
     datasetVersion: editionWithPublishers(edition, publishers),

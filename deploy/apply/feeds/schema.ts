@@ -8,6 +8,7 @@ import { periodSchema, repeatRequestSchema, valueSecuredSchema } from '@nexus/ev
 import { address } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
+export const DEFAULT_SPREAD = '1 %'
 const MAX_FEEDS = 100
 /** The contract keeps its name in one word. */
 const MAX_NAME_LENGTH = 31
@@ -50,6 +51,14 @@ const feedEntrySchema = z.strictObject({
     .pipe(toleranceSchema)
     .optional()
     .describe("The most that a quorum can shift a value unseen, in the feed's unit. Default: 0.1 % of the value"),
+  spread: z
+    .union([z.string(), z.number()])
+    .transform(spread => `${spread}`.replace(/ ?%$/, ' %'))
+    .pipe(
+      z.string().regex(/^\d{1,15}(\.\d{1,9})?( %)?$/, 'a number in the feed\'s unit, such as "0.5", or such as "2 %"'),
+    )
+    .optional()
+    .describe(`How far apart two of three addresses may be, if the third has no value. Default: ${DEFAULT_SPREAD}`),
   valueSecured: valueSecuredSchema
     .optional()
     .describe('The most that a false value could cost those who read the feed'),

@@ -180,11 +180,13 @@ function planContract(
     }
     await folder.saveLock()
   }
+  const { spread } = feed.params
+  const ofTwo = spread ? `. Without one of its APIs, the other two must agree within ${spread}` : ''
   const missing =
     codes.length > 0
       ? `. It takes ${codes.join(', ')} for a missing value. If one can be true, state a "min" or "max" that includes it`
       : ''
-  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}. Its tolerance is ${toleranceText(request)}${missing}`
+  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}. Its tolerance is ${toleranceText(request)}${ofTwo}${missing}`
   return { kind: 'change', text, gas: FEED_GAS, run }
 }
 

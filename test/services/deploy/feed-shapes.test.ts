@@ -189,7 +189,7 @@ describe("the shapes of a feed's API", () => {
       [900, 8, 7],
     ])
       expect(await outcome(values(a, b, c), { url: three })).to.equal('8 on 03-07')
-    expect(await outcome(values(7, 8, null), { url: three }), 'two are no median').to.equal('1 on 03-06')
+    expect(await outcome(values(7, 8, null), { url: three }), 'two that are far apart').to.equal('1 on 03-06')
     for (const others of [three.slice(1), [...three, url]])
       expect(feedsSchema.valueType.safeParse({ url: others, period: 'day' }).error?.message).to.include('exactly three')
 

@@ -18,7 +18,8 @@ const rules = new WeakMap<Params, Rule>()
 /** Strangers write feeds. Null for one that the model refuses. */
 function findRule(params: Params): Rule | null {
   try {
-    const rule = rules.get(params) ?? readAnyRule(params)
+    const { spread: _, ...ofEachApi } = params // a median has the words of its APIs' expression
+    const rule = rules.get(params) ?? readAnyRule(ofEachApi)
     rules.set(params, rule)
     return rule
   } catch (error) {

@@ -16,6 +16,7 @@ const names: Readonly<Record<string, IndexKey>> = {
   uptime: 'index.uptime',
   learned: 'index.learned',
   expression: 'index.expression',
+  median: 'index.expression',
   plan: 'index.plan',
   spi: 'index.spi',
   'quake-max-magnitude': 'index.quake-max-magnitude',

@@ -7,6 +7,7 @@ import type { Claims } from '../aep/documents.ts'
 import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { findGapDeadline, isInterim, paysMore } from '../packs/expression.ts'
+import { isMedianResult, listApiValues, listTrueValues } from '../packs/median.ts'
 import type { Job } from './config.ts'
 import type { WorkDeps } from './outcome.ts'
 import { zipFile } from './seal.ts'
@@ -74,8 +75,11 @@ export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Prom
       if (produced?.kind !== 'aep') continue
       const now = BigInt(produced.pack.claims.index.scaled)
       const [anchored, corrected] = [value, now].map(one => unscaleDecimal(one, job.feed.decimals))
+      // Another API may have answered since, or stopped.
+      const values = isMedianResult(produced.result) ? listApiValues(produced.result) : []
+      const isTrueMedian = values.length === 2 || listTrueValues(job.feed, values).includes(value)
       check.message =
-        now === value || (await staysTrue(deps, job, anchor, produced.pack.claims))
+        now === value || isTrueMedian || (await staysTrue(deps, job, anchor, produced.pack.claims))
           ? undefined
           : `${job.name} will be paid on ${anchored}, and its source now gives ${corrected}. If that is right, dispute the evidence before it is final: nexus dispute open ${aepId} --reason "The source was corrected to ${corrected}"`
     }

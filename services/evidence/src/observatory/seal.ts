@@ -10,6 +10,7 @@ import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { EXPRESSION } from '../packs/expression.ts'
 import { listSignedDatasets, PLAN } from '../packs/feed-sources.ts'
+import { isMedianResult, MEDIAN } from '../packs/median.ts'
 import { retryAfterMs } from '../packs/retry-after.ts'
 import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
 import { isOutOfRange } from '../scope/feeds/range.ts'
@@ -62,7 +63,7 @@ export async function isStillGood(deps: WorkDeps, job: Job, record: JobRecord, r
  * that has failed since, while another one now decides. A filled gap can leave a clamped index as it is.
  */
 const readingsOf = ({ feed, observations }: Claims): string =>
-  listSignedDatasets(feed).length > 0 || feed.source.adapter === PLAN || feed.model === EXPRESSION
+  listSignedDatasets(feed).length > 0 || feed.source.adapter === PLAN || [EXPRESSION, MEDIAN].includes(feed.model)
     ? canonicalJson(observations.map(({ id, value, attributes }) => [id, value, attributes['leftOut'] ?? '']))
     : ''
 
@@ -92,7 +93,7 @@ async function newsOfSource(
   const [before, now] = [statementOf(claims), statementOf(newClaims)]
   if (before !== now) return `the source now says ${now}, the pack ${before}`
   if (readingsOf(claims) === readingsOf(newClaims)) return null
-  if (job.feed.model === EXPRESSION) return 'the source now has other readings than the pack'
+  if ([EXPRESSION, MEDIAN].includes(job.feed.model)) return 'the source now has other readings than the pack'
   return job.feed.source.adapter === PLAN
     ? 'other readings than those of the pack now decide the plan'
     : 'operators know other signed readings than the pack has'
@@ -179,8 +180,9 @@ async function sealUnder(
   if (produced.kind === 'no-index') {
     const { waitingFor = [], result } = produced
     const stated = waitingFor.length > 0 ? waitingFor : [`the data give no index: ${result.quality.flags.join(', ')}`]
+    const isApart = isMedianResult(result) && result.waitingFor.length > 0
     const reasons =
-      job.repeats && !stated.some(isOutOfRange)
+      job.repeats && !isApart && !stated.some(isOutOfRange)
         ? ['the source has no final value for this period, or one beyond its bounds, or a code for a missing value']
         : stated
     state.postpone(job, 'no-index', nowMs + newsMs, reasons)

@@ -23,6 +23,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/hot-days/index.ts'),
   '0xa5c4fc6063e03f85d7ab163eebcf543f26acf20a12fa9859e04a13b23f096ed1': () =>
     import('../../../../oracles/models/learned/index.ts'),
+  '0x9e7a652dd08b3840eb2bc86f3adda37c7799cf25a9980939ca68a906c2e04e5e': () =>
+    import('../../../../oracles/models/median/index.ts'),
   '0x36e155784de10855d52ace73a55343eaef62ad533b34166b5949be42dad1e2f1': () =>
     import('../../../../oracles/models/plan/index.ts'),
   '0x17bf193163cfdd72e1c05b97b1f1befcee74c48342a9990dd52f47a2cf2f03ad': () =>

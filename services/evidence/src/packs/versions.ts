@@ -19,6 +19,7 @@ const DEFAULT_VERSIONS: Versions = {
     expression: '1.0.0',
     'hot-days': '1.0.0',
     learned: '1.0.0',
+    median: '1.0.0',
     plan: '2.0.0',
     'quake-max-magnitude': '1.2.0',
     'rain-after-start': '1.1.0',

@@ -8,9 +8,11 @@ import { readDocument } from '../aep/pack.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { EXPRESSION } from '../packs/expression.ts'
 import { PLAN } from '../packs/feed-sources.ts'
+import { isMedianResult, listApiValues, listTrueValues } from '../packs/median.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import { explainOutOfRange } from '../scope/feeds/range.ts'
 import type { FeedWindow } from '../scope/windows.ts'
+import { withApisOf } from './median.ts'
 import { computeLevel } from './own-level.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
 import { isInReach, lastInReach, MAX_SEQUENCES_AHEAD } from './sequences.ts'
@@ -65,7 +67,7 @@ export async function evaluate(
   const compareWithOwn = async (notOlderThanMs: number) => {
     const obtained = await deps.readings.of(feed, window, notOlderThanMs)
     const compared = await withRecordsOf(files, {
-      own: obtained,
+      own: await withApisOf(deps, { feed, window, flags: claims.quality.flags }, obtained),
       catalogue: deps.catalogue,
       compute: deps.compute,
       feed,
@@ -73,6 +75,7 @@ export async function evaluate(
     })
     return {
       ...compared,
+      obtained,
       ofSource: [...compared.doubts, ...sourceDifferences(deps.catalogue, feed, { ...claims, inputs }, compared.own)],
     }
   }
@@ -91,6 +94,7 @@ export async function evaluate(
   const { own, differences: ofRecords, isBehind } = found
   const ofSource = [...(isBehind ? ofRecords : []), ...found.ofSource]
   const lasting = [...(isBehind ? [] : ofRecords), ...ofPack, ...ofChain]
+  lasting.push(...(await medianRevisionDifferences(deps, claims, window, found.obtained)))
   const isLive = own.inputs.some(({ obtained }) => obtained === 'own-fetch')
   if (lasting.length > 0 || (ofSource.length > 0 && !isLive))
     return { kind: 'differs', differences: [...ofSource, ...lasting] }
@@ -134,6 +138,20 @@ async function revisionDifferences({ registry }: EvaluateDeps, claims: Claims, w
   const now = says(BigInt(claims.index.scaled), claims.eql, claims.provisional)
   if (before !== now || (await registry.stateOf(latest.aepId)) === 'void') return []
   return [{ check: 'revision', mine: `${before} is anchored already`, theirs: now }]
+}
+
+/** A median that stands is not replaced by one of other APIs, or an observatory could move it to and fro. */
+async function medianRevisionDifferences(
+  { registry }: EvaluateDeps,
+  { feed, feedId }: Claims,
+  { from, to }: Window,
+  { result }: OwnReading,
+): Promise<Difference[]> {
+  if (!isMedianResult(result)) return []
+  const latest = registry.anchorsOfWindow(feedId, from, to).at(-1)
+  if (!latest || latest.provisional || !listTrueValues(feed, listApiValues(result)).includes(latest.value)) return []
+  if ((await registry.stateOf(latest.aepId)) === 'void') return []
+  return [{ check: 'revision', mine: `${latest.value} is anchored already, and true`, theirs: 'another median' }]
 }
 
 /** Where the pack says something else than the source that we obtained ourselves. */

@@ -10,9 +10,12 @@ import { windowKey } from '@nexus/runtime/unpaid/events'
 import { readDocument } from '../../aep/pack.ts'
 import { findGapDeadline } from '../../packs/expression.ts'
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
+import { MEDIAN } from '../../packs/median.ts'
+import { toleranceAt } from '../../scope/feeds/tolerance.ts'
 import { fitsCalendar, type Repeat } from '../../scope/repeats.ts'
 import { signersOf } from '../committee.ts'
 import { type EvaluateDeps, listInputs } from '../evaluate.ts'
+import { withNearestValue } from '../median.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
 import { withRecordsOf } from '../signed-records.ts'
 import { openState, type PackRecord } from '../state.ts'
@@ -221,7 +224,7 @@ export function createChecker(deps: CheckerDeps) {
     const { aepId, from, to } = anchor
     try {
       const period = { from: anchoredAt - SAME_EDITION_SECONDS, to: anchoredAt }
-      const named = await listNamed(anchor)
+      const named = (await readClaims(anchor))?.observations.map(({ id }) => id) ?? []
       for await (const edition of feeds?.listEditions?.({ feed, window: { from, to }, own, period, named }) ?? [])
         if (compareAnchor(feed, { ...anchor, anchoredAt }, edition).kind === 'agrees') return edition
       return 'none'
@@ -231,9 +234,9 @@ export function createChecker(deps: CheckerDeps) {
     }
   }
 
-  async function listNamed(anchor: AnchorRecord): Promise<string[]> {
+  async function readClaims(anchor: AnchorRecord) {
     const files = findPack(anchor) && (await store.files(anchor.aepId))
-    return files ? readDocument(files, 'claims.json').observations.map(({ id }) => id) : []
+    return files ? readDocument(files, 'claims.json') : undefined
   }
 
   /** Our value, unless the anchor also claims more than our data bear out: an earlier time, or a higher level. */
@@ -274,7 +277,13 @@ export function createChecker(deps: CheckerDeps) {
     const blockNumber = BigInt(anchor.blockNumber)
     attempt.anchoredAt ??= Number((await readChain(() => chain.client.getBlock({ blockNumber }))).timestamp)
     const { anchoredAt } = attempt
-    const merged = await addSignedRecords(anchor, feed, own)
+    const signed = { value, flags: feed.model === MEDIAN ? (await readClaims(anchor))?.quality.flags : undefined }
+    const merged = withNearestValue(feed, signed, await addSignedRecords(anchor, feed, own))
+    if (!merged) {
+      attempt.failure = 'it may rest on an API that gives this operator no value'
+      if (ledger.contradiction(aepId)?.verdict === 'suspected') ledger.withdraw(aepId)
+      return
+    }
     // Its value was confirmed, whatever the publisher has changed since.
     if (ledger.contradiction(aepId)?.verdict === 'overrated') return judgeLevel(anchor, feed, merged, now)
     const found = compareAnchor(feed, { value, provisional, anchoredAt }, merged)
@@ -295,7 +304,10 @@ export function createChecker(deps: CheckerDeps) {
     const isConfirmed = clock.nowMs() >= confirmAtMs
     if (!isConfirmed) attempt.nextAtMs = Math.min(attempt.nextAtMs, confirmAtMs)
     const repeat = isLater ? feeds?.findRepeat?.(anchor.feedId) : undefined
-    let drift = repeat && judgeDrift(repeat, value, merged.result, before?.drift)
+    // Revisions of two APIs can have moved them further apart than a median's spread.
+    const slack = repeat ? 2n * toleranceAt({ ...repeat, decimals: feed.decimals }, value) : 0n
+    const { result } = (feed.model === MEDIAN && withNearestValue(feed, signed, own, slack)) || merged
+    let drift = repeat && judgeDrift(repeat, value, result, before?.drift)
     if (repeat && drift === 'gone' && !mayBeDropped(repeat, anchor, merged.dataset, now)) drift = 'beyond'
     // The tolerance is for the value. It excuses no level that our data do not bear out.
     if (drift === 'within' && before?.drift !== drift && anchor.eql > findMaxLevel(anchor, feed, merged))

@@ -97,7 +97,13 @@ async function measureSmall(
   )
   const largest = sizes.reduce(max, 0n)
   if (largest === 0n || sizes.length === 1) return largest
-  const params = { ...feed.params, expression: `(${feed.params['expression']}) * 1000000000`, decimals: MAX_DECIMALS }
+  const params = {
+    ...feed.params,
+    expression: `(${feed.params['expression']}) * 1000000000`,
+    decimals: MAX_DECIMALS,
+    // The APIs of a median have agreed already.
+    ...('spread' in feed.params && { spread: '9'.repeat(15) }),
+  }
   try {
     const { scaled } = (await recompute({ ...feed, params, decimals: MAX_DECIMALS })).result.index
     return sizeOf(BigInt(scaled ?? 0))

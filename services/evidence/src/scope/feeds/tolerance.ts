@@ -13,16 +13,20 @@ export const toleranceSchema = z
 
 const abs = (value: bigint): bigint => (value < 0n ? -value : value)
 
-/** Both values are scaled by the feed's decimals. A difference of exactly the tolerance is within it. */
-export function isWithinTolerance(
-  { tolerance, decimals }: { tolerance?: string | undefined; decimals: number },
-  signed: bigint,
-  own: bigint,
-): boolean {
-  const difference = abs(signed - own)
-  if (tolerance === undefined) return difference * DEFAULT_DIVISOR <= abs(own)
-  return difference * 10n ** BigInt(MAX_DECIMALS - decimals) <= scaleDecimal(tolerance, MAX_DECIMALS)
+interface Tolerant {
+  tolerance?: string | undefined
+  decimals: number
 }
+
+/** The largest difference from a value that is within the tolerance. Both are scaled by the feed's decimals. */
+export const toleranceAt = ({ tolerance, decimals }: Tolerant, own: bigint): bigint =>
+  tolerance === undefined
+    ? abs(own) / DEFAULT_DIVISOR
+    : scaleDecimal(tolerance, MAX_DECIMALS) / 10n ** BigInt(MAX_DECIMALS - decimals)
+
+/** Both values are scaled by the feed's decimals. A difference of exactly the tolerance is within it. */
+export const isWithinTolerance = (feed: Tolerant, signed: bigint, own: bigint): boolean =>
+  abs(signed - own) <= toleranceAt(feed, own)
 
 export const describeTolerance = (tolerance: string | null | undefined, unit?: string | null): string =>
   tolerance ? `${tolerance} ${unit ?? ''}`.trim() : '0.1 % of the value'
