@@ -189,15 +189,15 @@ describe("the numbers of a network's own feed", () => {
     expect([await judge(true), await judge(false)]).to.deep.equal(['in-doubt', 'agrees'])
   })
 
-  it('has only the bounds and codes that its entry states, whatever its name is', async () => {
+  it('has only the bounds that its entry states, whatever its name is', async () => {
     const values = {
       price: '-37.63',
-      cases: '999',
+      cases: '998',
       humidity: '140',
       flow: '-3',
       rain: '2500',
       tmax: '900',
-      level: '-9999',
+      level: '-9998',
     }
     for (const [name, value] of Object.entries(values)) {
       const { request } = await compile(days('25', '26'), {}, name)

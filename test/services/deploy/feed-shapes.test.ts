@@ -159,7 +159,13 @@ describe("the shapes of a feed's API", () => {
     const { source } = heat.request.feed
     const options = Object.fromEntries(Object.entries(source.options).filter(([name]) => !name.endsWith('.missing')))
     const feed = { ...heat.request.feed, source: { ...source, options } }
-    const entry = feedsSchema.valueType.parse({ url, period: 'day', column: 'v', unit: '°C' })
+    const entry = feedsSchema.valueType.parse({
+      url,
+      period: 'day',
+      column: 'v',
+      unit: '°C',
+      settings: { missing: '-1' },
+    })
     serve = always(rows(31, 30, -999))
     const deployed = await compileFeed(catalogue, 'meter', entry, NOW, { feed })
     expect([deployed.request.feed, deployed.codes, deployed.sample]).to.deep.equal([feed, [], '-999 °C'])
