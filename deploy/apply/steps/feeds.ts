@@ -136,8 +136,11 @@ async function planNew(world: World, name: string, entry: FeedEntry): Promise<It
   const { compileFeed } = await import('../feeds/compile.ts')
   const loginFile = entry.loginFile && world.folder.at(entry.loginFile)
   const earlier = findEarlier(world, name)
-  const isSame = earlier && listDifferences(earlier.entry, fixedFields(entry)).length === 0
-  const locked = earlier && { feed: isSame ? earlier.request.feed : undefined }
+  // The lock can also have the feed while the chain lacks its contract.
+  const same = [world.folder.lock.feeds?.[name], earlier].find(
+    one => one && listDifferences(one.entry, fixedFields(entry)).length === 0,
+  )
+  const locked = (same ?? earlier) && { feed: same?.request.feed }
   try {
     const compiled = await compileFeed(loadCatalogue(), name, { ...entry, loginFile }, world.now, locked)
     const request = withTolerance(compiled.request, entry)
