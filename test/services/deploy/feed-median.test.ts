@@ -3,13 +3,17 @@ import { createServer } from 'node:http'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
+import { createChecker } from '@nexus/evidence/relayer/disputes/checker'
 import { compareAnchor } from '@nexus/evidence/relayer/disputes/compare'
+import { openLedger } from '@nexus/evidence/relayer/disputes/ledger'
 import { evaluate } from '@nexus/evidence/relayer/evaluate'
 import { withNearestValue } from '@nexus/evidence/relayer/median'
 import { createOwnReadings, obtainFrom } from '@nexus/evidence/relayer/own-reading'
+import { migrations } from '@nexus/evidence/relayer/state'
 import { toRepeatSettings } from '@nexus/evidence/scope/repeats'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
+import { openStore } from '@nexus/runtime/database/sqlite'
 import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { compileFeed } from '../../../deploy/apply/feeds/compile.ts'
@@ -129,6 +133,42 @@ describe('a median feed whose operators reach different APIs', () => {
             )
       }
     }
+  })
+
+  /** What a relayer has noted of an anchor after each of these looks at the APIs. It has no pack. */
+  async function watch(value: bigint, looks, agoSeconds = 0) {
+    const database = openStore(':memory:', migrations)
+    database.run(`INSERT INTO anchors VALUES ('0x1', '0x2', 0, 0, 1, '', '', 1, '')`)
+    const anchor = { aepId: '0x1', feedId: '0x2', ...window, value, eql: 1, provisional: false, blockNumber: 1 }
+    const repeat = { feed, period: 'day', firstDay: '2027-03-01', dueAfterDays: 0, tolerance: '0.05' }
+    let nowMs = NOW * 1_000
+    const checker = createChecker({
+      clock: { nowMs: () => nowMs },
+      log: { info() {}, warn() {} },
+      chain: { client: { getBlock: async () => ({ timestamp: NOW - agoSeconds }) } },
+      database,
+      readings: { of: (...asked) => readingsOf(answers).of(...asked) },
+      confirmMs: 600_000,
+      feeds: { read: async () => feed, isServed: () => true, isRevised: async () => false, findRepeat: () => repeat },
+    })
+    const notes = []
+    for (const seen of looks) {
+      answers = seen
+      await checker.check([anchor], NOW)
+      const { verdict, drift } = checker.contradiction('0x1') ?? {}
+      notes.push(openLedger(database).unconfirmed().length === 0 ? 'agreed' : (drift ?? verdict ?? 'open'))
+      nowMs += 600_000
+    }
+    database.close()
+    return notes.join(' ')
+  }
+
+  it('is suspected only until a relayer gets its APIs, unless it is false', async () => {
+    const all = [100, 101, 900]
+    expect(await watch(10050n, [[100, LATE, LATE], [100, GONE, 900], all])).to.equal('suspected open agreed')
+    expect(await watch(10051n, [all, all])).to.equal('suspected false')
+    expect(await watch(10050n, [[100, 101.04, 900]], 7_200), 'revised to beyond the spread').to.equal('within')
+    expect(await watch(10050n, [[100, 101.2, 900]], 7_200)).to.equal('beyond')
   })
 
   it('is disputed where no answer of a missing API could explain it', async () => {
