@@ -3,6 +3,7 @@ import { messageText } from '@nexus/actions/message'
 import { viewCase } from '@nexus/governance/grievance/case'
 import { findAward } from '@nexus/governance/grievance/ruling'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { writeAction } from '@nexus/lib/actions/write-action'
 import { accounts } from '@nexus/practice/local/accounts'
 import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
@@ -141,7 +142,18 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
     const awarded = async () =>
       findAward(await viewCase({ client: world.rpc.client, manifest: world.manifest }, 3n)).awardedAssets
     expect(await awarded()).to.equal(800_000_000n)
-    expect((await does('appeal', '3')).json().effects.warning).to.include(shortage)
+    const appeal = ['grievance', 'appeal', '3', ...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+    const refused = (await world.nexus(world.household, ...appeal)).error()
+    expect(refused).to.deep.include({ code: 'appeal-unheard', details: { caseId: '3', risk: 'allowUnheard' } })
+    expect(refused.message).to.match(/can cancel what you were awarded.* add --allow-unheard\.$/)
+    const { manifest, household } = world
+    const byProgram = { manifest, account: household.address, actionName: 'complaint.appeal', args: { caseId: 3 } }
+    const { code, message } = await writeAction(world.rpc.client, byProgram).catch(error => error)
+    expect([code, message.split('. ').at(-1)]).to.deep.equal([
+      'appeal-unheard',
+      'To go on anyway, pass `allowUnheard: true`.',
+    ])
+    expect((await does('appeal', '3', '--allow-unheard')).json().effects.warning).to.include(shortage)
     const drawBy = Date.parse((await show('3')).deadline) / 1000
     expect((await seatsDuties()).map(duty => duty.slice(0, 2))).to.deep.equal([['nvm.followAppeal', drawBy]])
     await wait(2)

@@ -158,7 +158,7 @@ describe('nexus grievance', () => {
     const commit = ['grievance', 'commit', '2', ...reasons, ...world.on, '--key-env', 'THE_KEY', '--yes']
     for (const [how, code] of [
       [['--uphold', '4', '--remedies', 'apology'], 'not-requested'],
-      [['--uphold', '5'], 'bad-ruling'],
+      [['--uphold', '5'], 'usage'],
       [['--dismiss', '--remedies', 'apology'], 'bad-ruling'],
       [['--uphold', '1', '--remedies', 'revenge'], 'bad-remedy'],
       [[], 'usage'],

@@ -1,13 +1,21 @@
+import { messageText } from '@nexus/actions/message'
+import { hashReason } from '@nexus/actions/reasons'
 import { readSigningCommittee } from '@nexus/governance/disputes/committee-holds'
-import { type Overruling, prepareOverruling } from '@nexus/governance/disputes/overruling'
 import { readDisputeReport } from '@nexus/governance/disputes/report'
-import { prepareFinding, prepareHoldDismissal, toFinding } from '@nexus/governance/disputes/ruling-calls'
+import { liftHold, overrule, rule as ruleAction } from '@nexus/governance/disputes/ruling-actions'
+import { toFinding } from '@nexus/governance/disputes/ruling-calls'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Address, Hex } from 'viem'
-import type { NamedPlan } from '../shared/named-calls.ts'
+import type { Hex } from 'viem'
+import { planAction } from '../shared/declared.ts'
+import { flag, type Input, optional } from '../shared/fields.ts'
+import type { RoleOptions } from '../shared/named-calls.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import type { Row } from '../shared/output.ts'
+import { reasonTextOf } from '../shared/reason.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import { disputedPackArgument, EXAMPLE_PACK, publicReasonOptions } from './options.ts'
 import { slashingRows } from './slashing-text.ts'
 import { withSubject } from './subject.ts'
 import { disputeRows } from './words.ts'
@@ -17,44 +25,92 @@ const FAULT: Row = [
   'the committee is closed, and a keeper or `nexus operator accuse` takes the signers’ bonds',
 ]
 
-const headings = {
-  uphold: ['Rule that evidence is upheld', 'upheld'],
-  void: ['Rule that evidence is void', 'void'],
-  voidAndSlash: ['Rule that evidence is void', 'void'],
-  slash: ['Rule that signing evidence was a fault', 'fault'],
-} as const
+/** The actions' own last words speak of a seat's proposal. */
+const after = async () => 'The ruling was sent.'
 
-/** @throws NexusError `usage`, `not-disputed`, `for-a-panel`, `no-finding` */
-export async function planRuling(
-  network: CommandNetwork,
-  aepId: Hex,
-  reasonHash: Hex,
-  ruling: { void?: true; uphold?: true; fault?: true; dismissHold?: Address | undefined; overrule?: true; all?: true },
-): Promise<NamedPlan> {
-  const isVoid = ruling.void === true
-  const isFault = ruling.fault === true
-  if (ruling.overrule) {
-    if (isVoid || isFault || ruling.uphold || ruling.dismissHold)
-      throw inputError('usage', '--overrule is a ruling of its own: leave out the others')
-    return planOverruling(network, { aepId, isAll: ruling.all === true, reasonHash })
-  }
-  if (ruling.all) throw inputError('usage', '--all needs --overrule')
-  if (ruling.dismissHold) {
-    if (isVoid || ruling.uphold)
-      throw inputError('usage', '--dismiss-hold is a ruling of its own: leave out --void and --uphold')
-    return planDismissal(network, aepId, { operator: ruling.dismissHold, isFault, reasonHash })
-  }
-  if (isFault && ruling.uphold)
-    throw inputError('usage', 'evidence that is upheld is no fault: give --fault or --uphold')
-  if (!isFault && isVoid === (ruling.uphold === true))
-    throw inputError('usage', 'say how the dispute is decided: give either --void or --uphold')
-  const finding = toFinding({ isVoid, isFault })
-  const { calls, dispute } = await withChainErrors(() => prepareFinding(network, { aepId, finding, reasonHash }))
-  const [title, name] = headings[finding]
-  const lines: Row[] = dispute ? disputeRows(await withSubject(network, dispute)) : [['pack', aepId]]
-  if (isFault) lines.push(FAULT, ...(await readSlashingRows(network, aepId)))
-  return { title, calls, effects: { aepId, ruling: name, reasonHash }, rows: lines }
+const rulingNames = { uphold: 'upheld', void: 'void', voidAndSlash: 'void', slash: 'fault' } as const
+
+const options = {
+  void: flag('the evidence is false: it does not count, and its period can be measured again'),
+  uphold: flag('the evidence is right: covers are settled on it from now on'),
+  fault: flag(
+    'signing it was a fault, which costs the bonds and all open packs; with --dismiss-hold, the hold was one',
+  ),
+  dismissHold: optional('address', 'Lift this operator’s hold on the pack’s committee', parseAddress),
+  overrule: flag('the panel’s finding is wrong: the signers keep their bonds, and the pack stays void'),
+  all: flag('with --overrule: all findings that wait against the pack’s committee'),
+  ...publicReasonOptions,
 }
+
+/** @throws NexusError `usage` */
+function requireOneRuling(input: Input<typeof options> & RoleOptions): void {
+  const { void: isVoid, uphold, fault, dismissHold, overrule, all } = input
+  const problem = [
+    overrule && (isVoid || fault || uphold || dismissHold) && '--overrule is a ruling of its own: leave out the others',
+    all && !overrule && '--all needs --overrule',
+    dismissHold && (isVoid || uphold) && '--dismiss-hold is a ruling of its own: leave out --void and --uphold',
+    fault && uphold && 'evidence that is upheld is no fault: give --fault or --uphold',
+    !(overrule || dismissHold || fault) &&
+      isVoid === uphold &&
+      'say how the dispute is decided: give either --void or --uphold',
+    input.publishReason &&
+      input.asCalls &&
+      '--as-calls sends nothing: leave out --publish-reason, and give the same text to `nexus nvm open --reason`, which publishes it',
+  ].find(Boolean)
+  if (problem) throw inputError('usage', problem)
+}
+
+export const rule = transaction({
+  description:
+    'Decide a dispute or overrule a panel’s finding, as the seats. They can void one report for each window of a feed; a panel decides on what operators sign again.',
+  example: `${EXAMPLE_PACK} --void --reason "Two other stations agree with the complaint" --as-calls --rpc $RPC_URL`,
+  args: disputedPackArgument,
+  options,
+  sender: 'role',
+  actions: [ruleAction, overrule, liftHold],
+  async plan(input, deps) {
+    const [{ network }, reason] = [deps, await reasonTextOf(input)]
+    requireOneRuling(input)
+    const { aepId, all: isAll = false, fault: isFault = false, dismissHold: operator } = input
+    const context = { isForRole: true, isForLater: input.asCalls && input.later }
+    const given = { context, hasRoleOptions: true, isReasonPrivate: !input.publishReason }
+    const effects = { aepId, reasonHash: hashReason(reason) }
+    if (input.overrule)
+      return planAction(deps, input, overrule, {
+        ...given,
+        values: { aepId, isAll, reason },
+        show: ({ finding: { configVersion, executableAt } }) => ({
+          after,
+          effects: { ...effects, ruling: isAll ? 'all overruled' : 'overruled', configVersion },
+          rows: [
+            ['effect', messageText(overrule.about)],
+            [
+              'possible',
+              `until somebody executes the finding, which anyone can from ${formatUtcSeconds(executableAt)}`,
+            ],
+          ],
+        }),
+      })
+    if (operator) {
+      const { configVersion } = await withChainErrors(() => readSigningCommittee(network, aepId))
+      return planAction(deps, input, liftHold, {
+        ...given,
+        values: { committee: configVersion, operator, isFault, reason },
+        show: () => ({ effects: { ...effects, ruling: 'hold dismissed', configVersion, operator, isFault }, after }),
+      })
+    }
+    const finding = toFinding({ isVoid: input.void === true, isFault })
+    return planAction(deps, input, ruleAction, {
+      ...given,
+      values: { aepId, finding, reason },
+      async show({ dispute }) {
+        const rows: Row[] = dispute ? disputeRows(await withSubject(network, dispute)) : [['pack', aepId]]
+        if (isFault) rows.push(FAULT, ...(await readSlashingRows(network, aepId)))
+        return { effects: { ...effects, ruling: rulingNames[finding] }, rows, after }
+      },
+    })
+  },
+})
 
 /** An unknown pack has no forecast. The contract refuses it, unless `--later` asks for the calls all the same. */
 async function readSlashingRows(network: CommandNetwork, aepId: Hex): Promise<Row[]> {
@@ -63,35 +119,5 @@ async function readSlashingRows(network: CommandNetwork, aepId: Hex): Promise<Ro
   } catch (error) {
     if (error instanceof NexusError && error.code === 'no-such-evidence') return []
     throw error
-  }
-}
-
-async function planOverruling(network: CommandNetwork, overruling: Overruling): Promise<NamedPlan> {
-  const { aepId, isAll, reasonHash } = overruling
-  const { call, finding } = await withChainErrors(() => prepareOverruling(network, overruling))
-  const { configVersion, executableAt } = finding
-  return {
-    title: isAll ? `Overrule all waiting findings against committee ${configVersion}` : 'Overrule a panel’s finding',
-    calls: [call],
-    effects: { aepId, ruling: isAll ? 'all overruled' : 'overruled', configVersion, reasonHash },
-    rows: [
-      ['pack', aepId],
-      ['effect', 'the signers keep their bonds, and findings no longer hold their committee. The pack stays void'],
-      ['possible', `until somebody executes the finding, which anyone can from ${formatUtcSeconds(executableAt)}`],
-    ],
-  }
-}
-
-async function planDismissal(
-  network: CommandNetwork,
-  aepId: Hex,
-  { operator, isFault, reasonHash }: { operator: Address; isFault: boolean; reasonHash: Hex },
-): Promise<NamedPlan> {
-  const { configVersion } = await withChainErrors(() => readSigningCommittee(network, aepId))
-  return {
-    title: `Lift a hold on committee ${configVersion}`,
-    calls: [prepareHoldDismissal(network, { configVersion, operator, isFault }, reasonHash)],
-    effects: { aepId, ruling: 'hold dismissed', configVersion, operator, isFault, reasonHash },
-    rows: [['operator', `${operator} ${isFault ? 'loses' : 'keeps'} its bond`]],
   }
 }

@@ -1,5 +1,6 @@
 /** Commands for the register of arbiters. */
 
+import type { ActionPlan } from '@nexus/actions/action'
 import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import {
   declareConflict,
@@ -11,14 +12,13 @@ import {
 } from '@nexus/governance/grievance/actions/register'
 import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { type Hex, isHash, pad } from 'viem'
-import { flag, required } from '../shared/fields.ts'
-import type { NamedPlan } from '../shared/named-calls.ts'
+import { declaredCommand } from '../shared/declared.ts'
+import { required } from '../shared/fields.ts'
 import { withChainErrors } from '../shared/network.ts'
-import type { Row } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { planAction } from './declared.ts'
+import { paying } from './declared.ts'
 import { ADDRESS, AMOUNT } from './options.ts'
 
 const list = query({
@@ -36,92 +36,59 @@ const list = query({
           .join('\n'),
 })
 
-const join = transaction({
+const join = declaredCommand(joinRegister, {
   description:
     'Join as an arbiter and pay the bond. Needs a competence credential for arbitration. If you resigned or were dropped, you pay only what your bond lacks.',
   example: '',
-  async plan(input, deps) {
-    const { calls, bondAssets, paidAssets, token } = await planAction(deps, input, joinRegister, {})
-    const rows: Row[] = [['bond', `${amountText(bondAssets, token)}, held as long as a case can draw you`]]
-    if (paidAssets !== bondAssets)
-      rows.push(['you pay', `${amountText(paidAssets, token)}; the register still holds the rest`])
-    return {
-      title: 'Join as an arbiter',
-      calls,
-      effects: { bondAssets: `${bondAssets}`, paidAssets: `${paidAssets}` },
-      rows,
-    }
-  },
+  ...paying,
+  show: ({ planned: { bondAssets, paidAssets, token } }) => ({
+    effects: { bondAssets, paidAssets },
+    rows: [['bond', `${amountText(bondAssets, token)}, held as long as a case can draw you`]],
+  }),
 })
 
-const topUp = transaction({
+const topUp = declaredCommand(topUpStake, {
   description: 'Replace what penalties have taken from your bond as an arbiter. You keep your place on the list.',
   example: '',
-  async plan(input, deps) {
-    const { calls, paidAssets, token } = await planAction(deps, input, topUpStake, {})
-    return {
-      title: 'Top up your bond as an arbiter',
-      calls,
-      effects: { paidAssets: `${paidAssets}` },
-      rows: [['you pay', amountText(paidAssets, token)]],
-    }
-  },
+  ...paying,
+  show: ({ planned: { paidAssets } }) => ({ effects: { paidAssets } }),
 })
 
-const toRegisterPlan = (title: string, { calls }: Pick<NamedPlan, 'calls'>, ...rows: Row[]): NamedPlan => ({
-  title,
-  calls,
-  effects: { args: calls[0]?.args },
-  rows,
-})
+const show = ({ planned }: { planned: ActionPlan }) => ({ effects: { args: planned.calls[0]?.args } })
 
-const arbiterArgument = { arbiter: required('address', 'Account of the arbiter', parseAddress) }
-
-const enlist = transaction({
+const enlist = declaredCommand(enlistArbiter, {
   description:
     'Add an arbiter who joined at least a week ago to the list that panels are drawn from. Anyone can do this.',
   example: ADDRESS,
-  args: arbiterArgument,
-  plan: async (input, deps) =>
-    toRegisterPlan('Add an arbiter to the list', await planAction(deps, input, enlistArbiter, input), [
-      'arbiter',
-      input.arbiter,
-    ]),
+  args: ['arbiter'],
+  show,
 })
 
-const resign = transaction({
+const resign = declaredCommand(leaveRegister, {
   description: 'Resign as an arbiter. Your bond stays until no open case can draw you any more.',
   example: '',
-  plan: async (input, deps) => toRegisterPlan('Resign as an arbiter', await planAction(deps, input, leaveRegister, {})),
+  show,
 })
 
 const parseTopic = (text: string): Hex => (isHash(text) ? text : pad(parseAddress(text).toLowerCase() as Hex)) // still hex
 
-const conflict = transaction({
+const conflict = declaredCommand(declareConflict, {
   description:
     'Declare a conflict of interest, so that you are not drawn for later cases that involve it. Only arbiters can do this.',
   example: ADDRESS,
-  args: {
+  args: ['topic'],
+  inputs: {
     topic: required('topic', 'Address of an account, or ID of a component, feed, policy or evidence pack', parseTopic),
   },
-  options: { end: flag('The conflict is over') },
-  async plan(input, deps) {
-    const { topic, end } = input
-    const title = end ? 'End a conflict of interest' : 'Declare a conflict of interest'
-    return toRegisterPlan(title, await planAction(deps, input, declareConflict, { topic, end }), ['topic', topic])
-  },
+  show,
 })
 
-const release = transaction({
+const release = declaredCommand(releaseStake, {
   description:
     'Release the bond of an arbiter who resigned, once no case can draw them. `nexus complaint collect` then pays it out. Anyone can do this.',
   example: ADDRESS,
-  args: arbiterArgument,
-  plan: async (input, deps) =>
-    toRegisterPlan('Release the bond of an arbiter', await planAction(deps, input, releaseStake, input), [
-      'arbiter',
-      input.arbiter,
-    ]),
+  args: ['arbiter'],
+  show,
 })
 
 const setBond = transaction({

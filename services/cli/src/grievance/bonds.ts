@@ -1,19 +1,19 @@
 /** Commands for the bonds from which respondents pay compensation. */
 
-import { amountText, parseAmount } from '@nexus/actions/asset'
+import { amountText } from '@nexus/actions/asset'
 import { readGrievanceToken, viewBond } from '@nexus/governance/grievance/accounts'
 import { commitBond, giveNotice, keepBond, postBond, releaseBond } from '@nexus/governance/grievance/actions/bond'
 import { describeBond } from '@nexus/governance/grievance/bonds'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
+import { declaredCommand } from '../shared/declared.ts'
 import { asPayee, optional, required } from '../shared/fields.ts'
-import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { transaction } from '../shared/transaction.ts'
-import { planAction } from './declared.ts'
-import { ADDRESS, AMOUNT } from './options.ts'
+import type { Deps } from '../shared/write.ts'
+import { paying } from './declared.ts'
+import { ADDRESS } from './options.ts'
 
 const respondentArgument = { respondent: required('address', 'Account of the respondent', parseAddress) }
 
@@ -44,90 +44,58 @@ const show = query({
   },
 })
 
-async function readBond(network: CommandNetwork, respondent: Address) {
-  const [{ bondAssets }, ledger] = await Promise.all([
-    withChainErrors(() => viewBond(network, respondent)),
-    readGrievanceToken(network),
-  ])
-  return { bondAssets, ...ledger }
+async function showBond({ network }: Deps, respondent: Address, addedAssets = 0n) {
+  const [{ bondAssets }, { token }] = await Promise.all([viewBond(network, respondent), readGrievanceToken(network)])
+  const after = addedAssets > 0n ? ` → ${amountText(bondAssets + addedAssets, token)}` : ''
+  return {
+    effects: { respondent, bondAssets: bondAssets + addedAssets },
+    rows: [
+      ['respondent', respondent],
+      ['bond', `${amountText(bondAssets, token)}${after}`],
+    ] as const,
+  }
 }
 
-const post = transaction({
+const post = declaredCommand(postBond, {
   description: 'Add to a bond. You pay, for your own bond or that of another account. Anyone can do this.',
   example: '"150 nxUSD"',
-  args: { amount: required('amount', AMOUNT) },
-  options: { for: asPayee(optional('address', 'Account that the bond belongs to (default: your own)', parseAddress)) },
-  async plan(input, deps) {
-    const respondent = input.for ?? deps.account.address
-    const { bondAssets, token } = await readBond(deps.network, respondent)
-    const assets = parseAmount(input.amount, token)
-    return {
-      title: 'Add to a bond',
-      calls: (await planAction(deps, input, postBond, { amount: assets, respondent })).calls,
-      effects: { respondent, assets: `${assets}`, bondAssets: `${bondAssets + assets}` },
-      rows: [
-        ['respondent', respondent],
-        ['bond', `${amountText(bondAssets, token)} → ${amountText(bondAssets + assets, token)}`],
-      ],
-    }
+  args: ['amount'],
+  keys: { respondent: 'for' },
+  inputs: { for: asPayee(optional('address', 'Account that the bond belongs to (default: your own)', parseAddress)) },
+  ...paying,
+  async show({ values: { amount, respondent } }, deps) {
+    const { effects, rows } = await showBond(deps, respondent ?? deps.account.address, amount)
+    return { effects: { ...effects, assets: amount }, rows }
   },
 })
 
-const commit = transaction({
+const commit = declaredCommand(commitBond, {
   description:
     'Commit your bond until a date, so that buyers can rely on it. Until then you cannot withdraw it or pay settlements from it.',
   example: '2029-01-01T00:00:00Z',
-  args: { until: required('time', 'End of the commitment (UTC), at most ten years ahead', parseUtcSeconds) },
-  async plan(input, deps) {
-    const [{ until }, respondent] = [input, deps.account.address]
-    const { calls } = await planAction(deps, input, commitBond, { until })
-    const { bondAssets, token } = await readBond(deps.network, respondent)
-    return {
-      title: 'Commit your bond; this cannot be undone',
-      calls,
-      effects: { respondent, bondAssets: `${bondAssets}`, until: formatUtcSeconds(until) },
-      rows: [
-        ['bond', amountText(bondAssets, token)],
-        ['until', formatUtcSeconds(until)],
-      ],
-    }
+  args: ['until'],
+  inputs: { until: required('time', 'End of the commitment (UTC), at most ten years ahead', parseUtcSeconds) },
+  async show({ values }, deps) {
+    const { effects, rows } = await showBond(deps, deps.account.address)
+    const until = formatUtcSeconds(values.until)
+    return { title: 'Commit your bond; this cannot be undone', effects: { ...effects, until }, rows }
   },
 })
 
-const notice = (action: typeof giveNotice, title: string, description: string) =>
-  transaction({
-    description,
-    example: '',
-    async plan(input, deps) {
-      const respondent = deps.account.address
-      const { bondAssets, token } = await readBond(deps.network, respondent)
-      return {
-        title,
-        calls: (await planAction(deps, input, action, {})).calls,
-        effects: { respondent, bondAssets: `${bondAssets}` },
-        rows: [['bond', amountText(bondAssets, token)]],
-      }
-    },
-  })
+const notice = (action: typeof giveNotice, description: string) =>
+  declaredCommand(action, { description, example: '', show: (_, deps) => showBond(deps, deps.account.address) })
 
-const release = transaction({
+const release = declaredCommand(releaseBond, {
   description:
     'Release a bond whose notice period is over, except what open cases claim. `nexus complaint collect` then pays it out. Anyone can do this.',
   example: ADDRESS,
-  args: respondentArgument,
-  async plan(input, deps) {
-    const { respondent } = input
-    const { bondAssets, token } = await readBond(deps.network, respondent)
+  args: ['respondent'],
+  async show({ values }, deps) {
+    const { token } = await readGrievanceToken(deps.network)
     return {
-      title: 'Release the bond of a respondent',
-      calls: (await planAction(deps, input, releaseBond, { respondent })).calls,
-      effects: { respondent, bondAssets: `${bondAssets}` },
-      rows: [
-        ['respondent', respondent],
-        ['bond', amountText(bondAssets, token)],
-      ],
+      ...(await showBond(deps, values.respondent)),
       result: released => ({
-        effects: { releasedAssets: `${released}` },
+        effects: { releasedAssets: released },
         rows: [['released', amountText(released as bigint, token)]], // what release returns
       }),
     }
@@ -140,9 +108,8 @@ export const bonds = {
   commit,
   announce: notice(
     giveNotice,
-    'Give notice to take your bond back',
     'Give notice to take back what complaints leave of your present bond. The notice period is longer than any open case can last, and does not end before your commitment.',
   ),
-  keep: notice(keepBond, 'Cancel the notice', 'Cancel the notice and keep your bond in place'),
+  keep: notice(keepBond, 'Cancel the notice and keep your bond in place'),
   release,
 }

@@ -2,19 +2,20 @@
 
 import { amountText } from '@nexus/actions/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
+import { advanceCase } from '@nexus/governance/grievance/actions/advance'
 import { answerCase, appealCase, takeOverCase, withdrawCase } from '@nexus/governance/grievance/actions/parties'
 import { statisticsOf, viewCase } from '@nexus/governance/grievance/case'
 import { nextStep } from '@nexus/governance/grievance/next'
 import { saltedHash } from '@nexus/governance/grievance/settlement'
 import { inputError } from '@nexus/kit/errors'
+import { declaredCommand } from '../shared/declared.ts'
 import { optional, orName, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readText } from '../shared/files.ts'
 import { query } from '../shared/query.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAepId } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { advance } from './advance.ts'
-import { planCaseAction } from './declared.ts'
+import { onCase, paying, showCase } from './declared.ts'
 import { open } from './open.ts'
 import { caseArgument, keep, newSalt, PACK, parseRail, planOnCase, requireNew } from './options.ts'
 import { caseDocument, caseText } from './text.ts'
@@ -48,30 +49,30 @@ const stats = query({
       .join('\n'),
 })
 
-const answer = transaction({
+const answer = declaredCommand(answerCase, {
+  ...onCase,
   description: 'Answer a case. Only its respondent can do this.',
   example: '17 --answer-file answer.txt',
-  args: caseArgument,
-  options: {
+  keys: { answerHash: null },
+  inputs: {
+    ...caseArgument,
     answerFile: required('file', 'Text of the answer (UTF-8). Only a salted hash of it goes on chain'),
     saltFile: optional(
       'file',
       'New file to save the salt in (default: the answer file with .salt added). Keep it: the arbiters need it to check the answer',
     ),
   },
-  async plan(input, deps) {
-    const { caseId, answerFile, saltFile = `${answerFile}.salt` } = input
+  async read({ answerFile, saltFile = `${answerFile}.salt` }) {
     const salt = newSalt()
     requireNew(saltFile)
-    const answerHash = saltedHash(await readText(answerFile), salt)
-    const plan = await planCaseAction(deps, input, 'Answer a case', answerCase, { caseId, answerHash })
-    return {
-      ...plan,
-      before: () => keep(saltFile, `${salt}\n`),
-      effects: { ...plan.effects, answerHash },
-      rows: [...plan.rows, ['answer hash', `${answerHash}, salt in ${saltFile}`]],
-    }
+    return { answerHash: saltedHash(await readText(answerFile), salt), salt, saltFile }
   },
+  show: ({ input, read: { answerHash, salt, saltFile } }, deps) =>
+    showCase(deps, input.caseId, {
+      before: () => keep(saltFile, `${salt}\n`),
+      effects: { answerHash },
+      rows: [['answer hash', `${answerHash}, salt in ${saltFile}`]],
+    }),
 })
 
 const cite = transaction({
@@ -118,21 +119,18 @@ const strike = transaction({
     }),
 })
 
-const appeal = transaction({
+const appeal = declaredCommand(appealCase, {
+  ...onCase,
+  ...paying,
   description:
     'Appeal a ruling to a larger panel, which decides for good. Anyone can do this, for a bond; contracts of earlier versions accept only the parties.',
-  example: '17',
-  args: caseArgument,
-  async plan(input, deps) {
-    const plan = await planCaseAction(deps, input, 'Appeal a ruling', appealCase, input)
-    const { bondAssets: appealBondAssets, appealWarning: warning } = plan.planned
+  async show({ input, planned: { bondAssets, appealWarning: warning } }, deps) {
     const { token } = await readGrievanceToken(deps.network)
-    const bond = `${amountText(appealBondAssets, token)}; the complainant or the filer gets it back if the second panel gives more, and anybody else if it gives less`
-    return {
-      ...plan,
-      effects: { ...plan.effects, bondAssets: `${appealBondAssets}`, ...(warning && { warning }) },
-      rows: [...plan.rows, ['bond', bond], ...(warning ? [['warning', warning] as const] : [])],
-    }
+    const bond = `${amountText(bondAssets, token)}; the complainant or the filer gets it back if the second panel gives more, and anybody else if it gives less`
+    return showCase(deps, input.caseId, {
+      effects: { bondAssets, ...(warning && { warning }) },
+      rows: [['bond', bond]],
+    })
   },
 })
 
@@ -141,20 +139,19 @@ export const cases = {
   stats,
   open,
   answer,
-  'take-over': transaction({
+  'take-over': declaredCommand(takeOverCase, {
+    ...onCase,
     description: 'Take over a case that somebody else opened for you. Only the complainant can do this.',
-    example: '17',
-    args: caseArgument,
-    plan: (input, deps) => planCaseAction(deps, input, 'Take over a case', takeOverCase, input),
   }),
-  withdraw: transaction({
+  withdraw: declaredCommand(withdrawCase, {
+    ...onCase,
     description:
       'Withdraw a case before the draw of its panel begins. The bond goes back to whoever filed the case. Only the complaining side can do this.',
-    example: '17',
-    args: caseArgument,
-    plan: (input, deps) => planCaseAction(deps, input, 'Withdraw a case', withdrawCase, input),
   }),
-  advance,
+  advance: declaredCommand(advanceCase, {
+    ...onCase,
+    description: 'Move a case to its next state once its deadline has passed. Anyone can do this.',
+  }),
   cite,
   strike,
   appeal,

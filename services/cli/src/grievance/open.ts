@@ -2,20 +2,19 @@ import { amountText, parseAmount } from '@nexus/actions/asset'
 import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { fileCase } from '@nexus/governance/grievance/actions/parties'
 import { subjectKinds } from '@nexus/governance/grievance/case'
-import { remediesOf, remedyNames } from '@nexus/governance/grievance/ruling'
+import { remedyNames } from '@nexus/governance/grievance/ruling'
 import { sellerOf } from '@nexus/governance/grievance/seller'
 import { saltedHash } from '@nexus/governance/grievance/settlement'
 import { shortageText } from '@nexus/governance/grievance/shortage'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, toHex, zeroHash } from 'viem'
+import { declaredCommand } from '../shared/declared.ts'
 import { optional, optionalList, orName, required, withDefault } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
-import { withChainErrors } from '../shared/network.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress, parsePolicyId } from '../shared/suite.ts'
-import { transaction } from '../shared/transaction.ts'
 import type { SentCall } from '../shared/write.ts'
-import { planAction } from './declared.ts'
+import { paying } from './declared.ts'
 import { AMOUNT, afterwards, keep, newSalt, parseRail, requireNew } from './options.ts'
 
 const KINDS = subjectKinds.slice(1).join(', ')
@@ -33,11 +32,12 @@ function parseSubject(text: string): { subjectKind: number; subjectId: Hex; poli
   return { subjectKind, subjectId: toHex(policyId, { size: 32 }), policyId }
 }
 
-export const open = transaction({
+export const open = declaredCommand(fileCase, {
   description:
     'Open a case against somebody. Anyone can do this; it costs a bond, which you get back unless the case is dismissed. An equity credential waives the bond.',
   example: '--about policy:7 --compensation "800 nxUSD" --claim-file claim.txt',
-  options: {
+  keys: { complainant: 'for', claimHash: null, subjectKind: null, subjectId: null },
+  inputs: {
     respondent: optional(
       'address',
       'Account that the complaint is against (default: who sold the policy that --about names)',
@@ -57,59 +57,44 @@ export const open = transaction({
     compensation: withDefault(optional('amount', AMOUNT), '0'),
     remedies: optionalList('names', 'Other remedies to ask for: suspension, delisting, correction, apology'),
   },
-  async plan(input, deps) {
-    const { network } = deps
-    const { claimFile, saltFile = `${claimFile}.salt`, for: complainant = deps.account.address } = input
+  ...paying,
+  async read(input, { network }) {
+    const { claimFile, saltFile = `${claimFile}.salt` } = input
     const { subjectKind, subjectId, policyId } = input.about ?? parseSubject('none')
-    const respondent =
-      input.respondent ?? (policyId !== null && (await withChainErrors(() => sellerOf(network, policyId))))
+    const respondent = input.respondent ?? (policyId !== null && (await sellerOf(network, policyId)))
     if (!respondent)
       throw inputError(
         'no-respondent',
         'nobody to complain about: name an account with --respondent ADDRESS, or a policy with --about policy:ID',
       )
-    const remedies = remediesOf(input.remedies ?? [])
     const salt = newSalt()
     requireNew(saltFile)
-    const claimHash = saltedHash(await readText(claimFile), salt)
     const { token } = await readGrievanceToken(network)
-    const claimedAssets = parseAmount(input.compensation, token)
-    const kind = subjectKinds[subjectKind]
-    const { calls, filing, bondAssets, waived, shortage, appealWarning } = await planAction(deps, input, fileCase, {
+    return {
       respondent,
-      complainant,
-      claimHash,
-      compensation: claimedAssets,
-      remedies: remedyNames(remedies),
-      rail: input.rail,
-      subjectKind: kind === 'none' ? undefined : kind,
+      claimHash: saltedHash(await readText(claimFile), salt),
+      compensation: parseAmount(input.compensation, token),
+      subjectKind: subjectKind > 0 ? subjectKinds[subjectKind] : undefined,
       subjectId,
-    })
+      salt,
+      saltFile,
+      token,
+    }
+  },
+  show({ planned, input, read: { salt, saltFile, token } }, { network }) {
+    const { filing, bondAssets, waived, shortage, appealWarning } = planned
+    const remedies = remedyNames(filing.remedies)
     const warning = shortage
       ? `${shortageText(shortage)}. Arbiters who are listed later do not count. Without a settlement, this case ends without a ruling`
       : appealWarning
     return {
-      title: 'Open a case',
-      calls,
-      effects: {
-        ...filing,
-        remedies: remedyNames(remedies),
-        bondAssets: `${bondAssets}`,
-        waived,
-        ...(warning ? { warning } : {}),
-      },
+      effects: { ...filing, remedies, bondAssets, waived, ...(warning && { warning }) },
       rows: [
-        ['complainant', complainant],
-        ['respondent', respondent],
-        [
-          'asks for',
-          `${amountText(claimedAssets, token)}${remedyNames(remedies)
-            .map(one => `, ${one}`)
-            .join('')}`,
-        ],
-        ['claim', `${claimFile}; keep it and ${saltFile}, because the arbiters need both`],
+        ['complainant', filing.complainant],
+        ['respondent', filing.respondent],
+        ['asks for', [amountText(filing.claimedAssets, token), ...remedies].join(', ')],
+        ['claim', `${input.claimFile}; keep it and ${saltFile}, because the arbiters need both`],
         ['bond', waived ? 'waived' : `${amountText(bondAssets, token)}; returned unless the case is dismissed`],
-        ...(warning ? [['warning', warning] as const] : []),
       ],
       // without it the claim could not be shown
       before: () => keep(saltFile, `${salt}\n`),

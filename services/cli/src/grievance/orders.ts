@@ -6,12 +6,13 @@ import {
 } from '@nexus/governance/grievance/actions/orders'
 import { orderKinds } from '@nexus/governance/grievance/case'
 import { inputError } from '@nexus/kit/errors'
+import { declaredCommand } from '../shared/declared.ts'
 import { required } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
 import type { NamedCall } from '../shared/named-calls.ts'
 import { parseHash } from '../shared/release.ts'
 import { transaction } from '../shared/transaction.ts'
-import { planCaseAction } from './declared.ts'
+import { onCase } from './declared.ts'
 import { caseArgument, caseStep, PACK, planOnCase } from './options.ts'
 
 const ordersCall = (name: string, ...args: unknown[]): NamedCall => ({
@@ -28,38 +29,28 @@ const award = caseStep({
     'Award the compensation that a ruling ordered, as far as the money and the limit of the commons reach. What is not awarded within 90 days is lost. `nexus commons collect` then pays it out. Anyone can do this.',
 })
 
-const proceed = transaction({
+const proceed = declaredCommand(proceedAgainstComponent, {
+  ...onCase,
   description: 'Take the next step of an ordered suspension or delisting of a component. Anyone can do this.',
-  example: '17',
-  args: caseArgument,
-  plan: (input, deps) => planCaseAction(deps, input, 'Proceed against a component', proceedAgainstComponent, input),
 })
 
-const proveCorrection = transaction({
+const proveCorrection = declaredCommand(correctAction, {
+  ...onCase,
   description:
     'Prove that an ordered correction was made, with a final revision of the evidence pack. Anyone can do this.',
   example: `17 ${PACK}`,
-  args: { ...caseArgument, aep: required('evidence-id', 'ID of the revised evidence pack', parseHash) },
-  plan: (input, deps) =>
-    planCaseAction(deps, input, 'Prove a correction', correctAction, { caseId: input.caseId, aepId: input.aep }),
+  args: ['caseId', 'aep'],
+  keys: { aepId: 'aep' },
+  inputs: { ...caseArgument, aep: required('evidence-id', 'ID of the revised evidence pack', parseHash) },
 })
 
-const apologise = transaction({
+const apologise = declaredCommand(apologiseAction, {
+  ...onCase,
   description: 'Publish an ordered apology. Only the respondent can do this.',
   example: '17 --text-file apology.md --uri https://example.org/apology.md',
-  args: caseArgument,
-  options: {
-    textFile: required('file', 'Text of the apology (UTF-8); its hash goes on chain'),
-    uri: required('uri', 'Where the apology is published'),
-  },
-  async plan(input, deps) {
-    const { caseId, textFile, uri } = input
-    return planCaseAction(deps, input, 'Publish an apology', apologiseAction, {
-      caseId,
-      text: await readText(textFile),
-      uri,
-    })
-  },
+  keys: { text: null },
+  inputs: { ...caseArgument, textFile: required('file', 'Text of the apology (UTF-8); its hash goes on chain') },
+  read: async ({ textFile }) => ({ text: await readText(textFile) }),
 })
 
 function parseOrderKind(kind: string): number {

@@ -1,28 +1,29 @@
 /** Commands for the arbiters of a panel. */
+
+import { hashReason } from '@nexus/actions/reasons'
 import { commitRuling, recuseFromCase, revealRuling } from '@nexus/governance/grievance/actions/panel'
-import { remediesOf, remedyNames, rulingText } from '@nexus/governance/grievance/ruling'
+import { rulingText } from '@nexus/governance/grievance/ruling'
 import { inputError } from '@nexus/kit/errors'
-import { keccak256, stringToBytes } from 'viem'
 import { z } from 'zod'
+import { declaredCommand } from '../shared/declared.ts'
 import { flag, optional, optionalList, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
-import { transaction } from '../shared/transaction.ts'
-import { planCaseAction } from './declared.ts'
+import { onCase, showCase } from './declared.ts'
 import { caseArgument, hex32, keep, newSalt, plain, requireNew } from './options.ts'
 
-const recuse = transaction({
+const recuse = declaredCommand(recuseFromCase, {
+  ...onCase,
   description: 'Leave your seat on a panel, before you commit to a ruling. Only arbiters of the panel can do this.',
-  example: '17',
-  args: caseArgument,
-  plan: (input, deps) => planCaseAction(deps, input, 'Leave your seat on the panel', recuseFromCase, input),
 })
 
-const commit = transaction({
+const commit = declaredCommand(commitRuling, {
+  ...onCase,
   description:
     'Commit to a ruling without revealing it, so that arbiters decide independently. Only arbiters of the panel can do this.',
   example: '17 --file ruling.json --uphold 3 --remedies apology --reasons-file reasons.md',
-  args: caseArgument,
-  options: {
+  keys: { outcome: null, quarters: null, reasonsHash: null, salt: null },
+  inputs: {
+    ...caseArgument,
     file: required('file', 'New file to save the ruling and its salt in. `nexus complaint reveal` needs it'),
     dismiss: flag('Dismiss the case'),
     uphold: optional(
@@ -32,35 +33,23 @@ const commit = transaction({
     remedies: optionalList('names', 'With --uphold: remedies to order, of those that the complainant asked for'),
     reasonsFile: required('file', 'Reasons for the ruling (UTF-8). Their hash is revealed with the ruling'),
   },
-  async plan(input, deps) {
-    const { caseId, file } = input
-    if ((input.dismiss === undefined) === (input.uphold === undefined))
+  async read({ file, dismiss, uphold, reasonsFile, dryRun }) {
+    if ((dismiss === undefined) === (uphold === undefined))
       throw inputError('usage', 'the ruling is missing: give either --dismiss or --uphold QUARTERS')
-    const remedies = remedyNames(remediesOf(input.remedies ?? []))
-    const reasonsHash = keccak256(stringToBytes(await readText(input.reasonsFile)))
-    if (!input.dryRun) requireNew(file)
-    const plan = await planCaseAction(deps, input, 'Commit to a ruling', commitRuling, {
-      caseId,
-      outcome: input.dismiss ? 'dismissed' : 'upheld',
-      quarters: Number(input.uphold ?? 0),
-      remedies,
-      reasonsHash,
-      salt: newSalt(),
-    })
-    const { vote: made, commitment } = plan.planned
-    const { ruling } = made
-    return {
-      ...plan,
+    if (!dryRun) requireNew(file)
+    const reasonsHash = hashReason(await readText(reasonsFile))
+    return { outcome: dismiss ? 'dismissed' : 'upheld', quarters: uphold, reasonsHash, salt: newSalt() }
+  },
+  show: ({ input: { caseId, file }, planned: { vote, commitment } }, deps) =>
+    showCase(deps, caseId, {
       // A commitment that cannot be revealed costs a penalty, so the file is written first.
-      before: () => keep(file, `${JSON.stringify(plain(made), null, 2)}\n`),
-      effects: { ...plan.effects, commitment, ruling: rulingText(ruling), file },
+      before: () => keep(file, `${JSON.stringify(plain(vote), null, 2)}\n`),
+      effects: { commitment, ruling: rulingText(vote.ruling), file },
       rows: [
-        ...plan.rows,
-        ['ruling', rulingText(ruling)],
+        ['ruling', rulingText(vote.ruling)],
         ['saved in', `${file}; keep it, you need it to reveal the ruling`],
       ],
-    }
-  },
+    }),
 })
 
 const rulingFile = z.strictObject({
@@ -74,13 +63,13 @@ const rulingFile = z.strictObject({
   salt: hex32,
 })
 
-const reveal = transaction({
+const reveal = declaredCommand(revealRuling, {
+  ...onCase,
   description: 'Reveal the ruling that you committed to. An arbiter who does not reveal in time is penalised.',
   example: '17 --file ruling.json',
-  args: caseArgument,
-  options: { file: required('file', 'File that `nexus complaint commit` wrote') },
-  async plan(input, deps) {
-    const { caseId, file } = input
+  keys: { ruling: null, reasonsHash: null, salt: null },
+  inputs: { ...caseArgument, file: required('file', 'File that `nexus complaint commit` wrote') },
+  async read({ caseId, file }) {
     const parsed = rulingFile.safeParse(await readJson(file))
     if (!parsed.success)
       throw inputError(
@@ -92,14 +81,15 @@ const reveal = transaction({
       throw inputError('other-case', `${file} has the ruling for case ${saved}, not for case ${caseId}`, {
         caseId: saved,
       })
-    const plan = await planCaseAction(deps, input, 'Reveal a ruling', revealRuling, {
-      caseId,
-      ruling,
-      reasonsHash,
-      salt,
-    })
-    return { ...plan, rows: [...plan.rows, ['ruling', rulingText(ruling)], ['reasons hash', reasonsHash]] }
+    return { ruling, reasonsHash, salt }
   },
+  show: ({ values: { caseId, ruling, reasonsHash } }, deps) =>
+    showCase(deps, caseId, {
+      rows: [
+        ['ruling', rulingText(ruling)],
+        ['reasons hash', reasonsHash],
+      ],
+    }),
 })
 
 export const panel = { recuse, commit, reveal }

@@ -10,16 +10,16 @@ import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Hex, keccak256, stringToBytes } from 'viem'
 import { z } from 'zod'
+import { declaredCommand } from '../shared/declared.ts'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { flag, type Input, optional, required, withDefault } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
-import { openNetwork, withChainErrors } from '../shared/network.ts'
+import { openNetwork } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 import { signerOf, signerOptions } from '../shared/signer.ts'
-import { transaction } from '../shared/transaction.ts'
-import { planCaseAction } from './declared.ts'
+import { onCase, paying, showCase } from './declared.ts'
 import { caseArgument, hex32 } from './options.ts'
 
 const settlementFile = z.strictObject({
@@ -95,34 +95,30 @@ const signSettlement = action({
   },
 })
 
-const settle = transaction({
+const settle = declaredCommand(settleCase, {
+  ...onCase,
+  ...paying,
   description:
     'Close a case with a settlement that both parties have signed. Anyone can do this; the respondent itself, if its bond is too small or committed.',
   example: '17 --file settlement.json',
-  args: caseArgument,
-  options: { file: required('file', 'Settlement file with both signatures') },
-  async plan(input, deps) {
-    const [{ caseId, file }, { network }] = [input, deps]
+  keys: { assets: null, apology: null, textHash: null, expiresAt: null, byComplainant: null, byRespondent: null },
+  inputs: { ...caseArgument, file: required('file', 'Settlement file with both signatures') },
+  async read({ caseId, file }, { network }) {
     const { assets, apology, textHash, expiresAt, signatures } = await readSettlement(file, caseId)
-    const standing = await withChainErrors(() => caseStanding(network, caseId))
-    const { complainant, respondent } = standing
+    const { complainant, respondent } = await caseStanding(network, caseId)
     const [byComplainant, byRespondent] = [signatures[complainant], signatures[respondent]]
     if (!byComplainant || !byRespondent)
       throw inputError(
         'not-signed',
         `${byComplainant ? respondent : complainant} has not signed ${file} yet: both parties must sign with \`nexus complaint sign-settlement\``,
       )
-    const terms = { assets: BigInt(assets), apology, textHash, expiresAt }
-    const { token } = await readGrievanceToken(network)
-    const plan = await planCaseAction(deps, input, 'Settle a case', settleCase, {
-      caseId,
-      ...terms,
-      byComplainant,
-      byRespondent,
-    })
-    const then = `the respondent pays ${amountText(terms.assets, token)}${apology ? ' and has to publish an apology' : ''}; the case is closed`
-    return { ...plan, effects: { ...plan.effects, assets, apology }, rows: [...plan.rows, ['result', then]] }
+    return { assets: BigInt(assets), apology, textHash, expiresAt, byComplainant, byRespondent }
   },
+  show: ({ input, read: { assets, apology } }, deps) =>
+    showCase(deps, input.caseId, {
+      effects: { assets, apology },
+      rows: apology ? [['apology', 'the respondent has to publish one']] : [],
+    }),
 })
 
 export const settlement = { 'sign-settlement': signSettlement, settle }

@@ -1,7 +1,7 @@
 /** Commands that come from declared actions. The action checks and plans; the command only reads its input and shows the plan. */
 import { type ActionCall, type ActionPlan, type DeclaredAction, planParsed } from '@nexus/actions/action'
 import { type ActionField, type ActionFields, type ActionInput, parseFields, textField } from '@nexus/actions/fields'
-import { type Message, messageText } from '@nexus/actions/message'
+import { type Message, messageText, Refusal } from '@nexus/actions/message'
 import { say } from '@nexus/actions/messages'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, zeroAddress } from 'viem'
@@ -43,7 +43,7 @@ export interface PlanSpec<F extends ActionFields, P extends ActionPlan> {
   hasRoleOptions?: boolean
   /** Only the hash of the field `reason` goes on chain, so the text can have any length. */
   isReasonPrivate?: boolean
-  only?: ((values: ActionInput<F>) => Promise<Address>) | undefined
+  only?: ((values: ActionInput<F>) => Promise<Address | undefined>) | undefined
   /** Joins the action's context. */
   context?: object | undefined
   show?: ((planned: P, values: ActionInput<F>) => Awaitable<Shown>) | undefined
@@ -64,9 +64,11 @@ export interface DeclaredSpec<F extends ActionFields, P extends ActionPlan, O ex
   /** Gives values that no input has as they are, such as the text of a file. It runs once, and `show` gets all that it returns. */
   read?(input: CommandInput<O>, deps: Deps): Awaitable<R & FieldValues<F>>
   /** The only account that may send, if the contract itself names one. */
-  only?(values: ActionInput<F>, deps: Deps): Promise<Address>
+  only?(values: ActionInput<F>, deps: Deps): Promise<Address | undefined>
   /** Joins the action's context. */
   context?(input: CommandInput<O>, deps: Deps): Awaitable<object>
+  /** Runs if the action refuses. It can throw the same refusal with advice that names commands, or give a plan without calls. */
+  onRefusal?(error: Refusal, facts: { input: CommandInput<O>; read: R }, deps: Deps): Promise<Plan | undefined>
   show?(facts: { planned: P; values: ActionInput<F>; input: CommandInput<O>; read: R }, deps: Deps): Awaitable<Shown>
 }
 
@@ -125,7 +127,7 @@ export async function planAction<F extends ActionFields, P extends ActionPlan>(
   const values = await parseValues(deps, action.fields, spec)
   const only = await withChainErrors(async () => spec.only?.(values))
   const isKeyless = options.dryRun && !namesKey(options) && !options.safe && !isExport(options)
-  const isForHolder = spec.hasRoleOptions && (options.asCalls || isKeyless)
+  const isForHolder = spec.hasRoleOptions ? options.asCalls || isKeyless : isKeyless && only !== undefined
   const account = isForHolder ? (only ?? network.manifest.governance?.safe ?? zeroAddress) : deps.account.address
   const signer = !isForHolder && deps.account.type === 'local' ? deps.account : undefined
   const planned = await planParsed({ chain: network, account, signer, ...spec.context }, action, values)
@@ -170,7 +172,7 @@ export function declaredCommand<
   O extends Fields = NoFields,
   R extends object = object,
 >(action: DeclaredAction<F, P>, declared: DeclaredSpec<F, P, O, R>): Definition {
-  const { args = [], inputs, keys, read, only, context, show, ...spec } = declared
+  const { args = [], inputs, keys, read, only, context, onRefusal, show, ...spec } = declared
   const sources = Object.entries(action.fields).flatMap(([name, field]) => {
     const key = keys?.[name]
     return key === null ? [] : [{ name, key: key ?? name, field }]
@@ -192,13 +194,20 @@ export function declaredCommand<
       const values = { ...Object.fromEntries(sources.map(({ name, key }) => [name, given[key]])), ...own }
       const reason = 'reasonFile' in all && !('reason' in own) && action.fields['reason']
       const hasReason = reason && (!reason.isOptional || 'reason' in given || 'reasonFile' in given)
-      return planAction(deps, input, action, {
+      const planning = planAction(deps, input, action, {
         values: { ...values, ...(hasReason && { reason: await reasonTextOf(given) }) } as FieldValues<F>, // the fields check them
         hasRoleOptions: spec.sender === 'role' || 'asCalls' in all,
         isReasonPrivate: 'publishReason' in all && !given['publishReason'],
         only: only && (parsed => only(parsed, deps)),
         context: await context?.(input, deps),
         show: show && ((planned, parsed) => show({ planned, values: parsed, input, read: own }, deps)),
+      })
+      return planning.catch(async error => {
+        const plan =
+          error instanceof Refusal &&
+          (await withChainErrors(async () => onRefusal?.(error, { input, read: own }, deps)))
+        if (!plan) throw error
+        return plan
       })
     },
   })

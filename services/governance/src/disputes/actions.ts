@@ -1,4 +1,4 @@
-/** What anyone can do about evidence. The released commands run the same checks, and send the same calls. */
+/** What anyone can do about evidence. */
 
 import {
   type ActionCall,
@@ -17,6 +17,7 @@ import { hashReason, planReason } from '@nexus/actions/reasons'
 import { simulateCall } from '@nexus/actions/send-calls'
 import { toSender } from '@nexus/actions/sender'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { zeroAddress } from 'viem'
 import { prepareCommitteeHold } from './committee-holds.ts'
 import { say } from './messages.ts'
 import { prepareDispute, prepareHold } from './open.ts'
@@ -56,7 +57,10 @@ export const open = defineAction({
       () => prepareDispute(toSender(context), aepId, hashReason(reason)),
       lacksBond,
     )
-    return planBonded(context, { calls, cost: dispute.cost }, say('openCall', { pack: aepId }), reason)
+    return {
+      ...(await planBonded(context, { calls, cost: dispute.cost }, say('openCall', { pack: aepId }), reason)),
+      dispute,
+    }
   },
 })
 
@@ -69,7 +73,7 @@ export const hold = defineAction({
   fields: { aepId, reason },
   async plan(context, { aepId, reason }) {
     const prepared = await refusing(() => prepareHold(toSender(context), aepId, hashReason(reason)), lacksBond)
-    return planBonded(context, prepared, say('extendCall', { pack: aepId }), reason)
+    return { ...prepared, ...(await planBonded(context, prepared, say('extendCall', { pack: aepId }), reason)) }
   },
 })
 
@@ -82,9 +86,11 @@ export const holdCommittee = defineAction({
   fields: { aepId, reason },
   async plan(context, { aepId, reason }) {
     const { call, configVersion } = await refusing(() => prepareCommitteeHold(context.chain, aepId, hashReason(reason)))
-    await refusing(() => simulateCall(toSender(context), call), { 'would-revert': say('cannotHold') })
+    // A dry run without a key has no operator to simulate.
+    if (context.account !== zeroAddress)
+      await refusing(() => simulateCall(toSender(context), call), { 'would-revert': say('cannotHold') })
     const sentence = say('holdCommitteeCall', { committee: configVersion })
-    return planBonded(context, { calls: [call], cost: null }, sentence, reason)
+    return { ...(await planBonded(context, { calls: [call], cost: null }, sentence, reason)), configVersion }
   },
 })
 
@@ -97,16 +103,20 @@ export const hear = defineAction({
   fields: { aepId },
   async plan(context, { aepId }) {
     const { chain } = context
-    const { feeAssets, bondAssets, asset, spender, call } = await refusing(() => quoteHearing(chain, aepId))
+    const quote = await refusing(() => quoteHearing(chain, aepId))
+    const { feeAssets, bondAssets, asset, spender, call } = quote
     const address = chain.manifest.contracts?.['EvidenceHearings']
     if (!address) throw refusal('no-hearings', say('cannotHear'))
-    const approval = await planApprovalOf(context, { asset, spender, assets: feeAssets + bondAssets })
+    const payment = { asset, spender, assets: feeAssets + bondAssets }
+    // A dry run without a key has no balance to check.
+    const approval = context.account === zeroAddress ? [] : await planApprovalOf(context, payment)
     const opening = { address, abi: evidenceHearingsAbi, functionName: call.function, args: call.args }
     const price = { fee: amountValue(feeAssets, asset), bond: amountValue(bondAssets, asset) }
     return {
       calls: inOrder([...approval, actionCall(say('hearCall', { pack: aepId }), opening)]),
       warnings: [say('hearPrice', price)],
       effects: { aepId, feeAssets, bondAssets },
+      quote,
     }
   },
 })
@@ -119,14 +129,17 @@ export const collect = defineAction({
   done: say('collected'),
   fields: { aepId },
   async plan(context, { aepId }) {
-    const { calls, cost, isReturned, rewardAssets } = await refusing(() =>
-      prepareDisputeSettlement(toSender(context), aepId),
-    )
+    const settlement = await refusing(() => prepareDisputeSettlement(toSender(context), aepId))
+    const { calls, cost, isReturned, rewardAssets } = settlement
     function toActionCall(call: PlannedCall): ActionCall {
       if (call.functionName !== 'rewardDisputer')
         return actionCall(say(isReturned ? 'returnCall' : 'forfeitCall'), call)
       return actionCall(say('rewardCall', { amount: amountValue(rewardAssets ?? 0n, cost.asset) }), call)
     }
-    return { calls: calls.map(toActionCall), effects: { aepId, isReturned, rewardAssets: rewardAssets ?? 0n } }
+    return {
+      calls: calls.map(toActionCall),
+      effects: { aepId, isReturned, rewardAssets: rewardAssets ?? 0n },
+      settlement,
+    }
   },
 })

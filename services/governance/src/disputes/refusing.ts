@@ -3,7 +3,7 @@ import { withChainErrors } from '@nexus/actions/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { say } from './messages.ts'
 
-/** The checks of released commands name other commands in English. A page needs the same refusal as a message. */
+/** These checks name commands in English. A page needs the same refusal as a message. */
 const messages: Readonly<Record<string, Message>> = {
   'no-such-evidence': say('noPack'),
   'not-disputable': say('notDisputable'),
@@ -19,13 +19,17 @@ const messages: Readonly<Record<string, Message>> = {
   'bond-kept': say('bondKept'),
 }
 
-/** Runs such a check. Its error keeps its code, exit status and details. @param others more messages, by code */
+/** Runs such a check. Its error keeps its code, exit status, details and English words. @param others more messages, by code */
 export async function refusing<T>(check: () => Promise<T>, others: Readonly<Record<string, Message>> = {}): Promise<T> {
   try {
     return await withChainErrors(check)
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     const message = others[error.code] ?? messages[error.code]
-    throw message ? new Refusal(error.exitCode, error.code, message, error.details) : error
+    if (!message) throw error
+    const refusal = new Refusal(error.exitCode, error.code, message, error.details)
+    // They name the state and the deadline, whereas those of a revert name only the contract's error.
+    if (!(error instanceof Refusal) && error.code !== 'would-revert') refusal.message = error.message
+    throw refusal
   }
 }

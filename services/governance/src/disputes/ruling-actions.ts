@@ -23,6 +23,13 @@ import { refusing } from './refusing.ts'
 import { prepareExtension, prepareFinding, prepareHoldDismissal, type RulingCall } from './ruling-calls.ts'
 import { isSuspect, readLiability, readStanding } from './standing.ts'
 
+export interface RulingContext extends ActionContext {
+  /** Plans the ruling's own calls for whoever holds the role, and never a seat's proposal. */
+  isForRole?: boolean | undefined
+  /** The calls are for a decision that is executed later, so the chain need not be ready for them. */
+  isForLater?: boolean | undefined
+}
+
 const readNow = async ({ client }: ChainReader) => Number((await client.getBlock()).timestamp)
 
 function toPlannedCall({ manifest }: ChainReader, call: RulingCall): PlannedCall {
@@ -87,13 +94,13 @@ async function planForSeat(
   return withReason(chain, { calls: worded, effects }, reason)
 }
 
-async function planRuling(context: ActionContext, request: RulingRequest): Promise<ActionPlan> {
+async function planRuling(context: RulingContext, request: RulingRequest): Promise<ActionPlan> {
   const { chain } = context
   const direct = request.calls.map((call, n) =>
     actionCall(request.sentences?.[n] ?? request.sentence, toPlannedCall(chain, call)),
   )
   const encoded = direct.map(encodeCall)
-  const hasRole = (await Promise.all(encoded.map(call => mayCall(context, call)))).every(Boolean)
+  const hasRole = context.isForRole || (await Promise.all(encoded.map(call => mayCall(context, call)))).every(Boolean)
   return hasRole ? withReason(chain, { calls: direct }, request.reason) : planForSeat(context, encoded, request)
 }
 
@@ -125,17 +132,17 @@ export const rule = defineAction({
     }),
     reason,
   },
-  async plan(context, { aepId, finding, reason }) {
+  async plan(context: RulingContext, { aepId, finding, reason }) {
     const { chain } = context
     const { calls, dispute } = await refusing(() =>
       prepareFinding(chain, { aepId, finding, reasonHash: hashReason(reason) }),
     )
     const isBoth = finding === 'voidAndSlash'
-    if (isBoth || finding === 'slash') await requireSlashable(chain, aepId, isBoth)
+    if ((isBoth || finding === 'slash') && !context.isForLater) await requireSlashable(chain, aepId, isBoth)
     const sentence = say(`${finding}Call`, { pack: aepId })
     const sentences = isBoth ? [say('voidCall', { pack: aepId }), say('slashCall', { pack: aepId })] : []
     const endsAt = dispute && (await readStanding(chain, aepId)).finalAt
-    return planRuling(context, { calls, sentence, sentences, reason, endsAt })
+    return { ...(await planRuling(context, { calls, sentence, sentences, reason, endsAt })), dispute }
   },
 })
 
@@ -166,7 +173,7 @@ export const overrule = defineAction({
     const sentence = isAll
       ? say('overruleAllCall', { committee: finding.configVersion })
       : say('overruleCall', { pack: aepId })
-    return planRuling(context, { calls: [call], sentence, reason })
+    return { ...(await planRuling(context, { calls: [call], sentence, reason })), finding }
   },
 })
 
@@ -181,12 +188,12 @@ export const liftHold = defineAction({
     isFault: flagField(say('groundless')),
     reason,
   },
-  async plan(context, { committee, operator, isFault = false, reason }) {
+  async plan(context: RulingContext, { committee, operator, isFault = false, reason }) {
     const { chain } = context
-    const holds = await listCommitteeHolds(chain, await readNow(chain))
-    if (!holds.some(hold => hold.configVersion === committee && isAddressEqual(hold.operator, operator)))
-      throw refusal('no-hold', say('noHold'), { committee, operator })
     const call = prepareHoldDismissal(chain, { configVersion: committee, operator, isFault }, hashReason(reason))
+    const holds = await listCommitteeHolds(chain, await readNow(chain))
+    const isHeld = holds.some(hold => hold.configVersion === committee && isAddressEqual(hold.operator, operator))
+    if (!isHeld && !context.isForLater) throw refusal('no-hold', say('noHold'), { committee, operator })
     const sentence = say(isFault ? 'punishHoldCall' : 'liftHoldCall', { operator: { account: operator }, committee })
     return planRuling(context, { calls: [call], sentence, reason })
   },

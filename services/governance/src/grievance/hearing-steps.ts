@@ -1,4 +1,4 @@
-/** Checks a step of a hearing before it is sent. The contracts' errors name neither the deadline nor the next step. */
+/** Explains why a step of a hearing is refused. The contracts' errors name neither the deadline nor the next step. */
 import { tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain/reader'

@@ -74,6 +74,9 @@ export const say = defineMessages('complaint', {
   appealAbout:
     'Other arbiters decide for good. The complainant, or whoever filed the complaint, gets the deposit back if they give more. Anybody else gets it back if they give less.',
   appealCall: 'Appeal the ruling on complaint {id}, with a deposit of {deposit}.',
+  fieldUnheard: 'Appeal, although I can lose what I was awarded',
+  losesAward:
+    'There are too few arbiters to hear your appeal. It cannot give you more, and can cancel what you were awarded. Let the ruling become final.',
   appealed: 'The ruling was appealed',
   withdraw: 'Withdraw the complaint',
   withdrawAbout: 'The complaint ends before a panel is drawn, and the deposit goes back to whoever filed it.',

@@ -1,5 +1,5 @@
 /** What the two sides of a complaint do. */
-import { defineAction } from '@nexus/actions/action'
+import { type ActionContext, defineAction } from '@nexus/actions/action'
 import {
   addressField,
   choiceField,
@@ -10,8 +10,10 @@ import {
   timeField,
 } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
+import { requireRiskAccepted, riskField } from '@nexus/actions/risk'
 import { isAddressEqual, zeroHash } from 'viem'
 import { readGrievanceToken } from '../accounts.ts'
+import { readUnheardAppeal } from '../appeal.ts'
 import { readShortfall } from '../bonds.ts'
 import { caseStanding, caseTerms, filingCost, isWaivedNext, subjectKinds } from '../case.ts'
 import { grievanceContracts } from '../contracts.ts'
@@ -148,14 +150,21 @@ export const settleCase = defineAction({
   },
 })
 
+/** Whether the account's own side has won a ruling that an unheard appeal would cancel or cut. */
+async function risksOwnAward({ chain, account }: ActionContext, caseId: bigint): Promise<boolean> {
+  const { complainant, filer, ruling } = await caseStanding(chain, caseId)
+  const isComplaining = [complainant, filer].some(one => isAddressEqual(one, account))
+  return isComplaining && ruling !== 'dismissed' && (await readUnheardAppeal(chain)) !== 'confirms'
+}
+
 export const appealCase = defineAction({
   name: 'complaint.appeal',
   title: say('appeal'),
   about: say('appealAbout'),
   who: say('anyone'),
   done: say('appealed'),
-  fields: { caseId: caseField },
-  async plan(context, { caseId }) {
+  fields: { caseId: caseField, allowUnheard: riskField(say('fieldUnheard')) },
+  async plan(context, { caseId, allowUnheard }) {
     const { chain } = context
     const [{ appealBondAssets: bondAssets }, { token }, appealWarning] = await Promise.all([
       caseTerms(chain, caseId),
@@ -164,12 +173,11 @@ export const appealCase = defineAction({
     ])
     const sentence = say('appealCall', { id: `${caseId}`, deposit: amountValue(bondAssets, token) })
     const call = { ...grievanceContracts(chain).rail, functionName: 'appeal', args: [caseId] }
-    return {
-      calls: await planCall(context, sentence, call, bondAssets),
-      warnings: appealWarning ? [say('fewForAppeal')] : [],
-      bondAssets,
-      appealWarning,
-    }
+    const calls = await planCall(context, sentence, call, bondAssets)
+    const warnings = appealWarning ? [say('fewForAppeal')] : []
+    if (appealWarning && (await risksOwnAward(context, caseId)))
+      requireRiskAccepted({ allowUnheard }, 'appeal-unheard', say('losesAward'), { caseId: `${caseId}` })
+    return { calls, warnings, bondAssets, appealWarning }
   },
 })
 
