@@ -245,9 +245,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
       args: [keeper.address, 2n * BOND],
     })
     expect(await failing(keeper, ...post(3))).to.equal('not-a-member')
-    const late = [...post(1), '--operator', liar.address, ...w.on, '--key-env', 'THE_KEY', '--dry-run']
-    const { stdout, stderr } = await w.nexus(keeper, ...late)
-    expect(stdout + stderr).to.include('this bond would back nothing')
+    expect(await failing(keeper, ...post(1), '--operator', liar.address)).to.equal('too-late')
     // Nobody announces these two. One stays until its operator serves again.
     for (const days of [3, 4]) await w.act(keeper, ...post(days), '--operator', liar.address)
     expect(await failing(liar, 'operator', 'leave')).to.equal('not-payer')

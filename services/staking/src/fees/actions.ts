@@ -1,6 +1,7 @@
 import { actionCall, defineAction, inOrder, planApprovalOf } from '@nexus/actions/action'
 import { amountField, idField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { say } from '../operator-bonds/messages.ts'
 import { operatorField } from '../operator-bonds/operator-field.ts'
 import { readBudget, readBudgetEndStep, requireFees } from './budgets.ts'
@@ -46,13 +47,16 @@ export const fundBudget = defineAction({
   },
   async plan(context, { budget: id, amount: assets }) {
     const fees = requireFees(context.chain)
-    const { asset, endsAt } = await readBudget(context.chain, id)
+    const { asset, endsAt, feedId } = await readBudget(context.chain, id)
     const budget = `${id}`
     if (endsAt !== null) throw refusal('not-open', say('budgetHasNotice', { budget }), { budget })
     const approval = await planApprovalOf(context, { asset, spender: fees.address, assets })
     const sentence = say('fundCall', { amount: amountValue(assets, asset), budget })
     const fund = actionCall(sentence, { ...fees, functionName: 'fund', args: [id, assets] })
-    return { calls: inOrder([...approval, fund]), effects: { budget, assets: `${assets}` } }
+    return {
+      calls: inOrder([...approval, fund]),
+      effects: { budget, feedId, asset: asset.address, assets: `${assets}` },
+    }
   },
 })
 
@@ -70,10 +74,16 @@ export const endBudget = defineAction({
     const [budget, call] = [`${id}`, { ...requireFees(chain), args: [id] }]
     if (step.kind === 'take-back') {
       const sentence = say('takeBackCall', { amount: amountValue(assets, asset), sponsor: { account: sponsor } })
-      return { calls: [actionCall(sentence, { ...call, functionName: 'takeBack' })], effects: { budget } }
+      return {
+        calls: [actionCall(sentence, { ...call, functionName: 'takeBack' })],
+        effects: { budget, assets: `${assets}` },
+      }
     }
     if (sponsor !== account) throw refusal('not-sponsor', say('endBudgetWho'), { sponsor })
     const sentence = say('budgetNoticeCall', { budget, time: { at: step.freeAt } })
-    return { calls: [actionCall(sentence, { ...call, functionName: 'giveNotice' })], effects: { budget } }
+    return {
+      calls: [actionCall(sentence, { ...call, functionName: 'giveNotice' })],
+      effects: { budget, freeAt: formatUtcSeconds(step.freeAt) },
+    }
   },
 })

@@ -19,11 +19,8 @@ export interface BondPost {
   activeFrom: number | undefined
 }
 
-/**
- * @returns a warning, or null
- * @throws NexusError `not-a-member`
- */
-export async function checkBondPost(network: Readable, post: BondPost): Promise<string | null> {
+/** @throws NexusError `not-a-member`, `too-late` */
+export async function checkBondPost(network: Readable, post: BondPost): Promise<void> {
   const { committeeId, members, operator, activeFrom } = post
   if (!members.some(member => isAddressEqual(member, operator)))
     throw inputError(
@@ -31,7 +28,7 @@ export async function checkBondPost(network: Readable, post: BondPost): Promise<
       `${operator} is in none of the files, so its bond would back nothing: name a member with --operator`,
       { operator, members },
     )
-  if (activeFrom === undefined) return null
+  if (activeFrom === undefined) return
   const { client, manifest } = network
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const [current, noticeSeconds, { timestamp }] = await withChainErrors(() =>
@@ -43,11 +40,14 @@ export async function checkBondPost(network: Readable, post: BondPost): Promise<
   )
   const earliestAt = Number(timestamp) + noticeSeconds
   // The registry starts a first committee at once, whatever time it names.
-  if (current === 0 || activeFrom >= earliestAt) return null
+  if (current === 0 || activeFrom >= earliestAt) return
   // The frozen OperatorBonds lets a member post again for an announced committee. EvidenceBonds refuses that itself.
-  if ((await readCommitteeVersions(network)).has(committeeId)) return null
-  // Only a warning: a call of `announce` by hand can take that time as the number, with a later start.
-  return `a committee can no longer start at ${formatUtcSeconds(activeFrom)}, so this bond would back nothing: agree on an --active-from after ${formatUtcSeconds(earliestAt)}, with time for the decision. \`nexus operator leave\` returns an unused bond after 30 days`
+  if ((await readCommitteeVersions(network)).has(committeeId)) return
+  throw inputError(
+    'too-late',
+    `a committee can no longer start at ${formatUtcSeconds(activeFrom)}, so this bond would back nothing: agree on an --active-from after ${formatUtcSeconds(earliestAt)}, with time for the decision. If your own call of \`announce\` has that time as its number and a later start, give --number ${activeFrom}`,
+    { activeFrom, earliestAt },
+  )
 }
 
 /** The calls that post a bond whose committee was checked. @throws Refusal `not-enough` */

@@ -1,9 +1,11 @@
 import { type Asset, amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
-import { readBudget, requireFees } from '@nexus/staking/fees/budgets'
+import { fundBudget } from '@nexus/staking/fees/actions'
+import { requireFees } from '@nexus/staking/fees/budgets'
+import { planAction } from '../../shared/declared.ts'
 import { type Input, optional, required } from '../../shared/fields.ts'
-import type { NamedCall, NamedPlan } from '../../shared/named-calls.ts'
+import type { NamedPlan } from '../../shared/named-calls.ts'
 import type { CommandNetwork } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
@@ -27,10 +29,11 @@ export const fund = transaction({
     feed: required('feed', 'file with the feed specification (JSON), ID of a published feed, or number of a budget'),
   },
   options: fundOptions,
-  plan: (input, { network }) =>
+  actions: [fundBudget],
+  plan: (input, deps) =>
     /^\d{1,18}$/.test(input.feed)
-      ? planTopUp(network, parseBudgetId(input.feed), input)
-      : planNewBudget(network, input.feed, input),
+      ? planAction(deps, input, fundBudget, { values: { budget: parseBudgetId(input.feed), amount: input.amount } })
+      : planNewBudget(deps.network, input.feed, input),
 })
 
 async function planNewBudget(network: CommandNetwork, named: string, options: FundOptions): Promise<NamedPlan> {
@@ -46,42 +49,20 @@ async function planNewBudget(network: CommandNetwork, named: string, options: Fu
   const asset = await chooseAsset(network, options.asset)
   const [feeAssets, assets] = [parseAmount(fee, asset), parseAmount(options.amount, asset)]
   const args = [feedId, asset.address, feeAssets, Math.round(Number(days) * DAY), assets]
-  return withApproval(network, asset, assets, {
+  return {
     title: 'Open a budget for the operators of a feed',
-    call: { contract: 'FeedFees', function: 'open', args },
-    effects: { feedId, feeAssets: `${feeAssets}`, periodSeconds: args[3] },
+    calls: [
+      { contract: 'Asset', address: asset.address, function: 'approve', args: [requireFees(network).address, assets] },
+      { contract: 'FeedFees', function: 'open', args },
+    ],
+    effects: { feedId, feeAssets, periodSeconds: args[3], asset: asset.address, assets },
     rows: [
       ['feed', feedId],
       ['fee', `${amountText(feeAssets, asset)} for a window, at most one in ${days} days`],
+      ['pay in', amountText(assets, asset)],
     ],
-  })
+  }
 }
-
-async function planTopUp(network: CommandNetwork, id: bigint, { amount }: FundOptions): Promise<NamedPlan> {
-  const budget = await readBudget(network, id)
-  const assets = parseAmount(amount, budget.asset)
-  return withApproval(network, budget.asset, assets, {
-    title: `Add to budget ${budget.id}`,
-    call: { contract: 'FeedFees', function: 'fund', args: [budget.id, assets] },
-    effects: { budget: `${budget.id}`, feedId: budget.feedId },
-    rows: [['feed', budget.feedId]],
-  })
-}
-
-const withApproval = (
-  network: CommandNetwork,
-  asset: Asset,
-  assets: bigint,
-  { title, call, effects, rows }: Pick<NamedPlan, 'title' | 'effects' | 'rows'> & { call: NamedCall },
-): NamedPlan => ({
-  title,
-  calls: [
-    { contract: 'Asset', address: asset.address, function: 'approve', args: [requireFees(network).address, assets] },
-    call,
-  ],
-  effects: { ...effects, asset: asset.address, assets: `${assets}` },
-  rows: [...rows, ['pay in', amountText(assets, asset)]],
-})
 
 /** @throws NexusError `no-asset` */
 async function chooseAsset(network: CommandNetwork, named: string | undefined): Promise<Asset> {

@@ -1,15 +1,14 @@
-import { planDeclared } from '@nexus/actions/action'
 import { amountText } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import { collectFees } from '@nexus/staking/fees/actions'
 import { readCoverFeeCall } from '@nexus/staking/fees/cover-fees'
 import { findPayingBudgets } from '@nexus/staking/fees/payments'
-import { toCommandPlan } from '../../shared/declared.ts'
-import { flag, optional, required } from '../../shared/fields.ts'
+import { declaredCommand } from '../../shared/declared.ts'
+import { flag, required } from '../../shared/fields.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
 import { withChainErrors } from '../../shared/network.ts'
-import { parseAddress, parseAepId } from '../../shared/suite.ts'
+import { parseAepId } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
 
 const toCoverPlan = (coverId: string, { label, functionName, args }: PlannedCall): NamedPlan => ({
@@ -42,12 +41,7 @@ export const pay = transaction({
   },
 })
 
-export const collect = transaction({
+export const collect = declaredCommand(collectFees, {
   description: 'Send an operator the fees that were paid and not collected yet, in all tokens. Anyone can do this.',
   example: '',
-  options: { operator: optional('address', 'the operator (default: your own account)', parseAddress) },
-  async plan({ operator }, { network, account }) {
-    const plan = await planDeclared({ chain: network, account: account.address }, collectFees, { operator })
-    return toCommandPlan(collectFees.title, plan)
-  },
 })

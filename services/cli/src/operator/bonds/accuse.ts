@@ -1,4 +1,5 @@
 import { planDeclared } from '@nexus/actions/action'
+import { planChecked } from '@nexus/actions/check-again'
 import { readPack } from '@nexus/evidence/aep/folder'
 import { verificationError } from '@nexus/kit/errors'
 import { findAccusation, proveIndexClaim } from '@nexus/staking/proofs/accusation'
@@ -21,11 +22,14 @@ export const accuse = transaction({
       'Operator who has signatures for another pack of the same sequence, to prove that both were signed',
     ),
   },
+  actions: [action],
   async plan({ aepId, pack, relayer }, { network, account }) {
     const context = { chain: network, account: account.address }
     const claim = pack === undefined ? undefined : await readClaim(pack, aepId)
     const given = (claim ?? relayer) && (await findAccusation(network, aepId, { claim, relayer }))
-    const plan = given ? planAccusation(context, aepId, given) : planDeclared(context, action, { reading: aepId })
+    const plan = given
+      ? planChecked(() => planAccusation(context, aepId, given))
+      : planDeclared(context, action, { reading: aepId })
     return toCommandPlan(action.title, await plan)
   },
 })

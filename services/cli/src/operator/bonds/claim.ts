@@ -1,17 +1,13 @@
-import { planDeclared } from '@nexus/actions/action'
 import { claimLoss } from '@nexus/staking/operator-bonds/slashing-actions'
-import { toCommandPlan } from '../../shared/declared.ts'
+import { declaredCommand } from '../../shared/declared.ts'
 import { required } from '../../shared/fields.ts'
 import { parsePolicyId } from '../../shared/suite.ts'
-import { transaction } from '../../shared/transaction.ts'
 
-export const claim = transaction({
+export const claim = declaredCommand(claimLoss, {
   description:
     'Claim what false evidence cost a policy or a cover from the bonds of the operators who signed it, as far as they reach. A cover’s pool must have been listed by the end of the window, and use the token of the bonds. Run it once to report the loss, before the time for reports is over. Run it again after the date that it prints, to have it paid. Until then, it renews a report that later evidence has changed. Anyone can do this for the holder.',
   example: '902691613035822054145296129169675678284256974150106',
-  args: { id: required('policy', 'ID of the policy or cover', parsePolicyId) },
-  async plan({ id }, { network, account }) {
-    const plan = await planDeclared({ chain: network, account: account.address }, claimLoss, { cover: `${id}` })
-    return toCommandPlan(claimLoss.title, plan)
-  },
+  args: ['id'],
+  keys: { cover: 'id' },
+  inputs: { id: required('policy', 'ID of the policy or cover', parsePolicyId) },
 })

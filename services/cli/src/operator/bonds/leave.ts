@@ -1,16 +1,15 @@
-import { planDeclared } from '@nexus/actions/action'
 import { leave as action } from '@nexus/staking/operator-bonds/leave'
-import { toCommandPlan } from '../../shared/declared.ts'
+import { declaredCommand } from '../../shared/declared.ts'
 import { flag, optional } from '../../shared/fields.ts'
-import { transaction } from '../../shared/transaction.ts'
 import { parseWholeNumber } from '../options.ts'
 import { operatorField } from './post.ts'
 
-export const leave = transaction({
+export const leave = declaredCommand(action, {
   description:
     'Take the bond of an operator back. If its committee has not ended, this gives notice first. Run the command again when the bond is free.',
   example: '',
-  options: {
+  keys: { committeeId: null },
+  inputs: {
     operator: operatorField,
     committee: optional(
       'version',
@@ -21,9 +20,5 @@ export const leave = transaction({
       ...flag('Take back a bond for a committee that was never announced (default, if the operator has no other)'),
       conflicts: 'committee',
     },
-  },
-  async plan({ operator, committee, unannounced }, { network, account }) {
-    const texts = { operator, committee: committee?.toString(), unannounced: unannounced?.toString() }
-    return toCommandPlan(action.title, await planDeclared({ chain: network, account: account.address }, action, texts))
   },
 })

@@ -1,16 +1,16 @@
-import { planDeclared } from '@nexus/actions/action'
-import { amountText } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import { readRegistrations } from '@nexus/evidence/relayer/operator/registration'
 import { postBond } from '@nexus/governance/committee/actions'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { committeeOf } from '@nexus/runtime/network/committee'
-import { checkBondPost } from '@nexus/staking/operator-bonds/post'
-import { readBondTerms, readCommitteeId, requireBonds } from '@nexus/staking/operator-bonds/terms'
-import { toCommandPlan } from '../../shared/declared.ts'
+import { checkBondPost, planBondPost } from '@nexus/staking/operator-bonds/post'
+import { readCommitteeId } from '@nexus/staking/operator-bonds/terms'
+import { planAction, toCommandPlan } from '../../shared/declared.ts'
 import { optional, optionalList, orName } from '../../shared/fields.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
+import { simulate } from '../../shared/write.ts'
 
 /** The number can be a time in unix seconds. */
 function parseNumber(text: string, name: string): number {
@@ -40,44 +40,28 @@ export const bond = transaction({
     decision: orName(optional('id', 'Open decision that names the committee, in place of the files'), 'decision'),
     operator: operatorField,
   },
-  async plan({ files = [], activeFrom, number, decision, operator }, deps) {
+  actions: [postBond],
+  async plan(input, deps) {
+    const { files = [], activeFrom, number, decision, operator } = input
     const { network } = deps
     if ((decision === undefined) === (files.length === 0))
       throw inputError('usage', 'say which committee it is: give either --decision or the files of its members')
-    if (decision !== undefined) {
-      const context = { chain: network, account: deps.account.address }
-      return toCommandPlan(postBond.title, await planDeclared(context, postBond, { decision, operator }))
-    }
+    if (decision !== undefined) return planAction(deps, input, postBond, { values: { decision, operator } })
     const chosen = activeFrom === undefined ? number : parseUtcSeconds(activeFrom)
     if (chosen === undefined) throw inputError('usage', 'say which committee it is: give --active-from or --number')
     const committee = committeeOf(readRegistrations(files), chosen)
-    const { asset, bondAssets } = await readBondTerms(network)
-    const member = operator ?? deps.account.address
     const committeeId = await readCommitteeId(network, committee)
+    const account = deps.account.address
     const start = activeFrom === undefined ? undefined : chosen
-    const warning = await checkBondPost(network, {
-      committeeId,
-      members: committee[0],
-      operator: member,
-      activeFrom: start,
+    const post = { committeeId, members: committee[0], operator: operator ?? account, activeFrom: start }
+    const planned = await planChecked(async () => {
+      await checkBondPost(network, post)
+      return planBondPost({ chain: network, account }, committeeId, post.operator)
     })
-    const spender = requireBonds(network).address
-    return {
-      title: 'Post the bond of an operator',
-      calls: [
-        { contract: 'Asset', address: asset.address, function: 'approve', args: [spender, bondAssets] },
-        { contract: 'OperatorBonds', function: 'post', args: [committeeId, member] },
-      ],
-      effects: { operator: member, committeeId, bondAssets: `${bondAssets}`, ...(warning ? { warning } : {}) },
-      rows: [
-        ['operator', member],
-        [
-          'committee',
-          `${committee[0].length} operators ${activeFrom ? `from ${activeFrom} on` : `with the number ${number}`}`,
-        ],
-        ['bond', amountText(bondAssets, asset)],
-        ...(warning ? [['warning', warning] as const] : []),
-      ],
-    }
+    const [first] = planned.calls
+    if (first) await simulate(deps, first)
+    const plan = toCommandPlan(postBond.title, planned)
+    const when = activeFrom ? `from ${activeFrom} on` : `with the number ${number}`
+    return { ...plan, text: `${plan.text}\nIt backs the committee of ${post.members.length} operators ${when}.` }
   },
 })
