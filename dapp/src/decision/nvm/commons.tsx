@@ -166,7 +166,7 @@ function Balance({ book, changed }: { book: Book; changed(): void }) {
         {book.unbooked > 0n && <p>{say('commons.unbooked', { amount: amount(book.unbooked) })}</p>}
         {book.isOwn && (
           <div className="actions">
-            <ActionButton action={giveToCommons} given={{ asset }} changed={changed} />
+            <ActionButton action={giveToCommons} given={{ asset, source: '', origin: '' }} changed={changed} />
             <ActionButton action={takeTransfer} given={{ asset }} isOffered={book.unbooked > 0n} changed={changed} />
           </div>
         )}

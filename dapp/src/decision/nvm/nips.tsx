@@ -42,7 +42,7 @@ function NipList() {
     <Card title={say('nips')}>
       <p>{say('nips.about')}</p>
       <div className="actions">
-        <ActionButton action={submitNip} only="wallets" changed={again} />
+        <ActionButton action={submitNip} given={{ uri: '', reason: '' }} only="wallets" changed={again} />
       </div>
       {links ? <Links links={links} none={say('nips.none')} /> : pending}
     </Card>
@@ -92,7 +92,12 @@ function NipView({ id }: { id: bigint }) {
         />
         <div className="actions">
           <ActionButton action={ratifyNips} given={{ nips: `${id}` }} only="wallets" isOffered={canRatify} />
-          <ActionButton action={withdrawNip} isOffered={canWithdraw} {...about} />
+          <ActionButton
+            action={withdrawNip}
+            isOffered={canWithdraw}
+            {...about}
+            given={{ ...about.given, reason: '' }}
+          />
         </div>
         {text && (
           <div className="reason">

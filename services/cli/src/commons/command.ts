@@ -1,24 +1,24 @@
-import { amountText, parseAmount } from '@nexus/actions/asset'
-import { fetchIncome, planDeposit, takeTransfer } from '@nexus/governance/commons/actions'
-import { commonsAt, settings, sources } from '@nexus/governance/commons/fund'
+import { type Asset, amountText, parseAmount } from '@nexus/actions/asset'
+import { fetchIncome, giveToCommons, takeTransfer } from '@nexus/governance/commons/actions'
+import { settings, sources } from '@nexus/governance/commons/fund'
 import type { Command } from 'commander'
+import { declaredCommand } from '../shared/declared.ts'
 import { build, group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
-import { toNamedCalls } from '../shared/named-calls.ts'
-import { withChainErrors } from '../shared/network.ts'
 import { transaction } from '../shared/transaction.ts'
+import type { Deps } from '../shared/write.ts'
 import { award } from './award.ts'
 import { AMOUNT, assetOptions, decisionOptions, fundCall } from './fields.ts'
-import { assetOf, decisionOf, originOf, parseSetting, parseSource } from './options.ts'
+import { type AssetOptions, assetOf, decisionOf, originOf, parseSetting, parseSource } from './options.ts'
 import { collect, lapse, redirect, release, revoke } from './payout.ts'
 import { show } from './show.ts'
 
-const fund = transaction({
+const fund = declaredCommand(giveToCommons, {
   description:
     'Pay into the commons. Depending on the source, part of the money is passed on to a beneficiary. Anyone can do this.',
   example: '"250 nxUSD" --source gift --origin "Spring collection"',
-  args: { amount: required('amount', AMOUNT) },
-  options: {
+  args: ['amount'],
+  inputs: {
     source: optional('source', `Kind of income: ${sources.join(', ')} (default: gift)`, parseSource),
     origin: required(
       'text|address|hash',
@@ -27,78 +27,48 @@ const fund = transaction({
     ),
     ...assetOptions,
   },
-  async plan(input, { network }) {
-    const { origin } = input
-    const { source } = input.source ?? parseSource('gift')
-    const asset = await assetOf(network, input)
-    const assets = parseAmount(input.amount, asset)
-    const { call, kept, ...share } = await withChainErrors(() => planDeposit(network, asset, assets, source, origin))
-    return {
-      title: 'Pay into the commons',
-      calls: [
-        { contract: 'Asset', address: asset.address, function: 'approve', args: [commonsAt(network.manifest), assets] },
-        ...toNamedCalls('CommonsFund', [call]),
-      ],
-      effects: { asset: asset.address, assets, source, origin, keptAssets: kept, passedAssets: assets - kept },
-      rows: [
-        ['amount', amountText(assets, asset)],
-        ['source', source],
-        ['kept', amountText(kept, asset)],
-        ...(share.beneficiary
-          ? [['passed on', `${amountText(assets - kept, asset)} to ${share.beneficiary}`] as const]
-          : []),
-        ['origin', origin],
-      ],
-    }
-  },
+  read: async (input, { network }) => ({
+    asset: (await assetOf(network, input)).address,
+    source: input.source?.source,
+  }),
+  show: ({ planned: { effects } }) => ({
+    rows: [
+      ['source', effects.source],
+      ['origin', effects.origin],
+    ],
+  }),
 })
 
-const take = transaction({
+async function readToken(input: AssetOptions, { network }: Deps) {
+  const token = await assetOf(network, input)
+  return { token, asset: token.address }
+}
+
+/** Shows the amount that `take` or `fetch` would return. */
+const showAmount = (token: Asset) => (assets: unknown) => ({
+  effects: { assets },
+  rows: [['amount', amountText(assets as bigint, token)]] as const,
+})
+
+const take = declaredCommand(takeTransfer, {
   description: 'Book tokens that were sent to the commons without `nexus commons fund`, as a gift. Anyone can do this.',
   example: '--asset nxUSD',
-  options: assetOptions,
-  async plan(input, { network, account }) {
-    const asset = await assetOf(network, input)
-    const { calls } = await takeTransfer.plan({ chain: network, account: account.address }, { asset: asset.address })
-    return {
-      title: 'Book tokens that were sent to the commons',
-      calls: toNamedCalls('CommonsFund', calls),
-      effects: { asset: asset.address },
-      rows: [],
-      result: found => ({
-        effects: { assets: found },
-        rows: [['found', amountText(found as bigint, asset)]], // what take returns
-      }),
-    }
-  },
+  inputs: assetOptions,
+  read: readToken,
+  show: ({ read: { asset, token } }) => ({ effects: { asset }, result: showAmount(token) }),
 })
 
-const fetchShare = transaction({
+const fetchShare = declaredCommand(fetchIncome, {
   description: 'Pay the beneficiary of a source its share of the income. Anyone can do this.',
   example: 'fee --asset nxUSD',
-  args: { source: required('source', `Kind of income: ${sources.join(', ')}`, parseSource) },
-  options: assetOptions,
-  async plan(input, { network, account }) {
-    const { source } = input.source
-    const asset = await assetOf(network, input)
-    const context = { chain: network, account: account.address }
-    const { calls, beneficiary } = await withChainErrors(() =>
-      fetchIncome.plan(context, { asset: asset.address, source }),
-    )
-    return {
-      title: 'Pay the beneficiary of a source',
-      calls: toNamedCalls('CommonsFund', calls),
-      effects: { asset: asset.address, source, to: beneficiary },
-      rows: [
-        ['source', source],
-        ['beneficiary', beneficiary ?? 'none: the commons keeps all income from this source'],
-      ],
-      result: due => ({
-        effects: { assets: due },
-        rows: [['amount', amountText(due as bigint, asset)]], // what fetch returns
-      }),
-    }
-  },
+  args: ['source'],
+  inputs: { source: required('source', `Kind of income: ${sources.join(', ')}`, parseSource), ...assetOptions },
+  read: async (input, deps) => ({ ...(await readToken(input, deps)), source: input.source.source }),
+  show: ({ planned: { beneficiary }, read: { asset, source, token } }) => ({
+    effects: { asset, source, to: beneficiary },
+    rows: [['source', source]],
+    result: showAmount(token),
+  }),
 })
 
 const announce = transaction({

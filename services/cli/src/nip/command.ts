@@ -1,5 +1,5 @@
-import { withdrawalCall } from '@nexus/governance/nips/actions'
-import { planComment } from '@nexus/governance/nips/comments'
+import type { Refusal } from '@nexus/actions/message'
+import { commentOnNip, submitNip, withdrawNip } from '@nexus/governance/nips/actions'
 import { readInstalledStandards } from '@nexus/governance/nips/installed'
 import {
   listRatified,
@@ -13,6 +13,7 @@ import { inputError } from '@nexus/kit/errors'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
 import { type Hex, sha256 } from 'viem'
+import { declaredCommand } from '../shared/declared.ts'
 import { build, group } from '../shared/define.ts'
 import { optional, required, requiredList } from '../shared/fields.ts'
 import { readBytes, readDocument } from '../shared/files.ts'
@@ -21,7 +22,7 @@ import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import { type ReasonOptions, reasonHashOf, reasonOptions } from '../shared/reason.ts'
 import { transaction } from '../shared/transaction.ts'
-import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
+import type { Plan, PlannedCall } from '../shared/write.ts'
 import { parseNipId } from './number.ts'
 import { list, show, versions } from './show.ts'
 
@@ -32,55 +33,52 @@ const publicReason = {
   reasonFile: optional('file', 'Read the reason from this file'),
 }
 
-async function planReason({ network, account }: Deps, componentId: Hex, { reason, reasonFile }: ReasonOptions) {
+async function readReason({ reason, reasonFile }: ReasonOptions) {
   if (reason !== undefined && reasonFile !== undefined)
     throw inputError('usage', 'give --reason or --reason-file, not both')
-  const text = reasonFile === undefined ? reason : await readDocument(reasonFile)
-  return text === undefined ? [] : withChainErrors(() => planComment(network, account, componentId, text))
+  return { reason: reasonFile === undefined ? reason : await readDocument(reasonFile) }
 }
+
+const SUBMITTED = 'Submitted already: see `nexus nip list`.'
+
+/** A text that is public already is no failure of the command. The action's refusal then has its effects. */
+const ifPublic =
+  (text: string) =>
+  async ({ details: { effects } }: Refusal): Promise<Plan | undefined> =>
+    effects ? { calls: [], effects: { ...effects }, text } : undefined
 
 /** The numbers are known only after sending: another proposal may come first. */
-function toSubmissionPlan(network: CommandNetwork, componentIds: readonly Hex[], plan: Plan): Plan {
-  if (plan.calls.length === 0) return { ...plan, text: 'Submitted already: see `nexus nip list`.' }
-  async function execute() {
-    const own = (await listSubmissions(network)).filter(({ componentId }) => componentIds.includes(componentId))
-    return {
-      json: { nipIds: own.map(({ nipId }) => nipId) },
-      text: own.map(({ nipId, specName }) => `proposal ${nipId}: ${specName}`).join('\n'),
-    }
+const readNumbers = (network: CommandNetwork, componentIds: readonly Hex[]) => async () => {
+  const own = (await listSubmissions(network)).filter(({ componentId }) => componentIds.includes(componentId))
+  return {
+    json: { nipIds: own.map(({ nipId }) => nipId) },
+    text: own.map(({ nipId, specName }) => `proposal ${nipId}: ${specName}`).join('\n'),
   }
-  return { ...plan, execute }
 }
 
-const submit = transaction({
+const submit = declaredCommand(submitNip, {
   description: 'Propose a version of a specification, and start its public review. Anyone can do this.',
   example: '--spec standards/report --spec-version 1.1.0 --file report.md --reason "Adds a field for the sensor"',
-  options: {
-    spec: required('name', 'Name of the specification, such as standards/report'),
+  keys: { version: 'specVersion', text: null },
+  inputs: {
     specVersion: required('version', 'A version above the last ratified one, or 1.0.0 for a new specification'),
     file: required('file', 'Full text of the specification'),
-    uri: optional('uri', 'Where else the text is published'),
     ...publicReason,
   },
-  async plan(input, deps) {
-    const { network } = deps
-    const { spec: specName, specVersion: version, uri = '' } = input
-    const text = await readBytes(input.file, MAX_TEXT_BYTES)
-    const author = deps.account.address
-    const { componentId, specHash, calls } = await withChainErrors(() =>
-      planSubmission(network, author, { specName, version, text, uri }),
-    )
-    return toSubmissionPlan(network, [componentId], {
-      calls: [...calls, ...(await planReason(deps, componentId, input))],
-      effects: { componentId, specName, version, specHash, uri },
-      text: rows('Submit a proposal', [
-        ['proposes', `${specName} ${version}`],
-        ['text', `${input.file}: ${text.length} bytes go on chain`],
-        ['text hash', specHash],
-        ['review', durationText(REVIEW_SECONDS)],
-      ]),
-    })
+  async read(input) {
+    // The hash is that of the file, so its byte order mark stays.
+    const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(await readBytes(input.file, MAX_TEXT_BYTES))
+    return { text, ...(await readReason(input)) }
   },
+  onRefusal: ifPublic(SUBMITTED),
+  show: ({ planned: { effects }, input, read }, { network }) => ({
+    rows: [
+      ['text', `${input.file}: ${Buffer.byteLength(read.text)} bytes go on chain`],
+      ['text hash', effects.specHash],
+      ['review', durationText(REVIEW_SECONDS)],
+    ],
+    execute: readNumbers(network, [effects.componentId]),
+  }),
 })
 
 const submitStandards = transaction({
@@ -110,43 +108,35 @@ const submitStandards = transaction({
         proposals.map(one => one.specName),
       ),
     )
-    return toSubmissionPlan(
+    if (calls.length === 0) return { calls, effects: { proposals }, text: SUBMITTED }
+    const execute = readNumbers(
       network,
       proposals.map(one => one.componentId),
-      { calls, effects: { proposals }, text },
     )
+    return { calls, effects: { proposals }, text, execute }
   },
 })
 
-const comment = transaction({
+const comment = declaredCommand(commentOnNip, {
   description: 'Publish a signed comment on a proposal. Anyone can do this.',
   example: '12 "The test vectors are missing"',
-  args: { ...nipArgument, text: required('text', 'Your comment. It stays public permanently') },
-  async plan({ nipId, text }, deps) {
-    const { componentId, specName, version } = await withChainErrors(() => findNip(deps.network, nipId))
-    const calls = await planReason(deps, componentId, { reason: text })
-    const title = calls.length > 0 ? `Comment on ${specName} ${version}` : 'This comment is published already'
-    return { calls, effects: { nipId, text }, text: rows(title, [['text', text]]) }
+  args: ['nipId', 'text'],
+  keys: { nip: 'nipId' },
+  inputs: nipArgument,
+  onRefusal: ifPublic('This comment is published already'),
+  async show({ values: { nip, text } }, { network }) {
+    const { specName, version } = await findNip(network, nip)
+    return { title: `Comment on ${specName} ${version}`, rows: [['text', text]] }
   },
 })
 
-const withdraw = transaction({
+const withdraw = declaredCommand(withdrawNip, {
   description: 'Withdraw a proposal that is not ratified. Only its author can do this.',
   example: '12 --reason "Replaced by proposal 13"',
-  args: nipArgument,
-  options: publicReason,
-  async plan(input, deps) {
-    const { network } = deps
-    const nip = await withChainErrors(() => findNip(network, input.nipId))
-    const { nipId, componentId, specName, version, state } = nip
-    const call = withdrawalCall(network, nip)
-    await simulate(deps, call)
-    return {
-      calls: [call, ...(await planReason(deps, componentId, input))],
-      effects: { nipId, from: state, to: 'withdrawn' },
-      text: `Withdraw proposal ${nipId}: ${specName} ${version}`,
-    }
-  },
+  args: ['nipId'],
+  keys: { nip: 'nipId' },
+  inputs: { ...nipArgument, ...publicReason },
+  read: readReason,
 })
 
 function parseRange(text: string): bigint[] {

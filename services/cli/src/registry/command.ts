@@ -1,18 +1,21 @@
-import { componentIdOf, componentKinds } from '@nexus/governance/registry/component'
+import { hashReason } from '@nexus/actions/reasons'
+import { answerCase } from '@nexus/governance/registry/actions'
+import { componentIdOf, componentKinds, findComponent } from '@nexus/governance/registry/component'
 import { publishedFeed } from '@nexus/governance/registry/feed'
 import { checkSbom } from '@nexus/governance/registry/sbom'
 import { inputError } from '@nexus/kit/errors'
 import { feedSpecBytes } from '@nexus/kit/feed'
 import type { Command } from 'commander'
 import { bytesToHex, type Hex } from 'viem'
+import { declaredCommand } from '../shared/declared.ts'
 import { build, group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
 import { withChainErrors } from '../shared/network.ts'
-import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { reasonOptions, reasonTextOf } from '../shared/reason.ts'
 import { parseHash, prepareRelease } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
-import { component, planOnComponent, registryCall } from './plan.ts'
+import { component, planOnComponent, registryCall, showComponent } from './plan.ts'
 import { list, show } from './show.ts'
 import { supervising } from './supervise.ts'
 
@@ -62,21 +65,21 @@ const propose = transaction({
   },
 })
 
-const answer = transaction({
+const answer = declaredCommand(answerCase, {
   description:
     'Answer the case against a component, once and within 14 days. Only its publisher or maintainer can do this.',
   example: 'seismic@1.1.0 --reason-file answer.md',
-  args: { component },
-  options: reasonOptions,
-  async plan(input, { network }) {
-    const answerHash = await reasonHashOf(input)
-    return planOnComponent(network, input.component, {
-      title: 'Answer a case',
-      function: 'answer',
-      args: [answerHash],
-      effects: { answerHash },
-      rows: [['answer hash', answerHash]],
-    })
+  args: ['component'],
+  keys: { answer: null },
+  inputs: { component, ...reasonOptions },
+  async read(input, { network }) {
+    const answer = await reasonTextOf(input)
+    const found = await findComponent(network, input.component, { preferCertified: false })
+    return { answer, component: found.componentId, found }
+  },
+  async show({ read: { answer, found } }, { network }) {
+    const [{ effects, rows }, answerHash] = [await showComponent(network, found), hashReason(answer)]
+    return { effects: { ...effects, answerHash }, rows: [...rows, ['answer hash', answerHash]] }
   },
 })
 

@@ -29,23 +29,29 @@ interface ComponentCall {
 /** A stranger's proposal of the same name and version must not hold these up. */
 const TAKEDOWN = ['suspendUrgently', 'openCase', 'suspend', 'confirm', 'dismiss', 'delist']
 
-/** Plans a call about one component, and shows its name and its present status. */
+/** Shows a component's name and its present status. */
+export async function showComponent(network: CommandNetwork, found: Awaited<ReturnType<typeof findComponent>>) {
+  const { status, mostEql, feeds } = await withChainErrors(() => viewComponent(network, found))
+  const { componentId, kind, name, version } = found
+  const rows: Row[] = [
+    ['component', `${kind} ${name}@${version}`],
+    ['id', componentId],
+    ['publisher', found.publisher],
+    ['status now', `${status}${feeds.length ? `, linked feeds: ${feeds.length}` : ''}`],
+  ]
+  return { effects: { componentId, kind, name, version, status, mostEql, linkedFeeds: feeds.length }, rows }
+}
+
+/** Plans a call about one component. */
 export async function planOnComponent(network: CommandNetwork, text: string, call: ComponentCall): Promise<NamedPlan> {
   const { title, args = [], effects = {}, rows = [], also = [] } = call
   const preferCertified = TAKEDOWN.includes(call.function)
   const found = await withChainErrors(() => findComponent(network, text, { preferCertified }))
-  const { status, mostEql, feeds } = await withChainErrors(() => viewComponent(network, found))
-  const { componentId, kind, name, version } = found
+  const shown = await showComponent(network, found)
   return {
     title,
-    calls: [registryCall(call.function, componentId, ...args), ...also],
-    effects: { componentId, kind, name, version, status, mostEql, linkedFeeds: feeds.length, ...effects },
-    rows: [
-      ['component', `${kind} ${name}@${version}`],
-      ['id', componentId],
-      ['publisher', found.publisher],
-      ['status now', `${status}${feeds.length ? `, linked feeds: ${feeds.length}` : ''}`],
-      ...rows,
-    ],
+    calls: [registryCall(call.function, found.componentId, ...args), ...also],
+    effects: { ...shown.effects, ...effects },
+    rows: [...shown.rows, ...rows],
   }
 }

@@ -1,7 +1,7 @@
 /** What anyone, or a recipient, does with the commons. New awards and limits are in nvm/actions.ts. */
 import { actionCall, defineAction, inOrder, planApprovalOf } from '@nexus/actions/action'
 import type { Asset } from '@nexus/actions/asset'
-import { addressField, amountField, choiceField, hashField } from '@nexus/actions/fields'
+import { addressField, amountField, choiceField, hashField, optionalField } from '@nexus/actions/fields'
 import { amountValue, type Message, refusal } from '@nexus/actions/message'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { encodeFunctionData, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
@@ -134,16 +134,20 @@ export const giveToCommons = defineAction({
     amount: amountField(say('amount'), async (chain, texts) =>
       readAssetOrUnits(chain, await asset.parse(texts['asset'] ?? '', chain, texts)),
     ),
+    source: optionalField(choiceField(say('source'), sourceNames)),
+    origin: optionalField(hashField(say('origin'))),
   },
   async plan(context, input) {
     const { chain } = context
     const token = await readAssetOrUnits(chain, input.asset)
-    const { call, kept, beneficiary } = await planDeposit(chain, token, input.amount, 'gift', zeroHash)
-    const approval = await planApprovalOf(context, { asset: token, spender: call.address, assets: input.amount })
+    const { amount: assets, source = 'gift', origin = zeroHash } = input
+    const { call, kept, beneficiary } = await planDeposit(chain, token, assets, source, origin)
+    const approval = await planApprovalOf(context, { asset: token, spender: call.address, assets })
     const warnings = beneficiary
       ? [say('passedOn', { kept: amountValue(kept, token), to: { account: beneficiary } })]
       : []
-    return { calls: inOrder([...approval, call]), warnings }
+    const effects = { asset: token.address, assets, source, origin, keptAssets: kept, passedAssets: assets - kept }
+    return { calls: inOrder([...approval, call]), warnings, effects }
   },
 })
 

@@ -1,8 +1,8 @@
 /** The steps of an improvement proposal. */
-import { actionCall, defineAction, inOrder } from '@nexus/actions/action'
-import { type ActionField, idField, reasonField, textField, withHint } from '@nexus/actions/fields'
+import { type ActionCall, type ActionContext, actionCall, defineAction, inOrder } from '@nexus/actions/action'
+import { type ActionField, idField, optionalField, reasonField, textField, withHint } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
-import { stringToBytes } from 'viem'
+import { type Hex, stringToBytes } from 'viem'
 import { encodeCalls } from '../calls-file.ts'
 import { contractsOf, type GovernedNetwork } from '../contracts.ts'
 import { say } from '../nvm/messages.ts'
@@ -15,6 +15,24 @@ import { componentRegistry, findNip, type Nip } from './read.ts'
 const MAX_NAME_LENGTH = 60
 
 const nip = idField(say('nip'))
+
+const MAX_URI_LENGTH = 2_000
+
+/** The call that publishes a signed comment, unless it is public. @throws Refusal `bad-comment` */
+async function planSigned(
+  { chain, account: address, signer }: ActionContext,
+  componentId: Hex,
+  text: string | undefined,
+): Promise<ActionCall[]> {
+  if (text === undefined) return []
+  const code = await chain.client.getCode({ address })
+  // An account that only delegates its code (EIP-7702) still has its key.
+  if (!signer || (code && !code.startsWith('0xef0100'))) throw refusal('bad-comment', say('needsKey'))
+  const calls = await planComment(chain, { address, signMessage: signer.signMessage }, componentId, text)
+  return calls.map(call => actionCall(say('publishText'), call))
+}
+
+const reason = optionalField(reasonField(say('reason')))
 
 export const submitNip = defineAction({
   name: 'nvm.submitNip',
@@ -30,21 +48,20 @@ export const submitNip = defineAction({
       type: 'reason',
       maxLength: MAX_TEXT_BYTES,
     } as ActionField<string>,
+    uri: optionalField(textField(say('specUri'), MAX_URI_LENGTH)),
+    reason,
   },
-  async plan({ chain, account }, { spec, version, text }) {
-    const { calls } = await planSubmission(chain, account, {
-      specName: spec,
-      version,
-      text: stringToBytes(text),
-      uri: '',
-    })
-    if (calls.length === 0) throw refusal('bad-nip', say('isPublic'))
-    const submitting = say('submitNipCall', { spec, version })
-    return {
-      calls: inOrder(
-        calls.map(call => actionCall(call.functionName === 'propose' ? submitting : say('publishText'), call)),
-      ),
-    }
+  async plan(context, { spec: specName, version, text, uri = '', reason }) {
+    const draft = { specName, version, text: stringToBytes(text), uri }
+    const { componentId, specHash, calls } = await planSubmission(context.chain, context.account, draft)
+    const effects = { componentId, specName, version, specHash, uri }
+    const submitting = say('submitNipCall', { spec: specName, version })
+    const all = [
+      ...calls.map(call => actionCall(call.functionName === 'propose' ? submitting : say('publishText'), call)),
+      ...(await planSigned(context, componentId, reason)),
+    ]
+    if (all.length === 0) throw refusal('bad-nip', say('isPublic'), { effects })
+    return { calls: inOrder(all), effects }
   },
 })
 
@@ -55,17 +72,15 @@ export const commentOnNip = defineAction({
   who: say('byAnyone'),
   done: say('done'),
   fields: { nip, text: reasonField(say('commentText')) },
-  async plan({ chain, account: address, signer }, input) {
-    const [{ componentId }, code] = await Promise.all([findNip(chain, input.nip), chain.client.getCode({ address })])
-    // An account that only delegates its code (EIP-7702) still has its key.
-    if (!signer || (code && !code.startsWith('0xef0100'))) throw refusal('bad-comment', say('needsKey'))
-    const calls = await planComment(chain, { address, signMessage: signer.signMessage }, componentId, input.text)
-    if (calls.length === 0) throw refusal('bad-comment', say('isPublic'))
-    return { calls: calls.map(call => actionCall(say('publishText'), call)) }
+  async plan(context, { nip: nipId, text }) {
+    const calls = await planSigned(context, (await findNip(context.chain, nipId)).componentId, text)
+    const effects = { nipId, text }
+    if (calls.length === 0) throw refusal('bad-comment', say('isPublic'), { effects })
+    return { calls, effects }
   },
 })
 
-export const withdrawalCall = (network: GovernedNetwork, { nipId, componentId }: Nip) => ({
+const withdrawalCall = (network: GovernedNetwork, { nipId, componentId }: Nip) => ({
   ...componentRegistry(network),
   label: 'withdraw',
   functionName: 'withdraw',
@@ -79,11 +94,12 @@ export const withdrawNip = defineAction({
   about: say('withdrawNipAbout'),
   who: say('withdrawNipWho'),
   done: say('done'),
-  fields: { nip },
-  async plan({ chain, account }, input) {
-    const found = await findNip(chain, input.nip)
-    if (found.author !== account) throw refusal('bad-nip', say('withdrawNipWho'))
-    return { calls: [withdrawalCall(chain, found)] }
+  fields: { nip, reason },
+  async plan(context, { nip: nipId, reason }) {
+    const found = await findNip(context.chain, nipId)
+    if (found.author !== context.account) throw refusal('bad-nip', say('withdrawNipWho'))
+    const calls = [withdrawalCall(context.chain, found), ...(await planSigned(context, found.componentId, reason))]
+    return { calls, effects: { nipId, from: found.state, to: 'withdrawn' } }
   },
 })
 
