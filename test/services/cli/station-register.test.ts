@@ -66,8 +66,17 @@ describe('stations in the register on chain, by command (long)', () => {
     const [sensor, upstream] = ['ARG100, no. 2', '-0.2,35']
     const readLogger = async (id: string) => (await w.look('station', 'site', id)).json().logger
     const left = (await w.act(witness, ...about(sensor))).json().effects.site
-    const told = await w.nexus(witness, ...about(sensor, upstream), ...w.on, '--key-env', 'THE_KEY', '--yes')
-    expect(told.stdout + told.stderr).to.include(`still count for covers on site ${left}`)
+    const refused = await w.nexus(
+      witness,
+      ...about(sensor, upstream),
+      ...w.on,
+      '--key-env',
+      'THE_KEY',
+      '--yes',
+      '--json',
+    )
+    expect(refused.error()).to.deep.include({ code: 'other-site', details: { otherSites: [left] } })
+    await w.act(witness, ...about(sensor, upstream), '--keep-sites')
     expect(await readLogger(left)).not.to.equal(null)
     const { effects } = (await w.act(witness, ...about(sensor, upstream), '--moved')).json()
     expect(await readLogger(left)).to.equal(null)

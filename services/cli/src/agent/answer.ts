@@ -1,11 +1,21 @@
 import { amountText } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import {
+  type Finding,
+  findingError,
+  findingSummary,
+  findRefusal,
+  type Overrides,
+  RULES,
+} from '@nexus/cover/sale/findings'
 import { readEpisodes } from '@nexus/governance/agents/episodes'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { readPremiumAndAllowance } from '@nexus/governance/agents/read-purse'
 import { answerRight, type Purchase, yesCalls } from '@nexus/governance/agents/rights'
 import type { Hex } from '@nexus/kit/canonical'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, type NexusError } from '@nexus/kit/errors'
+import { flagName } from '../shared/define.ts'
 import { followedBy } from '../shared/follow-up.ts'
 import { rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -14,7 +24,15 @@ import { questionAbout } from './question.ts'
 import { answersOf, episodesOf, ownerCall, purseIn, readSigned, requireOwner } from './shared.ts'
 
 /** As the owner: carries out what an agent could not do, or refuses it. The words come from the call, not from the agent. */
-export async function planAnswer(deps: Deps, file: string, id: string, isYes: boolean): Promise<Plan> {
+export const planAnswer = (
+  deps: Deps,
+  file: string,
+  id: string,
+  isYes: boolean,
+  overrides: Overrides = {},
+): Promise<Plan> => planChecked(() => planOnDraft(deps, file, id, isYes, overrides))
+
+async function planOnDraft(deps: Deps, file: string, id: string, isYes: boolean, overrides: Overrides): Promise<Plan> {
   const mandate = await readSigned(file)
   const draft = (await readEpisodes(episodesOf(file))).find(
     ({ hash, episode }) => hash === id.toLowerCase() && episode.kind === 'draft',
@@ -30,7 +48,7 @@ export async function planAnswer(deps: Deps, file: string, id: string, isYes: bo
     const word = earlier.isYes ? 'carried out' : 'refused'
     throw inputError('already-answered', `draft ${id} was ${word} already`, { tx: earlier.tx })
   }
-  const plan = await planAnswerCall(deps, mandate, draft.hash, purchase, isYes)
+  const plan = await planAnswerCall(deps, mandate, draft.hash, purchase, isYes, overrides)
   const episode = {
     kind: isYes ? 'agreed' : 'refused',
     agent,
@@ -42,18 +60,28 @@ export async function planAnswer(deps: Deps, file: string, id: string, isYes: bo
   return { ...plan, ...followedBy({ file: episodesOf(file), episode }) }
 }
 
+/** The owner's yes buys a cover, so it is refused as `nexus pool buy` is. */
+function withRemedy(finding: Finding): NexusError {
+  const { override } = RULES[finding.code]
+  const remedy = override ? `, or add ${flagName(override)} to buy it anyway` : ''
+  return findingError({ ...finding, message: `${findingSummary(finding)}. Refuse the draft${remedy}` })
+}
+
 async function planAnswerCall(
   deps: Deps,
   mandate: SignedMandate,
   draft: Hex,
   purchase: Purchase,
   isYes: boolean,
+  overrides: Overrides,
 ): Promise<Plan> {
   const { cover, coverAssets, holder } = purchase
   const { owner } = mandate.signed
   const pools = coverPoolsOf(deps.network.manifest).address // in a mandate that buys nothing, no signature covers `pools`
   const purse = purseIn(mandate)
-  const { asset, facts } = await questionAbout(deps.network, mandate, purchase)
+  const { asset, facts, findings } = await questionAbout(deps.network, mandate, purchase)
+  const finding = isYes && findRefusal(findings, overrides)
+  if (finding) throw withRemedy(finding)
   const market = { asset: asset.address, pools }
   const state = await readPremiumAndAllowance(deps.network, market, purse, purchase)
   const calls = isYes ? yesCalls(market, purchase, state) : []

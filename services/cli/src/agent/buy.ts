@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { amountText, parseAmount } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import { checkSale } from '@nexus/cover/sale/check-sale'
-import { findingSummary, findRefusal, RULES } from '@nexus/cover/sale/findings'
+import { findingSummary, findRefusal, RULES, requireNoRefusal } from '@nexus/cover/sale/findings'
 import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
 import { addEpisode, type Episode, nextHash } from '@nexus/governance/agents/episodes'
@@ -82,10 +83,9 @@ export async function planPurchase(
       holder,
     })
   const refusal = planned ? await refusalOf(deps, planned, readFunds) : NOT_LISTED
-  const findings =
-    refusal === null
-      ? (await checkSale(deps.network, { coverId: offer.coverId, sumInsuredAssets: coverAssets })).findings
-      : []
+  const readFindings = async () =>
+    (await checkSale(deps.network, { coverId: offer.coverId, sumInsuredAssets: coverAssets })).findings
+  const findings = refusal === null ? await readFindings() : []
   const finding = findRefusal(findings)
   const because = finding ? findingSummary(finding) : refusal
   const title = `Insure ${amountText(coverAssets, asset)} for ${holder}`
@@ -103,8 +103,16 @@ export async function planPurchase(
   }
   const warnings = findings.map(findingSummary)
   const bond = await describeSellerBond(deps.network, cover)
+  const { calls } = await planChecked(
+    async () => ({ calls: planned ? [planned] : [] }),
+    // A second plan would write a draft.
+    () =>
+      readFindings()
+        .then(requireNoRefusal)
+        .then(() => null),
+  )
   return {
-    calls: planned ? [planned] : [],
+    calls,
     effects: { ...request, episode: hash, warnings },
     text: rows(title, [
       ['cover', words],

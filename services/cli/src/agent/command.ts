@@ -68,8 +68,12 @@ const commands = {
     description: 'As the owner: carry out a draft of the agent. Shows first what it does, in words made from the call.',
     example: `mandate.json ${COVER}`,
     args: { mandate, draft },
+    options: {
+      allowUnmeasured: flag('Buy although operators will not measure the cover, so that it may never pay'),
+      beyondBonds: flag('For plans: also if all of them together could pay more than the operators would lose'),
+    },
     ...purseSettings,
-    plan: ({ mandate, draft }, deps) => planAnswer(deps, mandate, draft, true),
+    plan: (input, deps) => planAnswer(deps, input.mandate, input.draft, true, input),
   }),
   refuse: transaction({
     description: 'As the owner: refuse a draft of the agent, so that nobody can carry it out any more',

@@ -23,6 +23,7 @@ import type { Row } from '../shared/output.ts'
 export interface Question {
   asset: Asset
   doesAgentGain: boolean
+  findings: Finding[]
   /** Warnings come first. */
   facts: Row[]
 }
@@ -50,7 +51,7 @@ export async function questionAbout(
     ...findingRows('warning', 'note'),
     ['cover', `${offer.coverId}, which your mandate ${isListed ? 'lists' : 'does not list'}`],
   ]
-  return { asset: pool.asset, doesAgentGain: gains.length > 0, facts }
+  return { asset: pool.asset, doesAgentGain: gains.length > 0, findings, facts }
 }
 
 /** The facts about an entry of `buy`, before the owner signs it. */

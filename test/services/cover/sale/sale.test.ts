@@ -135,7 +135,7 @@ describe('opening pools and selling covers (long)', () => {
         }
       })
 
-    it("warns an agent's owner, who can still agree", async () => {
+    it("refuses an agent's owner too, unless she accepts the risk", async () => {
       const [cover, holder] = [market.cover('unread'), holderFor('MCP')]
       const { draft, because } = await assistant.ask('buy_cover', {
         cover,
@@ -145,14 +145,11 @@ describe('opening pools and selling covers (long)', () => {
       })
       expect(because).to.equal('operators will not measure this cover, so it would pay nothing')
       const sending = [...world.on, '--key-env', 'THE_KEY', '--yes']
-      const { stdout, stderr } = await world.nexus(
-        owner,
-        'agent',
-        'agree',
-        world.file('assistant.json'),
-        draft,
-        ...sending,
-      )
+      const agree = ['agent', 'agree', world.file('assistant.json'), draft, ...sending]
+      const { code, message } = (await world.nexus(owner, ...agree)).error()
+      expect([code, await market.insured(holder, cover)]).to.deep.equal(['not-measured', 0n])
+      expect(message).to.include('add --allow-unmeasured')
+      const { stdout, stderr } = await world.nexus(owner, ...agree, '--allow-unmeasured')
       expect(stdout + stderr).to.match(/WARNING +operators will not measure/)
       expect(await market.insured(holder, cover)).to.equal(SUM_ASSETS)
     })

@@ -19,15 +19,25 @@ export const announce = transaction({
     sensor: required('text', 'Make, type and serial number of the sensor; only its hash goes on chain'),
     ...metricOption,
     moved: flag('The logger has left your other sites: from now on, its readings do not count there'),
+    keepSites: {
+      ...flag('The logger has not moved, and its readings still count for your other sites'),
+      conflicts: 'moved',
+    },
     devices: withDefault(optional('file', 'The file devices.json of the gateway'), 'station/devices.json'),
   },
-  async plan({ name, place, sensor, metric, moved, devices }, { network, account }): Promise<NamedPlan> {
+  async plan({ name, place, sensor, metric, moved, keepSites, devices }, { network, account }): Promise<NamedPlan> {
     const device = readDevices(devices).find(one => one.name === name)
     if (!device?.key) throw inputError('unknown-device', `${devices} has no device "${name}" with a key`, { name })
     const owner = account.address
     const logger = { id: device.id, key: device.key, signedBy: device.signedBy }
     const announcement = { owner, name, place: parsePlace(place), logger, metric, sensor, isMoved: moved }
     const { site, calls, otherSites } = await withChainErrors(() => prepareAnnouncement(network, announcement))
+    if (otherSites.length > 0 && !moved && !keepSites)
+      throw inputError(
+        'other-site',
+        `the readings of this logger count for covers on site ${otherSites.join(' and ')}, which they could pay wrongly from now on. If it has moved, add --moved. If it still measures there, add --keep-sites`,
+        { otherSites },
+      )
     return {
       title: `Register station ${name}`,
       calls,
@@ -43,7 +53,7 @@ export const announce = transaction({
         ...otherSites.map((other): [string, string] =>
           moved
             ? ['leaves', `${other}: give the new site to whoever has a cover or a warning on that one`]
-            : ['warning', `its readings still count for covers on site ${other}. If it has left that, add --moved`],
+            : ['stays at', `${other}: its readings still count for covers there`],
         ),
       ],
     }
