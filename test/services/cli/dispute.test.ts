@@ -1,7 +1,11 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { writeManifest } from '@nexus/chain/manifest'
 import { listCommitteeHolds } from '@nexus/governance/disputes/committee-holds'
+import { prepareWriteAction } from '@nexus/lib/actions/write-action'
+import { sendPrepared } from '@nexus/lib/write'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
@@ -113,6 +117,43 @@ describe('a dispute by command (long)', () => {
     expect(held).to.include({ state: 'disputed', holdAssets: null })
     expect(Date.parse(held.finalAt) - Date.parse(finalAt)).to.equal(14 * DAY * 1_000)
     expect(await failing(household, 'hold', fourth, ...WHY)).to.deep.equal([2, 'not-brief'])
+  })
+
+  it('is checked again after its confirmation, so that nothing is approved for evidence that is disputed by then', async () => {
+    const [aepId, late] = [keccak256(stringToHex('raced')), accounts.keeper]
+    await anchorReport(w, { ...report, aepRoot: aepId, from: report.from - 9 * DAY, sequence: 9 }, { signing: 5 })
+    await w.rpc.send(late, { ...token, functionName: 'mint', args: [late.address, BOND] })
+    const countSent = () => w.rpc.client.getTransactionCount({ address: late.address })
+    const before = await countSent()
+    const sender = { manifest: w.manifest, account: late.address }
+    const args = { aepId, reason: 'It rained' }
+    const { calls } = await prepareWriteAction(w.rpc.client, { ...sender, actionName: 'dispute.open', args })
+
+    const onTerminal = ['--import', 'data:text/javascript,process.stdin.isTTY=true', 'services/cli/src/main.ts']
+    const command = spawn(
+      process.execPath,
+      [...onTerminal, 'dispute', 'open', aepId, ...WHY, ...w.on, '--key-env', 'KEY'],
+      {
+        env: { ...process.env, KEY: late.privateKey },
+      },
+    )
+    const ended = once(command, 'close')
+    let said = ''
+    const asked = new Promise(resolve =>
+      command.stderr.on('data', data => {
+        said += data
+        if (said.includes('Send this?')) resolve(undefined)
+      }),
+    )
+    await Promise.race([asked, ended])
+    await w.act(governor, 'dispute', 'open', aepId, ...WHY)
+    command.stdin.end('y\n')
+    expect([(await ended)[0], said.includes('Send this?')], said).to.deep.equal([2, true])
+    expect(said).to.include('not-disputable')
+
+    const refused = await sendPrepared(w.rpc.client, { ...sender, calls }).catch(error => error)
+    expect([refused.code, await countSent()]).to.deep.equal(['not-disputable', before])
+    await w.act(governor, 'dispute', 'rule', aepId, '--void', ...WHY)
   })
 
   it('comes too late once the evidence is final, and needs evidence that exists', async () => {

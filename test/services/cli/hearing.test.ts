@@ -199,7 +199,8 @@ describe('rulings and hearings on evidence (long)', () => {
   it('let the admin overrule all findings before the hand-over; their hold outlasts a ruling on another pack', async () => {
     const [heard, other] = [await anchored('heard while open'), await anchored('disputed in vain')]
     await w.act(stranger, 'dispute', 'open', other, ...WHY)
-    expect(await w.read('dispute', 'hear', heard, '--dry-run')).to.include('voids it and holds its committee')
+    const keyless = await w.nexus(stranger, 'dispute', 'hear', heard, ...w.on, '--dry-run')
+    expect(keyless.stderr).to.include('voids it and holds its committee')
     expect((await w.act(stranger, 'dispute', 'hear', heard)).json().effects).to.include({
       feeAssets: `${150n * UNIT}`,
       bondAssets: `${150n * UNIT}`,

@@ -27,13 +27,11 @@ const fund = declaredCommand(giveToCommons, {
     ),
     ...assetOptions,
   },
-  read: async (input, { network }) => ({
-    asset: (await assetOf(network, input)).address,
-    source: input.source?.source,
-  }),
-  show: ({ planned: { effects } }) => ({
+  read: async (input, deps) => ({ ...(await readToken(input, deps)), source: input.source?.source }),
+  show: ({ planned: { effects }, read }) => ({
     rows: [
       ['source', effects.source],
+      ['kept', amountText(effects.keptAssets, read.token)],
       ['origin', effects.origin],
     ],
   }),

@@ -98,6 +98,7 @@ const advance = declaredCommand(advanceHearing, {
   ...onHearing,
   description:
     'Draw the panel of a hearing, have its votes counted, or execute a finding that nobody overruled in time. Anyone can do this.',
+  sender: 'anyone',
   onRefusal: advising(requireAdvance),
 })
 

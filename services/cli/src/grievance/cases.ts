@@ -151,6 +151,7 @@ export const cases = {
   advance: declaredCommand(advanceCase, {
     ...onCase,
     description: 'Move a case to its next state once its deadline has passed. Anyone can do this.',
+    sender: 'anyone',
   }),
   cite,
   strike,

@@ -38,10 +38,6 @@ export interface NamedCall {
   args: readonly unknown[]
 }
 
-/** The calls of a declared action, for a command that can print them with `--as-calls`. */
-export const toNamedCalls = (contract: ContractName, calls: readonly PlannedCall[]): NamedCall[] =>
-  calls.map(({ functionName, args }) => ({ contract, function: functionName, args }))
-
 export interface NamedPlan
   extends Pick<Plan, 'json' | 'followUp' | 'nextStep' | 'readTypedData' | 'isReplanned' | 'verify'> {
   title: string
