@@ -26,7 +26,7 @@ export async function checkCommittee(network: DeployedNetwork): Promise<Finding>
     return bad(
       'committee',
       'no operators sign evidence, so no cover can pay',
-      `each of at least four runs \`nexus operator init\`; then ${byRole(network, `nexus deploy operators ${FILES}`)}`,
+      `each of at least four runs \`nexus node add relayer\`; then ${byRole(network, `nexus deploy operators ${FILES}`)}`,
     )
   if ((await readClosedVersions(network)).has(committee.configVersion))
     return bad(
@@ -69,6 +69,6 @@ export async function checkStores({ manifest }: DeployedNetwork): Promise<Findin
   return bad(
     'stores',
     'the manifest names no public store, so strangers cannot check a payout',
-    `operators add --publish and --public-url to \`nexus operator init\`; then \`nexus deploy stores ${FILES}\``,
+    `operators add --publish and --public-url to \`nexus node add relayer\`; then \`nexus deploy stores ${FILES}\``,
   )
 }

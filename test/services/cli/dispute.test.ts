@@ -119,43 +119,6 @@ describe('a dispute by command (long)', () => {
     expect(await failing(household, 'hold', fourth, ...WHY)).to.deep.equal([2, 'not-brief'])
   })
 
-  it('is checked again after its confirmation, so that nothing is approved for evidence that is disputed by then', async () => {
-    const [aepId, late] = [keccak256(stringToHex('raced')), accounts.keeper]
-    await anchorReport(w, { ...report, aepRoot: aepId, from: report.from - 9 * DAY, sequence: 9 }, { signing: 5 })
-    await w.rpc.send(late, { ...token, functionName: 'mint', args: [late.address, BOND] })
-    const countSent = () => w.rpc.client.getTransactionCount({ address: late.address })
-    const before = await countSent()
-    const sender = { manifest: w.manifest, account: late.address }
-    const args = { aepId, reason: 'It rained' }
-    const { calls } = await prepareWriteAction(w.rpc.client, { ...sender, actionName: 'dispute.open', args })
-
-    const onTerminal = ['--import', 'data:text/javascript,process.stdin.isTTY=true', 'services/cli/src/main.ts']
-    const command = spawn(
-      process.execPath,
-      [...onTerminal, 'dispute', 'open', aepId, ...WHY, ...w.on, '--key-env', 'KEY'],
-      {
-        env: { ...process.env, KEY: late.privateKey },
-      },
-    )
-    const ended = once(command, 'close')
-    let said = ''
-    const asked = new Promise(resolve =>
-      command.stderr.on('data', data => {
-        said += data
-        if (said.includes('Send this?')) resolve(undefined)
-      }),
-    )
-    await Promise.race([asked, ended])
-    await w.act(governor, 'dispute', 'open', aepId, ...WHY)
-    command.stdin.end('y\n')
-    expect([(await ended)[0], said.includes('Send this?')], said).to.deep.equal([2, true])
-    expect(said).to.include('not-disputable')
-
-    const refused = await sendPrepared(w.rpc.client, { ...sender, calls }).catch(error => error)
-    expect([refused.code, await countSent()]).to.deep.equal(['not-disputable', before])
-    await w.act(governor, 'dispute', 'rule', aepId, '--void', ...WHY)
-  })
-
   it('comes too late once the evidence is final, and needs evidence that exists', async () => {
     const late = keccak256(stringToHex('late'))
     expect(await failing(household, 'open', late, ...WHY)).to.deep.equal([2, 'no-such-evidence'])
@@ -188,6 +151,43 @@ describe('a dispute by command (long)', () => {
     expect(await listHolds()).to.deep.equal([])
     await w.clock.moveBy(3 * DAY)
     expect(await stateOf(held)).to.equal(3)
+  })
+
+  it('is checked again after its confirmation, so that nothing is approved for evidence that is disputed by then', async () => {
+    const [aepId, late] = [keccak256(stringToHex('raced')), accounts.keeper]
+    await anchorReport(w, { ...report, aepRoot: aepId, from: report.from - 4 * DAY, sequence: 7 }, { signing: 5 })
+    await w.rpc.send(late, { ...token, functionName: 'mint', args: [late.address, BOND] })
+    const countSent = () => w.rpc.client.getTransactionCount({ address: late.address })
+    const before = await countSent()
+    const sender = { manifest: w.manifest, account: late.address }
+    const args = { aepId, reason: 'It rained' }
+    const { calls } = await prepareWriteAction(w.rpc.client, { ...sender, actionName: 'dispute.open', args })
+
+    const onTerminal = ['--import', 'data:text/javascript,process.stdin.isTTY=true', 'services/cli/src/main.ts']
+    const command = spawn(
+      process.execPath,
+      [...onTerminal, 'dispute', 'open', aepId, ...WHY, ...w.on, '--key-env', 'KEY'],
+      {
+        env: { ...process.env, KEY: late.privateKey },
+      },
+    )
+    const ended = once(command, 'close')
+    let said = ''
+    const asked = new Promise(resolve =>
+      command.stderr.on('data', data => {
+        said += data
+        if (said.includes('Send this?')) resolve(undefined)
+      }),
+    )
+    await Promise.race([asked, ended])
+    await w.act(governor, 'dispute', 'open', aepId, ...WHY)
+    command.stdin.end('y\n')
+    expect([(await ended)[0], said.includes('Send this?')], said).to.deep.equal([2, true])
+    expect(said).to.include('not-disputable')
+
+    const refused = await sendPrepared(w.rpc.client, { ...sender, calls }).catch(error => error)
+    expect([refused.code, await countSent()]).to.deep.equal(['not-disputable', before])
+    await w.act(governor, 'dispute', 'rule', aepId, '--void', ...WHY)
   })
 
   it('is rewarded once the operators who signed have lost their bonds', async () => {

@@ -234,7 +234,7 @@ describe('rulings and hearings on evidence (long)', () => {
     expect([(await show(other)).state, await lostBonds()]).to.deep.equal(['upheld', 0])
     const again = await w.nexus(stranger, 'dispute', 'hear', heard, ...w.on, '--key-env', 'THE_KEY', '--dry-run')
     expect(again.stderr)
-      .to.match(/bond +150 nxUSD/)
+      .to.match(/a bond of 150 nxUSD/)
       .and.to.include('unless overruled by the admin')
       .and.to.include('places no new hold')
       .and.to.include('pays unless somebody disputes it')

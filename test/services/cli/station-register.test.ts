@@ -194,7 +194,7 @@ describe('stations in the register on chain, by command (long)', () => {
       [checker, '-0.19,34.92'],
       [witness, '-0.20,34.92'],
     ] as const)
-      others.push((await w.act(who, ...about('ARG100', place))).json().effects.site)
+      others.push((await w.act(who, ...about('ARG100', place), '--keep-sites')).json().effects.site)
     const [own = '', second = '', third = ''] = others
     for (const [sites, template, code] of [
       [[site, zeroHash], 'drought', 'unknown-site'],
@@ -264,7 +264,7 @@ describe('stations in the register on chain, by command (long)', () => {
       const folder = w.file(who.address)
       await mkdir(folder)
       writeBridge(folder, { devices: [{ name: 'ahero' }], listen: { host: '127.0.0.1', port: 0 } })
-      await w.act(who, ...about('ARG100', place).slice(0, -1), `${folder}/devices.json`)
+      await w.act(who, ...about('ARG100', place).slice(0, -1), `${folder}/devices.json`, '--keep-sites')
       const { findings } = await checkSale(
         { client: w.rpc.client, manifest: w.manifest },
         { coverId, sumInsuredAssets: null },

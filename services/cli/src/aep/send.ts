@@ -16,7 +16,7 @@ export const sendOptions = {
   wait: withDefault(optional('seconds', 'How long to wait'), '60'),
   certificates: optional(
     'folder',
-    'Folder of an operator, as `nexus operator init` wrote it: its certificate opens the relayers of its committee',
+    'Folder of an operator, as `nexus node add relayer` wrote it: its certificate opens the relayers of its committee',
   ),
   ...jsonOption,
 }
@@ -68,7 +68,7 @@ function transportWith(folder: string): Transport {
     return httpTransport(tls, { acceptsMoved: true })
   } catch (cause) {
     const { certificate, certificateKey, authorities } = operatorFiles
-    const message = `cannot use the certificates in ${folder}: ${(cause as Error).message}. Expected ${certificate}, ${certificateKey} and ${authorities}, as \`nexus operator init\` writes them for an https URL`
+    const message = `cannot use the certificates in ${folder}: ${(cause as Error).message}. Expected ${certificate}, ${certificateKey} and ${authorities}, as \`nexus node add relayer\` writes them for an https URL`
     throw inputError('bad-certificates', message, { folder }, cause)
   }
 }

@@ -90,7 +90,7 @@ const operators = action({
   description:
     'Announce the oracle operators with your own key, before the powers are handed over. Needs the role ANNOUNCING, which the account that deployed has. The first operators begin at once, later ones after a challenge window.',
   example: `operators/*.json ${sending}`,
-  args: { files: requiredList('file', 'operator.json of each, as `nexus operator init` wrote it') },
+  args: { files: requiredList('file', 'operator.json of each, as `nexus node add relayer` wrote it') },
   options: {
     ...safeOptions,
     ...writeOptions,

@@ -8,6 +8,7 @@ const CONFIG = 'keeper/keeper.json'
 
 const definition = action({
   description: 'The same as `nexus node doctor` for a keeper. It changes nothing; exit status 3 if something is wrong.',
+  isHidden: true,
   example: `--config ${CONFIG}`,
   options: { config: optional('file', `Configuration of the keeper (default: "${CONFIG}")`), ...jsonOption },
   async run(_, command) {

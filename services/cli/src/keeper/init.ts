@@ -38,7 +38,7 @@ const definition = action({
         '',
         'Next:',
         `  1. Send some ${currencyName(manifest.chainId)} to ${made.address}, which pays for transactions.`,
-        `  2. Check everything: nexus keeper doctor --config ${made.config}`,
+        `  2. Check everything: nexus node doctor --config ${made.config}`,
         `  3. Start the keeper: nexus keeper --config ${made.config}`,
         `  4. Copy each list of households to ${path.join(made.folder, 'lists')}, at any time.`,
       ].join('\n'),

@@ -61,7 +61,8 @@ const lists = {
   pools: list({
     description: 'List pools with their capital, premiums and payouts.',
     example: '--order-by payouts',
-    orders: directoryOrders.pools,
+    // The newest come first, as in `nexus pool list`.
+    orders: ['newest', ...directoryOrders.pools.filter(order => order !== 'newest')],
     options: { anyToken },
     read: (directory, input) => directory.pools({ ...input, assets: input.anyToken && 'any' }),
     line: poolLine,

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { gateway } from '@nexus/edge-bridge/role'
 import { sendTestAlert } from '@nexus/runtime/doctor/alerts'
 import { runOnce } from '@nexus/runtime/doctor/check'
 import { bad, type Finding, unknown } from '@nexus/runtime/doctor/finding'
@@ -9,6 +10,7 @@ import { checkAlerts, readNodeConfig } from '@nexus/runtime/node/config'
 import { NODE_FILE } from '@nexus/runtime/service/config'
 import { errorFields } from '@nexus/runtime/service/log'
 import { emitFindings } from '../shared/findings.ts'
+import { examineGateway } from '../station/examine.ts'
 import { checkBackupBucket } from './backup-bucket.ts'
 import { checkFilesOf, examineService, findingsOf } from './examine.ts'
 import { roleOf, roles, servicesOf } from './roles.ts'
@@ -21,7 +23,10 @@ export async function examineNode(options: {
   json?: true
 }): Promise<void> {
   const { dir, config = onlyServiceIn(dir), json } = options
-  if (config !== undefined) return examineService(roleOf(config), config, json)
+  if (config !== undefined) {
+    const role = roleOf(config)
+    return role === gateway ? examineGateway(config, json) : examineService(role, config, json)
+  }
   const shared = createSharedChecks()
   const services = await Promise.all(
     servicesOf(dir, readNodeConfig(dir)).map(async ({ name, role, configFile }) => ({

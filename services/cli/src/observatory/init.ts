@@ -47,7 +47,7 @@ export const init = action({
         `New observatory in ${made.folder}. It has no key and pays nothing.`,
         '',
         'Next:',
-        `  1. Check everything: nexus observatory doctor --config ${made.config}`,
+        `  1. Check everything: nexus node doctor --config ${made.config}`,
         `  2. Start it: nexus observatory --config ${made.config}`,
       ].join('\n'),
     )

@@ -4,6 +4,7 @@ import { configOptions } from './options.ts'
 
 export const backup = action({
   description: 'The same as `nexus node backup --config`',
+  isHidden: true,
   example: '--config operator/relayer.json --out /mnt/backup/2027-03-01',
   options: { ...configOptions, out: required('folder', 'New folder for the copy') },
   run: async input => (await import('../node/backup.ts')).backUpNode({ ...input, dir: '' }),
@@ -11,6 +12,7 @@ export const backup = action({
 
 export const restore = action({
   description: 'The same as `nexus node restore` for one service, and it copies the passphrase into the new folder',
+  isHidden: true,
   example: '/mnt/backup/2027-03-01 --passphrase passphrase --dir operator',
   args: { from: required('backup', 'Folder from `nexus operator backup`') },
   options: {

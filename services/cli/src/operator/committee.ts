@@ -8,7 +8,7 @@ export const committee = action({
   description:
     'Print the call that announces a committee, for `nexus nvm open --calls`. It replaces the whole committee, so give the file of each member. Then list their stores with `nexus deploy stores`.',
   example: 'operators/*.json --active-from 2027-03-01T00:00:00Z > calls.json',
-  args: { files: requiredList('file', 'operator.json of each member, as `nexus operator init` wrote it') },
+  args: { files: requiredList('file', 'operator.json of each member, as `nexus node add relayer` wrote it') },
   options: {
     activeFrom: required(
       'time',

@@ -25,6 +25,8 @@ export interface Spec<A extends Fields, O extends Fields> {
   options?: O
   /** The command serves frozen contracts only. The help lists it apart. */
   legacy?: true
+  /** Another command does the same, and the manual teaches that one. So the help and the reference leave this one out. */
+  isHidden?: true
   /** Text at the end of the help, before the example. */
   moreHelp?: string
   commands?: Record<string, Definition>
@@ -34,6 +36,8 @@ export interface Spec<A extends Fields, O extends Fields> {
 
 /** The names of the declared actions of each command that has some. */
 export const actionsOf = new WeakMap<Command, readonly string[]>()
+
+export const hiddenCommands = new WeakSet<Command>()
 
 export const LEGACY_HEADING = 'For earlier contracts:'
 
@@ -78,6 +82,7 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
         command,
         spec.actions.map(({ name }) => name),
       )
+    if (spec.isHidden) hiddenCommands.add(command)
     if (spec.legacy) command.helpGroup(LEGACY_HEADING)
     if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
     withExample(command, [...shownPath(path), spec.example].join(' ').trim())
@@ -133,7 +138,7 @@ export const group =
     const built = Object.entries(commands).map(([name, define]) => define([...path, name]))
     const isLegacy = (one: Command) => Number(one.helpGroup() === LEGACY_HEADING)
     for (const one of built.sort((a, b) => isLegacy(a) - isLegacy(b)))
-      command.addCommand(one, { isDefault: one.name() === defaultName })
+      command.addCommand(one, { isDefault: one.name() === defaultName, hidden: hiddenCommands.has(one) })
     return command
   }
 

@@ -5,15 +5,14 @@ import { STICK_FOLDER } from '@nexus/edge-bridge/uplinks/stick-files'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { newFolder } from '@nexus/runtime/files/new-folder'
-import type { Role } from '@nexus/runtime/node/role'
 import type { Command } from 'commander'
-import { examineService } from '../node/examine.ts'
 import { addressOf } from '../shared/address.ts'
 import { action } from '../shared/define.ts'
 import { flag, type Input, optional, repeated, required, withDefault } from '../shared/fields.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { followPracticeClock } from '../shared/practice.ts'
 import { deliver } from './deliver.ts'
+import { examineGateway } from './examine.ts'
 import { stationGroup } from './loggers.ts'
 import { gatewayOptions } from './options.ts'
 
@@ -101,13 +100,10 @@ export const run = action({
 export const doctor = action({
   description:
     'The same as `nexus node doctor` for a gateway. It changes nothing; exit status 3 if something is wrong.',
+  isHidden: true,
   example: '--dir gateway',
   options: gatewayOptions,
-  async run({ dir, json }) {
-    const clock = await followPracticeClock()
-    const role: Role = { ...gateway, doctor: (file, shared) => gateway.doctor(file, shared, clock) }
-    return examineService(role, path.join(dir, gateway.file), json)
-  },
+  run: ({ dir, json }) => examineGateway(path.join(dir, gateway.file), json),
 })
 
 /** The group without the commands that need a chain, so that a running gateway does not hold them in memory. */

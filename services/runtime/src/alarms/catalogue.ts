@@ -528,7 +528,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     opcua: {
       when: 'No connection, another certificate, a refused login, a wrong clock, or the client could not be fetched.',
       remedy:
-        'Run `nexus station doctor`, which tests the connection. Confirm a new certificate on the server before you change `serverSha256`.',
+        'Run `nexus node doctor`, which tests the connection. Confirm a new certificate on the server before you change `serverSha256`.',
     },
     'opcua-node': {
       when: 'A status other than `Good`, a stale value, no number, an unknown namespace, or another unit.',
@@ -574,7 +574,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     },
     'not-sent': {
       when: 'Nothing has reached a receiver for three hours; 45 days where sticks are the only path.',
-      remedy: 'Test each path with `nexus station doctor`, or carry the readings on a stick. They stay on the gateway.',
+      remedy: 'Test each path with `nexus node doctor`, or carry the readings on a stick. They stay on the gateway.',
     },
     'not-taken': {
       when: 'A receiver refuses a device, whose readings stay on the gateway.',
@@ -602,7 +602,7 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     warning: {
       when: 'A warning has begun, its table is stale or unreadable, or its gauges, list of people, SMS or siren fail.',
       remedy:
-        'Run `nexus station warnings`, and reach by phone or on foot whoever was missed. `nexus station doctor` finds the part that fails.',
+        'Run `nexus station warnings`, and reach by phone or on foot whoever was missed. `nexus node doctor` finds the part that fails.',
     },
   },
 }
