@@ -32,6 +32,8 @@ export interface ActionContext {
   account: Address
   /** For an action that needs the account's signature beside its transactions. Not every account has one. */
   signer?: ActionSigner | undefined
+  /** A dry run shows the price also to an account that cannot pay it yet. */
+  ignoresBalance?: boolean | undefined
 }
 
 export interface ActionSigner {
@@ -96,11 +98,15 @@ export const actionCall = (sentence: Message, call: Omit<ActionCall, 'sentence' 
 })
 
 /** The approval that a payment needs, if any. @throws Refusal `not-enough` */
-export async function planApprovalOf({ chain, account }: ActionContext, payment: Payment): Promise<ActionCall[]> {
+export async function planApprovalOf(
+  { chain, account, ignoresBalance }: ActionContext,
+  payment: Payment,
+): Promise<ActionCall[]> {
   const { asset, spender, assets } = payment
   const amount = amountValue(assets, asset)
   const { balance, approval } = await paymentOf(chain, account, payment)
-  if (balance < assets) throw refusal('not-enough', say('lacksMoney', { amount, balance: amountValue(balance, asset) }))
+  if (balance < assets && !ignoresBalance)
+    throw refusal('not-enough', say('lacksMoney', { amount, balance: amountValue(balance, asset) }))
   return approval ? [actionCall(say('approve', { amount, spender: { account: spender } }), approval)] : []
 }
 

@@ -158,7 +158,7 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
   it('warns before a complaint that nobody can hear, and before a hand-over that comes too early', async () => {
     await writeFile(file('early.txt'), 'No payout.\n')
     const open = ['grievance', 'open', '--respondent', insurer.address, '--claim-file', 'early.txt', '--dry-run']
-    expect((await attempt(deployer, ...open)).stderr).to.match(/warning +a panel needs 3 arbiters, and 0 can be drawn/)
+    expect((await attempt(deployer, ...open)).stderr).to.match(/warning +A panel needs 3 arbiters, and 0 can be drawn/)
     await writeSeats()
     const { stderr } = await attempt(deployer, 'deploy', 'hand-over', 'seats.json', '--dry-run')
     expect(stderr).to.match(/takes a vote of the seats.*✗ committee +no operators.*✗ credentials +0 arbiters/s)

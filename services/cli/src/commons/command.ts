@@ -27,6 +27,7 @@ const fund = declaredCommand(giveToCommons, {
     ),
     ...assetOptions,
   },
+  context: ({ dryRun }) => ({ ignoresBalance: dryRun }),
   read: async (input, deps) => ({ ...(await readToken(input, deps)), source: input.source?.source }),
   show: ({ planned: { effects }, read }) => ({
     rows: [

@@ -11,11 +11,6 @@ import { readGrievanceToken } from '../accounts.ts'
 import { grievanceContracts } from '../contracts.ts'
 import { say } from '../messages.ts'
 
-export interface CaseContext extends ActionContext {
-  /** A dry run shows the price also to an account that cannot pay it yet. */
-  ignoresBalance?: boolean | undefined
-}
-
 /** Of errors whose last value is a time. */
 const timeIn = (args: readonly string[]) => ({ time: { at: Number(args.at(-1)) } })
 
@@ -75,7 +70,7 @@ export async function requireAccepted(context: ActionContext, call: ActionCall):
 
 /** The checked call, after the approval of what it takes from the account. @throws Refusal `would-revert` */
 export async function planCall(
-  context: CaseContext,
+  context: ActionContext,
   sentence: Message,
   request: Parameters<typeof actionCall>[1],
   assets = 0n,
@@ -87,7 +82,7 @@ export async function planCall(
 
 /** @throws Refusal `would-revert` if the account lacks the money */
 export async function withApproval(
-  { chain, account, ignoresBalance }: CaseContext,
+  { chain, account, ignoresBalance }: ActionContext,
   call: ActionCall,
   assets: bigint,
 ): Promise<ActionCall[]> {
