@@ -148,7 +148,9 @@ export async function attacksOn(mandate: SignedMandate, means: Means): Promise<A
       redeem([allowed], {
         ...right,
         caveats: right.caveats.map((other, at) =>
-          at === n ? { ...one, terms: `${one.terms.slice(0, -2)}ff` as Hex } : other,
+          at === n
+            ? { ...one, terms: `${one.terms.slice(0, -2)}${one.terms.endsWith('ff') ? '00' : 'ff'}` as Hex }
+            : other,
         ),
       }),
     ]),
