@@ -42,6 +42,7 @@ import {
 } from './steps/growth.ts'
 import { planArbiterIssuers } from './steps/issuers.ts'
 import { planKeys } from './steps/keys.ts'
+import { planListing } from './steps/listing.ts'
 import { planEndpoints, planNode, planServices, RESTART } from './steps/node.ts'
 import { planOfficers } from './steps/officers.ts'
 import { planPayments } from './steps/payments.ts'
@@ -107,6 +108,7 @@ const networkSteps: readonly Step[] = [
   withNode(planRunner),
   withOracle(planArbiterIssuers),
   planAnyArbiters,
+  inEachGeneration(planListing),
   planSeats,
   planContacts,
   planAnyArbiters,

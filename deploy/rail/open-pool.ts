@@ -57,6 +57,14 @@ export async function openPool(world: RailWorld, pool: RailPool, treasury: Addre
     return deps.preparePool(clerk, folder.at(name))
   }
   const { poolId, calls, warnings } = await prepare({ withGauges: true }).catch(error => {
+    // Apply writes the pool file, so its own remedies would not last.
+    if (error instanceof NexusError && error.code === 'underpriced')
+      throw inputError(
+        error.code,
+        `the pool ${pool.name} would earn less than its expected loss: raise the "loadings" of its playbook`,
+        error.details,
+        error,
+      )
     if (!(error instanceof NexusError) || error.code !== 'rehearsal-failed') throw error
     // A refusal, also for a host that is down: the rail's other business goes on.
     if (!isOnGauges) throw inputError(error.code, error.message, {}, error)

@@ -30,11 +30,11 @@ describe('the catalogue of packs', function () {
     await world.look('cover', 'new', design, 'gauge=north', '--pack', 'lakes@1.0.0', '--from', '2022-01', ...terms)
     const sale = `--year 2027 --asset nxUSD --manager ${seller.address} --starts-at 2027-01-02 --complaint-bond 0`
     await world.nexus(seller, 'cover', 'pool', design, ...sale.split(' '), '--out', pool)
-    const { poolId } = (await world.act(seller, 'pool', 'create', pool)).json().effects
+    const { poolId } = (await world.act(seller, 'pool', 'create', '--allow-unmeasured', pool)).json().effects
     await world.act(seller, 'deploy', 'mint', seller.address, '--amount', '9000 nxUSD')
     await world.act(seller, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(Date.parse('2027-01-02') / 1000)
-    await world.act(seller, 'pool', 'buy', poolId, '--offer', '0', '--amount', '750 nxUSD')
+    await world.act(seller, 'pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--amount', '750 nxUSD')
   }
 
   before(async function () {

@@ -41,7 +41,7 @@ describe('the pages follow people through a season', () => {
         ...(await createOffers({ design, history, year: 2020 })).offers.map(one => ({ ...one, premiumPercent })),
       )
     }
-    const pool = { asset: 'nxUSD', startsAt, complaintBond: '0', manager, offers }
+    const pool = { asset: 'nxUSD', startsAt, complaintBond: '0', manager, offers, isCapitalGift: true }
     return (
       await openPool(rpc.walletOf(who), { manifest: run.manifest, pool, skipRehearsal: true, allowUnmeasured: true })
     ).poolId

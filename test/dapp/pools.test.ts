@@ -290,6 +290,7 @@ describe('the pages of pools and their covers', () => {
       complaintBond: '0',
       paysDuringDispute: true,
       shares: [{ kind: 'commission', account: farmer.address, percent: 12.5 }] as const,
+      isCapitalGift: true, // the price does not pay for the commission
       sources: { 'b-long-rains-b': history },
       offers: offers.map(offer => ({ ...offer, sponsor: { account: depositor.address, percent: 40 } })),
     }
@@ -345,6 +346,7 @@ describe('the pages of pools and their covers', () => {
       complaintBond: '0',
       sources: { rain: history },
       offers: offers.map(offer => ({ ...offer, premiumPercent: 30 })),
+      isCapitalGift: true, // the premium is a round number, and no price
     }
     const { poolId } = await openPool(curator, { manifest, pool: definition })
     await openFacility(curator, {

@@ -37,7 +37,16 @@ describe('a drought pool, on a rail whose file is about floods', () => {
     await world.decide('rail', 'open', '--terms', await world.save('rail.json', { ...file, packs: ['drought'] }))
     const offers = [{ terms, premiumPercent: 10 }]
     const pool = { version: 1, asset: 'nxUSD', startsAt: '2018-02-20T00:00:00Z', complaintBond: '0', offers }
-    ;({ poolId } = (await world.act(insurer, 'pool', 'offer', await world.save('pool.json', pool))).json().effects)
+    ;({ poolId } = (
+      await world.act(
+        insurer,
+        'pool',
+        'create',
+        '--skip-rehearsal',
+        '--allow-unmeasured',
+        await world.save('pool.json', pool),
+      )
+    ).json().effects)
   })
   after(() => Promise.all([browser?.close(), web?.stop(), world?.stop()]))
 

@@ -245,7 +245,9 @@ describe('the pages on which a rail is run (long)', () => {
       shares: [{ kind: 'rail', account: treasury, percent: 5 }],
       offers: [{ terms: 'terms.json', premiumPercent: 10, sponsor: { account: treasury, percent: 25 } }],
     })
-    const { poolId } = (await world.act(insurer, 'pool', 'offer', offered)).json().effects
+    const { poolId } = (
+      await world.act(insurer, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', offered)
+    ).json().effects
     const source = ['--sbom', await world.save('sbom.json', { bomFormat: 'CycloneDX' }), '--uri', 'ipfs://it']
     await world.act(insurer, 'registry', 'propose', '--pack', DROUGHT, '--model', 'dry-spell', ...source)
     const certificate = ['--cl', '2', '--eql', '3', '--expires', '2019-01-01T00:00:00Z', '--reason', 'reviewed']

@@ -167,13 +167,13 @@ describe('a term sheet of two perils, with real operators', () => {
     )
     expect(made.status, made.stderr).to.equal(0)
     const { poolId, rehearsals } = (
-      await world.act(underwriter, 'pool', 'create', world.file('bananas-2024-pool.json'))
+      await world.act(underwriter, 'pool', 'create', '--allow-unmeasured', world.file('bananas-2024-pool.json'))
     ).json().effects
     expect(rehearsals[0].status).to.equal('passed')
     await world.act(underwriter, 'pool', 'deposit', poolId, '--amount', '9000 nxUSD')
     await startServices()
     await world.clock.moveTo(seconds('2024-02-01'))
-    await world.act(holder, 'pool', 'buy', poolId, '--offer', '0', '--amount', '9000 nxUSD')
+    await world.act(holder, 'pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--amount', '9000 nxUSD')
     coverId = BigInt(poolId) + 2n
   })
   after(async () => {

@@ -114,12 +114,12 @@ describe('a network under the rules of a fork', () => {
         sources: { rain: 'rain.csv' },
         offers: [{ terms: 'terms.json', premiumPercent: 5 }],
       })
-      const pool = /^pool: (\w+)$/m.exec(await run('pool create pool.json --yes'))?.[1]
+      const pool = /^pool: (\w+)$/m.exec(await run('pool create --allow-unmeasured pool.json --yes'))?.[1]
       await run(`pool deposit ${pool} --amount "3000 nxUSD" --yes`)
       await moveTo(START + 2 * DAY)
       const farmers = [20, 21, 22].map(n => person(n).address)
       for (const farmer of farmers)
-        await run(`pool buy ${pool} --offer 0 --amount "300 nxUSD" --holder ${farmer} --yes`)
+        await run(`pool buy --allow-unmeasured ${pool} --offer 0 --amount "300 nxUSD" --holder ${farmer} --yes`)
 
       appendFileSync(at('rain.csv'), `${day(3).slice(0, 10)},31.5\n`)
       await moveTo(START + 5 * DAY)

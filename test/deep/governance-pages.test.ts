@@ -120,6 +120,7 @@ describe('the pages of a network of `nexus deploy`', () => {
       shares: [{ kind: 'commission', account: insurer.address, percent: 20 }] as const,
       sources: { 'long-rains': history },
       offers: offers.map(offer => ({ ...offer, premiumPercent: 20 })),
+      isCapitalGift: true, // the premium is a round number, and no price
     }
     ;({ poolId } = await openPool(site.rpc.walletOf(insurer), { manifest: site.manifest, pool }))
     coverId = coverIdOf(poolId, 0)
@@ -163,7 +164,18 @@ describe('the pages of a network of `nexus deploy`', () => {
       await says(text)
       await site.inspect(`cover-${language}`)
     }
-    await site.run(farmer, 'pool', 'buy', poolId, '--offer', '0', '--amount', '10000 nxUSD', '--yes')
+    await site.run(
+      farmer,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '10000 nxUSD',
+      '--yes',
+    )
   })
 
   async function signed(root: string, sequence: number) {

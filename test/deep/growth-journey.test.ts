@@ -245,11 +245,11 @@ describe('a club that wants only a round', () => {
       sources: { rain: 'rain.csv' },
       offers: [{ terms: 'terms.json', premiumPercent: 5 }],
     })
-    const pool = /^pool: (\w+)$/m.exec(await run('pool create pool.json --yes', ANA))?.[1]
+    const pool = /^pool: (\w+)$/m.exec(await run('pool create --allow-unmeasured pool.json --yes', ANA))?.[1]
     await run(`pool deposit ${pool} --amount "10000 scUSD" --yes`, ANA)
     await chain.moveTo(today + 2 * DAY)
     const farmer = person(20).address
-    await run(`pool buy ${pool} --offer 0 --amount "1000 scUSD" --holder ${farmer} --yes`, BEN)
+    await run(`pool buy --allow-unmeasured ${pool} --offer 0 --amount "1000 scUSD" --holder ${farmer} --yes`, BEN)
 
     appendFileSync(at('rain.csv'), `${day(3).slice(0, 10)},31.5\n`)
     await chain.moveTo(today + 5 * DAY)

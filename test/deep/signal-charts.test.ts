@@ -135,7 +135,16 @@ describe("a rail's page in an outbreak", () => {
     for (const to of [getAddress(`${left.treasury}`), holder.address])
       await world.rpc.send(ana, { ...token, functionName: 'mint', args: [to, 5_000n * UNIT] })
     await clerk.pass(1)
-    const buy = (name: string, amount: string) => ['pool', 'buy', `${pools[name]}`, '--offer', '0', '--amount', amount]
+    const buy = (name: string, amount: string) => [
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      `${pools[name]}`,
+      '--offer',
+      '0',
+      '--amount',
+      amount,
+    ]
     await world.clock.moveTo(seconds('2027-01-25T08:00:00Z'))
     for (const name of ['outbreak', 'flood']) await world.act(holder, ...buy(name, '900 nxUSD'))
     await world.clock.moveTo(FROM - DAY / 2)

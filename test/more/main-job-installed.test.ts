@@ -90,7 +90,8 @@ describe('the main job, with the installed package and no script', () => {
     })
   }
   const check = async (pool: string) =>
-    (await network.json(`pool offer ${pool} --dry-run`, 'admin')).effects.measurements[0]
+    (await network.json(`pool create ${pool} --skip-rehearsal --allow-unmeasured --dry-run`, 'admin')).effects
+      .measurements[0]
   const jobs = async () => (await getJson<{ jobs: Job[] }>(`${nodes.observatories[0]}/jobs`))?.jobs ?? []
 
   it('tells a seller what to ask the operators for, and then that a quorum will measure', async () => {
@@ -138,7 +139,7 @@ describe('the main job, with the installed package and no script', () => {
 
   it('sells to a holder and to a list of households', async () => {
     const { nexus, json } = network
-    const open = async (file: string, verb = 'offer') => {
+    const open = async (file: string, verb = 'create --skip-rehearsal') => {
       const { poolId } = (await json(`pool ${verb} ${file} --yes`, 'admin')).effects
       await nexus(`pool deposit ${poolId} --amount "5000 USDC" --yes`, 'admin')
       return poolId

@@ -41,13 +41,14 @@ async function fundPlan(network: Network, { sources, conditions, when, allowed }
     phases: [{ name: 'activation', when, payees: 'households.csv', budget: '600 USD' }],
   })
   await nexus(`plan pool karnali.json --year 2027 --asset nxUSD --manager ${network.addressIn('admin')}`)
-  const offer = async (how: string) => (await json(`pool offer karnali-2027/pool.json ${how}`, 'admin')).effects
-  const { poolId } = await offer('--dry-run')
+  const offer = async (how: string) =>
+    (await json(`pool create karnali-2027/pool.json --skip-rehearsal ${how}`, 'admin')).effects
+  const { poolId } = await offer('--allow-unmeasured --dry-run')
   await nodes.allow(`${allowed.map(source => `--source ${source}`).join(' ')} --pool ${poolId}`)
   await nodes.start()
   await eventually(
     'a quorum to agree',
-    async () => (await offer('--dry-run')).measurements[0].verdict === 'yes' || undefined,
+    async () => (await offer('--allow-unmeasured --dry-run')).measurements[0].verdict === 'yes' || undefined,
   )
   await offer('--yes')
   await nexus(`pool deposit ${poolId} --amount "600 nxUSD" --yes`, 'admin')

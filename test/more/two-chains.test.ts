@@ -83,11 +83,13 @@ describe('one measurement on two chains', () => {
     names['ASSET'] = asset
     await reader.write('4. The cover', 'json', 'terms.json')
     const idIn = (printed: string) => /0x[0-9a-f]{64}$/m.exec(printed)?.[0]
-    const pool = idIn(await run(`nexus pool offer pool.json ${here}`))
+    const pool = idIn(await run(`nexus pool create --skip-rehearsal --allow-unmeasured pool.json ${here}`))
     await run(`nexus pool deposit ${pool} --amount "100000 nxUSD" ${here}`)
     await second.moveTo(TODAY + 12 * HOUR)
     const holder = names['HOLDER'] as Hex
-    const bought = await run(`nexus pool buy ${pool} --offer 0 --amount "1000 nxUSD" --holder ${holder} ${here}`)
+    const bought = await run(
+      `nexus pool buy --allow-unmeasured ${pool} --offer 0 --amount "1000 nxUSD" --holder ${holder} ${here}`,
+    )
     const cover = /^cover: (0x[0-9a-f]{64})$/m.exec(bought)?.[1]
 
     // the day is over on both, and then the first chain halts

@@ -21,6 +21,15 @@ async function runOnce(workplace: Workplace, line: string, files: Files): Promis
   return backtests.get(key)
 }
 
+/** The terms of these records are in Latin-1, and their releases read each such letter as U+FFFD. Today such a file must be saved as UTF-8. */
+const asUtf8 = (files: Files): Files =>
+  Object.fromEntries(
+    Object.entries(files).map(([name, text]) => [
+      name,
+      Buffer.from(Buffer.from(text, 'latin1').toString()).toString('latin1'),
+    ]),
+  )
+
 async function replay(release: Release, workplace: Workplace, { files, results }: Kept): Promise<void> {
   expect(Object.keys(results)).to.have.length.above(5)
   const found: string[] = []
@@ -45,7 +54,7 @@ for (const release of releases)
     if (hasRecord(release, 'chain'))
       it('commands say the same of their chain (long)', async () => {
         const kept = readRecord<Kept>(release, 'chain')
-        await onChain(release, kept.files, (cwd, env) => replay(release, { run: nexus, cwd, env }, kept))
+        await onChain(release, asUtf8(kept.files), (cwd, env) => replay(release, { run: nexus, cwd, env }, kept))
       })
   })
 

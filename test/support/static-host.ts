@@ -15,10 +15,12 @@ const TYPES: Record<string, string> = {
 /** A web server on loopback that serves the files of a folder, and nothing else. */
 export async function staticHost(folder: string) {
   const requested: string[] = []
+  const faults = { isDown: false }
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://127.0.0.1')
     requested.push(pathname)
     response.setHeader('access-control-allow-origin', '*')
+    if (faults.isDown) return void response.writeHead(503).end()
     const file = path.join(folder, pathname.replace(/\/$/, '/index.html'))
     const type = TYPES[path.extname(file)]
     if (type) response.setHeader('content-type', type)
@@ -31,6 +33,7 @@ export async function staticHost(folder: string) {
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, // it listens on a port
     requested,
+    faults,
     async close() {
       server.closeAllConnections()
       await once(server.close(), 'close')

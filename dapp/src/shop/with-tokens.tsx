@@ -75,6 +75,7 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
       'pack-suspended': () => money.say('buy.not-now'),
       'author-unpaid': () => money.say('buy.not-now'),
       'not-measured': () => say('sale.not-measured'),
+      'measurement-unchecked': () => say('sale.measurement-unchecked'),
       'feed-capped': () => say('sale.feed-capped'),
       'never-pays': () => say('sale.never-pays'),
       'bad-address': () => say('buy.no-account'),

@@ -185,7 +185,7 @@ async function planStage(
     const buyer = { ...clerk, network: { ...clerk.network, manifest } }
     // The covers are free, and operators can still add the source after the sales have ended.
     const overrides = { allowUnmeasured: true }
-    const { calls, findings } = await planGroupPurchase(buyer, { coverId, members, onlyMissing: true, overrides })
+    const { calls, findings } = await planGroupPurchase(buyer, { coverId, members, overrides })
     for (const { message } of findings) clerk.say(`Warning: ${name}: ${message}`)
     await send(buyer, calls)
   }

@@ -21,22 +21,23 @@ export async function rememberLastBlock(store: JournalStore, chainId: number, en
 
 /**
  * Waits until the endpoint's latest block has all transactions of an account: those that this machine has sent, and those that are pending.
+ * @returns the number of that block
  * @throws NexusError `chain-unavailable`
  */
 export async function requireCaughtUp(
   { client, manifest }: ChainReader,
   address: Address,
   timeoutMs = MAX_LAG_MS,
-): Promise<void> {
+): Promise<bigint> {
   const [store, name] = [openJournalStore(), recordName(manifest.chainId, address)]
   const lastBlock = (await readRecord<number>(store, name)) ?? 0
   const ended = await pollChain({ client, timeoutMs }, '', null, async () => {
     const sentCount = await client.getTransactionCount({ address, blockTag: 'pending' })
     const blockNumber = await client.getBlockNumber({ cacheTime: 0 })
     const minedCount = await client.getTransactionCount({ address, blockNumber })
-    return (blockNumber >= lastBlock && minedCount >= sentCount) || undefined
+    return blockNumber >= lastBlock && minedCount >= sentCount ? { blockNumber } : undefined
   })
-  if ('found' in ended) return
+  if ('found' in ended) return ended.found.blockNumber
   const reset = lastBlock > 0 ? `. If the chain was started anew, delete ${store.locate(name)}` : ''
   throw tryAgainError(
     'chain-unavailable',

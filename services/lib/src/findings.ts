@@ -1,10 +1,9 @@
-import { type Finding, findingError, findRefusal, type Overrides, RULES } from '@nexus/cover/sale/findings'
+import { NexusError } from '@nexus/kit/errors'
 
-/** Refuses what a `prepare…` action left to its caller, and names the parameter that overrides the refusal. */
-export function requireAccepted(findings: readonly Finding[], overrides: Overrides): void {
-  const refusal = findRefusal(findings, overrides)
-  if (!refusal) return
-  const { override } = RULES[refusal.code]
-  const hint = override ? `. To go ahead anyway, pass \`${override}: true\`` : ''
-  throw findingError({ ...refusal, message: `${refusal.message}${hint}` })
+/** Adds to the refusal of an opening or a purchase the parameter that lifts it. */
+export function nameOverride(cause: unknown): never {
+  if (!(cause instanceof NexusError) || !cause.details['override']) throw cause
+  const { exitCode, code, message, details } = cause
+  const text = `${message}. To go ahead anyway, pass \`${details['override']}: true\``
+  throw new NexusError(exitCode, code, text, { details, cause })
 }

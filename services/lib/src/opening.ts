@@ -1,3 +1,4 @@
+import { planChecked } from '@nexus/actions/check-again'
 import { simulateCall } from '@nexus/actions/send-calls'
 import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { type ParsedPool, type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
@@ -42,20 +43,9 @@ export async function prepareRehearsedOpening(client: Client, parameters: Openin
     requireNoFailure(rehearsals)
     statements = pool.offers.map((_, n) => (rehearsals[n] ? toStatement(rehearsals[n]) : null))
   }
-  const opening = await plan(sender, await parseFor(sender, withStatements(definition, statements)), {
-    allowUnmeasured,
-  })
+  const stated = await parseFor(sender, withStatements(definition, statements))
+  const opening = await planChecked(() => plan(sender, stated, { allowUnmeasured }))
   return { ...opening, offers: opening.offers.map((offer, n) => ({ ...offer, rehearsal: rehearsals[n] ?? null })) }
-}
-
-/** For `nexus pool offer`, which was released without refusals: it only returns the findings, and leaves the rehearsal to the caller. */
-export async function prepareOpening(client: Client, parameters: WriteParameters & { pool: PoolDefinition }) {
-  const sender = await connectSender(client, parameters)
-  const pool = await parseFor(sender, parameters.pool)
-  const hasDocuments = pool.offers.some(({ publicDocument }) => publicDocument)
-  const statements = hasDocuments ? await findOpenedStatements(sender.network, pool) : null
-  const stated = statements ? await parseFor(sender, withStatements(parameters.pool, statements)) : pool
-  return plan(sender, stated, { allowUnmeasured: true, allowLate: true, allowUnreachable: true })
 }
 
 const parseFor = ({ network, account }: Sender, definition: PoolDefinition): Promise<ParsedPool> =>
@@ -63,7 +53,7 @@ const parseFor = ({ network, account }: Sender, definition: PoolDefinition): Pro
 
 async function plan(sender: Sender, pool: ParsedPool, overrides: Overrides) {
   const { network, account } = sender
-  const { poolId, isOpen, tooLate, findings, calls: opening, offers } = await planOpening(network, pool, overrides)
+  const { poolId, isOpen, findings, calls: opening, offers } = await planOpening(network, pool, overrides)
   const bond = isOpen ? [] : await planPoolBond(network, pool, account.address)
   const calls = [...bond, ...opening]
   if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
@@ -71,5 +61,5 @@ async function plan(sender: Sender, pool: ParsedPool, overrides: Overrides) {
   const { manager, startsAt, paysDuringDispute, shares } = pool.terms
   const seller = isOpen ? await readSeller(network, poolId) : isAddressEqual(manager, account.address) ? manager : null
   const opened = { poolId, coverIds, asset: pool.asset, startsAt, manager, seller, paysDuringDispute, shares, offers }
-  return { calls, ...opened, findings, tooLate, parsed: pool }
+  return { calls, ...opened, findings, parsed: pool }
 }

@@ -1,3 +1,4 @@
+import { planChecked } from '@nexus/actions/check-again'
 import type { Sender } from '@nexus/actions/send-calls'
 import { type Member, planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
@@ -16,9 +17,11 @@ export type PurchaseParameters = WriteParameters &
     holder?: Address | undefined
     /** In place of `holder`: the parsed JSON of a list from `nexus distribution create`. Its households share the payouts. */
     households?: unknown
+    /** For a list: adds the sums to what it holds. By default, it gets only what it lacks, so the purchase is safe to repeat. */
+    again?: boolean | undefined
     /** Buys a cover of an early-action plan even if all plans together could then pay more than operators would lose. */
     beyondBonds?: boolean | undefined
-    /** Buys although `measurement.verdict` is `no`: operators will not measure the cover, or its feed is capped. */
+    /** Buys although operators will not measure the cover, its feed is capped, or that cannot be checked now. */
     allowUnmeasured?: boolean | undefined
   }
 
@@ -27,10 +30,10 @@ export type PurchaseParameters = WriteParameters &
  * @param list in place of `households`, if the caller has read and checked the list itself
  */
 export const preparePurchase = async (client: Client, parameters: PurchaseParameters, list?: DistributionTerms) =>
-  planCover(await connectSender(client, parameters), parameters, list)
+  planChecked(async () => planCover(await connectSender(client, parameters), parameters, list))
 
 async function planCover(sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) {
-  const { sumInsuredAssets, holder, households } = parameters
+  const { sumInsuredAssets, holder, households, again } = parameters
   if (holder !== undefined && (households !== undefined || list))
     throw inputError('usage', 'a cover is bought for a `holder` or for `households`: give one of them')
   const coverId = await resolveCoverId(sender.network, parameters)
@@ -38,24 +41,21 @@ async function planCover(sender: Sender, parameters: PurchaseParameters, list?: 
   const insured = terms ?? parseRecipient(holder ?? sender.account.address, 'holder')
   return {
     coverId,
-    sumInsuredAssets,
-    ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, overrides: parameters })),
+    ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, again, overrides: parameters })),
     sellerBond: await describeSellerBond(sender.network, coverId),
   }
 }
 
 export type GroupPurchaseParameters = WriteParameters &
   CoverReference &
-  Pick<PurchaseParameters, 'beyondBonds' | 'allowUnmeasured'> & {
+  Pick<PurchaseParameters, 'again' | 'beyondBonds' | 'allowUnmeasured'> & {
     /** 1 to 50,000 accounts, each with its own sum insured. */
     members: readonly Member[]
-    /** Buys only what each member lacks of its sum, so it is safe to repeat. Without it, the sums are added to what members hold. */
-    onlyMissing?: boolean | undefined
   }
 
 /** Plans a purchase for members, and refuses it as `buyForMembers` does. */
 export const prepareGroupPurchase = async (client: Client, parameters: GroupPurchaseParameters) =>
-  planMembers(await connectSender(client, parameters), parameters)
+  planChecked(async () => planMembers(await connectSender(client, parameters), parameters))
 
 async function planMembers(sender: Sender, parameters: GroupPurchaseParameters) {
   if (!Array.isArray(parameters.members))
@@ -71,7 +71,7 @@ async function planMembers(sender: Sender, parameters: GroupPurchaseParameters) 
     ...(await planGroupPurchase(sender, {
       coverId,
       members,
-      onlyMissing: parameters.onlyMissing,
+      again: parameters.again,
       overrides: parameters,
     })),
     sellerBond: await describeSellerBond(sender.network, coverId),

@@ -150,10 +150,23 @@ export async function createOperatorNetwork(folder: string) {
         sources: { 'village-rain': 'rain.csv' },
         offers: [{ terms: 'terms.json', premiumPercent: 5 }],
       })
-      const [pool = ''] = /0x[0-9a-f]{60}0000\b/.exec(await run('pool', 'create', 'pool.json', '--yes')) ?? []
+      const [pool = ''] =
+        /0x[0-9a-f]{60}0000\b/.exec(await run('pool', 'create', '--allow-unmeasured', 'pool.json', '--yes')) ?? []
       await run('pool', 'deposit', pool, '--amount', '100000 nxUSD', '--yes')
       await run('clock', day(1.5))
-      await run('pool', 'buy', pool, '--offer', '0', '--amount', '1000 nxUSD', '--holder', HOLDER, '--yes')
+      await run(
+        'pool',
+        'buy',
+        '--allow-unmeasured',
+        pool,
+        '--offer',
+        '0',
+        '--amount',
+        '1000 nxUSD',
+        '--holder',
+        HOLDER,
+        '--yes',
+      )
       await run('clock', day(3.5))
     },
     /** Adds the rain of that day to a gauge's file. */

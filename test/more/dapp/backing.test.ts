@@ -85,6 +85,7 @@ describe('the ruling on a lie that cost its pool 8,000', () => {
       paysDuringDispute: true,
       sources: { 'long-rains': history },
       offers: offers.map(offer => ({ ...offer, premiumPercent: 20 })),
+      isCapitalGift: true, // the premium is a round number, and no price
     }
     ;({ poolId } = await openPool(site.rpc.walletOf(underwriter), { manifest: site.manifest, pool }))
     coverId = coverIdOf(poolId, 0)
@@ -94,7 +95,7 @@ describe('the ruling on a lie that cost its pool 8,000', () => {
     await page.goto('about:blank')
     await site.run(investor, 'pool', 'deposit', poolId, '--amount', '8000 nxUSD', '--yes')
     await site.clock.moveTo(seconds('2024-01-11'))
-    const purchase = ['pool', 'buy', poolId, '--offer', '0', '--amount', '8000 nxUSD']
+    const purchase = ['pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--amount', '8000 nxUSD']
     expect(await site.run(buyer, ...purchase, '--dry-run', '--json')).to.match(/"status": ?"not-listed"/)
     await visit(`/cover/${coverId}`, 'This pool is not listed for compensation.')
     await page.goto('about:blank')

@@ -233,12 +233,24 @@ describe('complaints and hearings, in the browser', function () {
       complaintBond: '0',
       sources: { 'long-rains': history },
       offers: offers.map(offer => ({ ...offer, premiumPercent: 20 })),
+      isCapitalGift: true, // the premium is a round number, and no price
     }
     const { poolId } = await openPool(rpc.walletOf(insurer), { manifest, pool })
     coverId = coverIdOf(poolId, 0)
     await site.run(investor, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD', '--yes')
     await site.clock.moveTo(seconds('2024-01-11'))
-    await site.run(farmer, 'pool', 'buy', poolId, '--offer', '0', '--amount', '1000 nxUSD', '--yes')
+    await site.run(
+      farmer,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '1000 nxUSD',
+      '--yes',
+    )
     await act(insurer, 'postBond', { amount: '2000 nxUSD' })
   })
   afterEach(async function () {

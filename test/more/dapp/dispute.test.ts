@@ -77,8 +77,20 @@ describe('a lie in the browser', function () {
     await site.mint(buyer.address, 1_600n * USD)
     await site.run(investor, 'pool', 'deposit', poolId, '--amount', '8000 nxUSD', '--yes')
     await site.clock.moveTo(seconds('2024-01-11'))
-    await site.run(buyer, 'pool', 'buy', poolId, '--offer', '0', '--amount', '8000 nxUSD', '--yes')
-    for (const crop of crops) await site.run(farmer, 'pool', 'buy', poolIdOf(crop), '--offer', '0', ...insured)
+    await site.run(
+      buyer,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '8000 nxUSD',
+      '--yes',
+    )
+    for (const crop of crops)
+      await site.run(farmer, 'pool', 'buy', '--allow-unmeasured', poolIdOf(crop), '--offer', '0', ...insured)
     for (const [n, operator] of newcomers.entries()) await offerOperator(site, operator, `Lab ${n + 1}`)
     await site.clock.moveTo(seconds('2024-06-02'))
     await sign(lie, 100n, site.operators, 1)
@@ -105,6 +117,7 @@ describe('a lie in the browser', function () {
       complaintBond: '0',
       sources: { [name.toLowerCase().replace(' ', '-')]: history },
       offers: offers.map(offer => ({ ...offer, premiumPercent: 20 })),
+      isCapitalGift: true, // the premium is a round number, and no price
     }
     return coverIdOf((await openPool(site.rpc.walletOf(insurer), { manifest: site.manifest, pool })).poolId, 0)
   }

@@ -126,11 +126,12 @@ describe("the network of the third release, with today's pools beside its own", 
     const poolId =
       manifest === 'manifest.json'
         ? await openFirstPool({ rpc, manifest: first }, underwriter, { manager: underwriter.address, startsAt, offers })
-        : (await act(underwriter, manifest, 'pool', 'offer', 'pool.json')).effects.poolId
+        : (await act(underwriter, manifest, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', 'pool.json'))
+            .effects.poolId
     await act(underwriter, manifest, 'pool', 'deposit', poolId, '--amount', '2000 nxUSD')
     await clock.moveTo(startsAt)
     const order = ['--offer', '0', '--amount', '1000 nxUSD', '--holder', holder]
-    return BigInt((await act(sponsor, manifest, 'pool', 'buy', poolId, ...order)).effects.coverId)
+    return BigInt((await act(sponsor, manifest, 'pool', 'buy', '--allow-unmeasured', poolId, ...order)).effects.coverId)
   }
 
   before(async () => {

@@ -146,11 +146,14 @@ describe('an upgrade of the fifth release’s programme', function () {
     )
     edit('new.json', { shares: JSON.parse(programme.read('flood-2027.json')).shares })
     programme.env['NEW'] = (
-      await programme.run<{ effects: { poolId: string } }>('pool create new.json --yes', 'INSURER')
+      await programme.run<{ effects: { poolId: string } }>('pool create --allow-unmeasured new.json --yes', 'INSURER')
     ).effects.poolId
     await programme.run('pool deposit $NEW --amount "5000 nxUSD" --yes', 'INSURER')
     await programme.run(`clock ${startsAt}`)
-    await programme.run('pool buy $NEW --offer 0 --amount "1000 nxUSD" --holder $VILLA --yes', 'PORT')
+    await programme.run(
+      'pool buy --allow-unmeasured $NEW --offer 0 --amount "1000 nxUSD" --holder $VILLA --yes',
+      'PORT',
+    )
     const pools = readManifest(at('manifest.json')).contracts?.['CoverPools']
     expect(await observer.readBalance(`${pools}`)).to.satisfy((held: bigint) => held > 5_000n * USD)
     expect((await now()) - Number(start.timestamp)).to.be.below(10 * DAY)

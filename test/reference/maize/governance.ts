@@ -60,7 +60,11 @@ export async function pullBrake(world: World, season: Season): Promise<void> {
   allowAlarms(world, ['premiums-late'], 5)
   if (network.read('manifest.json').governance) await awaitDecision(world, await propose(world, 'nvm brake'))
   else await run(world, 'nvm brake --reason "A fault is suspected" --yes', 'admin')
-  const { stderr } = await attempt(world, `pool buy ${season.poolId} --offer 0 --amount "10 USDC" --yes`, 'admin')
+  const { stderr } = await attempt(
+    world,
+    `pool buy --allow-unmeasured ${season.poolId} --offer 0 --amount "10 USDC" --yes`,
+    'admin',
+  )
   expect(stderr).to.include('paused')
   const endsMs = calendar.nowMs() + PAUSE_MS
   stopAt(world, endsMs - DAY_MS)

@@ -71,7 +71,9 @@ describe('an agent that turns against its owner (long)', () => {
       complaintBond: '0',
       offers: [{ terms: 'terms.json', premiumPercent: 5 }],
     })
-    const { poolId } = (await world.act(insurer, 'pool', 'offer', pool)).json().effects
+    const { poolId } = (
+      await world.act(insurer, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', pool)
+    ).json().effects
     await world.act(depositor, 'pool', 'deposit', poolId, '--amount', '15000 nxUSD')
     return toHex(BigInt(poolId) + 2n, { size: 32 })
   }

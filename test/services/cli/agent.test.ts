@@ -98,7 +98,9 @@ describe('an agent with a purse (long)', () => {
       offers,
     }
     writeFileSync(world.file('pool.json'), JSON.stringify(pool))
-    poolId = (await world.act(keeper, 'pool', 'offer', world.file('pool.json'))).json().effects.poolId
+    poolId = (
+      await world.act(keeper, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', world.file('pool.json'))
+    ).json().effects.poolId
     await world.act(governor, 'pool', 'accept', poolId)
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-01') + 60)

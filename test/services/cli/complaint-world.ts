@@ -56,10 +56,24 @@ export async function startComplaints(arbiters: readonly Account[] = accounts.ar
 
   await writeFile(file('terms.json'), JSON.stringify(terms))
   await writeFile(file('pool.json'), JSON.stringify(pool))
-  const { poolId } = (await act(underwriter, 'pool', 'offer', file('pool.json'))).json().effects
+  const { poolId } = (
+    await act(underwriter, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', file('pool.json'))
+  ).json().effects
   await act(sponsor, 'pool', 'deposit', poolId, '--amount', '800 nxUSD')
   await clock.moveBy(2 * DAY)
-  await act(sponsor, 'pool', 'buy', poolId, '--offer', '0', '--amount', '800 nxUSD', '--holder', household.address)
+  await act(
+    sponsor,
+    'pool',
+    'buy',
+    '--allow-unmeasured',
+    poolId,
+    '--offer',
+    '0',
+    '--amount',
+    '800 nxUSD',
+    '--holder',
+    household.address,
+  )
   const coverId = toHex(BigInt(poolId) + 2n, { size: 32 })
 
   const field = keccak256(stringToBytes('arbitration'))

@@ -101,7 +101,15 @@ describe('a design or a plan, sold by a pool', () => {
     for (const offers of wrong) {
       const pool = { asset: 'nxUSD', startsAt, offers: offers.map(offer => ({ ...offer, premiumPercent: 9 })) }
       const send = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
-      const refused = await world.nexus(seller, 'pool', 'offer', write('phases.json', pool), ...send)
+      const refused = await world.nexus(
+        seller,
+        'pool',
+        'create',
+        '--skip-rehearsal',
+        '--allow-unmeasured',
+        write('phases.json', pool),
+        ...send,
+      )
       expect(refused.error().code, refused.stderr).to.equal('shared-limit')
     }
 
@@ -112,9 +120,28 @@ describe('a design or a plan, sold by a pool', () => {
     const stopped = await open('create', '--yes')
     expect([stopped.status, stopped.error().code]).to.deep.equal([3, 'rehearsal-failed'])
     expect(stopped.error().message).to.match(/offer 0, part 0, kisumu: .*"lots"/)
-    const released = await open('offer', '--dry-run')
-    expect(released.status, 'the released command only warns').to.equal(0)
-    expect(released.json().effects.warnings[0]).to.match(/^Warning: the rehearsal failed: .*"lots"/)
+    expect((await open('offer', '--dry-run')).error().code, 'its former name').to.equal('rehearsal-failed')
+    const skipped = await open('create', '--dry-run', '--skip-rehearsal')
+    expect(skipped.json().effects.warnings.join()).to.include('not rehearsed')
+    const cheap = JSON.parse(readFileSync(file, 'utf8'))
+    cheap.offers[0].premiumPercent = 0.01
+    const openCheap = (more: object) =>
+      world.nexus(
+        seller,
+        'pool',
+        'create',
+        write('cheap.json', { ...cheap, ...more }),
+        '--skip-rehearsal',
+        ...world.on,
+        '--key-env',
+        'THE_KEY',
+        '--json',
+        '--dry-run',
+      )
+    expect((await openCheap({})).error()).to.satisfy(
+      ({ code, message }: Error & { code: string }) => code === 'underpriced' && message.includes('isCapitalGift'),
+    )
+    expect((await openCheap({ isCapitalGift: true })).status).to.equal(0)
     const [young] = (await open('create', '--dry-run', '--source', 'kisumu=none')).json().effects.rehearsals
     expect(young.status).to.equal('not-rehearsed')
 
@@ -123,12 +150,15 @@ describe('a design or a plan, sold by a pool', () => {
     const { histories, ...ofEarlierVersion } = JSON.parse(readFileSync(file, 'utf8'))
     for (const priced of [file, write('earlier.json', ofEarlierVersion)]) {
       const other = ['--source', `kisumu=${world.file('inches.csv')}`, '--key-env', 'THE_KEY', '--yes', '--json']
-      const { message } = (await world.nexus(seller, 'pool', 'create', priced, ...world.on, ...other)).error()
+      const { message } = (
+        await world.nexus(seller, 'pool', 'create', '--allow-unmeasured', priced, ...world.on, ...other)
+      ).error()
       expect(message).to.include('differs from the history that was priced in 730 of 1095 shared values')
     }
     writeFileSync(world.file('later.csv'), history.replace(/^200/gm, '202'))
     const later = [...world.on, '--source', `kisumu=${world.file('later.csv')}`, '--key-env', 'THE_KEY', '--json']
-    const onLaterYears = (priced: string) => world.nexus(seller, 'pool', 'create', priced, ...later, '--dry-run')
+    const onLaterYears = (priced: string) =>
+      world.nexus(seller, 'pool', 'create', '--allow-unmeasured', priced, ...later, '--dry-run')
     expect((await onLaterYears(file)).error().message).to.include('kisumu shares no value')
     const releasedFile = { ...ofEarlierVersion, histories: [{ ...histories[0], requireOverlap: undefined }] }
     const warned = await onLaterYears(write('released.json', releasedFile))
@@ -175,9 +205,23 @@ describe('a design or a plan, sold by a pool', () => {
     await world.nexus(seller, 'plan', 'pool', plan, '--year', '2027', '--asset', 'nxUSD', '--manager', seller.address)
     const file = world.file('plan-2027/pool.json')
     expect(readFileSync(file, 'utf8'), 'payees are not public').not.to.include('people.csv')
-    const { poolId } = (await world.act(seller, 'pool', 'offer', file)).json().effects
+    const { poolId } = (
+      await world.act(seller, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', file)
+    ).json().effects
     const again = (source: string) =>
-      world.nexus(seller, 'pool', 'create', file, '--source', source, ...world.on, '--key-env', 'THE_KEY', '--yes')
+      world.nexus(
+        seller,
+        'pool',
+        'create',
+        '--allow-unmeasured',
+        file,
+        '--source',
+        source,
+        ...world.on,
+        '--key-env',
+        'THE_KEY',
+        '--yes',
+      )
     const inCm = await again(levels('cm.csv', 750))
     expect([inCm.status, inCm.stderr]).to.satisfy(
       ([status, text]: [number, string]) =>
@@ -253,7 +297,7 @@ describe('a design or a plan, sold by a pool', () => {
     const offers = cases.flatMap(one => one.offers)
     const sources = Object.fromEntries(cases.map(({ history }, n) => [`design-${n}`, history]))
     const pool = { asset: 'nxUSD', startsAt: '2028-01-05T00:00:00Z', complaintBond: '0', offers, sources }
-    const { poolId } = await openPool(wallet, { ...on, pool })
+    const { poolId } = await openPool(wallet, { ...on, pool: { ...pool, isCapitalGift: true } })
     await deposit(wallet, { ...on, poolId, assets: 20_000n * USD })
     await world.clock.moveTo(seconds('2028-01-05') + 60)
     const coverIds: Hex[] = []

@@ -71,7 +71,16 @@ describe('two cities and their region (long)', () => {
       complaintBond: '0',
       offers,
     }
-    const { poolId } = (await world.act(insurer, 'pool', 'offer', await world.save('pool.json', pool))).json().effects
+    const { poolId } = (
+      await world.act(
+        insurer,
+        'pool',
+        'create',
+        '--skip-rehearsal',
+        '--allow-unmeasured',
+        await world.save('pool.json', pool),
+      )
+    ).json().effects
     const draft = ['--amount', '900 nxUSD', '--description', 'Drought', '--out', world.file('fund.json'), ...region.of]
     const { proposalId } = (await world.act(envoy, 'rail', 'fund-plan', poolId, ...draft)).json().effects
 

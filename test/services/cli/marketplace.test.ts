@@ -173,8 +173,8 @@ describe('the marketplace (long)', function () {
     writeFileSync(world.file('pool.json'), JSON.stringify({ ...pool, offers: Array(4).fill(pool.offers[0]) }))
     const cheap = JSON.stringify({ ...pool, offers: [{ terms: pool.offers[0].terms, premiumPercent: 9 }] })
     writeFileSync(world.file('cheap.json'), cheap.replace('author=200', 'author=1'))
-    expect(await refusal('pool create cheap.json', seller)).to.equal('author-unpaid')
-    poolId = (await run('pool create pool.json', seller)).effects.poolId
+    expect(await refusal('pool create --allow-unmeasured cheap.json', seller)).to.equal('author-unpaid')
+    poolId = (await run('pool create --allow-unmeasured pool.json', seller)).effects.poolId
     const { terms } = await readOpening({ client: world.rpc.client, manifest: world.manifest }, poolId)
     expect(terms.shares.filter(({ kind }) => kind === 'author')).to.deep.equal([
       { kind: 'author', account: author.address, bps: 200 },
@@ -185,7 +185,7 @@ describe('the marketplace (long)', function () {
     await run(`pool deposit ${poolId} --amount "5000 nxUSD"`, seller)
     await world.clock.moveTo(Date.parse('2027-01-02') / 1000)
     expect(await describeCover(unpaidCover)).to.include({ sale: 'suspended', suspension: 'author-unpaid' })
-    await run(`pool buy ${poolId} --offer 0 --amount "1000 nxUSD"`, seller)
+    await run(`pool buy --allow-unmeasured ${poolId} --offer 0 --amount "1000 nxUSD"`, seller)
     expect((await attempt('pack find ferries')).stdout)
       .to.include('offers: 8; sold: 1')
       .and.match(/1,?000 nxUSD insured/)
@@ -195,15 +195,17 @@ describe('the marketplace (long)', function () {
     const { componentId } = read('lake.json').pack
     await run('registry suspend-urgently lakes@1.0.0 --reason wrong', governor)
     expect(await describeCover(cover(0))).to.include({ sale: 'suspended', suspension: 'pack-suspended' })
-    expect(await refusal(`pool buy ${poolId} --offer 0 --amount "1 nxUSD"`, seller)).to.equal('pack-suspended')
-    expect(await refusal('pool create cheap.json', seller)).to.equal('pack-not-certified')
+    expect(await refusal(`pool buy --allow-unmeasured ${poolId} --offer 0 --amount "1 nxUSD"`, seller)).to.equal(
+      'pack-suspended',
+    )
+    expect(await refusal('pool create --allow-unmeasured cheap.json', seller)).to.equal('pack-not-certified')
     expect(await refusal('pack add lakes@1.0.0')).to.equal('pack-not-certified')
     await run('pack add lakes@1.0.0 --for-sold-covers')
     for (const offer of [0, 1, 2]) await buyDirectly(offer)
     expect(await measured(0, 1, 2)).to.deep.equal([true, false, false])
 
     await world.clock.moveTo(Date.parse('2027-01-10') / 1000)
-    await run(`pool buy ${poolId} --offer 1 --amount "1 nxUSD"`, seller)
+    await run(`pool buy --allow-unmeasured ${poolId} --offer 1 --amount "1 nxUSD"`, seller)
     await run(`registry answer ${componentId} --reason sorry`, author)
     for (const step of ['suspend', 'delist']) await run(`registry ${step} ${componentId} --reason wrong`, governor)
     await buyDirectly(3)

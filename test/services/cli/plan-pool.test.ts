@@ -69,7 +69,14 @@ describe('a plan on chain (long)', () => {
       const about = ['--year', '2027', '--asset', 'nxUSD', '--manager', donor.address]
       const made = await world.nexus(donor, 'plan', 'pool', world.file(`${name}.json`), ...about)
       expect(made.status, made.stderr).to.equal(0)
-      const offered = await world.act(donor, 'pool', 'offer', world.file(`${name}-2027/pool.json`))
+      const offered = await world.act(
+        donor,
+        'pool',
+        'create',
+        '--skip-rehearsal',
+        '--allow-unmeasured',
+        world.file(`${name}-2027/pool.json`),
+      )
       const { poolId } = offered.json().effects
       await world.act(donor, 'pool', 'deposit', poolId, '--amount', `${assets} nxUSD`)
       return poolId
@@ -87,7 +94,7 @@ describe('a plan on chain (long)', () => {
     const sending = ['--key-env', 'THE_KEY', '--yes', '--json']
     const buyFrom = (pool: string, who: typeof donor, offer: number, amount: string, ...more: string[]) => {
       const what = ['--offer', `${offer}`, '--amount', amount, '--holder', people.address]
-      return world.nexus(who, 'pool', 'buy', pool, ...what, ...more, ...world.on, ...sending)
+      return world.nexus(who, 'pool', 'buy', '--allow-unmeasured', pool, ...what, ...more, ...world.on, ...sending)
     }
     const buy = (...args: [who: typeof donor, offer: number, amount: string, ...more: string[]]) =>
       buyFrom(poolId, ...args)

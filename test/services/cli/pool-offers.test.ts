@@ -60,7 +60,15 @@ describe('pools with fixed offers', () => {
     }
     writeFileSync(world.file('pool.json'), JSON.stringify(pool))
     const key = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
-    const unbonded = await world.nexus(keeper, 'pool', 'offer', world.file('pool.json'), ...key)
+    const unbonded = await world.nexus(
+      keeper,
+      'pool',
+      'create',
+      '--skip-rehearsal',
+      '--allow-unmeasured',
+      world.file('pool.json'),
+      ...key,
+    )
     expect([unbonded.status, unbonded.error().code]).to.deep.equal([2, 'no-complaint-bond'])
     const offers = pool.offers.map(offer => ({ ...offer, cancelFeePercent: 0 }))
     writeFileSync(
@@ -68,27 +76,58 @@ describe('pools with fixed offers', () => {
       JSON.stringify({ ...pool, offers, complaintBond: '0', startsAt: '2017-01-01' }),
     )
     const dryRun = [...world.on, '--key-env', 'THE_KEY', '--dry-run']
-    const late = await world.nexus(keeper, 'pool', 'offer', world.file('late.json'), ...dryRun)
-    expect(late.status, late.stderr).to.equal(0)
-    expect(late.stderr).to.match(/Warning: .*late\.json: startsAt is 2017-01-01T00:00:00Z/)
-    expect(late.stderr).to.include('anyone can buy all of it and cancel in the last second, at no cost')
+    const late = await world.nexus(
+      keeper,
+      'pool',
+      'create',
+      '--skip-rehearsal',
+      '--allow-unmeasured',
+      world.file('late.json'),
+      ...dryRun,
+    )
+    expect(late.status).to.equal(2)
+    expect(late.stderr).to.include('startsAt is 2017-01-01T00:00:00Z')
+    writeFileSync(world.file('free.json'), JSON.stringify({ ...pool, offers, complaintBond: '0' }))
+    const openFree = (...more: string[]) =>
+      world.nexus(keeper, 'pool', 'create', '--skip-rehearsal', world.file('free.json'), ...dryRun, ...more)
+    const unmeasured = await openFree()
+    expect(unmeasured.status).to.equal(2)
+    expect(unmeasured.stderr).to.match(/will not measure.*--min-eql 1.*add --allow-unmeasured/s)
+    expect((await openFree('--allow-unmeasured')).stderr)
+      .to.include('anyone can buy all of it and cancel in the last second, at no cost')
+      .and.not.include('Run this command again')
     writeFileSync(world.file('pool.json'), JSON.stringify({ ...pool, complaintBond: '300 nxUSD' }))
-    const opened = await world.act(keeper, 'pool', 'offer', world.file('pool.json'))
+    const opened = await world.act(
+      keeper,
+      'pool',
+      'create',
+      '--skip-rehearsal',
+      '--allow-unmeasured',
+      world.file('pool.json'),
+    )
     const { poolId } = opened.json().effects
     expect(await world.read('grievance', 'bonds', 'show', governor.address)).to.match(/bond +300 nxUSD/)
-    const again = await world.nexus(keeper, 'pool', 'offer', world.file('pool.json'), ...key)
+    const again = await world.nexus(
+      keeper,
+      'pool',
+      'create',
+      '--skip-rehearsal',
+      '--allow-unmeasured',
+      world.file('pool.json'),
+      ...key,
+    )
     expect(again.json().effects).to.include({ poolId, calls: 0 })
     expect(again.json().sent).to.equal(false)
     expect(await world.read('pool', 'list')).to.include(poolId)
     const create = (verb: string) => world.nexus(keeper, 'pool', verb, world.file('pool.json'), ...key)
-    const [byCreate, byOpen] = [await create('create'), await create('open')]
+    const [byCreate, byOpen] = [await create('create'), await create('offer')]
     expect(byOpen.stdout + byOpen.stderr)
       .to.include(poolId)
       .and.equal(byCreate.stdout + byCreate.stderr)
 
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-01') + 60)
-    const purchase = ['pool', 'buy', poolId, '--offer', '0', '--amount', '2000 nxUSD']
+    const purchase = ['pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--amount', '2000 nxUSD']
     const preview = async () =>
       (await world.nexus(sponsor, ...purchase, ...world.on, '--key-env', 'THE_KEY', '--dry-run')).stderr
     expect(await world.refused(sponsor, ...purchase)).to.equal('Pools_NotAccepted')
@@ -105,7 +144,7 @@ describe('pools with fixed offers', () => {
     await world.act(alice, 'pool', 'collect', poolId)
     januaryPool = poolId
     expect(await reviewListing())
-      .to.include('listPool')
+      .to.include('List the pool')
       .and.not.include('WARNING')
 
     expect(await world.read('pool', 'audit', poolId.slice(0, 12)))
@@ -132,14 +171,16 @@ describe('pools with fixed offers', () => {
     })
     const pool = { version: 1, asset: 'nxUSD', manager: governor.address, startsAt: '2018-01-20T00:00:00Z', offers }
     writeFileSync(world.file('february.json'), JSON.stringify(pool))
-    const { poolId } = (await world.act(keeper, 'pool', 'offer', world.file('february.json'))).json().effects
+    const { poolId } = (
+      await world.act(keeper, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', world.file('february.json'))
+    ).json().effects
     await world.act(governor, 'pool', 'accept', poolId)
     const covers = windows.map((_, n) => toHex(BigInt(poolId) + 2n + BigInt(n), { size: 32 }))
     const [dry = '0x', wet = '0x', unknown = '0x', any = '0x'] = covers
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '4000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-20') + 60)
     for (const offer of ['0', '1', '2', '3'])
-      await world.act(sponsor, 'pool', 'buy', poolId, '--offer', offer, '--amount', '1000 nxUSD')
+      await world.act(sponsor, 'pool', 'buy', '--allow-unmeasured', poolId, '--offer', offer, '--amount', '1000 nxUSD')
     expect(await world.read('pool', 'audit', poolId)).to.match(new RegExp(`cover 1 +1000 nxUSD, ID ${wet}`))
 
     // 5 nxUSD were paid for these 100; the pool keeps a tenth
@@ -203,7 +244,7 @@ describe('pools with fixed offers', () => {
   it('are listed with a warning once their last window has ended', async () => {
     expect(await reviewListing())
       .to.match(/WARNING +.*ended on 2018-01-21.*can repay none of its covers/)
-      .and.include('listPool')
+      .and.include('List the pool')
   })
 
   it('are still audited after a stranger has opened one in a token that does not exist', async () => {
@@ -278,14 +319,23 @@ describe('pools with fixed offers', () => {
       maxBondPercent: 1,
     }
     writeFileSync(world.file('limited-pool.json'), JSON.stringify(pool))
-    const { poolId } = (await world.act(keeper, 'pool', 'offer', world.file('limited-pool.json'))).json().effects
+    const { poolId } = (
+      await world.act(
+        keeper,
+        'pool',
+        'create',
+        '--skip-rehearsal',
+        '--allow-unmeasured',
+        world.file('limited-pool.json'),
+      )
+    ).json().effects
     await world.act(governor, 'pool', 'accept', poolId)
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '1000 nxUSD')
     await world.clock.moveTo(seconds('2018-10-01') + 60)
     // five of seven must sign, and each has a bond of 10,000
     const { leftAssets } = await viewOfferPool({ client: world.rpc.client, manifest: world.manifest }, poolId)
     expect(leftAssets).to.equal(500n * USD)
-    const buy = ['pool', 'buy', poolId, '--offer', '0', '--amount']
+    const buy = ['pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--amount']
     expect(await world.refused(sponsor, ...buy, '501 nxUSD')).to.equal('Pools_SoldOut')
     await world.act(sponsor, ...buy, '400 nxUSD')
 
@@ -319,7 +369,9 @@ describe('pools with fixed offers', () => {
       ],
     }
     writeFileSync(world.file('braked.json'), JSON.stringify(pool))
-    const { poolId } = (await world.act(governor, 'pool', 'offer', world.file('braked.json'))).json().effects
+    const { poolId } = (
+      await world.act(governor, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', world.file('braked.json'))
+    ).json().effects
     const deposit = ['pool', 'deposit', poolId, '--amount', '100 nxUSD']
     await world.act(alice, ...deposit)
     const key = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
@@ -343,7 +395,15 @@ describe('pools with fixed offers', () => {
     expect(JSON.stringify(await doctor())).to.include('are paused until')
     expect(await world.read('pool', 'show')).to.include(`${poolId}  100 nxUSD, paused until 2018-10-01T02:`)
     expect((await world.nexus(deployer, ...pause.with(3, '100'), ...key)).stderr).to.include('from 1 to 72')
-    const reopened = await world.nexus(governor, 'pool', 'offer', world.file('braked.json'), ...key)
+    const reopened = await world.nexus(
+      governor,
+      'pool',
+      'create',
+      '--skip-rehearsal',
+      '--allow-unmeasured',
+      world.file('braked.json'),
+      ...key,
+    )
     expect(reopened.json().effects.warnings.join()).to.include('Deposits and sales of all pools are paused until')
     const sentBefore = await world.rpc.client.getTransactionCount(alice)
     const waiting = await world.nexus(alice, ...deposit, ...key)
@@ -365,7 +425,18 @@ describe('pools with fixed offers', () => {
     expect((await world.nexus(alice, 'pool', 'end', poolId, ...key)).error().code).to.equal('not-manager')
     await world.act(governor, 'pool', 'end', poolId)
     expect((await world.nexus(governor, 'pool', 'end', poolId, ...key)).json().sent).to.equal(false)
-    const late = await world.nexus(alice, 'pool', 'buy', poolId, '--offer', '0', '--amount', '1 nxUSD', ...key)
+    const late = await world.nexus(
+      alice,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '1 nxUSD',
+      ...key,
+    )
     expect(late.error().message).to.include('The seller ended the sales of this pool on 2018-10-01')
     await world.act(alice, 'pool', 'collect', poolId)
     expect(await world.read('pool', 'audit', poolId)).to.include(`${alice.address}: 200 nxUSD; paid 200 nxUSD`)
@@ -412,12 +483,16 @@ describe('pools with fixed offers', () => {
     await world.clock.moveTo(seconds('2022-01-01'))
     write(own, alice.address)
     write(strangers, sponsor.address)
-    await type('pool offer village.json --dry-run')
+    await type('pool create --skip-rehearsal --allow-unmeasured village.json --dry-run')
     expect(await refusal('pool accept village --yes'), 'a dry run gives no name').to.equal('bad-pool-id')
-    const opened = await type('pool offer village.json --yes')
+    const opened = await type('pool create --skip-rehearsal --allow-unmeasured village.json --yes')
     const poolId = /^pool: (0x\w{64})$/m.exec(opened.stdout)?.[1] ?? expect.fail(opened.stdout)
     expect(opened.stdout).to.match(/^name: village$/m)
-    const other = await send('pool offer village.json --yes --json', sponsor, strangers)
+    const other = await send(
+      'pool create --skip-rehearsal --allow-unmeasured village.json --yes --json',
+      sponsor,
+      strangers,
+    )
     expect(other.poolId).not.to.equal(poolId)
 
     const deposit = await type('pool deposit village --amount 100nxUSD --yes --json')
@@ -432,14 +507,18 @@ describe('pools with fixed offers', () => {
 
     const { facility } = await send('pool facility village=100 --cap 500nxUSD --yes --json')
     expect((await type('pool show village/facility')).stdout).to.include(facility)
+    await type('pool roll village/facility --yes')
+    const stop = async () => JSON.parse((await type('pool roll village/facility --stop --yes --json')).stdout).sent
+    expect([await stop(), await stop()], 'a repetition has nothing to do').to.deep.equal([true, false])
+    expect((await type('pool collect village/facility --yes')).stdout).to.include('has nothing for')
     expect(await refusal('pool deposit villag --amount 1nxUSD --yes')).to.equal('unknown-name')
 
     await world.clock.moveTo(seconds('2022-01-20') + 60)
     expect((await type('pool show village/facility')).stdout).to.match(/return and risk +none: nobody put money in/)
-    await type('pool buy village.json --offer 0 --amount 50nxUSD --yes')
+    await type('pool buy --allow-unmeasured village.json --offer 0 --amount 50nxUSD --yes')
     expect(await refusal('dispute show village')).to.equal('not-disputed')
     copyFileSync(path.join(own, 'village.json'), path.join(own, 'maize-pool.json'))
-    await type('pool offer maize-pool.json --yes')
+    await type('pool create --skip-rehearsal --allow-unmeasured maize-pool.json --yes')
     for (const name of ['village', 'maize-pool'])
       expect(await refusal(`reconstruct ${name}`), 'also if it could be a receipt code').to.equal('no-payout')
     const { client } = world.rpc

@@ -63,17 +63,16 @@ describe('a programme of several designs', () => {
     first.premiumPercent = 40
     // Enough for the loss, but not for the operators too.
     second.premiumPercent = second.document.price.expectedLossPpm / 9_900
-    const { poolId, findings } = await openPool(client, { manifest, pool })
-    expect(findings.filter(({ code }) => code === 'underpriced').map(({ details }) => details['offer'])).to.deep.equal([
-      1,
-    ])
+    const refused = await openPool(client, { manifest, pool }).catch(error => error)
+    expect([refused.code, refused.details.offer]).to.deep.equal(['underpriced', 1])
+    const { poolId, findings } = await openPool(client, { manifest, pool: { ...pool, isCapitalGift: true } })
+    expect(findings.map(({ code }) => code)).not.to.include('underpriced')
+    expect((await openPool(client, { manifest, pool })).transactions, 'the file of an open pool').to.deep.equal([])
     const funding = await getPool(client, { manifest, poolId })
     expect(funding.offers.map(({ reportSeconds }) => reportSeconds / 86_400)).to.deep.equal([30, 30])
     const meanPpm = (first.document.price.expectedLossPpm + second.document.price.expectedLossPpm) / 2
     expect(Number(funding.outlook?.losses?.expectedLossWad) / 1e12).to.be.closeTo(meanPpm, 1)
-    expect(poolText(funding))
-      .to.include('offer 1 is priced below')
-      .and.include(`nexus pool list-for-compensation ${poolId}`)
+    expect(poolText(funding)).to.include('offer 1 is priced below').and.not.include('list-for-compensation')
 
     await deposit(client, { manifest, poolId, assets: 2_000n * USD })
     await skipTo(client, { time: pool.startsAt })

@@ -1,3 +1,4 @@
+import { findPoolsToList } from '@nexus/governance/nvm/listing'
 import { planAction } from '@nexus/governance/rail/actions/plan'
 import { findRail } from '@nexus/governance/rail/read'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -49,7 +50,16 @@ describe('the ready-made proposals of a rail (long)', () => {
       offers: [{ terms: 'terms.json', premiumPercent: 10, ...offer }],
       ...more,
     }
-    return (await world.act(insurer, 'pool', 'offer', await world.save('pool.json', pool))).json().effects.poolId
+    return (
+      await world.act(
+        insurer,
+        'pool',
+        'create',
+        '--skip-rehearsal',
+        '--allow-unmeasured',
+        await world.save('pool.json', pool),
+      )
+    ).json().effects.poolId
   }
 
   it('refuses a file with a setting that has no effect, or with a mistake, and names it', async () => {
@@ -266,8 +276,26 @@ describe('the ready-made proposals of a rail (long)', () => {
     const [subsidy] = await rail.pass('subsidise', coverId, '--amount', '50 nxUSD', '--seller', seller.address)
     expect(subsidy).to.include('give 50 nxUSD from the budget to pay 25 % of each premium')
     await world.clock.moveTo(seconds('2018-02-21'))
+    const chain = { client: world.rpc.client, manifest: world.manifest }
+    const { own } = await findPoolsToList(chain, await world.clock.nowSeconds(), [])
+    expect(
+      own.map(one => one.poolId),
+      'an endorsed pool counts as the own of the network',
+    ).to.deep.equal([poolId])
     await world.mint(seller.address, 60n)
-    await act(seller, 'pool', 'buy', poolId, '--offer', '0', '--amount', '800 nxUSD', '--holder', household.address)
+    await act(
+      seller,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '800 nxUSD',
+      '--holder',
+      household.address,
+    )
     expect(await world.balance(seller.address), 'the resident pays 75 % of 80').to.equal(0n)
     await rail.pass('subsidise', coverId, '--withdraw')
     expect(held - (await world.balance(treasury))).to.equal(820n * UNIT)

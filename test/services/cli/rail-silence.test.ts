@@ -238,13 +238,27 @@ describe('a rail whose members only vote, and a keeper (long)', () => {
     })
     const offers = [{ terms: 'terms.json', premiumPercent: 10, sponsor: { account: rail.treasury, percent: 25 } }]
     const pool = { version: 1, asset: 'nxUSD', manager: villa.address, startsAt: on(8), complaintBond: '0', offers }
-    const { poolId } = (await act(villa, 'pool', 'offer', await world.save('pool.json', pool))).json().effects
+    const { poolId } = (
+      await act(villa, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', await world.save('pool.json', pool))
+    ).json().effects
     const coverId = toHex(BigInt(poolId) + 2n, { size: 32 })
     await pass('fund-plan', poolId, '--amount', '800 nxUSD')
     await pass('subsidise', coverId, '--amount', '50 nxUSD', '--seller', clerk.address)
     await clock.moveTo(start + 9 * DAY)
     await world.mint(clerk.address, 60n)
-    await act(clerk, 'pool', 'buy', poolId, '--offer', '0', '--amount', '800 nxUSD', '--holder', ben.address)
+    await act(
+      clerk,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '800 nxUSD',
+      '--holder',
+      ben.address,
+    )
     expect((await assistant.ask('held_covers', { account: ben.address })).covers[0]).to.include({
       id: coverId,
       insured: '800 nxUSD',

@@ -232,7 +232,7 @@ describe('stations in the register on chain, by command (long)', () => {
     const written = await w.nexus(owner, 'cover', 'pool', w.file('rain.json'), ...sale, ...seller, '--out', file)
     expect(written.status, written.stderr).to.equal(0)
     expect(await readFile(file, 'utf8')).to.include('Its holder could decide the payout')
-    const opened = await w.act(owner, 'pool', 'create', file, '--source', 'rain=none')
+    const opened = await w.act(owner, 'pool', 'create', '--allow-unmeasured', file, '--source', 'rain=none')
     expect(opened.stdout).to.include('signs for 3 of 3 gauges')
     const [coverId] = (await w.look('pool', 'show')).json().pools[0].coverIds
     expect(await w.read('pool', 'show', coverId)).to.match(/Warning: .*signs for 3 of 3 gauges/)

@@ -192,7 +192,19 @@ describe('a rail with two plans, of which one never gets payees (long)', () => {
   })
 
   it('buys the voted budget once, also after a part of it was bought', async () => {
-    await world.act(manager, 'pool', 'buy', poolId, '--offer', '0', '--amount', '300 nxUSD', '--holder', clinic.address)
+    await world.act(
+      manager,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '300 nxUSD',
+      '--holder',
+      clinic.address,
+    )
     await clerk.apply(manager)
     expect(await held()).to.deep.equal([300, 0, 100])
     expect((await clerk.apply(manager)).done).to.deep.equal([])

@@ -52,7 +52,19 @@ describe('a rail that cedes a layer, and builds a dyke (long)', () => {
         .premiumPpm,
     )
   const sell = (offer: number, amount: string) =>
-    world.act(cleo, 'pool', 'buy', poolId, '--offer', `${offer}`, '--amount', amount, '--holder', ben.address)
+    world.act(
+      cleo,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      poolId,
+      '--offer',
+      `${offer}`,
+      '--amount',
+      amount,
+      '--holder',
+      ben.address,
+    )
   const report = async (year: number, ...more: string[]) =>
     (await world.look('report', 'rails', '--from', `${year}-01-01`, '--to', `${year + 1}-01-01`, ...more)).json()
 

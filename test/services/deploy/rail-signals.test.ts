@@ -177,6 +177,7 @@ describe('a rail on signed gauges and a published table (long)', () => {
     const buy = (offer: number, amount: string) => [
       'pool',
       'buy',
+      '--allow-unmeasured',
       `${pools['flood-plan']}`,
       '--offer',
       `${offer}`,
@@ -219,7 +220,17 @@ describe('a rail on signed gauges and a published table (long)', () => {
 
   it('keeps a sold cover on its table when the members adopt another, until an operator follows its publisher', async () => {
     const [first, other, moved] = ['weather', 'other', 'moved'].map(name => `${url}/${name}.csv`)
-    await world.act(payee, 'pool', 'buy', `${pools['heat']}`, '--offer', '0', '--amount', '9 nxUSD')
+    await world.act(
+      payee,
+      'pool',
+      'buy',
+      '--allow-unmeasured',
+      `${pools['heat']}`,
+      '--offer',
+      '0',
+      '--amount',
+      '9 nxUSD',
+    )
     await write('other.csv')
     expect(`${(await clerk.apply()).left.warnings}`).to.include(`heat of 2027: ${other} serves new pools only`)
     await clerk.pass(3)

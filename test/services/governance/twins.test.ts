@@ -101,7 +101,7 @@ describe('twins of a payment', () => {
         client: { pollingInterval: 1, getBlockNumber: async () => head, getTransactionCount: async () => 0 },
       })
       expect(await failure(requireCaughtUp(at(6n), ana, 0))).to.equal('chain-unavailable')
-      expect(await failure(requireCaughtUp(at(7n), ana, 0))).to.equal(undefined)
+      expect(await failure(requireCaughtUp(at(7n), ana, 0))).to.equal(7n)
     } finally {
       if (NEXUS_JOURNAL === undefined) delete process.env['NEXUS_JOURNAL']
       else process.env['NEXUS_JOURNAL'] = NEXUS_JOURNAL

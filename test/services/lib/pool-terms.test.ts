@@ -121,7 +121,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
 
   it('refuses a file that the contracts would not enforce as written', async () => {
     const problem = (changes: object) =>
-      prepareOpenPool(help.clientFor(opener), { manifest, pool: { ...pool, ...changes } }).then(
+      prepareOpenPool(help.clientFor(opener), { manifest, pool: { ...pool, ...changes }, allowUnmeasured: true }).then(
         () => 'no error',
         (error: Error) => error.message,
       )
@@ -162,7 +162,12 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     await world.clock.moveTo(seconds('2018-01-01') + 60)
 
     const purchase = () =>
-      prepareBuyCover(help.clientFor(cooperative), { manifest, coverId: daily, sumInsuredAssets: USD })
+      prepareBuyCover(help.clientFor(cooperative), {
+        manifest,
+        coverId: daily,
+        sumInsuredAssets: USD,
+        allowUnmeasured: true,
+      })
     const waiting = await describeCover(daily)
     expect([waiting.pool.seller, waiting.sale, waiting.suspension]).to.deep.equal([null, 'suspended', 'no-consent'])
     expect(await failure(purchase())).to.equal('Pools_NotAccepted')
@@ -239,6 +244,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     const tooMuch = [
       'pool',
       'buy',
+      '--allow-unmeasured',
       poolId,
       '--offer',
       '0',
@@ -265,7 +271,17 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     checkListCases(['takes a sheet'], async (bytes, sheet) => {
       writeFileSync(world.file('members'), bytes)
       const options = ['--offer', '0', '--members', world.file('members'), ...sheetOption(sheet), '--dry-run']
-      const ran = await world.nexus(cooperative, 'pool', 'buy', poolId, ...options, ...world.on, '--key-env', 'THE_KEY')
+      const ran = await world.nexus(
+        cooperative,
+        'pool',
+        'buy',
+        '--allow-unmeasured',
+        poolId,
+        ...options,
+        ...world.on,
+        '--key-env',
+        'THE_KEY',
+      )
       return commandRead(ran, /(\d+) members together/)
     }))
 
@@ -285,6 +301,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
       cooperative,
       'pool',
       'buy',
+      '--allow-unmeasured',
       poolId,
       '--offer',
       '0',
@@ -298,7 +315,9 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
 
     const refused = (holders: Hex[]) => {
       const members = holders.map(holder => ({ holder, sumInsuredAssets: USD }))
-      return failure(prepareBuyForMembers(help.clientFor(cooperative), { manifest, coverId: season, members }))
+      return failure(
+        prepareBuyForMembers(help.clientFor(cooperative), { manifest, coverId: season, members, again: true }),
+      )
     }
     expect(await refused([member(0), member(0)])).to.equal('bad-members')
     expect(await refused(Array.from({ length: 501 }, (_, n) => member(n))), 'a long list that would add').to.equal(

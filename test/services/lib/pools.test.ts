@@ -112,7 +112,8 @@ describe('the SDK for pools and covers', () => {
 
   it('opens a pool once, and refuses definitions that could be misread', async () => {
     const client = clientFor(keeper)
-    const refused = (changes: object) => failure(prepareOpenPool(client, { manifest, pool: { ...pool, ...changes } }))
+    const refused = (changes: object) =>
+      failure(prepareOpenPool(client, { manifest, pool: { ...pool, ...changes }, allowUnmeasured: true }))
     const nonce = await world.rpc.client.getTransactionCount({ address: keeper.address })
     const inCentimetres = JSON.parse(JSON.stringify(pool.offers).replaceAll(' mm', ' cm'))
     expect(await refused({ offers: inCentimetres })).to.equal('bad-terms')
@@ -165,7 +166,8 @@ describe('the SDK for pools and covers', () => {
     expect(await failure(deposit(client, { manifest, poolId, assets: 0n }))).to.equal('bad-amount')
     expect(await failure(deposit(client, { manifest, poolId: february, assets: USD }))).to.equal('bad-pool-id')
     expect(await complaint(deposit(client, { manifest, poolId, assets: USD, layer: 'senior' }))).to.include('allows 0:')
-    const tooEarly = () => buyCover(client, { manifest, coverId: february, sumInsuredAssets: USD })
+    const tooEarly = () =>
+      buyCover(client, { manifest, coverId: february, sumInsuredAssets: USD, allowUnmeasured: true })
     expect(await failure(tooEarly())).to.equal('Pools_NotOnSale')
     expect(await complaint(tooEarly())).to.include(`Pools_NotOnSale(${february}, `)
     expect(await complaint(describeCover(poolId)))
@@ -184,7 +186,9 @@ describe('the SDK for pools and covers', () => {
     await world.clock.moveTo(seconds('2018-01-01') + 60)
     const client = clientFor(buyer)
     const refused = (more: object) =>
-      failure(prepareBuyCover(client, { manifest, poolId, offer: 0, sumInsuredAssets: USD, ...more }))
+      failure(
+        prepareBuyCover(client, { manifest, poolId, offer: 0, sumInsuredAssets: USD, allowUnmeasured: true, ...more }),
+      )
     expect(await refused({ sumInsuredAssets: 2_001n * USD })).to.equal('Pools_SoldOut')
     expect(await refused({ offer: 3 })).to.equal('no-such-cover')
     expect(await refused({ offer: undefined }), 'the pool has several').to.equal('bad-offer')
@@ -194,7 +198,8 @@ describe('the SDK for pools and covers', () => {
 
     const before = await balance(buyer)
     const purchase = { manifest, poolId, offer: 0, sumInsuredAssets: 1_100n * USD }
-    expect((await prepareBuyCover(client, purchase)).measurement.verdict).to.equal('no')
+    expect(await failure(prepareBuyCover(client, purchase))).to.equal('not-measured')
+    expect((await prepareBuyCover(client, { ...purchase, allowUnmeasured: true })).measurement.verdict).to.equal('no')
     expect(await failure(buyCover(client, purchase))).to.equal('not-measured')
     const bought = await buyCover(client, { ...purchase, allowUnmeasured: true })
     expect((await openPool(clientFor(keeper), { manifest, pool })).transactions, 'open and started').to.deep.equal([])
@@ -231,11 +236,15 @@ describe('the SDK for pools and covers', () => {
     const grievance = manifest.grievance ?? expect.fail()
     const respondents = await deployEarlier(world.rpc, 'RespondentBonds', manifest.accessManager, grievance.ledger)
     const earlier = { ...manifest, grievance: { ...grievance, respondents } }
-    const purchase = { manifest: earlier, coverId: february, sumInsuredAssets: USD }
+    const purchase = { manifest: earlier, coverId: february, sumInsuredAssets: USD, allowUnmeasured: true }
     const { sellerBond } = await prepareBuyCover(clientFor(buyer), purchase)
     expect(sellerBond).to.include({ status: 'uncommitted', bondAssets: 100n * USD })
     const another = { ...pool, startsAt: seconds('2018-01-05') }
-    const { calls } = await prepareOpenPool(clientFor(keeper), { manifest: earlier, pool: another })
+    const { calls } = await prepareOpenPool(clientFor(keeper), {
+      manifest: earlier,
+      pool: another,
+      allowUnmeasured: true,
+    })
     expect(calls.map(({ functionName }) => functionName)).not.to.include('commit')
   })
 

@@ -291,7 +291,7 @@ describe('pricing with the SDK', () => {
         const { keeper } = accounts
         const [startsAt, file] = ['2027-01-15T00:00:00Z', path.join(cwd, 'opened.json')]
         await nexus([...pool, startsAt, '--manager', keeper.address, '--complaint-bond', '0', '--out', file], { cwd })
-        const { poolId } = (await world.act(keeper, 'pool', 'create', file)).json().effects
+        const { poolId } = (await world.act(keeper, 'pool', 'create', '--allow-unmeasured', file)).json().effects
         const client = createPublicClient({ transport: http(world.chain.url) })
         const { offers } = await createOffers({ design: text, history, year: 2027 })
         const definition = { asset: 'nxUSD', startsAt, complaintBond: '0', offers }

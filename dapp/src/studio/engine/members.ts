@@ -90,7 +90,7 @@ export async function prepareOrder(
   const parameters = { ...purchase, manifest: site.manifest }
   const shownAssets = order.sums.reduce((total, sum) => total + sum)
   const { calls, findings, sumInsuredAssets } = await ('members' in order
-    ? prepareGroupPurchase(clientFor(site), { ...parameters, members: order.rows, onlyMissing: !order.buysAgain })
+    ? prepareGroupPurchase(clientFor(site), { ...parameters, members: order.rows, again: order.buysAgain })
     : preparePurchase(clientFor(site), { ...parameters, households: order.households, sumInsuredAssets: shownAssets }))
   if (calls.length === 0)
     throw inputError('bad-members', 'all these members have got this cover since the file was read')

@@ -1,4 +1,4 @@
-/** What `nexus pool buy` shows before it sends. As released, it only warns of a cover that will not be measured. */
+/** What `nexus pool buy` shows before it sends. */
 import { type Asset, amountText, parseAmount } from '@nexus/actions/asset'
 import { readBacking } from '@nexus/cover/onchain/pools/backing'
 import { backingText } from '@nexus/cover/onchain/pools/backing-text'
@@ -23,7 +23,7 @@ import { rows } from '../shared/output.ts'
 import { peopleListChoices } from '../shared/people-list.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints } from './hints.ts'
-import { findingWarnings, measurementAdvice } from './measurement-text.ts'
+import { findingWarnings } from './measurement-text.ts'
 import { sending } from './plans.ts'
 import { NO_SELLER } from './terms-text.ts'
 
@@ -37,7 +37,8 @@ interface Purchase {
   list?: string | undefined
   /** The file of a table of members. */
   members?: string | undefined
-  onlyMissing?: boolean | undefined
+  again?: boolean | undefined
+  allowUnmeasured?: boolean | undefined
   sheet?: string | undefined
   encoding?: string | undefined
   ignoreColumn?: readonly string[] | undefined
@@ -47,8 +48,6 @@ interface Purchase {
 export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Promise<Plan> {
   const { network } = deps
   const { members } = purchase
-  if (purchase.onlyMissing && members === undefined)
-    throw inputError('usage', '--only-missing needs a table: add --members')
   const { insured, prepared, warnings, json } = await withEarlyEnd(deps, poolId, async () =>
     members === undefined ? forHolder(deps, poolId, purchase) : forMembers(deps, poolId, purchase, members),
   )
@@ -65,9 +64,10 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     ...(sellerBond ? [["seller's bond", sellerBondText(sellerBond)] as const] : []),
     ['listed', backingText(backing)],
   ])
-  const text = [table, ...warnings, ...findingWarnings(findings), ...measurementAdvice(measurements, 'buy')].join('\n')
+  const text = [table, ...warnings, ...findingWarnings(findings, measurements)].join('\n')
   const effects = { assets: priceAssets, subsidyAssets, sumInsuredAssets, coverId, measurements, findings, sellerBond }
-  const nothing = ['Every member holds its sum already: nothing to buy', ...warnings].join('\n')
+  const held = members === undefined ? 'The list' : 'Every member'
+  const nothing = [`${held} holds its sum already: nothing to buy. To add to it, use --again`, ...warnings].join('\n')
   return { calls, effects: { ...effects, backing, ...json }, text: calls.length > 0 ? text : nothing }
 }
 
@@ -85,21 +85,27 @@ async function withEarlyEnd<T>({ network }: Deps, poolId: Hex, run: () => Promis
   }
 }
 
-async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list, beyondBonds }: Purchase) {
+async function forHolder(deps: Deps, poolId: Hex, purchase: Purchase) {
+  const { offer, amount, holder, list, again, beyondBonds, allowUnmeasured } = purchase
   if (amount === undefined)
     throw inputError('usage', 'the sum insured is missing: give --amount, such as --amount "1000 nxUSD"')
   const listTerms = list === undefined ? undefined : (await openList(list)).terms
   const asset = await assetOfPool(deps.network, poolId)
   const sumInsuredAssets = parseAmount(amount, asset)
-  const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, beyondBonds, allowUnmeasured: true }
+  const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, again, beyondBonds, allowUnmeasured }
   const prepared = await withAmountHints(asset, () => preparePurchase(deps.network.client, parameters, listTerms), list)
-  return { insured: prepared.holder, prepared, warnings: [], json: {} }
+  const heldAssets = sumInsuredAssets - prepared.sumInsuredAssets
+  const isPartial = heldAssets > 0n && prepared.calls.length > 0
+  const warnings = isPartial
+    ? [`The list already holds ${amountText(heldAssets, asset)}. It gets only what it lacks`]
+    : []
+  return { insured: prepared.holder, prepared, warnings, json: {} }
 }
 
 async function forMembers(
   deps: Deps,
   poolId: Hex,
-  { offer, amount, list, sheet, encoding, ignoreColumn, onlyMissing, beyondBonds }: Purchase,
+  { offer, amount, list, sheet, encoding, ignoreColumn, again, beyondBonds, allowUnmeasured }: Purchase,
   file: string,
 ) {
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
@@ -111,31 +117,25 @@ async function forMembers(
     { sheet, encoding, ignoreColumn },
     coverIdOf(poolId, offer),
   )
-  const parameters = { ...sending(deps), poolId, offer, members, onlyMissing, beyondBonds, allowUnmeasured: true }
+  const parameters = { ...sending(deps), poolId, offer, members, again, beyondBonds, allowUnmeasured }
   const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
   const { missing, insured, partlyInsured, overInsured, unlisted } = prepared.standing
-  const count = onlyMissing ? missing.length : members.length
+  const count = again ? members.length : missing.length
   const counts = { listed: members.length, bought: count, insured: insured.length, partlyInsured: partlyInsured.length }
   return {
     insured: count === 1 ? '1 member' : `${count} members together`,
     prepared,
-    warnings: describeStanding(prepared.standing, members, onlyMissing),
+    warnings: describeStanding(prepared.standing, members, again),
     json: { members: { ...counts, overInsured, unlisted } },
   }
 }
 
 const MAX_NAMED = 10
 
-function describeStanding(standing: MembersStanding, members: readonly Member[], onlyMissing = false): string[] {
+function describeStanding(standing: MembersStanding, members: readonly Member[], again = false): string[] {
   const holders = [...standing.insured, ...standing.partlyInsured]
   const held = `who already hold this cover: ${holders.length} of ${members.length}`
-  if (!onlyMissing)
-    return holders
-      .slice(0, 1)
-      .map(
-        one =>
-          `Warning: members ${held}, such as ${one}. This purchase adds to their sums. For a repeated or corrected table, add --only-missing`,
-      )
+  if (again) return holders.length > 0 ? [`Members ${held}. This purchase adds to their sums`] : []
   const warn = (what: string, accounts: readonly Address[]) => {
     const more = accounts.length > MAX_NAMED ? ` and ${accounts.length - MAX_NAMED} more (--json lists all)` : ''
     return accounts.length > 0 ? [`Warning: ${what}: ${accounts.slice(0, MAX_NAMED).join(', ')}${more}`] : []

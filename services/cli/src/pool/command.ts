@@ -1,5 +1,7 @@
+import { collectFromFacility, collectFromPool, depositCapital } from '@nexus/cover/onchain/holders/declared'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import { listPoolAsAdmin } from '@nexus/governance/nvm/listing'
 import { inputError } from '@nexus/kit/errors'
 import type { Command } from 'commander'
 import { earlierPoolCommands, layerField } from '../legacy/pool/commands.ts'
@@ -15,7 +17,7 @@ import { audit } from './audit.ts'
 import { planBuy } from './buy.ts'
 import { facility, findFacility, planFacilityCollection, planFacilityDeposit, roll } from './facility.ts'
 import { list } from './list.ts'
-import { planCreatePool, planOfferPool } from './open.ts'
+import { planCreatePool } from './open.ts'
 import { planAccept, planCancel, planCollect, planDeposit, planEnd, planListing, planSettle } from './plans.ts'
 import { showSeason } from './season.ts'
 import { show } from './show.ts'
@@ -36,6 +38,8 @@ const poolFile = required(
   'the pool and its offers (JSON, described in docs/reference/cover-files.md#the-pool-file)',
 )
 const beyondBonds = flag('for plans: also if all of them together could pay more than the operators would lose')
+
+const allowUnmeasured = flag('go on although operators will not measure the cover, so that it may never pay')
 
 function parseOffer(text: string, name: string): number {
   if (/^\d{1,4}$/.test(text)) return Number(text)
@@ -77,15 +81,10 @@ export const poolCommands = {
         'file or URL from which operators read a dataset, or "none" if it has no past yet; can be repeated (default: as the pool file, the catalogue or the feed says)',
       ),
       login: repeated('name=file', 'file with your login for the service of a dataset; can be repeated'),
+      skipRehearsal: flag('open it without a rehearsal; buyers see its offers as "not rehearsed"'),
+      allowUnmeasured,
     },
     plan: (input, deps) => planCreatePool(deps, input.file, input),
-  }),
-  offer: transaction({
-    description:
-      'Open a pool as `nexus pool create` does, but only warn if its rehearsal fails. It asks no public service, and sells the pool as not rehearsed.',
-    example: 'village-2027.json',
-    args: { file: poolFile },
-    plan: ({ file }, deps) => planOfferPool(deps, file),
   }),
   accept: transaction({
     description:
@@ -110,6 +109,7 @@ export const poolCommands = {
       layer: layerField,
       roll: flag('only for facilities: give a standing order, which rolls what returns into the next season'),
     },
+    actions: [depositCapital],
     async plan(input, deps) {
       const address = await findFacility(deps.network, input.pool)
       if (address) return planFacilityDeposit(deps, address, input)
@@ -168,11 +168,12 @@ export const poolCommands = {
         ...optional('file', 'buy one cover for each row of this table of accounts and sums insured (CSV or Excel)'),
         conflicts: 'holder',
       },
-      onlyMissing: flag(
-        'with --members: buy only what each member lacks of its sum, so that a table can be repeated or corrected',
+      again: flag(
+        'with --members or --list: add the sums to what they hold (default: buy only what is missing); with --safe: also if the Safe has sent the same before',
       ),
       ...peopleListOptions,
       beyondBonds,
+      allowUnmeasured,
     },
     plan: (input, deps) => planBuy(deps, input.pool, input),
   }),
@@ -205,10 +206,12 @@ export const poolCommands = {
         parseAddress,
       ),
     },
-    async plan({ pool, account }, deps) {
-      if (isPoolId(pool)) return planCollect(deps, pool, account)
+    actions: [collectFromPool, collectFromFacility],
+    async plan(input, deps) {
+      const { pool, account } = input
+      if (isPoolId(pool)) return planCollect(deps, pool, input)
       const address = await findFacility(deps.network, pool)
-      if (address) return planFacilityCollection(deps, address, account)
+      if (address) return planFacilityCollection(deps, address, input)
       if (account === undefined) return planWithdraw(deps, poolOf(deps.network.manifest, pool))
       throw inputError('usage', `--account is only for pools with fixed offers, and ${pool} is none`)
     },
@@ -228,11 +231,14 @@ export const poolCommands = {
     args: { pool },
     options: { beyondBonds },
     sender: 'role',
-    plan: ({ pool, beyondBonds = false }, deps) => planListing(deps, pool, beyondBonds),
+    actions: [listPoolAsAdmin],
+    plan: (input, deps) => planListing(deps, input.pool, input),
   }),
 }
 
 export function command(): Command {
   const description = 'Open a pool of offers, put capital into it, buy covers, and collect what they pay'
-  return build('pool', group(description, { ...poolCommands, ...earlierPoolCommands }))
+  const built = build('pool', group(description, { ...poolCommands, ...earlierPoolCommands }))
+  built.commands.find(one => one.name() === 'create')?.alias('offer')
+  return built
 }

@@ -5,12 +5,12 @@ import { createWiring } from '@nexus/actions/send-calls'
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import { planRoll } from '@nexus/cover/onchain/facilities/invest'
 import { hasFacilities, isFacility } from '@nexus/cover/onchain/facilities/read'
+import { collectFromFacility, stopStandingOrder } from '@nexus/cover/onchain/holders/declared'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { assetOfPool, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { prepareCollectFromFacility } from '@nexus/lib/actions/collect-from-facility'
 import { prepareDepositToFacility } from '@nexus/lib/actions/deposit-to-facility'
 import { getFacility } from '@nexus/lib/actions/get-facility'
 import { prepareOpenFacility } from '@nexus/lib/actions/open-facility'
@@ -20,14 +20,17 @@ import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runt
 import { identifyNetwork, type Note, readNotes, wholeName } from '@nexus/runtime/files/own-names'
 import { readPoolsVersion } from '@nexus/runtime/pools/version'
 import { type Address, isAddress } from 'viem'
+import { planAction } from '../shared/declared.ts'
 import { flag, optional, optionalList, orName, required } from '../shared/fields.ts'
 import type { CommandNetwork } from '../shared/network.ts'
 import { listed, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
+import type { TransactOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { facilityText, termsRows } from './facility-text.ts'
 import { withPoolHints } from './hints.ts'
+import { orNothingToDo } from './nothing-to-do.ts'
 import { sending } from './plans.ts'
 
 /** Pools of earlier contracts are addresses too. */
@@ -161,7 +164,9 @@ export const roll = transaction({
       conflicts: 'stop',
     },
   },
-  async plan({ facility, stop, account }, deps) {
+  actions: [stopStandingOrder],
+  async plan(input, deps) {
+    const { facility, stop, account } = input
     const { client } = deps.network
     if (account) {
       const calls = await planRoll(await connectSender(client, sending(deps)), facility, account)
@@ -169,15 +174,27 @@ export const roll = transaction({
         calls.length > 0 ? `Roll the capital of ${account} into the next facility` : `Nothing is due to ${account} now`
       return { calls, effects: { facility, account }, text }
     }
-    const { calls, warnings } = await prepareSetStandingOrder(client, { ...sending(deps), facility, roll: !stop })
-    const [change, same] = stop ? ['Withdraw your', 'You have no'] : ['Give a', 'You already have a']
-    const text = rows(
-      `${calls.length > 0 ? change : same} standing order in facility ${facility}`,
-      listed('note', warnings),
-    )
-    return { calls, effects: { facility, roll: !stop, warnings }, text }
+    if (stop) return planOrderEnd(deps, facility, input)
+    const { calls, warnings } = await prepareSetStandingOrder(client, { ...sending(deps), facility, roll: true })
+    const text = orderText(calls.length > 0 ? 'Give a' : 'You already have a', facility, warnings)
+    return { calls, effects: { facility, roll: true, warnings }, text }
   },
 })
+
+const orderText = (verb: string, facility: Address, warnings: readonly string[]) =>
+  rows(`${verb} standing order in facility ${facility}`, listed('note', warnings))
+
+function planOrderEnd(deps: Deps, facility: Address, input: TransactOptions) {
+  const describe = (verb: string, warnings: readonly string[]) => ({
+    effects: { facility, roll: false, warnings },
+    text: orderText(verb, facility, warnings),
+  })
+  const planning = planAction(deps, input, stopStandingOrder, {
+    values: { facility },
+    show: ({ effects }) => describe('Withdraw your', effects.warnings),
+  })
+  return orNothingToDo(planning, 'no-order', async ({ warnings }) => describe('You have no', warnings as string[])) // as the action gives them
+}
 
 export async function planFacilityDeposit(
   deps: Deps,
@@ -197,17 +214,23 @@ export async function planFacilityDeposit(
   return { calls, effects: { ...effects, outlook: shown.outlook }, text }
 }
 
-export async function planFacilityCollection(
+export function planFacilityCollection(
   deps: Deps,
   facility: Address,
-  account: Address | undefined,
-): Promise<Plan> {
-  const wanted = { ...sending(deps), facility, owner: account }
-  const { calls, owner, asset, assets, warnings } = await prepareCollectFromFacility(deps.network.client, wanted)
-  const title =
-    calls.length > 0
-      ? `Collect from facility ${facility} and its later seasons`
-      : `Facility ${facility} has nothing for ${owner} now`
-  const text = rows(title, [[`${owner} gets`, amountText(assets, asset)], ...listed('warning', warnings)])
-  return { calls, effects: { assets, warnings }, text }
+  input: TransactOptions & { account?: Address | undefined },
+) {
+  const owner = input.account ?? deps.account.address
+  const planning = planAction(deps, input, collectFromFacility, {
+    values: { facility, owner },
+    show: ({ effects: { assets, warnings }, asset }) => ({
+      text: rows(`Collect from facility ${facility} and its later seasons`, [
+        [`${owner} gets`, amountText(assets, asset)],
+        ...listed('warning', warnings),
+      ]),
+    }),
+  })
+  return orNothingToDo(planning, 'nothing-due', async () => ({
+    effects: { assets: 0n, warnings: [] },
+    text: `Facility ${facility} has nothing for ${owner} now`,
+  }))
 }

@@ -1,10 +1,22 @@
 import { type Asset, amountText } from '@nexus/actions/asset'
+import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { listRequests } from './measurement-text.ts'
+
+const GO_ON_UNMEASURED = '\nTo go on although it may never pay, add --allow-unmeasured'
+
+function adviseOnMeasurement(details: Record<string, unknown>): string {
+  const measurement = details['measurement'] as Measurement // as that finding has it
+  return `:\n${listRequests([measurement]).join('\n')}${GO_ON_UNMEASURED}`
+}
 
 /** What a user of the command line can do about an error of the SDK. */
 const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => string>> = {
   'plans-exceed-bonds': () => ', or add --beyond-bonds if you trust the operators',
-  'bad-members': ({ holders }) => (holders === undefined ? '' : ' (--only-missing)'),
+  'not-measured': adviseOnMeasurement,
+  'feed-capped': () => GO_ON_UNMEASURED,
+  'measurement-unchecked': () => GO_ON_UNMEASURED,
+  'bad-members': ({ holders }) => (holders === undefined ? '' : ' (--again)'),
   'no-bonds': () => ". Without it, a plan's covers are bought with --beyond-bonds",
   'other-asset': ({ asset }) => `: make the list with --asset ${asset}`,
   'claims-end-early': () => '. Make the list with a later --claims-end',
@@ -33,7 +45,7 @@ export async function withPoolHints<T>(run: () => Promise<T>, file?: string): Pr
       })
     const isAboutFile =
       file !== undefined &&
-      ['bad-pool', 'bad-document', 'bad-members', 'other-asset', 'claims-end-early'].includes(code)
+      ['bad-pool', 'bad-document', 'underpriced', 'bad-members', 'other-asset', 'claims-end-early'].includes(code)
     const text = `${isAboutFile ? `${file}: ` : ''}${message}${HINTS[code]?.(details) ?? ''}`
     throw new NexusError(exitCode, code, text, { details: { ...details, ...(isAboutFile && { file }) }, cause })
   }

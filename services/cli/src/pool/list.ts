@@ -1,4 +1,5 @@
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { listPoolAsAdmin } from '@nexus/governance/nvm/listing'
 import { inputError } from '@nexus/kit/errors'
 import { action, type Definition } from '../shared/define.ts'
 import { flag, hidden, optional, orName } from '../shared/fields.ts'
@@ -15,9 +16,10 @@ const definition = action({
   example: '',
   args: { pool: orName(optional('pool', '', parsePoolId), 'pool') },
   options: { ...hidden({ ...safeOptions, ...writeOptions, ...roleOptions, beyondBonds: flag('') }), ...lookOptions },
+  actions: [listPoolAsAdmin],
   async run(input) {
     const { pool, beyondBonds = false } = input
-    if (pool) return transact(input, deps => planListing(deps, pool, beyondBonds), { sender: 'role' })
+    if (pool) return transact(input, deps => planListing(deps, pool, input), { sender: 'role' })
     // A script whose $POOL is empty must not take a list for success.
     if (input.yes || input.dryRun || input.asCalls || beyondBonds)
       throw inputError(

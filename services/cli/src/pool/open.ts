@@ -1,4 +1,4 @@
-/** The two commands that open a pool. `create` refuses one that fails its rehearsal. `offer` was released without that, and only warns. */
+/** What `nexus pool create` shows before it sends. */
 
 import { implausibleText } from '@nexus/cover/backtest/implausible'
 import { brakeText, readBrake } from '@nexus/cover/onchain/brake'
@@ -6,7 +6,6 @@ import { combineModes } from '@nexus/cover/onchain/pools/basket'
 import { canListPools, listingAdvice } from '@nexus/cover/onchain/pools/listing'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import {
-  failureLines,
   notComparedLines,
   type Rehearsal,
   rehearsalLines,
@@ -16,31 +15,37 @@ import {
 } from '@nexus/cover/rehearsal/result'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { prepareOpening, prepareRehearsedOpening } from '@nexus/lib/opening'
+import { prepareRehearsedOpening } from '@nexus/lib/opening'
 import { rehearse } from '@nexus/lib/rehearse'
 import { draftNotes } from '@nexus/runtime/files/own-names'
 import { type Row, rows } from '../shared/output.ts'
 import { lineProgress } from '../shared/progress.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withPoolHints } from './hints.ts'
-import { findingWarnings, measurementAdvice, measurementText } from './measurement-text.ts'
+import { findingWarnings, measurementText } from './measurement-text.ts'
 import { sending } from './plans.ts'
 import { listPoolFiles, parseNamed, readPoolFile, readPoolHistories, readPoolSources } from './pool-file.ts'
 import { combineText, depositorRows, windowsText } from './terms-text.ts'
 import { windowText } from './text.ts'
 
-type Opening = Awaited<ReturnType<typeof prepareOpening>>
+type Opening = Awaited<ReturnType<typeof prepareRehearsedOpening>>
+
+interface Creation {
+  source: readonly string[]
+  login: readonly string[]
+  skipRehearsal?: boolean | undefined
+  allowUnmeasured?: boolean | undefined
+}
 
 export async function planCreatePool(
   deps: Deps,
   file: string,
-  { source, login }: Record<'source' | 'login', readonly string[]>,
+  { source, login, skipRehearsal, allowUnmeasured }: Creation,
 ): Promise<Plan> {
   const written = await readPoolFile(file)
-  const sources = await readPoolSources(file, written, source)
-  const pool = { ...written, sources, histories: await readPoolHistories(file, written) }
+  const sources = skipRehearsal ? {} : await readPoolSources(file, written, source)
+  const pool = { ...written, sources, histories: skipRehearsal ? [] : await readPoolHistories(file, written) }
   const loginFiles = Object.fromEntries(login.map(text => parseNamed('--login', text)))
   const progress = lineProgress(process.stderr)
   const opening = await withPoolHints(
@@ -49,11 +54,13 @@ export async function planCreatePool(
         ...sending(deps),
         pool,
         loginFiles,
-        allowUnmeasured: true,
+        skipRehearsal,
+        allowUnmeasured,
         onProgress: progress.show,
       }),
     file,
   ).finally(progress.end)
+  if (skipRehearsal) return toPlan(deps, file, opening, [], ['Buyers see its offers as "not rehearsed".'])
   if (opening.calls.length === 0) return withPoolHints(() => planOpenPool(deps, file, opening, loginFiles), file)
   const rehearsals = opening.offers.flatMap(({ rehearsal }) => rehearsal ?? [])
   const notes = rehearsals.flatMap(({ status }, n) =>
@@ -84,35 +91,6 @@ async function planOpenPool(
   ])
 }
 
-export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
-  const written = await readPoolFile(file)
-  const pool = written?.sources || written?.histories ? { ...written, sources: {}, histories: [] } : written
-  const opening = await withPoolHints(() => prepareOpening(deps.network.client, { ...sending(deps), pool }), file)
-  const { calls, parsed } = opening
-  const notes: string[] = []
-  let rehearsals: Rehearsal[] = []
-  if (calls.length === 0) return toPlan(deps, file, opening, rehearsals, notes)
-  try {
-    const sources = await readPoolSources(file, written, [])
-    const histories = await readPoolHistories(file, written)
-    rehearsals = await rehearse(
-      deps.network,
-      { ...parsed, sources, histories },
-      { catalogue: loadCatalogue(), localOnly: true },
-    )
-  } catch (error) {
-    // Whatever goes wrong here, this command opened the pool before rehearsals existed.
-    notes.push(
-      `Warning: the rehearsal could not run: ${printable(error instanceof Error ? error.message : `${error}`)}`,
-    )
-  }
-  notes.push(
-    ...failureLines(rehearsals).map(line => `Warning: the rehearsal failed: ${line}`),
-    'Warning: buyers will never see this pool as rehearsed. For that, open it with `nexus pool create` instead.',
-  )
-  return toPlan(deps, file, opening, rehearsals, notes)
-}
-
 async function toPlan(
   deps: Deps,
   file: string,
@@ -124,8 +102,8 @@ async function toPlan(
   const brake = await readBrake(deps.network, 'pools')
   const braked = brake ? [`Warning: ${brakeText(brake)}. That holds for this pool too, and its dates do not move.`] : []
   const notCompared = notComparedLines(rehearsals).map(line => `Warning: ${line}`)
-  const warnings = [...braked, ...findingWarnings(findings, file), ...notCompared, ...notes]
   const measurements = offers.map(({ measurement }) => measurement)
+  const warnings = [...braked, ...findingWarnings(findings, measurements, file), ...notCompared, ...notes]
   const table = rows(calls.length > 0 ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
     ['pool', poolId],
     ['deposits', `until ${formatUtcSeconds(startsAt)}`],
@@ -140,12 +118,7 @@ async function toPlan(
   const consent = `The pool sells nothing until its seller ${manager} runs: nexus pool accept ${poolId}`
   const remarks = [...warnings, ...(seller ? [] : [consent])]
   const implausible = [...wouldHavePaidLines(rehearsals), ...stoppedLines(rehearsals), ...implausibleOffers(parsed)]
-  const text = [
-    ...implausible,
-    table,
-    ...(remarks.length > 0 ? ['', ...remarks] : []),
-    ...measurementAdvice(measurements, 'sell'),
-  ]
+  const text = [...implausible, table, ...(remarks.length > 0 ? ['', ...remarks] : [])]
   const next = seller ? [] : [consent]
   if (calls.length > 0 && canListPools(deps.network.manifest)) next.push(`Next: ${listingAdvice(opening)}`)
   return {

@@ -1,6 +1,5 @@
 import { amountText } from '@nexus/actions/asset'
 import { backingText } from '@nexus/cover/onchain/pools/backing-text'
-import { listingAdvice } from '@nexus/cover/onchain/pools/listing'
 import { statedReplayText, underpricingText } from '@nexus/cover/sale/check-price'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
 import type { Row } from '../shared/output.ts'
@@ -24,12 +23,7 @@ export function outlookRows(pool: GetPoolReturnType): Row[] {
       layers.length > 1 ? `past ${layer}` : 'past years',
       `${signed(expectedReturnWad)} on average over ${years.length} ${years.length === 1 ? 'year' : 'years'}; worst ${signed(worst.returnWad)} in ${worst.year}`,
     ])
-  const isInTime = pool.offers.some(({ windowEndsAt }) => pool.readAt <= windowEndsAt)
-  if (backing)
-    lines.push([
-      'listed',
-      backing.status === 'not-listed' && isInTime ? `no: ${listingAdvice(pool)}` : backingText(backing),
-    ])
+  if (backing) lines.push(['listed', backingText(backing)])
   if (!season) return lines
   const { lossRatioWad, payoutAssets, premiumAssets, openCovers } = season
   lines.push([

@@ -1,27 +1,27 @@
-/** What each command that writes to a pool shows before it sends. The SDK prepares the calls. */
+/** What each command that writes to a pool shows before it sends. A declared action or the SDK prepares the calls. */
 
 import { amountText, parseAmount } from '@nexus/actions/asset'
 import { readBrake } from '@nexus/cover/onchain/brake'
+import { collectFromPool, depositCapital } from '@nexus/cover/onchain/holders/declared'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'
 import { planPoolEnd } from '@nexus/cover/onchain/pools/end'
 import { warnOfLateListing } from '@nexus/cover/onchain/pools/late-listing'
-import { readListedAt } from '@nexus/cover/onchain/pools/listing'
-import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
+import { assetOfPool, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
-import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
+import { listPoolAsAdmin } from '@nexus/governance/nvm/listing'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareAcceptPool } from '@nexus/lib/actions/accept-pool'
 import { prepareCancelCover } from '@nexus/lib/actions/cancel-cover'
-import { prepareCollect } from '@nexus/lib/actions/collect'
-import { prepareDeposit } from '@nexus/lib/actions/deposit'
 import { getPool } from '@nexus/lib/actions/get-pool'
 import { prepareSettleCover } from '@nexus/lib/actions/settle-cover'
 import type { Address, Hex } from 'viem'
-import type { NamedPlan } from '../shared/named-calls.ts'
+import { planAction } from '../shared/declared.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
+import type { TransactOptions } from '../shared/transact.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints, withPoolHints } from './hints.ts'
+import { orNothingToDo } from './nothing-to-do.ts'
 import { outlookRows } from './outlook-text.ts'
 import { bondLimitRows, depositorRows, SUSPENSIONS } from './terms-text.ts'
 import { lockedCapitalRows, poolText, windowText } from './text.ts'
@@ -58,26 +58,28 @@ export async function planEnd({ network, account }: Deps, poolId: Hex): Promise<
 export async function planDeposit(
   deps: Deps,
   poolId: Hex,
-  money: { amount: string; layer?: Layer | undefined },
-): Promise<Plan> {
-  const { network } = deps
-  const asset = await assetOfPool(network, poolId)
-  const assets = parseAmount(money.amount, asset)
-  const { calls, layer, pool } = await withAmountHints(asset, () =>
-    prepareDeposit(network.client, { ...sending(deps), poolId, assets, layer: money.layer }),
+  input: TransactOptions & { amount: string; layer?: Layer | undefined },
+) {
+  const { client, manifest } = deps.network
+  const asset = await assetOfPool(deps.network, poolId)
+  return withAmountHints(asset, () =>
+    planAction(deps, input, depositCapital, {
+      values: { pool: poolId, amount: input.amount, layer: input.layer },
+      show: async ({ pool }, { amount, layer = 'junior' }) => ({
+        text: rows(`Deposit into pool ${poolId} as ${layer} capital`, [
+          ...bondLimitRows(pool),
+          ['you pay', amountText(amount, asset)],
+          [
+            'locked until',
+            `${formatUtcSeconds(pool.endsAt)}; the sums insured stay locked until their covers close: see nexus pool show`,
+          ],
+          ...(pool.awaitsConsent ? [['sales', `none so far: ${SUSPENSIONS['no-consent']}`] as const] : []),
+          ...depositorRows(pool),
+          ...outlookRows(await getPool(client, { manifest, poolId })),
+        ]),
+      }),
+    }),
   )
-  const text = rows(`Deposit into pool ${poolId} as ${layer} capital`, [
-    ...bondLimitRows(pool),
-    ['you pay', amountText(assets, asset)],
-    [
-      'locked until',
-      `${formatUtcSeconds(pool.endsAt)}; the sums insured stay locked until their covers close: see nexus pool show`,
-    ],
-    ...(pool.awaitsConsent ? [['sales', `none so far: ${SUSPENSIONS['no-consent']}`] as const] : []),
-    ...depositorRows(pool),
-    ...outlookRows(await getPool(network.client, { manifest: network.manifest, poolId })),
-  ])
-  return { calls, effects: { assets, paysDuringDispute: pool.paysDuringDispute, shares: pool.shares }, text }
 }
 
 export const planCancel = (deps: Deps, coverId: Hex, amount: string): Promise<Plan> =>
@@ -121,14 +123,22 @@ function afterwardsText({ status, outcome, refundAssets, usesFallback, isStep }:
     : 'the cover stays open: other evidence can still pay more'
 }
 
-export async function planCollect(deps: Deps, poolId: Hex, owner: Address = deps.account.address): Promise<Plan> {
-  const { calls, asset, assets } = await prepareCollect(deps.network.client, { ...sending(deps), poolId, owner })
-  const title = calls.length > 0 ? `Collect from pool ${poolId}` : `Pool ${poolId} has nothing for ${owner} now`
-  const text = rows(title, [
-    [owner === deps.account.address ? 'you get' : `${owner} gets`, amountText(assets, asset)],
-    ...(await readLockedRows(deps, poolId, owner)),
-  ])
-  return { calls, effects: { assets }, text }
+export async function planCollect(deps: Deps, poolId: Hex, input: TransactOptions & { account?: Address | undefined }) {
+  const owner = input.account ?? deps.account.address
+  const asset = await assetOfPool(deps.network, poolId)
+  const describe = async (title: string, assets: bigint) =>
+    rows(title, [
+      [owner === deps.account.address ? 'you get' : `${owner} gets`, amountText(assets, asset)],
+      ...(await readLockedRows(deps, poolId, owner)),
+    ])
+  const planning = planAction(deps, input, collectFromPool, {
+    values: { pool: poolId, owner },
+    show: async ({ effects }) => ({ text: await describe(`Collect from pool ${poolId}`, effects.assets) }),
+  })
+  return orNothingToDo(planning, 'nothing-due', async () => ({
+    effects: { assets: 0n },
+    text: await describe(`Pool ${poolId} has nothing for ${owner} now`, 0n),
+  }))
 }
 
 async function readLockedRows({ network }: Deps, poolId: Hex, owner: Address): Promise<Row[]> {
@@ -138,26 +148,26 @@ async function readLockedRows({ network }: Deps, poolId: Hex, owner: Address): P
   return juniorAssets + seniorAssets > 0n ? lockedCapitalRows(await describePool(network, poolId), brake) : []
 }
 
-export async function planListing({ network }: Deps, poolId: Hex, beyondBonds: boolean): Promise<NamedPlan> {
-  const listedAt = await readListedAt(network, poolId)
-  // A donor can buy without our commands, and all who are harmed share the same bonds.
-  if (listedAt === null && !beyondBonds) {
-    const asset = await assetOfPool(network, poolId)
-    await withPoolHints(() => requireWithinBonds(network, asset, BigInt(coverIdOf(poolId, 0)), 0n))
-  }
-  const warnings = listedAt === null ? await warnOfLateListing(network, poolId) : []
-  return {
-    title: "Let operators' bonds compensate the covers of a pool",
-    calls: [{ contract: 'PoolCompensation', function: 'listPool', args: [BigInt(poolId)] }],
-    effects: { poolId, listedAt, warnings },
-    alreadyDone: listedAt === null ? undefined : `Pool ${poolId} has been listed since ${formatUtcSeconds(listedAt)}`,
-    rows: [
-      ['pool', poolId],
-      [
-        'limits',
-        'not for a window that ends before this is carried out, only in the token of the bonds, and as far as they reach',
-      ],
-      ...listed('WARNING', warnings),
-    ],
-  }
-}
+export const planListing = (deps: Deps, poolId: Hex, input: TransactOptions & { beyondBonds?: boolean | undefined }) =>
+  withPoolHints(() =>
+    planAction(deps, input, listPoolAsAdmin, {
+      values: { pool: poolId, beyondBonds: input.beyondBonds },
+      hasRoleOptions: true,
+      async show({ effects: { listedAt } }) {
+        const warnings = listedAt === null ? await warnOfLateListing(deps.network, poolId) : []
+        return {
+          title: "Let operators' bonds compensate the covers of a pool",
+          effects: { warnings },
+          alreadyDone:
+            listedAt === null ? undefined : `Pool ${poolId} has been listed since ${formatUtcSeconds(listedAt)}`,
+          rows: [
+            [
+              'limits',
+              'not for a window that ends before this is carried out, only in the token of the bonds, and as far as they reach',
+            ],
+            ...listed('WARNING', warnings),
+          ],
+        }
+      },
+    }),
+  )

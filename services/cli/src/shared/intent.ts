@@ -17,8 +17,15 @@ const STORED_KEYS: Record<string, Record<string, string>> = {
 /** For each command, the values that its intent has although no option sets them. */
 const STORED_VALUES: Record<string, Input> = { 'nip submit': { activationDays: 0 } }
 
-export function toIntent(path: readonly string[], input: Input): Input {
+/** Stored journals mark the purchase of what members lack, and not the one that adds. A Safe's own `again` was stored. */
+function toStoredPurchase({ again, ...input }: Input): Input {
+  if (again) return input['safe'] ? { ...input, again } : input
+  return input['members'] ? { ...input, onlyMissing: true } : input
+}
+
+export function toIntent(path: readonly string[], asked: Input): Input {
   const command = path.join(' ')
+  const input = command === 'pool buy' ? toStoredPurchase(asked) : asked
   const entries = Object.entries(input).map(([key, value]) => [STORED_KEYS[command]?.[key] ?? key, value])
   return { ...STORED_VALUES[command], ...Object.fromEntries(entries), command: `nexus ${command}` }
 }

@@ -57,12 +57,6 @@ export async function givenAccess(
   return { kind: 'pinned', path: file, url: 'file:rehearsal', licence, retrievedAt: formatUtcSeconds(now) }
 }
 
-/** The host that an access asks, unless that is this machine. */
-export function remoteHost(access: SourceAccess): string | null {
-  const host = access.kind === 'http' ? URL.parse(access.baseUrl ?? '')?.hostname : undefined
-  return host === undefined || ['127.0.0.1', 'localhost', '[::1]'].includes(host) ? null : host
-}
-
 export interface Timing {
   /** From the end of a period until its data are final. */
   delaySeconds: number

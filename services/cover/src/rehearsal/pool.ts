@@ -16,7 +16,7 @@ import { DAY } from '@nexus/kit/time'
 import { httpTransport } from '@nexus/runtime/http/transport'
 import { withFeedPacks } from '../marketplace/rehearsal.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
-import { defaultAccess, givenAccess, remoteHost } from './access.ts'
+import { defaultAccess, givenAccess } from './access.ts'
 import { expected, type Stage } from './attempt.ts'
 import { compareWithHistory } from './history.ts'
 import {
@@ -36,8 +36,6 @@ export type { SoldFeed }
 
 export interface RehearsalOptions {
   catalogue: Catalogue
-  /** Asks no other machine, unless `sources` names it. Such feeds, and those without a source, are not rehearsed. */
-  localOnly?: boolean | undefined
   /** The file with the login of a service, by the name of its dataset. */
   loginFiles?: Readonly<Record<string, string>> | undefined
   /** Is called before each offer. */
@@ -71,7 +69,7 @@ export async function rehearsePool(
   const { client, manifest } = network
   const offers = await listSoldFeeds(network, pool)
   const chainAt = Number((await withChainErrors(() => client.getBlock())).timestamp)
-  const feeds = options.localOnly ? [] : offers.flat().map(({ feed }) => feed)
+  const feeds = offers.flat().map(({ feed }) => feed)
   const catalogue = await withFeedPacks(network, options.catalogue, feeds)
   const transport = httpTransport()
   try {
@@ -192,7 +190,7 @@ const isSame = (data: PricedHistory['data'], source: RehearsalSource | undefined
   data instanceof Uint8Array && source instanceof Uint8Array ? Buffer.compare(data, source) === 0 : data === source
 
 async function findAccess(run: Run, one: ReturnType<typeof listDatasets>[number]) {
-  const { catalogue, sources, loginFiles = {}, localOnly, listed, folder, times } = run
+  const { catalogue, sources, loginFiles = {}, listed, folder, times } = run
   if (listed)
     return new Map(Object.entries(listed)).get(one.dataset) ?? failed('no-source', `${one.dataset} is not listed`)
   const given = Object.hasOwn(sources, one.dataset) ? sources[one.dataset] : undefined
@@ -201,9 +199,7 @@ async function findAccess(run: Run, one: ReturnType<typeof listDatasets>[number]
     const access =
       given === undefined ? defaultAccess(catalogue, one) : await givenAccess(one, given, { folder, now: times[0] })
     const reason = `nothing says where operators read ${one.dataset}`
-    if (access === null) return localOnly ? notRehearsed(reason) : failed('no-source', reason)
-    const host = localOnly && given === undefined ? remoteHost(access) : null
-    if (host !== null) return notRehearsed(`${host} was not asked`)
+    if (access === null) return failed('no-source', reason)
     const hasLogin = access.kind === 'http' && Object.hasOwn(loginFiles, one.dataset)
     return hasLogin ? { ...access, loginFile: loginFiles[one.dataset] } : access
   } catch (caught) {

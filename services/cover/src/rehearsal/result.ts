@@ -142,7 +142,7 @@ export const notComparedLines = (rehearsals: readonly Rehearsal[]): string[] =>
   [...new Set(rehearsals.flatMap(({ feeds }) => feeds.flatMap(feed => feed.notCompared ?? [])))].map(printable)
 
 /** One line for each feed that failed. */
-export const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>
+const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>
   rehearsals.flatMap((rehearsal, offer) =>
     rehearsalLines(rehearsal).flatMap((line, n) =>
       rehearsal.feeds[n]?.status === 'failed' ? `offer ${offer}, ${line}` : [],

@@ -1,7 +1,7 @@
 import { type Asset, amountText } from '@nexus/actions/asset'
 import type { Readable } from '@nexus/actions/reading'
 import { isBelowBonds, isOfPlan, planExposure } from '../onchain/pools/exposure.ts'
-import { createFinding, type Finding, requireNoRefusal } from './findings.ts'
+import { createFinding, type Finding } from './findings.ts'
 
 /**
  * Objects to a cover of a plan if all plans together could then pay more than operators would lose by a false reading.
@@ -21,7 +21,3 @@ export async function checkBonds(
   const message = `${moreAssets > 0n ? 'with this cover, ' : ''}one false signature could make plans pay ${text(openAssets + moreAssets)}, and the operators who sign would lose ${text(bondAssets ?? 0n)}. Choose a smaller budget or a chain with higher bonds`
   return [createFinding('plans-exceed-bonds', message, { openAssets, bondAssets })]
 }
-
-/** For listing a pool for compensation. A sale uses `checkSale`. @throws NexusError `plans-exceed-bonds` */
-export const requireWithinBonds = async (...cover: Parameters<typeof checkBonds>): Promise<void> =>
-  requireNoRefusal(await checkBonds(...cover))

@@ -47,8 +47,10 @@ export async function checkOpening(
     const bytes = pool.offers[index]?.publicDocument?.bytes
     const price = { offer: index, premiumPpm: offer.premiumPpm }
     const loss = bytes && checkPrice(price, pool.terms.shares, decodeDocument(bytes))
-    if (loss) {
-      const message = `${underpricingText(loss)}. Investors are told so. Raise premiumPercent, unless the capital is a gift`
+    // A donor's plan has free covers, which only its manager gives out.
+    const isGift = pool.isCapitalGift || (pool.terms.isManagerSeller && offer.premiumPpm === 0)
+    if (loss && !isGift && !isOpen) {
+      const message = `${underpricingText(loss)}. Raise its premiumPercent, or lower the shares of the premium. If the capital is a gift, write "isCapitalGift": true in the pool file`
       checked.findings.push(createFinding('underpriced', message, { ...loss }))
     }
     const feeds = await Promise.all(

@@ -3,7 +3,7 @@ import { cachedFeedReader } from '@nexus/evidence/onchain/feed'
 import type { Hex } from 'viem'
 import { readPackSuspension } from '../marketplace/sale.ts'
 import type { FeedReader } from '../onchain/pools/describe-parts.ts'
-import { checkCoverMeasurement } from '../onchain/pools/measurement.ts'
+import { checkCoverMeasurement, type Measurement } from '../onchain/pools/measurement.ts'
 import { type PartProduct, readCoverParts } from '../onchain/pools/parts.ts'
 import { assetOfPool, coverAt, formulaOf, poolIdOf } from '../onchain/pools/read.ts'
 import { checkBonds } from './check-bonds.ts'
@@ -45,7 +45,15 @@ export async function checkSale(
   const products = parts.flatMap(part => [part, ...part.fallbacks])
   const feeds = await Promise.all(products.map(({ product }) => readFeed(product.feedId)))
   findings.push(...(await checkSigners(network, subject, feeds)))
-  return { measurement, findings: [...packFindings, ...bondFindings, ...findings] }
+  return { measurement, findings: [...packFindings, ...bondFindings, ...checkStores(subject, measurement, findings)] }
+}
+
+/** Operators whose store is down may have stated that they do not measure the cover. So the sale waits. */
+function checkStores(subject: string, measurement: Measurement, findings: Finding[]): Finding[] {
+  if (measurement.verdict !== 'unknown' || !measurement.failedStores) return findings
+  const message = `${subject}: ${RULES['measurement-unchecked'].summary}, because ${measurement.failedStores.join(', ')} gave no answer. Try again later`
+  const unchecked = createFinding('measurement-unchecked', message, { measurement })
+  return findings.map(one => (one.code === 'measurement-unknown' ? unchecked : one))
 }
 
 export async function checkPacks(network: Readable, coverId: Hex, readFeed?: FeedReader): Promise<Finding[]> {

@@ -1,12 +1,11 @@
 /** What the checks of an opening or a sale can find, and which findings stop it. */
-import { inputError, type NexusError, verificationError } from '@nexus/kit/errors'
+import { inputError, type NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 
 /** Each lets a caller go ahead despite some findings. It gets them all the same. */
 export interface Overrides {
   allowUnmeasured?: boolean | undefined
   beyondBonds?: boolean | undefined
   allowLate?: boolean | undefined
-  allowUnreachable?: boolean | undefined
 }
 
 export type FindingCode =
@@ -20,6 +19,7 @@ export type FindingCode =
   | 'never-pays'
   | 'trigger-unreachable'
   | 'measurement-unknown'
+  | 'measurement-unchecked'
   | 'no-waiting-period'
   | 'one-signer'
   | 'underpriced'
@@ -62,15 +62,16 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
     summary: 'its feed is capped below the evidence level on which it pays',
   },
   'never-pays': { severity: 'error', override: 'allowUnmeasured', summary: 'it pays nothing at any possible index' },
-  'trigger-unreachable': {
+  'trigger-unreachable': { severity: 'error', summary: 'its source can never make it pay' },
+  'measurement-unchecked': {
     severity: 'error',
-    override: 'allowUnreachable',
-    summary: 'its source can never make it pay',
+    override: 'allowUnmeasured',
+    summary: 'it cannot be checked now whether operators measure it',
   },
   'measurement-unknown': { severity: 'warning', summary: 'too few operators have stated whether they measure it' },
   'one-signer': { severity: 'warning', summary: 'one key signs for half or more of its gauges' },
   'cheap-to-block': { severity: 'warning', summary: 'a stranger can buy all of it, and cancel for little or nothing' },
-  underpriced: { severity: 'warning', summary: 'it is priced below its expected loss' },
+  underpriced: { severity: 'error', summary: 'it is priced below its expected loss' },
   'no-waiting-period': { severity: 'warning', summary: 'it has no waiting period' },
 }
 
@@ -90,8 +91,13 @@ export const findRefusal = (findings: readonly Finding[], overrides: Overrides =
     return severity === 'error' && !(override && overrides[override])
   })
 
-export const findingError = ({ code, message, details }: Finding): NexusError =>
-  (code === 'plans-exceed-bonds' ? verificationError : inputError)(code, message, details)
+/** Its `details.override` names the parameter that lifts the refusal, if a user may do that. */
+export function findingError({ code, message, details }: Finding): NexusError {
+  const { override } = RULES[code]
+  const create =
+    code === 'plans-exceed-bonds' ? verificationError : code === 'measurement-unchecked' ? tryAgainError : inputError
+  return create(code, message, { ...details, ...(override && override !== 'allowLate' && { override }) })
+}
 
 /** @throws NexusError with the code of the first finding that stops the action */
 export function requireNoRefusal(findings: readonly Finding[], overrides: Overrides = {}): void {

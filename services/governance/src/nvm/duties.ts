@@ -10,6 +10,7 @@ import { arbitersKind, findArbiterDuties, revokeArbiterAction } from './arbiters
 import { relayAction, withdrawAction } from './ballot-actions.ts'
 import { consentKinds, findConsentDuties } from './consents.ts'
 import { decisionKinds, findDecisionDuties } from './decision-duties.ts'
+import { findAdminListingDuties, findListingDuties, listingKinds } from './listing.ts'
 import { say } from './messages.ts'
 import { seatsOf } from './own-seat.ts'
 import { nameStandInAction } from './seat-actions.ts'
@@ -37,6 +38,7 @@ async function findGovernanceDuties(context: DutyContext): Promise<Duty[]> {
   return readAll(context, {
     'the components': async () => findComponentDuties(context, active ? await queue() : null),
     ...(hasNvm && { 'the replacement of seats': () => findReplacementDuties(context, seat) }),
+    ...(!hasNvm && { 'the unlisted pools': () => findAdminListingDuties(context) }),
     ...(seat && { 'the list of announcements': () => findAnnouncementDuties(context) }),
     ...(active && {
       'the votes': async () => findDecisionDuties(context, active, (await queue()).live),
@@ -44,6 +46,7 @@ async function findGovernanceDuties(context: DutyContext): Promise<Duty[]> {
       'the proposals of rails': async () => findConsentDuties(context, await queue()),
       'the list of complaints': () => findRulingDuties(context),
       'the arbiters': async () => findArbiterDuties(context, await queue()),
+      'the unlisted pools': async () => findListingDuties(context, seats, await queue()),
       'the stops': () => findPauseDuties(context),
     }),
   })
@@ -54,6 +57,7 @@ const kinds = [
   ...seatKinds,
   pauseKind,
   arbitersKind,
+  ...listingKinds,
   ...consentKinds,
   ...rulingKinds,
   ...commonsKinds,

@@ -6,7 +6,7 @@ import type { Finding } from '@nexus/cover/sale/findings'
 import type { SellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { requireAccepted } from '../findings.ts'
+import { nameOverride } from '../findings.ts'
 import { type PurchaseParameters, preparePurchase } from '../purchase.ts'
 import { requireBoolean, requireParameters } from '../usage.ts'
 import { type Prepared, sendAction } from '../write.ts'
@@ -38,6 +38,8 @@ export type BuyCoverErrorCode =
   | 'insufficient-balance'
   | 'plans-exceed-bonds'
   | 'not-measured'
+  | 'measurement-unchecked'
+  | 'pending-transaction'
   | 'feed-capped'
   | 'never-pays'
   | 'pack-suspended'
@@ -49,7 +51,7 @@ export type BuyCoverErrorCode =
 
 /**
  * Buys a cover at the price of its offer. It approves exactly the premium, less any subsidy, first. Each call buys more, unless it resumes
- * one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`, `feed-capped`).
+ * one that ended with `unknown`, or is for `households`, who get only what they lack. It refuses a cover that operators will not measure (`not-measured`, `feed-capped`).
  * @throws NexusError with a `BuyCoverErrorCode`. The reason of `would-revert` is `Pools_NotOnSale`, `Pools_SoldOut`, `Pools_NotManager`,
  * `Pools_NotAccepted`, `Pools_NotSeller`, `Pools_BudgetSpent`, `Products_Delisted`, `Products_NoCommittee`,
  * `Brake_Paused` or `Brake_Ended`.
@@ -57,15 +59,11 @@ export type BuyCoverErrorCode =
  * const { coverId, premiumAssets } = await buyCover(client, { manifest, poolId, sumInsuredAssets: parseUnits('1000', 6) })
  */
 export async function buyCover(client: Client, parameters: BuyCoverParameters): Promise<BuyCoverReturnType> {
-  return sendAction(client, parameters, 'buyCover', async () => {
-    const { calls, ...cover } = await prepareBuyCover(client, parameters)
-    requireAccepted(cover.findings, parameters)
-    return { ...cover, calls }
-  })
+  return sendAction(client, parameters, 'buyCover', () => prepareBuyCover(client, parameters))
 }
 
 /**
- * Simulates a purchase, and returns its premium and the calls of `buyCover`. It sends nothing, and leaves `measurement` and `findings` for you to judge.
+ * Simulates a purchase, and returns its premium and the calls of `buyCover`. It sends nothing, and refuses what `buyCover` refuses.
  * @throws NexusError with a `BuyCoverErrorCode`
  * @example
  * const { calls, premiumAssets } = await prepareBuyCover(client, { manifest, account, coverId, sumInsuredAssets })
@@ -75,7 +73,8 @@ export async function prepareBuyCover(
   parameters: BuyCoverParameters,
 ): Promise<PrepareBuyCoverReturnType> {
   requireParameters(parameters, '{ manifest, coverId, sumInsuredAssets }')
+  requireBoolean('again', parameters.again)
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  return preparePurchase(client, { ...parameters, allowUnmeasured: true })
+  return preparePurchase(client, parameters).catch(nameOverride)
 }

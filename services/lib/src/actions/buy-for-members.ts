@@ -1,7 +1,7 @@
 import type { SentCall } from '@nexus/actions/send-calls'
 import type { MembersStanding } from '@nexus/cover/onchain/pools/insured-members'
 import type { Client } from 'viem'
-import { requireAccepted } from '../findings.ts'
+import { nameOverride } from '../findings.ts'
 import { type GroupPurchaseParameters, prepareGroupPurchase } from '../purchase.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
 import { type Prepared, sendAction } from '../write.ts'
@@ -16,25 +16,21 @@ export type BoughtForMembers = Omit<BoughtCover, 'holder'> & {
 }
 export type PrepareBuyForMembersReturnType = BoughtForMembers & Prepared
 export type BuyForMembersReturnType = BoughtForMembers & { transactions: SentCall[] }
-export type BuyForMembersErrorCode = BuyCoverErrorCode | 'bad-members' | 'not-supported' | 'pending-transaction'
+export type BuyForMembersErrorCode = BuyCoverErrorCode | 'bad-members' | 'not-supported'
 
 /**
  * As `buyCover` for a list of members, 500 in each transaction. Each member holds its own cover, and gets its own payouts
- * and refunds. With `onlyMissing`, a repeated or corrected list buys only the difference.
+ * and refunds. A repeated or corrected list buys only the difference, unless `again` is set.
  * @throws NexusError with a `BuyForMembersErrorCode`
  * @example
  * const members = [{ holder, sumInsuredAssets: parseUnits('200', 6) }]
- * const { priceAssets } = await buyForMembers(client, { manifest, coverId, members, onlyMissing: true })
+ * const { priceAssets } = await buyForMembers(client, { manifest, coverId, members })
  */
 export async function buyForMembers(
   client: Client,
   parameters: BuyForMembersParameters,
 ): Promise<BuyForMembersReturnType> {
-  return sendAction(client, parameters, 'buyForMembers', async () => {
-    const { calls, ...cover } = await prepareBuyForMembers(client, parameters)
-    if (calls.length > 0) requireAccepted(cover.findings, parameters)
-    return { ...cover, calls }
-  })
+  return sendAction(client, parameters, 'buyForMembers', () => prepareBuyForMembers(client, parameters))
 }
 
 /**
@@ -48,8 +44,8 @@ export async function prepareBuyForMembers(
   parameters: BuyForMembersParameters,
 ): Promise<PrepareBuyForMembersReturnType> {
   requireNetwork(client, parameters, '{ manifest, coverId, members }')
-  requireBoolean('onlyMissing', parameters.onlyMissing)
+  requireBoolean('again', parameters.again)
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  return prepareGroupPurchase(client, { ...parameters, allowUnmeasured: true })
+  return prepareGroupPurchase(client, parameters).catch(nameOverride)
 }

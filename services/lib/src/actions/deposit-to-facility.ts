@@ -1,4 +1,5 @@
 import type { Asset } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { planFacilityDeposit } from '@nexus/cover/onchain/facilities/invest'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
@@ -68,5 +69,6 @@ export async function prepareDepositToFacility(
   const facility = parseRecipient(parameters.facility, 'facility')
   const { assets, layer = 'junior' } = parameters
   const wanted = { facility, assets, layer, roll: parameters.roll === true }
-  return { facility, assets, layer, ...(await planFacilityDeposit(await connectSender(client, parameters), wanted)) }
+  const sender = await connectSender(client, parameters)
+  return { facility, assets, layer, ...(await planChecked(() => planFacilityDeposit(sender, wanted))) }
 }

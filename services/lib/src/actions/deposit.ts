@@ -1,4 +1,5 @@
 import type { Asset } from '@nexus/actions/asset'
+import { planChecked } from '@nexus/actions/check-again'
 import type { SentCall } from '@nexus/actions/send-calls'
 import { type Layer, planDeposit } from '@nexus/cover/onchain/pools/deposit'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
@@ -52,5 +53,6 @@ export async function prepareDeposit(client: Client, parameters: DepositParamete
   requireNetwork(client, parameters, '{ manifest, poolId, assets }')
   const { assets, layer = 'junior' } = parameters
   const wanted = { poolId: parsePoolId(parameters.poolId), assets, layer }
-  return { ...wanted, ...(await planDeposit(await connectSender(client, parameters), wanted)) }
+  const sender = await connectSender(client, parameters)
+  return { ...wanted, ...(await planChecked(() => planDeposit(sender, wanted))) }
 }

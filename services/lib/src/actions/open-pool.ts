@@ -7,7 +7,7 @@ import type { Rehearsal } from '@nexus/cover/rehearsal/result'
 import type { Finding } from '@nexus/cover/sale/findings'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { requireAccepted } from '../findings.ts'
+import { nameOverride } from '../findings.ts'
 import { prepareRehearsedOpening } from '../opening.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
 import { type Prepared, sendAction, type WriteParameters } from '../write.ts'
@@ -64,6 +64,9 @@ export type OpenPoolErrorCode =
   | 'feed-capped'
   | 'never-pays'
   | 'trigger-unreachable'
+  | 'index-known'
+  | 'underpriced'
+  | 'sales-ended'
   | 'no-such-pack'
   | 'pack-not-certified'
   | 'pack-unavailable'
@@ -96,7 +99,7 @@ export type OpenPoolErrorCode =
  * raises the manager's bond for complaints. Anyone can do this; the manager also commits its bond until buyers have had their time to
  * complain. It is safe to repeat: a pool that is open sends nothing.
  * Before that, it rehearses each feed: the operators' code must give the back-test's index for the latest period of the source.
- * It refuses an offer that fails this (`rehearsal-failed`), that could never be sold (`too-late`), or that operators will not measure (`not-measured`, `feed-capped`), and terms that
+ * It refuses an offer that fails this (`rehearsal-failed`), that could never be sold (`too-late`), that costs less than its expected loss (`underpriced`), or that operators will not measure (`not-measured`, `feed-capped`), and terms that
  * the chain's contracts cannot enforce (`not-supported`).
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
@@ -112,18 +115,14 @@ export type OpenPoolErrorCode =
  * })
  */
 export async function openPool(client: Client, parameters: OpenPoolParameters): Promise<OpenPoolReturnType> {
-  return sendAction(client, parameters, 'openPool', async () => {
-    const { calls, ...pool } = await prepareOpenPool(client, parameters)
-    if (calls.length > 0) requireAccepted(pool.findings, parameters)
-    return { ...pool, calls }
-  })
+  return sendAction(client, parameters, 'openPool', () => prepareOpenPool(client, parameters))
 }
 
 /**
- * Checks and rehearses a pool, and returns its ID and the calls of `openPool`. It sends nothing, and leaves each `measurement` and the `findings` for you to judge.
+ * Checks and rehearses a pool, and returns its ID and the calls of `openPool`. It sends nothing, and refuses what `openPool` refuses.
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
- * const { offers } = await prepareOpenPool(client, { manifest, pool })
+ * const { offers } = await prepareOpenPool(client, { manifest, pool, allowUnmeasured: true })
  * const willBeMeasured = offers.every(offer => offer.measurement.verdict === 'yes')
  */
 export async function prepareOpenPool(
@@ -133,13 +132,6 @@ export async function prepareOpenPool(
   requireNetwork(client, parameters, '{ manifest, pool }')
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
   requireBoolean('skipRehearsal', parameters.skipRehearsal)
-  const {
-    tooLate: _tooLate,
-    parsed: _parsed,
-    ...opening
-  } = await prepareRehearsedOpening(client, {
-    ...parameters,
-    allowUnmeasured: true,
-  })
+  const { parsed: _, ...opening } = await prepareRehearsedOpening(client, parameters).catch(nameOverride)
   return opening
 }

@@ -9,7 +9,7 @@ import { amount, testToken } from './faucet.ts'
 import type { NetworkDeps } from './network.ts'
 import type { Pool } from './pools.ts'
 import { type Cover, USD } from './scenario.ts'
-import { openShell, type Sent } from './shell.ts'
+import { BEFORE_OPERATORS, openShell, type Sent } from './shell.ts'
 import { ASSET, termsOf } from './suite.ts'
 
 /** Pays first when the underwriter loses a complaint. */
@@ -60,7 +60,7 @@ export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], s
     offers,
   })
   await token.mint(underwriter.address, COMPLAINT_BOND)
-  const { effects } = await shell.send<Sent<{ poolId: Hex }>>(underwriter, `pool create ${file}`)
+  const { effects } = await shell.send<Sent<{ poolId: Hex }>>(underwriter, `pool create ${file}`, BEFORE_OPERATORS)
   const poolId = BigInt(effects.poolId)
   return {
     poolId,
@@ -74,6 +74,7 @@ export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], s
         offer: covers.indexOf(cover),
         amount: amount(coverAssets),
         holder,
+        ...BEFORE_OPERATORS,
       })
       return BigInt(bought.effects.coverId)
     },

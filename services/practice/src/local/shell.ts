@@ -26,6 +26,9 @@ export interface Sent<Effects = unknown> {
   transactions: { tx: `0x${string}`; events: { event: string; args: Record<string, unknown> }[] }[]
 }
 
+/** For `pool create` and `pool buy`. A story sells before its operators run, or while they start, so they have stated nothing yet. */
+export const BEFORE_OPERATORS: Flags = { 'allow-unmeasured': true }
+
 const KEY_VARIABLE = 'STORY_KEY'
 
 const wordsOf = (command: Command): readonly string[] => (typeof command === 'string' ? command.split(' ') : command)

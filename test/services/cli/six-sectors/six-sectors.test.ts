@@ -288,12 +288,14 @@ describe('covers of six sectors, and one that nobody thought of', () => {
 
     const pool = { version: 1, asset: 'nxUSD', manager: governor.address, startsAt: '2013-12-01T00:00:00Z', offers }
     const file = save('pool.json', JSON.stringify({ ...pool, complaintBond: '100 nxUSD' }))
-    const { poolId } = (await world.act(keeper, 'pool', 'offer', file)).json().effects
+    const { poolId } = (
+      await world.act(keeper, 'pool', 'create', '--skip-rehearsal', '--allow-unmeasured', file)
+    ).json().effects
     await world.act(governor, 'pool', 'accept', poolId)
     await world.act(depositor, 'pool', 'deposit', poolId, '--amount', '8000 nxUSD')
     await world.clock.moveTo(seconds('2013-12-01') + 60)
     for (const n of covers.keys())
-      await world.act(sponsor, 'pool', 'buy', poolId, '--offer', `${n}`, '--amount', '1000 nxUSD')
+      await world.act(sponsor, 'pool', 'buy', '--allow-unmeasured', poolId, '--offer', `${n}`, '--amount', '1000 nxUSD')
 
     const order = [...covers.entries()].sort(([, a], [, b]) => (a.to < b.to ? -1 : 1))
     for (const [n, cover] of order) {

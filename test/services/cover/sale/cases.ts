@@ -19,28 +19,27 @@ export interface Case {
     | 'unreachable'
     | 'brief'
   finding: FindingCode | null
-  /** `strict faces` are all but the released commands and the SDK's `prepare…` twins, which warn. */
-  refusedBy: 'nobody' | 'strict faces' | 'all'
+  refusedBy: 'nobody' | 'all'
 }
 
 const ofOffers: Case[] = [
   { name: 'a sound offer, whose feed is capped at its own level', offer: 'sound', finding: null, refusedBy: 'nobody' },
-  { name: 'a dataset that no operator reads', offer: 'unread', finding: 'not-measured', refusedBy: 'strict faces' },
-  { name: "a feed capped below the offer's level", offer: 'capped', finding: 'feed-capped', refusedBy: 'strict faces' },
-  { name: 'a basket whose last part is capped', offer: 'basket', finding: 'feed-capped', refusedBy: 'strict faces' },
+  { name: 'a dataset that no operator reads', offer: 'unread', finding: 'not-measured', refusedBy: 'all' },
+  { name: "a feed capped below the offer's level", offer: 'capped', finding: 'feed-capped', refusedBy: 'all' },
+  { name: 'a basket whose last part is capped', offer: 'basket', finding: 'feed-capped', refusedBy: 'all' },
   {
     name: 'a quorum that needs a silent operator',
     offer: 'patchy',
     finding: 'measurement-unknown',
     refusedBy: 'nobody',
   },
-  { name: 'a rule that pays 0 %', offer: 'empty', finding: 'never-pays', refusedBy: 'strict faces' },
+  { name: 'a rule that pays 0 %', offer: 'empty', finding: 'never-pays', refusedBy: 'all' },
   { name: 'no waiting period', offer: 'instant', finding: 'no-waiting-period', refusedBy: 'nobody' },
 ]
 
 export const openingCases: Case[] = [
   ...ofOffers,
-  { name: 'a payout under 0 mm', offer: 'negative', finding: 'never-pays', refusedBy: 'strict faces' },
+  { name: 'a payout under 0 mm', offer: 'negative', finding: 'never-pays', refusedBy: 'all' },
   { name: 'a trigger of 11 hot days in 10', offer: 'unreachable', finding: 'trigger-unreachable', refusedBy: 'all' },
   { name: 'a wait of 14 seconds', offer: 'brief', finding: 'no-waiting-period', refusedBy: 'nobody' },
   { name: 'a sale that ends before it begins', offer: 'late', finding: 'too-late', refusedBy: 'all' },

@@ -22,11 +22,12 @@ const WORDS: Record<FindingCode, RegExp> = {
   'index-known': /buyers would know a part of it/,
   'cheap-to-block': /cancel in the last second/,
   underpriced: /expected loss/,
-  'not-measured': /will not measure|"village\\?" is not listed/,
+  'not-measured': /will not measure/,
   'never-pays': /pays nothing at any possible index/,
   'trigger-unreachable': /can never pay: its index is always/,
   'feed-capped': /is capped/,
-  'measurement-unknown': /too few operators have stated|"patchy\\?" is not listed/,
+  'measurement-unknown': /too few operators have stated/,
+  'measurement-unchecked': /cannot be checked now/,
   'no-waiting-period': /no waiting period/,
   'one-signer': /one key .*signs for/,
   'plans-exceed-bonds': /could make plans pay/,
@@ -38,8 +39,6 @@ export const findingsNamed = (text: string) =>
 
 export interface Face<Input> {
   name: string
-  /** It goes ahead where strict faces refuse. */
-  warns?: true
   /** @returns what it tells its user */
   act(input: Input): Promise<string>
 }
@@ -77,11 +76,9 @@ export function openingFaces(world: RecordsWorld): Face<ReturnType<typeof poolWi
     { name: 'openPool', act: pool => sdk.openPool(client, { manifest, pool }).then(messages) },
     {
       name: 'prepareOpenPool',
-      warns: true,
       act: pool => sdk.prepareOpenPool(client, { manifest, pool }).then(send).then(messages),
     },
-    { name: 'pool create', warns: true, act: pool => run('pool', 'create', write('pool.json', JSON.stringify(pool))) },
-    { name: 'pool offer', warns: true, act: pool => run('pool', 'offer', write('pool.json', JSON.stringify(pool))) },
+    { name: 'pool create', act: pool => run('pool', 'create', write('pool.json', JSON.stringify(pool))) },
     {
       name: 'studio',
       async act(pool) {
@@ -115,16 +112,14 @@ export function saleFaces(world: RecordsWorld, assistant: Assistant): Face<Order
     { name: 'buyForMembers', act: order => sdk.buyForMembers(client, group(order)).then(messages) },
     {
       name: 'prepareBuyCover',
-      warns: true,
       act: order => sdk.prepareBuyCover(client, single(order)).then(send).then(messages),
     },
     {
       name: 'prepareBuyForMembers',
-      warns: true,
       act: order => sdk.prepareBuyForMembers(client, group(order)).then(send).then(messages),
     },
-    { name: 'pool buy', warns: true, act: order => poolBuy(order, '--amount', amount, '--holder', order.holder) },
-    { name: 'pool buy --members', warns: true, act: order => poolBuy(order, '--members', table(order)) },
+    { name: 'pool buy', act: order => poolBuy(order, '--amount', amount, '--holder', order.holder) },
+    { name: 'pool buy --members', act: order => poolBuy(order, '--members', table(order)) },
     {
       name: 'studio',
       async act(order) {

@@ -197,6 +197,12 @@ export async function openMarket() {
     cover,
     feed,
     cap,
+    async whileStoreFails(run: () => Promise<void>): Promise<void> {
+      web.faults.isDown = true
+      await run().finally(() => {
+        web.faults.isDown = false
+      })
+    },
     /** Returns the cover of a case. A suspension is permanent, so its case comes last. */
     async arrange({ offer }: Case): Promise<Hex> {
       if (offer === 'lake')

@@ -1,16 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { planAcceptance } from '@nexus/cover/onchain/pools/accept'
 import { planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
-import { planOpening } from '@nexus/cover/onchain/pools/open'
-import { parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { assetOfPool, coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
-import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
+import { checkBonds } from '@nexus/cover/sale/check-bonds'
 import { checkPacks } from '@nexus/cover/sale/check-sale'
 import { requireNoRefusal } from '@nexus/cover/sale/findings'
-import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
-import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { prepareOpening } from '@nexus/lib/opening'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
@@ -27,7 +22,7 @@ import { author, type Market, openMarket, poolWith } from './market.ts'
 
 const { keeper, manager, sponsor: owner, reviewer: agent } = accounts
 
-const goesAhead = ({ refusedBy }: Case, warns = false) => refusedBy === 'nobody' || (warns && refusedBy !== 'all')
+const goesAhead = ({ refusedBy }: Case) => refusedBy === 'nobody'
 const expectNamed = (text: string, { finding }: Case, face: string) =>
   expect(findingsNamed(text), `${face}: ${text}`).to.deep.equal(finding ? [finding] : [])
 
@@ -99,13 +94,11 @@ describe('opening pools and selling covers (long)', () => {
 
     for (const one of openingCases)
       it(`finds ${one.finding ?? 'nothing'} for ${one.name}`, async () => {
-        for (const { name, warns, act } of openingFaces(world)) {
+        for (const { name, act } of openingFaces(world)) {
           const before = await countPools()
           const text = await act(poolWith([one.offer], formatUtcSeconds(++startsAt))).catch(refusalMessage)
           expectNamed(text, one, name)
-          // That command was released without any refusal.
-          const opens = name === 'pool offer' || goesAhead(one, warns)
-          expect((await countPools()) - before, `${name}: ${text}`).to.equal(opens ? 1 : 0)
+          expect((await countPools()) - before, `${name}: ${text}`).to.equal(goesAhead(one) ? 1 : 0)
         }
       })
   })
@@ -116,13 +109,11 @@ describe('opening pools and selling covers (long)', () => {
         const coverId = await market.arrange(one)
         const phone = `254712000${n}50`
         const answer = await sell(phone, coverId)
-        for (const { name, warns, act } of saleFaces(world, assistant)) {
+        for (const { name, act } of saleFaces(world, assistant)) {
           const holder = holderFor(name)
           const text = await act({ coverId, holder }).catch(refusalMessage)
           expectNamed(text, one, name)
-          expect(await market.insured(holder, coverId), `${name}: ${text}`).to.equal(
-            goesAhead(one, warns) ? SUM_ASSETS : 0n,
-          )
+          expect(await market.insured(holder, coverId), `${name}: ${text}`).to.equal(goesAhead(one) ? SUM_ASSETS : 0n)
         }
         if (goesAhead(one)) {
           const { holder } = await reach(phone, 'covered')
@@ -134,6 +125,26 @@ describe('opening pools and selling covers (long)', () => {
           expect([await findSale(phone), shop.movesOn(phone)]).to.deep.equal([undefined, []])
         }
       })
+
+    it('buys nothing while the statements of operators cannot be read', () =>
+      market.whileStoreFails(async () => {
+        const coverId = market.cover('sound')
+        // A mandate names its holders, who are insured by now.
+        for (const { name, act } of saleFaces(world, assistant).filter(({ name }) => !/agent|MCP/.test(name))) {
+          const holder = holderFor(`another ${name}`)
+          const text = await act({ coverId, holder }).catch(refusalMessage)
+          expect(findingsNamed(text), `${name}: ${text}`).to.deep.equal(['measurement-unchecked'])
+          expect(await market.insured(holder, coverId), name).to.equal(0n)
+        }
+      }))
+
+    it('buys nothing more for a repeated table', async () => {
+      const coverId = market.cover('sound')
+      for (const { name, act } of saleFaces(world, assistant).filter(({ name }) => /members|studio/i.test(name))) {
+        await act({ coverId, holder: holderFor(name) })
+        expect(await market.insured(holderFor(name), coverId), name).to.equal(SUM_ASSETS)
+      }
+    })
 
     it("refuses an agent's owner too, unless she accepts the risk", async () => {
       const [cover, holder] = [market.cover('unread'), holderFor('MCP')]
@@ -181,30 +192,14 @@ describe('opening pools and selling covers (long)', () => {
       const [plan, sound] = [market.cover('plan'), market.cover('sound')]
       const asset = await assetOfPool(network, poolIdOf(plan))
       const checks = [
-        requireWithinBonds(network, asset, BigInt(plan), SUM_ASSETS),
-        requireWithinBonds(network, asset, BigInt(plan), USD),
+        checkBonds(network, asset, BigInt(plan), SUM_ASSETS).then(requireNoRefusal),
+        checkBonds(network, asset, BigInt(plan), USD).then(requireNoRefusal),
         checkPacks(network, market.cover('lake')).then(requireNoRefusal),
         checkPacks(network, sound).then(requireNoRefusal),
       ]
       const codes = await Promise.all(checks.map(failure))
       expect(codes).to.deep.equal(['plans-exceed-bonds', 'no error', 'pack-suspended', 'no error'])
       expect(await planAcceptance(sender, poolIdOf(sound))).to.deep.equal({ calls: [], seller: sender.account.address })
-    })
-
-    it('plan a pool that is too late, and say so', async () => {
-      const { network, account } = await connect(accounts.underwriter)
-      const context = { catalogue: createFeedCatalogue(loadCatalogue()), sender: account.address }
-      for (const [offer, code] of [
-        ['late', 'too-late'],
-        ['unread', undefined],
-      ] as const) {
-        const pool = await parsePool(network, poolWith([offer], '2027-02-02T00:00:00Z'), context)
-        const { tooLate, calls } = await planOpening(network, pool)
-        expect([tooLate?.code, calls.at(-1)?.label]).to.deep.equal([code, 'open the pool'])
-        const definition = { manifest: world.manifest, pool: poolWith([offer], '2027-02-02T00:00:00Z') }
-        const opening = await prepareOpening(poolHelpers(world).clientFor(accounts.underwriter), definition)
-        expect(opening.tooLate?.code).to.equal(code)
-      }
     })
   })
 

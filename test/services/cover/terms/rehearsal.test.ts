@@ -410,15 +410,11 @@ describe('the rehearsal of a pool', () => {
     expect(text).to.include('down: unknown')
   })
 
-  it('says whether to try again, and asks no public host for a released command', async () => {
+  it('says whether to try again', async () => {
     answer = () => 503
     const down = await rehearse(sold(levels()))
     expect(() => requireNoFailure([down]))
       .to.throw(/offer 0, river: .*answered 503/)
       .that.includes({ code: 'rehearsal-failed', exitCode: 75 })
-    const remote = levels({ address: 'https://levels.invalid/{first}' })
-    expect((await rehearse(sold(remote), {}, { localOnly: true })).text).to.equal(
-      'river: not rehearsed: levels.invalid was not asked',
-    )
   })
 })

@@ -258,12 +258,13 @@ describe('telling people of their duties (long)', () => {
       }))
       const sources = { [name.toLowerCase()]: history }
       const pool = { asset: 'nxUSD', startsAt, manager: underwriter.address, complaintBond: '0', sources, offers }
-      const { poolId } = await openPool(rpc.walletOf(underwriter), { manifest, pool })
+      const { poolId } = await openPool(rpc.walletOf(underwriter), { manifest, pool: { ...pool, isCapitalGift: true } })
       await world.run(holders[0], 'pool', 'deposit', poolId, ...amount)
       pools.push(poolId)
     }
     await clock.moveTo(startsAt + DAY)
-    for (const poolId of pools) await world.run(holders[1], 'pool', 'buy', poolId, '--offer', '0', ...amount)
+    for (const poolId of pools)
+      await world.run(holders[1], 'pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', ...amount)
     await clock.moveTo(Date.UTC(2024, 9, 2) / 1_000)
     return pools.map(poolId => coverIdOf(poolId, 0))
   }

@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { buyForMembers, deposit, openPool } from '@nexus/lib/actions'
+import { createList } from '@nexus/cover/terms/distribution/list'
+import { buyCover, buyForMembers, deposit, openPool } from '@nexus/lib/actions'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
@@ -18,7 +19,9 @@ import {
   keccak256,
   slice,
   toHex,
+  zeroHash,
 } from 'viem'
+import { listText } from '../../../support/list-text.ts'
 import { nexus } from '../../../support/nexus.ts'
 import { compileCache } from '../../../support/process.ts'
 import { type RecordsWorld, startRecords } from '../../cli/records.ts'
@@ -42,9 +45,9 @@ export function testMembersTable(count: number): void {
   function command(name: string, table: typeof rows, header = 'account,sum insured'): string[] {
     writeFileSync(world.file(name), [header, ...table].join('\n'))
     const on = ['--rpc', endpoint.url, '--manifest', world.manifestFile, '--key-env', 'KEY', '--yes']
-    return ['pool', 'buy', poolId, '--offer', '0', '--members', world.file(name), ...on]
+    return ['pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--members', world.file(name), ...on]
   }
-  async function run(args: string[], flags = ['--only-missing']): Promise<string> {
+  async function run(args: string[], flags: string[] = []): Promise<string> {
     const { stdout, stderr } = await nexus([...args, ...flags], { env: env() })
     return stdout + stderr
   }
@@ -58,7 +61,6 @@ export function testMembersTable(count: number): void {
       manifest: world.manifest,
       coverId,
       members: [{ holder, sumInsuredAssets: 100n * USD }],
-      onlyMissing: true,
       allowUnmeasured: true,
     })
 
@@ -107,7 +109,7 @@ export function testMembersTable(count: number): void {
     const args = command('members.csv', rows)
     const skips = Math.floor((count - 1) / 1_000)
     const paid = endpoint.arm({ answer: 'lost', goesDown: true, skips })
-    const child = spawn(process.execPath, ['services/cli/src/main.ts', ...args, '--only-missing'], {
+    const child = spawn(process.execPath, ['services/cli/src/main.ts', ...args], {
       env: env(),
       stdio: 'ignore',
     })
@@ -142,9 +144,9 @@ export function testMembersTable(count: number): void {
   })
 
   it('never adds a long table to what its members hold', async () => {
-    expect(await run(command('members.csv', rows), []))
+    expect(await run(command('members.csv', rows), ['--again']))
       .to.include(`${count} of ${count} members already hold`)
-      .and.include('--only-missing')
+      .and.include('--again')
     expect(await spent()).to.equal(5 * count + 7)
   })
 
@@ -167,6 +169,41 @@ export function testMembersTable(count: number): void {
     expect(await run(args)).to.include(`member again: ${member(10)}, ${member(11)}\n`)
     expect(await run(args)).to.include('nothing to buy')
     expect((await spent()) - before).to.equal(2 + 5)
+  })
+
+  it('buys for a list of households only what it lacks, unless it is told to add', async () => {
+    const households = [1n, 3n].map(weight => ({
+      account: member(Number(weight)).toLowerCase(),
+      weight,
+      salt: zeroHash,
+    }))
+    const text = listText(createList(world.manifest.assets['nxUSD'], seconds('2020-01-01'), households))
+    const args = command('list.json', [], text).map(word => (word === '--members' ? '--list' : word))
+    const before = await spent()
+    const paidAfter = async (...flags: string[]) => [await run(args, flags), (await spent()) - before][1]
+    expect(await paidAfter('--amount', '100 nxUSD')).to.equal(5)
+    expect(await run(args, ['--amount', '100 nxUSD'])).to.include('nothing to buy')
+    const purchase = { manifest: world.manifest, coverId, households: JSON.parse(text), allowUnmeasured: true }
+    const buy = (sum: bigint) => buyCover(world.rpc.walletOf(clerk), { ...purchase, sumInsuredAssets: sum * USD })
+    expect((await buy(100n)).transactions).to.deep.equal([])
+    expect((await buy(140n)).sumInsuredAssets).to.equal(40n * USD)
+    expect(await paidAfter('--amount', '100 nxUSD', '--again')).to.equal(5 + 2 + 5)
+  })
+
+  it('buys nothing again behind an endpoint whose events and calls lack the last block', async () => {
+    const stale = toHex(await world.rpc.client.getBlockNumber({ cacheTime: 0 }))
+    expect((await insure(member(-30))).priceAssets).to.equal(5n * USD)
+    const { account, chain, request } = world.rpc.walletOf(clerk)
+    const transport = custom({
+      async request({ method, params }) {
+        if (method === 'eth_call' && params[1] === 'latest') return request({ method, params: [params[0], stale] })
+        const answer = await request({ method, params })
+        return method === 'eth_getLogs' ? answer.filter(log => BigInt(log.blockNumber) <= BigInt(stale)) : answer
+      },
+    })
+    expect((await insure(member(-30), createWalletClient({ account, chain, transport }))).transactions).to.deep.equal(
+      [],
+    )
   })
 
   it('waits for a transaction of the payer that is not mined yet', async () => {

@@ -120,6 +120,7 @@ describe('sending a payment (long)', () => {
   const buying = (holder: Address) => [
     'pool',
     'buy',
+    '--allow-unmeasured',
     poolId,
     '--offer',
     '0',
@@ -338,7 +339,7 @@ describe('sending a payment (long)', () => {
 
   it('does not report an interrupted purchase as that of a changed list', async () => {
     const [first, second, file] = [holderFor('first'), holderFor('second'), world.file('members.csv')]
-    const args = ['pool', 'buy', poolId, '--offer', '0', '--members', file]
+    const args = ['pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--members', file, '--again']
     writeFileSync(file, `account,sum insured\n${first},80\n`)
     const paid = endpoint.arm(DOWN)
     expect(await run(buyer, args, true)).to.include({ code: 'unknown' })
@@ -356,6 +357,7 @@ describe('sending a payment (long)', () => {
     const args = (amount: string, table = file) => [
       'pool',
       'buy',
+      '--allow-unmeasured',
       poolId,
       '--offer',
       '0',
@@ -363,6 +365,7 @@ describe('sending a payment (long)', () => {
       amount,
       '--members',
       table,
+      '--again',
     ]
     writeFileSync(file, `name,account\nAchieng,${holder}\n`)
     const paid = endpoint.arm(DOWN)
@@ -370,14 +373,14 @@ describe('sending a payment (long)', () => {
     endpoint.heal()
     const dryRun = () => nexus([...args('80 nxUSD'), ...on(), '--dry-run'], { env: envFor(buyer) })
     expect((await dryRun()).stderr).to.contain(await paid)
-    expect(await run(buyer, args('80000000'))).to.include({ code: 'unfinished-run' })
+    expect(await run(buyer, args('80000000 base units'))).to.include({ code: 'unfinished-run' })
     expect(await run(buyer, args('80.00nxUSD', file.replace('retyped', './retyped')))).to.equal(undefined)
     expect(await insured(holder)).to.equal(SUM)
     const { stdout, stderr } = await dryRun()
     expect(stdout + stderr)
       .to.contain('already hold this cover: 1 of 1')
       .and.not.contain('interrupted')
-    expect(await run(buyer, args('80000000'))).to.equal(undefined)
+    expect(await run(buyer, args('80000000 base units'))).to.equal(undefined)
     expect(await insured(holder), 'a second purchase that is meant').to.equal(2n * SUM)
   })
 

@@ -6,7 +6,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { findingWarnings, measurementAdvice } from '../../pool/measurement-text.ts'
+import { findingWarnings } from '../../pool/measurement-text.ts'
 import { required } from '../../shared/fields.ts'
 import { readDocument } from '../../shared/files.ts'
 import { type Row, rows } from '../../shared/output.ts'
@@ -32,13 +32,7 @@ export const fund = transaction({
       ...missed.map((period): Row => ['too late for', `${windowText(period)}: its budget goes back to you`]),
       ...sites.filter(site => site.problem ?? site.warning).map((site): Row => [site.name, siteText(site)]),
     ])
-    const text = [
-      ...resultsPlanText(plan).map(printable),
-      '',
-      table,
-      ...findingWarnings(findings, file),
-      ...measurementAdvice(measurements, 'commit the budget'),
-    ]
+    const text = [...resultsPlanText(plan).map(printable), '', table, ...findingWarnings(findings, measurements, file)]
     return {
       calls,
       effects: { poolId, step, assets, missed, sites, measurements, findings },

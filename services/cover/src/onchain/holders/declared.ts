@@ -1,8 +1,10 @@
 /** What holders of covers and capital do. */
 
 import { actionCall, defineAction } from '@nexus/actions/action'
-import { addressField, amountField, hashField, optionalField, textField } from '@nexus/actions/fields'
+import { isApproval } from '@nexus/actions/approval'
+import { addressField, amountField, choiceField, hashField, optionalField, textField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
+import { say as sayCommon } from '@nexus/actions/messages'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { toSender } from '@nexus/actions/sender'
 import { readList } from '../../terms/distribution/list.ts'
@@ -13,6 +15,7 @@ import { planCollection } from '../pools/collect.ts'
 import { planDeposit } from '../pools/deposit.ts'
 import { describePool } from '../pools/describe-pool.ts'
 import { parsePoolId } from '../pools/ids.ts'
+import { coverPoolsOf } from '../pools/read.ts'
 import { say } from './messages.ts'
 
 type Collection = Pick<Awaited<ReturnType<typeof planCollection>>, 'asset' | 'assets' | 'calls'>
@@ -20,7 +23,7 @@ type Collection = Pick<Awaited<ReturnType<typeof planCollection>>, 'asset' | 'as
 function describeCollection({ calls, assets, asset }: Collection, owner: PlannedCall['address']) {
   if (calls.length === 0) throw refusal('nothing-due', say('nothing'))
   const values = { amount: amountValue(assets, asset), owner: { account: owner } }
-  return calls.map(call => actionCall(say(calls.length === 1 ? 'collectCall' : 'collectPart', values), call))
+  return calls.map(call => ({ ...call, sentence: say(calls.length === 1 ? 'collectCall' : 'collectPart', values) }))
 }
 
 export const collectFromPool = defineAction({
@@ -32,7 +35,7 @@ export const collectFromPool = defineAction({
   fields: { pool: hashField(say('pool')), owner: optionalField(addressField(say('owner'))) },
   async plan({ chain, account }, { pool, owner = account }) {
     const collection = await planCollection(chain, owner, { poolId: parsePoolId(pool), capitalOnly: false })
-    return { calls: describeCollection(collection, owner) }
+    return { calls: describeCollection(collection, owner), effects: { assets: collection.assets } }
   },
 })
 
@@ -48,14 +51,20 @@ export const depositCapital = defineAction({
       say('amount'),
       async (chain, { pool = '' }) => (await describePool(chain, parsePoolId(pool))).asset,
     ),
+    layer: optionalField(choiceField(say('layer'), { junior: say('junior'), senior: say('senior') })),
   },
-  async plan(context, { pool, amount: assets }) {
-    const { calls, asset } = await planDeposit(toSender(context), {
-      poolId: parsePoolId(pool),
-      assets,
-      layer: 'junior',
-    })
-    return { calls: calls.map(call => actionCall(say('depositCall', { amount: amountValue(assets, asset) }), call)) }
+  async plan(context, { pool, amount: assets, layer = 'junior' }) {
+    const planned = await planDeposit(toSender(context), { poolId: parsePoolId(pool), assets, layer })
+    const amount = amountValue(assets, planned.asset)
+    const sentence = say(layer === 'junior' ? 'depositCall' : 'seniorDepositCall', { amount })
+    const calls = planned.calls.map(call => ({
+      ...call,
+      sentence: isApproval(call)
+        ? sayCommon('approve', { amount, spender: { account: coverPoolsOf(context.chain.manifest).address } })
+        : sentence,
+    }))
+    const { paysDuringDispute, shares } = planned.pool
+    return { calls, effects: { assets, paysDuringDispute, shares }, pool: planned.pool }
   },
 })
 
@@ -63,15 +72,16 @@ export const collectFromFacility = defineAction({
   name: 'holder.collectFromFacility',
   title: say('collect'),
   about: say('collectFacilityAbout'),
-  who: say('investor'),
+  who: say('anyone'),
   done: say('collected'),
-  fields: { facility: addressField(say('facility')) },
-  async plan(context, { facility }) {
-    const owner = context.account
+  fields: { facility: addressField(say('facility')), owner: optionalField(addressField(say('owner'))) },
+  async plan(context, { facility, owner = context.account }) {
     const collection = await planFacilityCollection(toSender(context), { facility, owner, to: owner })
     return {
       calls: describeCollection(collection, owner),
       warnings: collection.warnings.length > 0 ? [say('notRolled')] : [],
+      effects: { assets: collection.assets, warnings: collection.warnings },
+      asset: collection.asset,
     }
   },
 })
@@ -84,9 +94,12 @@ export const stopStandingOrder = defineAction({
   done: say('orderStopped'),
   fields: { facility: addressField(say('facility')) },
   async plan(context, { facility }) {
-    const { calls } = await planOrder(toSender(context), facility, false)
-    if (calls.length === 0) throw refusal('no-order', say('noOrder'))
-    return { calls: calls.map(call => actionCall(say('stopOrderCall', { facility: `${call.args[0]}` }), call)) }
+    const { calls, warnings } = await planOrder(toSender(context), facility, false)
+    if (calls.length === 0) throw refusal('no-order', say('noOrder'), { warnings })
+    return {
+      calls: calls.map(call => ({ ...call, sentence: say('stopOrderCall', { facility: `${call.args[0]}` }) })),
+      effects: { warnings },
+    }
   },
 })
 

@@ -71,6 +71,7 @@ async function findInFacility({ chain, account, now }: DutyContext, address: Add
     duties.push(
       toDuty(collectCapital, address, {
         ...common,
+        input: { ...common.input, owner: account },
         task: say('collectTask', { amount: amountValue(dueAssets, asset) }),
         ifSilent: say('collectSilent'),
         deadline: null,

@@ -29,10 +29,15 @@ export const say = defineMessages('holder', {
   orderSilent: 'Your capital rolls into the next facility as it returns, and is locked for that season.',
   amount: 'Amount',
   deposit: 'Deposit capital',
-  depositAbout: 'Adds junior capital to a pool before it starts. It bears losses first.',
+  depositAbout: 'Adds capital to a pool before it starts. It is junior capital, unless you choose another layer.',
   depositor: 'Anyone can do this, with their own money.',
   depositCall:
     'Deposit {amount} as junior capital. It is locked until sales end, and what backs a cover until that cover closes.',
+  layer: 'Layer',
+  junior: 'Junior: it bears losses first',
+  senior: 'Senior: it bears losses last',
+  seniorDepositCall:
+    'Deposit {amount} as senior capital. It is locked until sales end, and what backs a cover until that cover closes.',
   deposited: 'The pool has the capital.',
   fundTask: 'Find capital for the pool {pool}: it has none',
   fundSilent: 'Deposits end, and the pool can never sell a cover.',

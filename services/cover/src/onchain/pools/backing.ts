@@ -35,7 +35,7 @@ export interface WindowEnds {
 export const canBondsRepay = ({ status }: Backing): boolean => status === 'listed' || status === 'partly'
 
 /** The token in which bonds repay the covers of pools. Null if they repay none. */
-async function readCompensationToken({ client, manifest }: Readable): Promise<Address | null> {
+export async function readCompensationToken({ client, manifest }: Readable): Promise<Address | null> {
   const [address, book] = [manifest.operatorBonds, manifest.contracts?.['PoolCompensation']]
   if (!address || !book) return null
   const bonds = { address, abi: bondsAbi } as const

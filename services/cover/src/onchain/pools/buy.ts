@@ -1,4 +1,5 @@
 import type { Asset } from '@nexus/actions/asset'
+import { requireCaughtUp } from '@nexus/actions/caught-up'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Sender } from '@nexus/actions/send-calls'
@@ -30,6 +31,8 @@ export interface Purchase {
   sumInsuredAssets: bigint
   /** The account that payouts go to, or a list of households that share them. */
   insured: Address | DistributionTerms
+  /** Adds the sum to what a list holds. Otherwise a list gets only what it lacks of that sum. */
+  again?: boolean | undefined
   overrides?: Overrides
 }
 
@@ -47,31 +50,34 @@ export interface PlannedPurchase extends Price, OfferCheck {
   calls: PlannedCall[]
   asset: Asset
   holder: Address
+  /** What is bought now. */
+  sumInsuredAssets: bigint
 }
 
 /**
+ * There are no calls for a list of households that holds its sum already.
  * @throws NexusError `bad-amount`, `no-such-pool`, `no-such-cover`, `insufficient-balance`, `would-revert`, a finding's code; for a
- * list also `no-distributions`, `other-asset`, `claims-end-early`
+ * list also `no-distributions`, `other-asset`, `claims-end-early`, `pending-transaction`
  */
 export async function planPurchase(sender: Sender, purchase: Purchase): Promise<PlannedPurchase> {
   const { network } = sender
-  const { coverId, sumInsuredAssets, insured } = purchase
-  requireAmount(sumInsuredAssets, 'sum insured')
+  const { coverId, insured } = purchase
+  requireAmount(purchase.sumInsuredAssets, 'sum insured')
   const asset = await assetOfPool(network, poolIdOf(coverId))
   const { offer } = await coverAt(network, coverId)
-  const checked = await checkSale(network, { coverId, sumInsuredAssets })
-  requireNoRefusal(checked.findings, purchase.overrides)
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
+  const wanted = { holder, sumInsuredAssets: purchase.sumInsuredAssets }
+  const isDifference = typeof insured !== 'string' && !purchase.again
+  const [missing] = isDifference ? (await readStanding(sender, coverId, [wanted])).missing : [wanted]
+  const sumInsuredAssets = missing?.sumInsuredAssets ?? 0n
+  const checked = await checkSale(network, { coverId, sumInsuredAssets: sumInsuredAssets || null })
   const price = await readPrice(network, coverId, premiumOf(sumInsuredAssets, BigInt(offer.premiumPpm)))
-  const buy = buyCall(network.manifest, coverId, sumInsuredAssets, holder)
-  return {
-    calls: [...calls, ...(await planPayment(sender, buy, asset, price.priceAssets))],
-    asset,
-    holder,
-    ...price,
-    ...checked,
-  }
+  const facts = { asset, holder, sumInsuredAssets, ...price, ...checked }
+  if (!missing) return { calls: [], ...facts }
+  requireNoRefusal(checked.findings, purchase.overrides)
+  const buy = { ...buyCall(network.manifest, coverId, sumInsuredAssets, holder), ...(isDifference && { isDifference }) }
+  return { calls: [...calls, ...(await planPayment(sender, buy, asset, price.priceAssets))], ...facts }
 }
 
 async function readPrice(network: Readable, coverId: Hex, premiumAssets: bigint): Promise<Price> {
@@ -90,11 +96,9 @@ export interface PlannedGroupPurchase extends Price, OfferCheck {
   standing: MembersStanding
 }
 
-export interface GroupPurchase extends Pick<Purchase, 'overrides'> {
+export interface GroupPurchase extends Pick<Purchase, 'again' | 'overrides'> {
   coverId: Hex
   members: readonly Member[]
-  /** The sums are what members should hold, and only the rest is bought. Otherwise they are added to what members hold. */
-  onlyMissing?: boolean | undefined
 }
 
 /**
@@ -102,7 +106,7 @@ export interface GroupPurchase extends Pick<Purchase, 'overrides'> {
  * @throws NexusError `bad-members`, `not-supported`, `pending-transaction`, and those of `planPurchase`
  */
 export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase): Promise<PlannedGroupPurchase> {
-  const { coverId, members, onlyMissing = false } = purchase
+  const { coverId, members, again = false } = purchase
   const { network } = sender
   requireMembers(members)
   const asset = await assetOfPool(network, poolIdOf(coverId))
@@ -112,11 +116,12 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
       'not-supported',
       'this chain has pools of the first version, which sell to one holder at a time: buy for each member, or for a list of households',
     )
-  const dependsOnHoldings = onlyMissing || members.length > MAX_MEMBERS
-  if (dependsOnHoldings) await requireNothingPending(sender)
-  const standing = await compareWithHoldings(network, { coverId, members, payer: sender.account.address })
-  if (!onlyMissing) requireAddable(members, standing)
-  const wanted = onlyMissing ? standing.missing : members
+  const dependsOnHoldings = !again || members.length > MAX_MEMBERS
+  const standing = dependsOnHoldings
+    ? await readStanding(sender, coverId, members)
+    : await compareWithHoldings(network, { coverId, members, payer: sender.account.address })
+  if (again) requireAddable(members, standing)
+  const wanted = again ? members : standing.missing
   const sumInsuredAssets = sum(wanted.map(member => member.sumInsuredAssets))
   const checked = await checkSale(network, { coverId, sumInsuredAssets: sumInsuredAssets || null })
   const subsidyBps = (await readSubsidy(network, coverId))?.bps ?? 0
@@ -148,6 +153,14 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
   return { calls: [...approvals, ...purchases], ...facts }
 }
 
+/** Reads what members hold, for a purchase of the rest. */
+async function readStanding(sender: Sender, coverId: Hex, members: readonly Member[]): Promise<MembersStanding> {
+  await requireNothingPending(sender)
+  const { network, account } = sender
+  const blockNumber = await withChainErrors(() => requireCaughtUp(network, account.address))
+  return compareWithHoldings(network, { coverId, members, payer: account.address, blockNumber })
+}
+
 /** A purchase that is not mined yet is in nobody's holdings, so it would be made again. */
 async function requireNothingPending({ network: { client }, account: { address } }: Sender): Promise<void> {
   const count = (blockTag: 'pending' | 'latest') =>
@@ -163,7 +176,7 @@ function requireAddable(members: readonly Member[], { insured, partlyInsured }: 
   if (members.length <= MAX_MEMBERS || holders === 0) return
   throw inputError(
     'bad-members',
-    `${holders} of ${members.length} members already hold this cover, and a list of more than ${MAX_MEMBERS} is never added to that: buy only what each lacks, with \`onlyMissing\``,
+    `${holders} of ${members.length} members already hold this cover, and a list of more than ${MAX_MEMBERS} is never added to that: write the whole sum that each should hold, and leave out \`again\``,
     { members: members.length, holders },
   )
 }

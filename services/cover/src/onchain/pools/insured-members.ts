@@ -29,17 +29,30 @@ export interface MembersStanding {
   unlisted: Address[]
 }
 
+interface Comparison {
+  coverId: Hex
+  members: readonly Member[]
+  payer?: Address | undefined
+  /** The block of the balances. A replica that lacks it fails, and gives no older ones. */
+  blockNumber?: bigint | undefined
+}
+
 /** Cover that a member has given away still counts as hers. Otherwise she could have it bought again with each corrected list. */
 export async function compareWithHoldings(
   network: Readable,
-  { coverId, members, payer }: { coverId: Hex; members: readonly Member[]; payer?: Address | undefined },
+  { coverId, members, payer, blockNumber }: Comparison,
 ): Promise<MembersStanding> {
   const { bought, byPayer } = await readPurchases(network, coverId, payer)
   const listed = new Set(members.map(({ holder }) => getAddress(holder)))
   const others = [...byPayer].filter(holder => !listed.has(holder))
   const earlierOf = ({ earlierAccounts = [] }: Member) =>
     [...new Set(earlierAccounts.map(one => getAddress(one)))].filter(one => !listed.has(one))
-  const balances = await readBalances(network, coverId, [...listed, ...others, ...members.flatMap(earlierOf)])
+  const balances = await readBalances(
+    network,
+    coverId,
+    [...listed, ...others, ...members.flatMap(earlierOf)],
+    blockNumber,
+  )
   const unlisted = others.filter(holder => balances.get(holder) !== 0n)
   const standing: MembersStanding = { missing: [], insured: [], partlyInsured: [], overInsured: [], unlisted }
   for (const member of members) {
@@ -76,13 +89,18 @@ async function readPurchases({ client, manifest }: Readable, coverId: Hex, payer
   return { bought, byPayer }
 }
 
-async function readBalances({ client, manifest }: Readable, coverId: Hex, holders: readonly Address[]) {
+async function readBalances(
+  { client, manifest }: Readable,
+  coverId: Hex,
+  holders: readonly Address[],
+  blockNumber?: bigint,
+) {
   const balances = new Map<Address, bigint | undefined>()
   for (let start = 0; start < holders.length; start += BALANCES_PER_CALL) {
     const some = holders.slice(start, start + BALANCES_PER_CALL)
     const args = [some, some.map(() => BigInt(coverId))] as const
     const read = await withChainErrors(() =>
-      client.readContract({ ...coverPoolsOf(manifest), functionName: 'balanceOfBatch', args }),
+      client.readContract({ ...coverPoolsOf(manifest), functionName: 'balanceOfBatch', args, blockNumber }),
     )
     for (const [n, holder] of some.entries()) balances.set(holder, read[n])
   }

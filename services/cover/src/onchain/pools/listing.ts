@@ -24,4 +24,4 @@ export const readIsListed = async (network: Readable, poolId: Hex): Promise<bool
   canListPools(network.manifest) ? (await readListedAt(network, poolId)) !== null : null
 
 export const listingAdvice = ({ poolId, startsAt }: { poolId: Hex; startsAt: number }): string =>
-  `operators' bonds repay no false evidence until the seats list the pool. They can from ${formatUtcSeconds(startsAt)}, and must before its first window ends. Ask a seat, or before the hand-over the admin, for: nexus pool list-for-compensation ${poolId} --as-calls`
+  `operators' bonds repay no false evidence until the pool is listed. From ${formatUtcSeconds(startsAt)}, that is a duty of the seats, or before the hand-over of the admin: nexus pool list-for-compensation ${poolId} --as-calls`

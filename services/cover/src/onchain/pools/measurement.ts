@@ -37,6 +37,8 @@ export interface Measurement {
   objections: Poll['objections']
   /** Operators of whom no recent statement was found. */
   silent: Hex[]
+  /** Set if the verdict is `unknown`, and these public stores gave no answer. */
+  failedStores?: string[]
 }
 
 /** The committee that was announced last: it will be in force when the windows end. */
@@ -114,7 +116,10 @@ export async function checkMeasurement(
   const coverPools = coverPoolsOf(manifest).address
   return withChainErrors(async () => {
     const committee = await readCommittee(network)
-    const statements = await fetchStatements(manifest.publicStores ?? [], committee.operators, manifest)
+    const failed = new Set<string>()
+    const statements = await fetchStatements(manifest.publicStores ?? [], committee.operators, manifest, store =>
+      failed.add(store),
+    )
     const pool = {
       id: tokenIdText(poolId),
       asset: asset.toLowerCase() as Hex, // still hex
@@ -132,13 +137,15 @@ export async function checkMeasurement(
       const measurement = feed && judge(committee, statements, pollOperators(statements, feed, offer, sold))
       const objection = feed ? levelObjection(scopes, feed, offer.minEql) : NO_FEED
       const { operators = [], objections = [], silent = [] } = measurement ?? {}
+      const verdict = measurement && !objection ? measurement.verdict : 'no'
       measurements.push({
-        verdict: measurement && !objection ? measurement.verdict : 'no',
+        verdict,
         untrusted: feed ? { dataset: feed.source.dataset } : null,
         operators,
         quorum: committee.quorum,
         objections: objection ? [...objections, { ...objection, operators: [] }] : objections,
         silent,
+        ...(verdict === 'unknown' && failed.size > 0 && { failedStores: [...failed].sort() }),
       })
     }
     return measurements
@@ -176,11 +183,11 @@ export function checkStatements(subject: string, measurement: Measurement): Find
   const { verdict, untrusted, objections } = measurement
   if (verdict === 'yes') return []
   if (verdict === 'unknown') {
-    const message = `${subject}: ${RULES['measurement-unknown'].summary}. Ask them first`
+    const message = `${subject}: ${RULES['measurement-unknown'].summary}. If no evidence comes, its premium goes back`
     return [createFinding('measurement-unknown', message, { measurement })]
   }
   const dataset = untrusted ? ` on the dataset ${JSON.stringify(untrusted.dataset.slice(0, MAX_NAME_CHARACTERS))}` : ''
   const reasons = [...new Set(objections.map(({ reason }) => printable(reason)))].join('; ')
-  const message = `operators will not measure ${subject}${dataset}, so it would pay nothing${reasons && `: ${reasons}`}. Use a dataset that they read (a design's \`station\` names it, or else its \`name\`), or ask them for the remedies in \`details.measurement.objections\``
+  const message = `operators will not measure ${subject}${dataset}, so it would pay nothing${reasons && `: ${reasons}`}. Use a dataset that they read (a design's \`station\` names it, or else its \`name\`), or ask them to measure it`
   return [createFinding('not-measured', message, { measurement })]
 }

@@ -2,10 +2,10 @@ import type { PlannedCall } from '@nexus/actions/planned-call'
 import { readPublishedDocument } from '@nexus/actions/published-document'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import type { NexusError } from '@nexus/kit/errors'
 import { bytesToHex, type Hex, zeroAddress } from 'viem'
 import { checkOpening, type OpeningCheck } from '../../sale/check-opening.ts'
-import { findingError, type Overrides, requireNoRefusal } from '../../sale/findings.ts'
+import { type Overrides, requireNoRefusal } from '../../sale/findings.ts'
+import { brakeError, readBrake } from '../brake.ts'
 import { isPublished, planFeedAndFormula } from '../publish.ts'
 import type { ParsedPool } from './pool-file.ts'
 import { encodeOpening } from './pool-terms.ts'
@@ -16,17 +16,18 @@ export interface PoolOpening extends OpeningCheck {
   poolId: Hex
   /** The same pool was opened before. */
   isOpen: boolean
-  /** The first finding `too-late`, as an error. */
-  tooLate: NexusError | null
   calls: PlannedCall[]
 }
 
 /**
  * Plans the calls that publish the feeds, formulas, products, baskets and documents that the chain lacks, and open the pool.
- * @param overrides left out, no finding stops it: the caller judges them
- * @throws NexusError `no-cover-pools`, `feed-unknown`, a finding's code
+ * @throws NexusError `no-cover-pools`, `feed-unknown`, `sales-ended`, a finding's code
  */
-export async function planOpening(network: Readable, pool: ParsedPool, overrides?: Overrides): Promise<PoolOpening> {
+export async function planOpening(
+  network: Readable,
+  pool: ParsedPool,
+  overrides: Overrides = {},
+): Promise<PoolOpening> {
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
   const { functionName, args, poolId: id } = encodeOpening(pool.terms)
@@ -36,9 +37,13 @@ export async function planOpening(network: Readable, pool: ParsedPool, overrides
   if (!isOpen)
     calls.push({ label: 'open the pool', ...pools, functionName, args, ...(calls.length > 0 && { afterOthers: true }) })
   const { offers, findings } = await checkOpening(network, pool, { poolId: id, isOpen })
-  if (overrides && calls.length > 0) requireNoRefusal(findings, overrides)
-  const late = findings.find(({ code }) => code === 'too-late')
-  return { poolId: tokenIdText(id), isOpen, tooLate: late ? findingError(late) : null, calls, offers, findings }
+  if (!isOpen) {
+    requireNoRefusal(findings, overrides)
+    // The pool would commit its seller's bond, and could never take a deposit.
+    const brake = await readBrake(network, 'pools')
+    if (brake?.until === null) throw brakeError(brake)
+  }
+  return { poolId: tokenIdText(id), isOpen, calls, offers, findings }
 }
 
 async function planProducts(network: Readable, { offers }: ParsedPool): Promise<PlannedCall[]> {

@@ -3,6 +3,10 @@ import { type Asset, amountText } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { type Sender, simulateCall, splitApproval } from '@nexus/actions/send-calls'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { parseAbi } from 'viem'
+
+/** The pools pass these on from the contract that has the brake, so their own ABI lacks them. */
+const brakeErrors = parseAbi(['error Brake_Paused(uint256 until)', 'error Brake_Ended()'])
 
 /** The contracts keep amounts in 96 bits. */
 const MAX_ASSETS = 2n ** 96n - 1n
@@ -28,7 +32,7 @@ export async function planPayment(
   const { balance, approval } = await paymentOf(sender.network, payer, { asset, spender: call.address, assets })
   const willTransferFail = approval !== null || balance < assets
   // The pool takes the money last. So it checks all its rules even without an approval, and nobody approves in vain.
-  await simulateCall(sender, call).catch(error => {
+  await simulateCall({ ...sender, abi: [...sender.abi, ...brakeErrors] }, call).catch(error => {
     const isRevert = error instanceof NexusError && error.code === 'would-revert'
     const isTokenRevert = isRevert && !/^(Pools|Products|Facilities|Brake)_/.test(`${error.details['reason']}`)
     if (!(willTransferFail && isTokenRevert)) throw error

@@ -73,6 +73,8 @@ export interface PoolDefinition {
   sources?: Readonly<Record<string, RehearsalSource>> | undefined
   /** For the rehearsal: the measurements that were priced. A source must agree with them where the two overlap. It is no term of the pool. */
   histories?: readonly PricedHistory[] | undefined
+  /** The depositors expect to lose capital, so an offer may cost less than its expected loss. It is no term of the pool. Default: false. */
+  isCapitalGift?: boolean | undefined
   /** For `nexus cover renew`. It is no term of the pool. */
   origin?: PoolOrigin | undefined
 }
@@ -132,6 +134,7 @@ const schema = z.strictObject({
   offers: z.array(offerSchema).min(1).max(100),
   sources: z.record(z.string(), sourceSchema).default({}),
   histories: z.array(historySchema).default([]),
+  isCapitalGift: z.boolean().default(false),
   origin: originSchema.optional(),
 })
 type WrittenPool = z.infer<typeof schema>
@@ -142,6 +145,7 @@ export interface ParsedPool {
   asset: Asset
   offers: readonly PlannedOffer[]
   complaintBond: string | undefined
+  isCapitalGift: boolean
   sources: Readonly<Record<string, RehearsalSource>>
   histories: readonly PricedHistory[]
 }
@@ -202,6 +206,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
     asset,
     offers: planned,
     complaintBond: pool.complaintBond,
+    isCapitalGift: pool.isCapitalGift,
     sources: pool.sources,
     histories: pool.histories,
   }

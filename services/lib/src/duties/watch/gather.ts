@@ -57,7 +57,7 @@ export async function gatherForContact(snapshot: Snapshot, contact: Contact, pag
 }
 
 /** The duties of the NVM that any one seat can do for all. Its others are each seat's own, such as a vote. */
-const SHARED_OF_NVM = ['nvm.consent', 'nvm.consentToRecovery', 'nvm.appeal', 'nvm.followAppeal']
+const SHARED_OF_NVM = ['nvm.consent', 'nvm.consentToRecovery', 'nvm.appeal', 'nvm.followAppeal', 'nvm.listPool']
 
 /** Without a seat, nobody is reminded to vote: these are the duties that every seat has alike. */
 function listShared(lists: readonly Gathered['duties'][]): Gathered['duties'] {

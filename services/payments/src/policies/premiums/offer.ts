@@ -8,7 +8,7 @@ import { coverAt, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { describeSale, type Sale } from '@nexus/cover/onchain/pools/sale'
 import { checkSale } from '@nexus/cover/sale/check-sale'
 import { hasOneSigner } from '@nexus/cover/sale/check-signers'
-import { type Finding, findingSummary, findRefusal } from '@nexus/cover/sale/findings'
+import { type Finding, findingError, findingSummary, findRefusal } from '@nexus/cover/sale/findings'
 import { inputError } from '@nexus/kit/errors'
 import { DAY_MS, formatUtcSeconds } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/service/clock'
@@ -64,7 +64,8 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
     const last = measured.get(cover)
     if (last && clock.nowMs() - last.atMs < MEASUREMENT_MS) return last.measurement
     const measurement = await checkCoverMeasurement(chain, cover, asset)
-    if (measurement.verdict !== 'no') measured.set(cover, { atMs: clock.nowMs(), measurement })
+    if (measurement.verdict !== 'no' && !measurement.failedStores)
+      measured.set(cover, { atMs: clock.nowMs(), measurement })
     return measurement
   }
 
@@ -121,9 +122,13 @@ export function createOffers(network: Readable, clock: Clock, maxAgeMs = 60_000)
   return offers
 }
 
-/** Why sales that have started must not go on, or null. Their sums were checked at the start. */
+/**
+ * Why sales that have started must not go on, or null. Their sums were checked at the start.
+ * @throws NexusError `measurement-unchecked`, which is retryable: an outage ends no sale
+ */
 export async function whyStop(offers: Offers, cover: Hex): Promise<string | null> {
   const refusal = findRefusal(await offers.check(cover, null))
+  if (refusal?.code === 'measurement-unchecked') throw findingError(refusal)
   return refusal ? findingSummary(refusal) : null
 }
 

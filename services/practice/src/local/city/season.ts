@@ -7,7 +7,7 @@ import { editConfig } from '../edit-config.ts'
 import { chainEvents } from '../events.ts'
 import { until } from '../poll.ts'
 import { seconds } from '../scenario.ts'
-import type { Sent } from '../shell.ts'
+import { BEFORE_OPERATORS, type Sent } from '../shell.ts'
 import { ASSET } from '../suite.ts'
 import type { CityDeps } from './network.ts'
 import { decide, mint } from './rail.ts'
@@ -68,7 +68,9 @@ export async function offerSeason(deps: CityDeps, year: number, treasury: Addres
     shares: [{ kind: 'rail', account: treasury, percent: FEE_PERCENT }],
     offers: [{ ...offers[0], sponsor: { account: treasury, percent: SUBSIDY_PERCENT } }, offers[0]],
   })
-  const { poolId } = (await shell.send<Sent<{ poolId: Hex }>>(INSURER, `pool create ${shell.relative(file)}`)).effects
+  const { poolId } = (
+    await shell.send<Sent<{ poolId: Hex }>>(INSURER, `pool create ${shell.relative(file)}`, BEFORE_OPERATORS)
+  ).effects
   await shell.send(INSURER, `pool deposit ${poolId}`, { amount: money(CAPITAL_ASSETS) })
   const { coverIds } = await shell.run<{ coverIds: Hex[] }>(`pool show ${poolId}`)
   return { year, poolId, coverIds, treasury }
@@ -90,9 +92,9 @@ export async function buyCovers(deps: CityDeps, { year, poolId }: Season): Promi
   await shell.send(CLERK, `pool buy ${poolId}`, {
     offer: 0,
     members: shell.write('households.csv', householdsTable),
-    'only-missing': true,
+    ...BEFORE_OPERATORS,
   })
-  await shell.send(PORT, `pool buy ${poolId}`, { offer: 1, amount: money(PORT_SUM_ASSETS) })
+  await shell.send(PORT, `pool buy ${poolId}`, { offer: 1, amount: money(PORT_SUM_ASSETS), ...BEFORE_OPERATORS })
 }
 
 /** The gauge records the season. The operators attest it, and the keeper pays everybody. @returns the audit after that */

@@ -6,7 +6,7 @@ import { chainClock } from '@nexus/runtime/localchain/clock'
 import { accounts } from '../accounts.ts'
 import { amount, testToken } from '../faucet.ts'
 import type { NetworkDeps } from '../network.ts'
-import { openShell, type Sent } from '../shell.ts'
+import { BEFORE_OPERATORS, openShell, type Sent } from '../shell.ts'
 import { ASSET } from '../suite.ts'
 
 /** A phase of the plan, with the account that its payees share. */
@@ -36,7 +36,8 @@ export async function buySeason(
     manager: donor.address,
   })
   const poolFile = path.join(folder, 'pool.json')
-  const { poolId } = (await shell.send<Sent<{ poolId: Hex }>>(donor, `pool create ${poolFile}`)).effects
+  const { poolId } = (await shell.send<Sent<{ poolId: Hex }>>(donor, `pool create ${poolFile}`, BEFORE_OPERATORS))
+    .effects
   const total = phases.reduce((sum, { assets }) => sum + assets, 0n)
   await testToken(deps).mint(donor.address, total)
   await shell.send(donor, `pool deposit ${poolId}`, { amount: amount(total) })
@@ -49,6 +50,7 @@ export async function buySeason(
       offer,
       amount: amount(assets),
       holder,
+      ...BEFORE_OPERATORS,
     })
     covers.push(BigInt(effects.coverId))
   }

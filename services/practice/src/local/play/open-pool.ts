@@ -4,7 +4,7 @@ import { accounts } from '../accounts.ts'
 import { amount } from '../faucet.ts'
 import { slug } from '../layout.ts'
 import { USD } from '../scenario.ts'
-import type { Sent } from '../shell.ts'
+import { BEFORE_OPERATORS, type Sent } from '../shell.ts'
 import { ASSET } from '../suite.ts'
 import { mintQuickly } from './quick.ts'
 import type { PlayDeps } from './season.ts'
@@ -51,7 +51,8 @@ export async function openPool(
     out,
   })
   await mintQuickly(deps, underwriter.address, capitalAssets + COMPLAINT_BOND_ASSETS)
-  const { poolId } = (await shell.send<Sent<{ poolId: Hex }>>(underwriter, `pool create ${out}`)).effects
+  const { poolId } = (await shell.send<Sent<{ poolId: Hex }>>(underwriter, `pool create ${out}`, BEFORE_OPERATORS))
+    .effects
   await shell.send(underwriter, `pool deposit ${poolId}`, { amount: amount(capitalAssets) })
   return poolId
 }

@@ -1,4 +1,5 @@
 /** Time passes: a cooperative buys, and it rains or not. The operators measure, and the keeper pays, by themselves. */
+
 import { describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverIdsOf, openedPools, poolHoldings, viewOfferPool } from '@nexus/cover/onchain/pools/read'
@@ -7,6 +8,7 @@ import { HOUR } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { amount, testToken } from '../faucet.ts'
 import { CHALLENGE_SECONDS, USD } from '../scenario.ts'
+import { BEFORE_OPERATORS } from '../shell.ts'
 import type { Stack } from '../stack.ts'
 import { executeIfPassed } from './act.ts'
 import { extras } from './cast.ts'
@@ -63,7 +65,7 @@ async function buy(deps: PlayDeps, coverId: Hex): Promise<void> {
   const assets = (capacityAssets * DEMAND_PERCENT) / 100n
   if (sale !== 'on-sale' || held?.units || assets < USD) return
   await testToken(deps).mint(COOPERATIVE.address, assets)
-  await deps.shell.send(COOPERATIVE, `pool buy ${pool.poolId}`, { offer, amount: amount(assets) })
+  await deps.shell.send(COOPERATIVE, `pool buy ${pool.poolId}`, { offer, amount: amount(assets), ...BEFORE_OPERATORS })
 }
 
 export async function waitForReading(deps: PlayDeps, coverId: Hex): Promise<void> {

@@ -15,6 +15,8 @@ const NOTICES: ReadonlySet<string> = new Set([
   'nvm.checkReplacement',
   'nvm.checkAnnouncement',
   'nvm.followAppeal',
+  'nvm.listPool',
+  'nvm.listPoolAsAdmin',
   'dispute.check',
   'dispute.follow',
   'dispute.hearing',

@@ -29,7 +29,5 @@ export const deadlines: Deadlines = {
     harmless: 'It refuses a report outside the term of its committee. The successor measures that window.',
   },
   'PoolCompensation._isReplacementOver': { duties: ['staking.report'] },
-  'PoolCompensation.listPool': {
-    harmless: 'It refuses to list a pool before its start. Listing is a free choice of the seats, and has no deadline.',
-  },
+  'PoolCompensation.listPool': { duties: ['nvm.listPool', 'nvm.listPoolAsAdmin'] },
 }
