@@ -39,6 +39,8 @@ export type NexusActions = {
     appeal: ActionMethod<{
       /** Number of the complaint */
       caseId: Code
+      /** Appeal, although I can lose what I was awarded */
+      allowUnheard?: boolean | undefined
     }>
     /** Pays an account all that complaints and hearings owe it: awards, deposits and fees. Anyone can do this. */
     collect: ActionMethod<{
@@ -288,17 +290,21 @@ export type NexusActions = {
       /** Account whose money it is */
       owner?: Address | undefined
     }>
-    /** Pays an investor what has returned to a facility. Only the investor can do this. */
+    /** Pays an investor what has returned to a facility. Anyone can do this. The money goes to its owner. */
     collectFromFacility: ActionMethod<{
       /** Facility */
       facility: Address
+      /** Account whose money it is */
+      owner?: Address | undefined
     }>
-    /** Adds junior capital to a pool before it starts. It bears losses first. Anyone can do this, with their own money. */
+    /** Adds capital to a pool before it starts. It is junior capital, unless you choose another layer. Anyone can do this, with their own money. */
     deposit: ActionMethod<{
       /** Pool */
       pool: Code
       /** Amount */
       amount: Amount
+      /** Layer */
+      layer?: 'junior' | 'senior' | undefined
     }>
     /** Pays each household of a list its share of the payouts. Anyone can do this. The money goes to its owner. */
     payHouseholds: ActionMethod<{
@@ -408,6 +414,10 @@ export type NexusActions = {
       asset: Address
       /** Amount */
       amount: Amount
+      /** Kind of income */
+      source?: 'fee' | 'leftover' | 'slash' | 'gift' | undefined
+      /** Hash of where the money comes from */
+      origin?: Code | undefined
     }>
     /** This says that the holder of the seat is still there. Only the holder of the seat and its stand-in can do this. */
     keepSeat: ActionMethod<Record<string, never>>
@@ -415,6 +425,22 @@ export type NexusActions = {
     lapseAward: ActionMethod<{
       /** Award */
       award: Code
+    }>
+    /** Operators’ bonds repay a listed pool’s losses from false evidence. List a pool only if you know its depositors or its buyers. Only the holder of a seat can do this. */
+    listPool: ActionMethod<{
+      /** Pool */
+      pool: Code
+      /** Also if all plans together could pay more than the operators would lose */
+      beyondBonds?: boolean | undefined
+      /** Your reason. It becomes public for ever. */
+      reason: string
+    }>
+    /** Operators’ bonds repay a listed pool’s losses from false evidence. List a pool only if you know its depositors or its buyers. Only the admin can do this, until the seats take over. */
+    listPoolAsAdmin: ActionMethod<{
+      /** Pool */
+      pool: Code
+      /** Also if all plans together could pay more than the operators would lose */
+      beyondBonds?: boolean | undefined
     }>
     /** A stand-in can stop a replacement of your seat while you are away. It cannot vote. Leave the field empty to have none. Only the holder of a seat can do this. */
     nameStandIn: ActionMethod<{
@@ -507,6 +533,10 @@ export type NexusActions = {
       version: string
       /** Its full text. It becomes public for ever. */
       text: string
+      /** Where else the text is published */
+      uri?: string | undefined
+      /** Your reason. It becomes public for ever. */
+      reason?: string | undefined
     }>
     /** Money that arrived by a plain transfer counts only once it is booked. Anyone can do this. */
     takeTransfer: ActionMethod<{
@@ -538,6 +568,8 @@ export type NexusActions = {
     withdrawNip: ActionMethod<{
       /** Number of the NIP */
       nip: Code
+      /** Your reason. It becomes public for ever. */
+      reason?: string | undefined
     }>
   }
   officer: {
