@@ -6,22 +6,20 @@ import { kinds } from './surface/kinds.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
-/** Nothing stores these fields: the commands sent them to their own bridge, to turn on checks that it now always makes. */
-const REMOVED = /^\.\/services\/payments\/src\/policies\/requests\.ts \w+\.(holdsLargeSums|needsChoice) is gone/
-
 describe('the formats and addresses of every release still hold', () => {
   for (const [kind, { title, factsOf, advice, retired }] of Object.entries(kinds))
     it(title, async () => {
       const surfaces = releases.map(release => {
         const facts = Object.entries(recorded<Facts>(release, `surface/${kind}.json`))
-        return { release, was: Object.fromEntries(facts.filter(([name]) => !retired?.test(name))) }
+        return {
+          release,
+          was: Object.fromEntries(facts.filter(([name]) => !retired?.some(pattern => pattern.test(name)))),
+        }
       })
       const names = new Set(surfaces.flatMap(({ was }) => Object.keys(was)))
       const now = await factsOf({ root, recorded: [...names] })
       const found = surfaces.flatMap(({ release, was }) =>
-        objections(was, now)
-          .filter(text => !REMOVED.test(text))
-          .map(text => `release ${release.name}: ${text}`),
+        objections(was, now).map(text => `release ${release.name}: ${text}`),
       )
       expect(found, `\n${found.join('\n')}\n${advice}\n`).to.have.length(0)
     })

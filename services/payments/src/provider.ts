@@ -4,6 +4,7 @@
  */
 export { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 export { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+export { tableText as replyText } from '@nexus/kit/tables/table-text'
 export { requirePrivate } from '@nexus/runtime/files/private-file'
 export { jsonOf } from '@nexus/runtime/http/transport'
 export { type Ask, type Counterpart, fileIdOf, IN_WITHHELD_FILE, unclear } from './formats/counterpart.ts'

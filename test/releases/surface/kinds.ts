@@ -19,8 +19,8 @@ interface Kind {
   factsOf: (checkout: Checkout) => Facts | Promise<Facts>
   /** How to make a change that keeps what users have. */
   advice: string
-  /** Matches the recorded names that only a deleted command read, to make something new in a frozen contract. */
-  retired?: RegExp
+  /** These match recorded names that nothing stores, and that nothing reads any more. */
+  retired?: readonly RegExp[]
 }
 
 /** These are the kinds of things that users stored or were sent, by the name of its file in the folder `surface` of a release. */
@@ -33,8 +33,13 @@ export const kinds: Readonly<Record<string, Kind>> = {
   schemas: {
     title: 'fields of all other configurations and files',
     factsOf: ({ root, recorded }) => schemasOf(root, recorded),
-    retired:
-      /\/(quote-file|season-file\.ts|season-file|charter\/amendment) |\/(round\/terms-file|terms-document) schema\.parameter$/,
+    retired: [
+      // Deleted commands read these, to make something new in a frozen contract.
+      /\/(quote-file|season-file(\.ts)?|charter\/amendment) /,
+      /\/(round\/terms-file|terms-document) schema\.parameter$/,
+      // The commands sent these to their own bridge, to turn on checks that it now always makes.
+      /\/policies\/requests\.ts \w+\.(holdsLargeSums|needsChoice)$/,
+    ],
     advice: 'Keep the old name beside the new one, and make new fields optional.',
   },
   abis: {

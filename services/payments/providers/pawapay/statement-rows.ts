@@ -11,8 +11,7 @@ import { tidy } from '@nexus/kit/tables/list'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
-import type { MovementKind, Statement } from '@nexus/payments/provider'
+import { type MovementKind, replyText, type Statement } from '@nexus/payments/provider'
 
 export const MAX_STATEMENT_BYTES = 256 * 1024 * 1024
 /** Of `change` and `balance`: a fee can be a fraction of a cent. */
@@ -66,7 +65,7 @@ const DEBITS: readonly MovementKind[] = ['payout', 'refund', 'fee', 'withdrawal'
 
 /** @throws Refusal */
 export function readRows(bytes: Uint8Array, currency: string): Rows {
-  const cells = readCells(tableText(unpack(bytes)))
+  const cells = readCells(replyText(unpack(bytes)))
   if (cells.length > 0 && !cells.some(one => one.currency === currency))
     throw new Refusal('no-statement', `no row is in ${currency}: export the statement of that wallet`)
   const order = dateOrderOf(cells)
