@@ -48,6 +48,7 @@ describe('the five systems', () => {
         'agents/stake',
         'brake',
         'brake-notice',
+        'nvm/listing',
         'nvm/stops',
         'rail/actions/cede',
         'rail/actions/facilities',

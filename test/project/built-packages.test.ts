@@ -10,7 +10,9 @@ describe('packages as the npm package has them', () => {
   // Two copies of a package in one process do not know each other's errors.
   it('have all modules that services import, so that no process loads a package twice', () => {
     const { resolve } = createRequire(path.resolve('dist/package.json'))
-    const files = globSync('{deploy,services}/**/*.ts', { exclude: ['**/node_modules', 'services/lib/src/browser'] })
+    const files = globSync('{deploy,services}/**/*.ts', {
+      exclude: ['**/node_modules', 'services/lib/src/browser', '**/*.browser.ts'],
+    })
     const imported = files.flatMap(file =>
       [...readFileSync(file, 'utf8').matchAll(/^(?:import|export) (?!type\b)(?:[^;'"]* from )?'([@a-z][^:']*)'/gm)].map(
         ([, specifier = '']) => specifier,

@@ -37,6 +37,8 @@ export const kinds: Readonly<Record<string, Kind>> = {
       // Deleted commands read these, to make something new in a frozen contract.
       /\/(quote-file|season-file(\.ts)?|charter\/amendment) /,
       /\/(round\/terms-file|terms-document) schema\.parameter$/,
+      // ethers reads this format of keystores. Those of the stored runs are still unlocked.
+      /\/secret-storage schema\b/,
       // The commands sent these to their own bridge, to turn on checks that it now always makes.
       /\/policies\/requests\.ts \w+\.(holdsLargeSums|needsChoice)$/,
     ],

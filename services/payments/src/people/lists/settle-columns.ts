@@ -6,7 +6,6 @@ import { latinDigits } from '../../formats/letters.ts'
 import { isBank, paysCash, paysPhones, type Template, usesValue } from '../../formats/template.ts'
 import { type Column, columnsOf, resembles, usualHeader, wordOf } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
-import type { TableChoices } from './people-table.ts'
 import { type FieldChoice, Question } from './question.ts'
 import { findDoubtfulColumns } from './rivals.ts'
 
@@ -60,7 +59,7 @@ export function requireSettled(
   text: string,
   header: Header,
   template: Template,
-  { amount, isAmountGuessed }: TableChoices,
+  { amount, isAmountGuessed }: { amount?: string | undefined; isAmountGuessed?: boolean | undefined },
 ): void {
   const doubt = findDoubt(text, header, template, amount) ?? findRivalDoubt(text, header, template, isAmountGuessed)
   if (!doubt) return
