@@ -23,9 +23,9 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { findUrlKey } from '@nexus/kit/url-keys'
 import { listFarCodes } from './codes.ts'
 import { writeExpression } from './expression.ts'
+import { listKeyProblems } from './keys.ts'
 import { findRangeProblem, readLongHistory } from './range.ts'
 import { type AddressEntry, DEFAULT_SPREAD, type FeedEntry, fixedFields, listAddresses } from './schema.ts'
 
@@ -48,16 +48,6 @@ function withStatedBounds(signal: SignalDescription, { min, max }: AddressEntry)
   const { min: _, max: __, ...unbounded } = signal.definition
   const definition = { ...unbounded, quantity: 'number', ...(min && { min }), ...(max && { max }) }
   return { ...signal, min: min ?? null, max: max ?? null, definition }
-}
-
-function refuseKeys(entry: FeedEntry): void {
-  for (const { url } of listAddresses(entry)) {
-    const key = findUrlKey(url, entry.public)
-    if (key)
-      throw refuse(
-        `its "url" becomes public for ever, and ${key.place} looks like a key. Move a key into a "loginFile". If anybody may know that value, add it to the entry's list "public"`,
-      )
-  }
 }
 
 /** Checks what needs no request. @throws NexusError */
@@ -209,7 +199,8 @@ export async function compileFeed(
   locked?: { feed?: FeedSpec | undefined },
 ): Promise<CompiledFeed> {
   const { period, licence = 'none' } = entry
-  if (!locked?.feed) refuseKeys(entry)
+  const [leak] = locked?.feed ? [] : listKeyProblems(entry)
+  if (leak) throw refuse(leak)
   const parts = listParts(name, entry)
   const [{ signal }] = parts as [Part] // an entry has at least one address
   const [url = '', ...otherUrls] = parts.map(part => part.entry.url)

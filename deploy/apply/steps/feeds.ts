@@ -17,6 +17,7 @@ import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@ne
 import { getAddress, toHex } from 'viem'
 import { planRemoval } from '../../engine/files.ts'
 import type { CompiledFeed } from '../feeds/compile.ts'
+import { listKeyProblems } from '../feeds/keys.ts'
 import { type FeedEntry, fixedFields, type LockedFeed } from '../feeds/schema.ts'
 import { names, openFolder, toJson } from '../folder.ts'
 import { openGenerationFolder } from '../generations/folder.ts'
@@ -39,6 +40,7 @@ export const planFeeds: Step = async world => {
   // New evidence would keep a retired committee at work for ever.
   const entries = file.generations?.[generationOf(manifest)]?.retired ? {} : (file.feeds ?? {})
   const locked = new Map(Object.entries(folder.lock.feeds ?? {}))
+  refuseKeys(world, entries)
   const items: Item[] = []
   const deployed: [FeedEntry, RepeatRequest][] = []
   for (const [name, entry] of Object.entries(entries)) {
@@ -52,6 +54,14 @@ export const planFeeds: Step = async world => {
   items.push(...(await Promise.all(deployed.map(one => warnOfRange(world, ...one)))).flat())
   for (const [name, known] of locked) if (!Object.hasOwn(entries, name)) items.push(...planEnd(world, known))
   return items
+}
+
+/** Names all new feeds with a key at once, before any API is asked. `compileFeed` judges those that a lock has. */
+function refuseKeys(world: World, entries: Readonly<Record<string, FeedEntry>>): void {
+  const problems = Object.entries(entries)
+    .filter(([name]) => !Object.hasOwn(world.folder.lock.feeds ?? {}, name) && !findEarlier(world, name))
+    .flatMap(([name, entry]) => listKeyProblems(entry).map(problem => `feeds.${name}: ${problem}`))
+  if (problems.length > 0) throw badNetwork(world.fileName, ...problems)
 }
 
 function requireAmount({ fileName, asset }: World, name: string, { valueSecured }: FeedEntry): void {

@@ -1,4 +1,5 @@
 /** The file itself: its pins, its charter, and its adoption by the members. */
+
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { planDocument } from '@nexus/actions/documents'
@@ -6,6 +7,7 @@ import { checkSignals } from '@nexus/cover/playbooks/check-signals'
 import { pinPacks } from '@nexus/cover/playbooks/pin'
 import { replayPlaybooks } from '@nexus/cover/playbooks/replay'
 import { listSignalSources } from '@nexus/cover/playbooks/sources'
+import { refusePrivateCharter } from '@nexus/governance/rail/file/private-charter'
 import { listUnmarked } from '@nexus/governance/rail/file/private-texts'
 import { ADOPTION, readPublishedFile } from '@nexus/governance/rail/file/proposals'
 import { programmeFields } from '@nexus/governance/rail/file/schema'
@@ -22,11 +24,13 @@ export async function planDocuments({
   deps,
   network,
   fileName,
+  file,
   book,
   folder,
   rail,
   charter,
 }: RailWorld): Promise<RailItem[]> {
+  await refusePrivateCharter(network, charter, file, rail?.page.charterHash)
   const items: RailItem[] = []
   const name = path.basename(fileName)
   const text = await deps.readText(name)

@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
+import { listUnmarkedInCharter } from '@nexus/governance/rail/file/private-charter'
 import { listUnmarked } from '@nexus/governance/rail/file/private-texts'
-import { toOpeningFile } from '@nexus/governance/rail/rail-file'
+import { assembleCharter, toOpeningFile } from '@nexus/governance/rail/rail-file'
 import { expect } from 'chai'
 
 describe("a contact in a rail's file", () => {
@@ -13,6 +14,46 @@ describe("a contact in a rail's file", () => {
       expect([listUnmarked(file, [contact]), listUnmarked(file, [], { name: contact })]).to.deep.equal([[], []])
       expect(listUnmarked(file, ['+254700000000'], withText('ben@town.go.ke'))).to.have.length(1)
     }
+  })
+
+  it('is found by its form or by the word before it, and needs one mark', () => {
+    const cases = [
+      ['Awa, tel. ', '77 123 45 01'],
+      ['Tom ', '(415) 555-0132'],
+      ['Tom ', '415-555-0132'],
+      ['WhatsApp ', '254712345678'],
+      ['Tél : ', '77.123.45.01'],
+      ['phone ', '415-555-0132'],
+      ['phone ', '+1 (415) 555-0132'],
+    ]
+    for (const [words, number] of cases) {
+      const file = { reason: `Founders. ${words}${number}.` }
+      expect(listUnmarked(file), number).to.have.length(1)
+      expect(listUnmarked(file, [number]), number).to.deep.equal([])
+    }
+    const reason = 'Call 2027-01-05, resolution 2027/0012345, budget 1 250 000 000, hotel 12000000, (2026) 100 2000'
+    expect(listUnmarked({ reason })).to.deep.equal([])
+  })
+
+  it('is refused in a charter, unless it is marked, or published in this charter or the one before', async () => {
+    const charterOf = (text: string) =>
+      assembleCharter({ charter: 'charter.md' }, { readText: async () => text, findClauses: () => [] })
+    const [phone, email] = ['+254 712 345 678', 'jane@coop.example']
+    const [earlier, charter] = [await charterOf(`Jane:\n${email}`), await charterOf(`Jane, ${phone}, ${email}`)]
+    const list = (published: (typeof charter)[], file = {}) =>
+      listUnmarkedInCharter(
+        async hash => published.find(one => one.hash === hash)?.bytes ?? null,
+        charter,
+        file,
+        earlier.hash,
+      )
+    expect((await list([])).join())
+      .to.include(`charter has "${phone}"`)
+      .and.include(`charter has "${email}"`)
+    expect((await list([earlier])).join())
+      .to.include(phone)
+      .and.not.include(email)
+    expect([await list([charter]), await list([], { public: [phone, email] })]).to.deep.equal([[], []])
   })
 
   it('is not seen in amounts, days, accounts, or any example', () => {

@@ -1,4 +1,4 @@
-import { findUrlKey } from '@nexus/kit/url-keys'
+import { findUrlKey, isLoginParameter } from '@nexus/kit/url-keys'
 import { expect } from 'chai'
 
 const API = 'https://api.example'
@@ -9,7 +9,20 @@ describe('a key in an address', () => {
       expect(findUrlKey(`${API}/rain?day=1&${name}=abc`), name).to.deep.equal({
         value: 'abc',
         place: `the value of "${name}"`,
+        parameter: name,
       })
+  })
+
+  it('is found as a password, in other languages, and after a semicolon', () => {
+    for (const name of ['pwd', 'pass', 'passkey', 'accesscode', 'auth', 'clave', 'user_password', 'contrase%C3%B1a'])
+      expect(findUrlKey(`${API}/p?user=bob&${name}=Winter2026`)?.value, name).to.equal('Winter2026')
+    expect(findUrlKey(`${API}/p?day=1;key=abc123`)?.value).to.equal('abc123')
+    expect(findUrlKey(`${API}/p;key=abc123`)).to.deep.equal({ value: 'abc123', place: 'the value of "key"' })
+    expect(findUrlKey(`${API}/pass/key;day=1?author=ann&bypass=1&passengers=2&parameter_code=60`)).to.equal(undefined)
+  })
+
+  it('is not taken for a login where its name can mean a station', () => {
+    expect(['pwd', 'auth', 'clave', 'pass'].map(isLoginParameter)).to.deep.equal([true, true, false, false])
   })
 
   it('is found by its looks, in the query and in the path', () => {

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { planDocument } from '@nexus/actions/documents'
 import { readCharter } from '@nexus/governance/rail/charter'
+import { refusePrivateCharter } from '@nexus/governance/rail/file/private-charter'
 import { findClauses } from '@nexus/governance/rail/models'
 import { assembleCharter, type CharterDeps } from '@nexus/governance/rail/rail-file'
 import { readRail } from '@nexus/governance/rail/read'
@@ -45,7 +46,10 @@ const publish = transaction({
   sender: 'anyone',
   exportable: true,
   async plan({ terms, out, dryRun }, { network }) {
-    const { wording, bytes, hash } = await assembleCharter(await readJson(terms), charterDeps(terms))
+    const file = await readJson(terms)
+    const charter = await assembleCharter(file, charterDeps(terms))
+    await refusePrivateCharter(network, charter, file)
+    const { wording, bytes, hash } = charter
     const calls = await planDocument(network, 'the charter', bytes)
     if (out && !dryRun) await writeJson(out, [{ contract: 'RailBook', function: 'setCharter', args: [hash] }])
     const text = rows(calls.length > 0 ? 'Publish a charter' : 'This charter is published already', [

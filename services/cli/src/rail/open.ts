@@ -7,8 +7,9 @@ import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
 import { hasBudgets } from '@nexus/governance/rail/budget'
 import { addRailWords } from '@nexus/governance/rail/consent'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
+import { refusePrivateCharter } from '@nexus/governance/rail/file/private-charter'
 import { findModels } from '@nexus/governance/rail/models'
-import { planRailOpening, toOpeningFile } from '@nexus/governance/rail/rail-file'
+import { assembleCharter, planRailOpening, toOpeningFile } from '@nexus/governance/rail/rail-file'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import { tryOpenRail } from '@nexus/governance/rail/try-open'
 import { action } from '../shared/define.ts'
@@ -52,6 +53,8 @@ export const open = action({
             }),
           )
         : openRailCall(railsOf(manifest).factory, terms)
+    if (network && opening)
+      await refusePrivateCharter(network, await assembleCharter(opening, charterDeps(input.terms)), terms)
     const className = network
       ? await asVerdict(() => tryOpenRail(network, call))
       : classByTable([call], contractsOf(manifest))

@@ -1,6 +1,7 @@
 import { planDocument } from '@nexus/actions/documents'
 import { withChainErrors } from '@nexus/actions/reading'
 import type { SentCall } from '@nexus/actions/send-calls'
+import { refusePrivateCharter } from '@nexus/governance/rail/file/private-charter'
 import { findClauses, findModels } from '@nexus/governance/rail/models'
 import { assembleCharter, openingCall, readOpeningTerms, toOpeningFile } from '@nexus/governance/rail/rail-file'
 import { inputError } from '@nexus/kit/errors'
@@ -49,7 +50,9 @@ export async function prepareOpenRail(client: Client, parameters: OpenRailParame
   const network = await connect(client, parameters.manifest)
   const deps = { readText: async () => charter, findClauses, findModels: (name: string) => findModels(network, name) }
   const { terms, budget } = await withChainErrors(() => readOpeningTerms(network, json, deps))
-  const { bytes } = await assembleCharter(json, deps)
+  const assembled = await assembleCharter(json, deps)
+  await refusePrivateCharter(network, assembled, parameters.terms)
+  const { bytes } = assembled
   return { calls: [openingCall(network, terms, budget), ...(await planDocument(network, 'the charter', bytes))] }
 }
 

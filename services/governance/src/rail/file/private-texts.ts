@@ -10,6 +10,11 @@ export const publicSchema = z
 
 /** With its country's code, or with the 0 of a national number and at least nine digits. */
 const PHONE = /(?<!\w)\+\d(?:[ ().-]{0,2}\d){7,14}|(?<![\w.,+=/-])0\d(?:[ .-]?\d){7,12}(?!\w)/g
+/** With its area's code in brackets, or in the three groups of North America. */
+const GROUPED_PHONE = /(?<![\w.,+=/-])(?:\((?:0\d{1,4}|\d{2,3})\) ?\d{3,5}[ .-]?|[2-9]\d\d-\d{3}-)\d{4}(?![\w-])/g
+/** Any seven digits or more after a word that announces a number, unless they are a day. */
+const ANNOUNCED_PHONE =
+  /(?<=(?<!\p{L})(?:t[eé]l|(?:t[eé]l[eé]|cell)?phone|tel[eé]fono?|telefone|mobile?|m[oó]vil|cell|celular|portable|simu|whatsapp|sms|fax|call|contact)(?: (?:number|no|us|me|on|at)){0,2}[ .:#]{1,3})(?!\d{4}-\d\d-\d\d|\d\d?\.\d\d?\.\d{4})[1-9](?:[ .-]?\d){6,14}(?!\w)/giu
 const EMAIL = /[\w.+-]{1,64}@[a-z][\w-]{0,62}(?:\.[\w-]{1,63}){0,4}\.[a-z]{2,24}/gi
 const URL_IN_TEXT = /https?:\/\/\S+/gi
 
@@ -19,7 +24,12 @@ interface PrivateText {
 }
 
 function listInText(text: string, place: string): PrivateText[] {
-  const contacts = [PHONE, EMAIL].flatMap(pattern => text.match(pattern) ?? [])
+  let rest = text
+  const contacts = [PHONE, GROUPED_PHONE, ANNOUNCED_PHONE, EMAIL].flatMap(pattern => {
+    const found = rest.match(pattern) ?? []
+    rest = rest.replace(pattern, '\n') // so that one number needs one mark
+    return found
+  })
   const keys = (text.match(URL_IN_TEXT) ?? []).flatMap(listUrlKeys)
   return [
     ...contacts.map(value => ({ value, problem: `${place} has "${value}", which may be a person's contact` })),
