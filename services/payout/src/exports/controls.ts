@@ -201,7 +201,10 @@ export const controls: readonly Control[] = [
       "Nexus writes standard encrypted keystores, and refuses a passphrase or ML-DSA key file that all users can read. By default, a payment ledger's key is kept outside its folder.",
     invariants: ['INV-PAY-20'],
     tests: [
-      { file: 'test/services/runtime/keystore.test.ts', title: 'writes a keystore that another library unlocks' },
+      {
+        file: 'test/services/runtime/keystore.test.ts',
+        title: 'writes a keystore that ethers unlocks, with the names of the standard',
+      },
       { file: 'test/services/runtime/keystore.test.ts', title: 'refuses secrets that others may read' },
       {
         file: 'test/services/payments/privacy/encryption.test.ts',
