@@ -22,6 +22,7 @@ const ROUND_TOKEN = 'amountroundtoken'
 /** Columns that say what the amounts are in, as `keyOf` makes their names. */
 const CURRENCY =
   /^(donation|payment|gift|amount|erc20)?(token|currency|cryptocurrency|asset|coin|denom|denomination|symbol|ticker|ccy)(symbol|ticker|name|code|type|address|addr|contract|contractaddress)?$/
+const STATUS = /^(donation|payment|gift|transaction)?status$/
 /** Amounts that their header puts into one currency, such as `amountUSD` or `Value (EUR)`. */
 const CONVERTED = /^(?:(?:amount|value)(?:in)?([a-z]{3,4}|[$€£])|([a-z]{3,4})(?:amount|value))$/
 const UNITS = new Set([...Intl.supportedValuesOf('currency'), 'USDC', 'USDT', 'DAI', 'ETH', '$', '€', '£'])
@@ -43,6 +44,8 @@ export interface Header {
   readonly currencyAt: number
   /** All columns that must be the same in every row, or the amounts cannot be added up. */
   readonly currencyPlaces?: readonly number[]
+  /** The columns that say whether a gift arrived. */
+  readonly statusPlaces?: readonly number[]
   /** The column of amounts, if the file has several or is Gitcoin's. */
   readonly amountColumn?: string
   /** Its amounts are base units whatever the budget is in, or floats that a program has converted. */
@@ -124,7 +127,8 @@ export function headerOf(written: readonly string[], refuse: Refuse, chosen?: st
   // Each of Gitcoin's rounds has its own token.
   const saysCurrency = (key: string) => (isRoundToken ? key === 'roundid' : !isConverted && CURRENCY.test(key))
   const currencyPlaces = keys.flatMap((key, at) => (saysCurrency(key) && !places.includes(at) ? [at] : []))
-  const isRead = (at: number) => places.includes(at) || currencyPlaces.includes(at)
+  const statusPlaces = keys.flatMap((key, at) => (STATUS.test(key) ? [at] : []))
+  const isRead = (at: number) => [...places, ...currencyPlaces, ...statusPlaces].includes(at)
   const other = converted.find(at => at !== amountAt)
   const isBaseUnits = isRoundToken || (isGitcoin && keys[amountAt] === 'amount')
   const hasChoice = isGitcoin || other !== undefined || chosen !== undefined
@@ -133,6 +137,7 @@ export function headerOf(written: readonly string[], refuse: Refuse, chosen?: st
     places,
     currencyAt: currencyPlaces[0] ?? -1,
     currencyPlaces,
+    statusPlaces,
     ...(hasChoice && { amountColumn: `${written[amountAt]}`.trim() }),
     ...(isBaseUnits ? { amountKind: 'base-units' } : hasChoice && isConverted && { amountKind: 'converted' }),
     ...(other !== undefined && !isConverted && chosen === undefined && { convertedColumn: `${written[other]}` }),

@@ -1,10 +1,12 @@
 import { inputError } from '@nexus/kit/errors'
 import { dialectOf } from '@nexus/kit/tables/header'
+import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
 import { createRecordReader } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { createTableDecoder } from '@nexus/kit/tables/table-text'
 import { type AmountForm, BASE_UNITS, type Refuse } from './amounts.ts'
 import { FORMS, type Header, headerOf, isHeader, isPartOfHeader } from './columns.ts'
+import { createRowCheck } from './doubtful-rows.ts'
 import { lineOfEntry, parseList } from './json.ts'
 import { ROUND_LIMITS, type Round, type RoundLimits } from './round.ts'
 import { type Span, spanOf } from './span.ts'
@@ -87,6 +89,7 @@ export function csvRoundReader(
   let delimiter = ','
   let header: Header | undefined
   let taking: Taking | undefined
+  let checkRow: ReturnType<typeof createRowCheck> | undefined
   let [columns, rows] = [0, 0]
 
   function takeRecord(fields: readonly string[], line: number): void {
@@ -95,6 +98,8 @@ export function csvRoundReader(
     if (header === undefined || taking === undefined) {
       columns = lengthWithoutBlanks(fields, 0)
       header = headerOf(fields, refuse, amounts.column)
+      requireWholeAmounts(fields[header.places[2]] ?? '', '', line)
+      checkRow = createRowCheck(fields, header, delimiter === ',')
       taking = takingOf(header.form, { limits, amounts: amountsOf(header, amounts), rowText: 'on line' })
       return
     }
@@ -102,6 +107,7 @@ export function csvRoundReader(
     if (count !== columns) throw refuse('wrong-field-count', `${count} fields where the header has ${columns}`)
     const cellAt = (place: number) => fields[place] ?? ''
     const [a, b, c] = header.places
+    checkRow?.(cellAt, refuse)
     checkCurrency(header, taking, cellAt, refuse)
     taking.take([spanOf(cellAt(a)), spanOf(cellAt(b)), spanOf(cellAt(c))], line, refuse)
     rows++
@@ -148,6 +154,7 @@ export function readJsonRound(
   const options = { limits, amounts: { ...amounts, decimalMark: '.' }, rowText: 'as entry' } as const
   let header: Header | undefined
   let taking: Taking | undefined
+  let checkRow: ReturnType<typeof createRowCheck> | undefined
   let names: readonly string[] = []
   const entries = parseList(text)
   entries.forEach((entry, index) => {
@@ -159,6 +166,7 @@ export function readJsonRound(
     if (header === undefined || taking === undefined) {
       names = Object.keys(row)
       header = headerOf(names, refuse, amounts.column)
+      checkRow = createRowCheck(names, header, false)
       taking = takingOf(header.form, { ...options, amounts: amountsOf(header, options.amounts) })
     }
     const { form, places, amountKind } = header
@@ -170,6 +178,7 @@ export function readJsonRound(
       return spanIn(FORMS[form][i], row[name], refuse)
     }
     const values = [spanAt(0), spanAt(1), spanAt(2)] as const
+    checkRow?.(place => `${row[names[place] ?? ''] ?? ''}`, refuse)
     checkCurrency(header, taking, place => `${row[names[place] ?? '']}`, refuse)
     taking.take(values, index, refuse)
   })

@@ -300,3 +300,24 @@ describe('a file of a round', () => {
     expect(await refusal(file)).to.equal('not-text')
   })
 })
+
+describe('a row that may be no gift', () => {
+  const gifts = (header: string, row: string) => `${CONTRIBUTIONS},${header}\nPump,ana,9,\n${row}\n`
+
+  it('is refused with its line', () => {
+    for (const [header, row, code] of [
+      ['date', 'Pump,ben,2,400', 'wrong-field-count'],
+      ['date', 'Pump,Subtotal,9,', 'bad-name'],
+      ['Payment status', 'Pump,ben,4,Refunded', 'unknown-status'],
+    ] as const)
+      expect(refusalOf(() => csv(gifts(header, row)))).to.include({ code, line: 3 })
+    const failed = [{ project: 'Pump', contributor: 'ana', amount: 9, status: 'failed' }]
+    expect(refusalOf(() => json(failed)).code).to.equal('unknown-status')
+    expect(refusalOf(() => csv("project,contributor,amount ('000)\nPump,ana,9\n")).code).to.equal('ambiguous-number')
+  })
+
+  it('is told from a gift', () => {
+    expect(() => csv(gifts('status', 'Pump,Total Energies,4,Completed'))).not.to.throw()
+    expect(() => csv(gifts('id', 'Pump,ben,2,400'))).not.to.throw()
+  })
+})

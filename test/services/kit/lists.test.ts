@@ -117,6 +117,13 @@ describe('A list of people', () => {
       .that.deep.includes({ code: 'bad-weight', details: { line: 2, lines: '2-3, 5-6' } })
   })
 
+  it('is refused for a title, a column or a name that excludes', () => {
+    const read = (text: string) => () => readHouseholds(Buffer.from(text))
+    expect(read(`Waiting list\naccount,weight\n${account(1)},1`)).to.throw('line 3: the heading in line 1 excludes')
+    expect(read(`account,weight,Action\n${account(1)},1,pay\n${account(2)},1,skip`)).to.throw(/^line 3: "Action" says/)
+    expect(read(`account,weight,Name\n${account(1)},1,The late Ann Moraa`)).to.throw('line 2: "Name" says "deceased"')
+  })
+
   it('is not read beyond a thousand bad rows', () => {
     expect(() => households(Array(2_000).fill('0x12,1'))).to.throw(
       /^lines 2-1001: "0x12" is no account[^\n]*;\nlater lines were not checked$/,

@@ -1,6 +1,7 @@
 /** What a list of payments leaves in doubt is held, or asked about. */
 import { readTemplate } from '@nexus/payments/formats/template'
 import { type ListChoices, readList } from '@nexus/payments/people/lists/people'
+import { release } from '@nexus/payments/people/lists/people-table'
 import { openLedger } from '@nexus/payments/store/ledger'
 import { importList } from '@nexus/payments/transfers/import-list'
 import { expect } from 'chai'
@@ -47,6 +48,84 @@ describe('a doubtful list of payments', () => {
     expect(asked.kind === 'question' && asked.question).to.deep.include({ doubtful })
     expect(importList(store, { ...request, ignoreColumn: doubtful })).to.include({ people: 2 })
     expect(importList(store, { ...request, purpose: 'June' })).to.include({ people: 2 })
+    store.close()
+  })
+
+  it('holds the rows below a title or a heading that excludes', () => {
+    const [header, a, b, c] = table('amount', '900', '900', '900').split('\n')
+    const paid = (...lines: unknown[]) => paidRows(lines.join('\n'))
+    for (const heading of [
+      'DO NOT PAY THESE (moved),,,',
+      'Waiting list',
+      ',Deceased members:,,',
+      'Liste des rejetés',
+    ]) {
+      expect(paid(header, a, heading, b, 'Hill ward', c), heading).to.deep.equal([2])
+      expect(paid(heading, header, a), heading).to.deep.equal([])
+    }
+    expect(paid(header, 'Rejected', a, 'Approved farmers', b)).to.deep.equal([5])
+    for (const title of ['Families of the deceased', 'Rejected: 3', 'Rejected,3', 'Do not pay before Monday'])
+      expect(paid(title, header, a), title).to.deep.equal([3])
+    const { problems } = read([header, a, 'Waiting list', b].join('\n'), { leftOut: [3] }).read
+    expect(problems.map(({ problem }) => problem).join()).to.match(/^the heading in line 3 excludes/)
+  })
+
+  it('holds the rows that an unread column passes over', () => {
+    expect(paidRows(table('amount,Action', '900,pay', '900,skip', '900,later'))).to.deep.equal([2])
+    expect(paidRows(table('amount,Second check', '900,pass', '900,fail'))).to.deep.equal([2])
+    expect(paidRows(table('amount,Exit date', '900,', '900,2026-08-01'))).to.deep.equal([2])
+    expect(paidRows(table('amount,Harvest', '900,poor', '900,failed'))).to.deep.equal([2, 3])
+  })
+
+  it('asks about earlier payments, other ways to pay, and deductions', () => {
+    const cases = { 'Date paid': ['2026-08-01', ''], 'Payment method': ['M-Pesa', 'cash'], Deduction: ['0', '20'] }
+    for (const [name, cells] of Object.entries(cases)) {
+      const list = table(`amount,${name}`, ...cells.map(cell => `1900,${cell}`))
+      expect(() => read(list)).to.throw(`"${name}" is not read`)
+      expect(paidRows(list, { ignoreColumn: [name] })).to.deep.equal([2, 3])
+    }
+    const harmless = table('amount,Payment method,Deduction,Date paid', '900,M-Pesa,0,', '900,Airtel,,')
+    expect(paidRows(harmless)).to.deep.equal([2, 3])
+  })
+
+  it('holds a name with a mark, and no real name', () => {
+    const problemOf = (name: string) =>
+      read(`id,name,phone,amount\nK1,${name},0722000111,900`).read.problems[0]?.problem
+    for (const name of ['The late Ann Moraa', 'Marehemu Ann Moraa', 'المرحومة سارة علي', 'Ann Moraa †', 'Ann R.I.P.'])
+      expect(problemOf(name), name).to.include('says "deceased"')
+    for (const name of ['Ann Moraa (late)', 'Feu Omar Ba', 'Ann Moraa RIP'])
+      expect(problemOf(name), name).to.include('may say that this person has died')
+    expect(problemOf('Ann Moraa - DUPLICATE')).to.include('DUPLICATE')
+    for (const name of [
+      'Rip Van Dam',
+      'Jan de Rip',
+      'Jan RIP',
+      'Laté Kofi Lawson',
+      'Marta Feu',
+      'Latey Ann Oti',
+      'رحمة علي',
+    ])
+      expect(problemOf(name), name).to.equal(undefined)
+  })
+
+  it('pays no amount that has lost its thousands', () => {
+    expect(paidRows(table('amount,Household size', '3,250', '20,4'))).to.deep.equal([3])
+    expect(paidRows(table('amount,Acres', '3,250', '900,4'))).to.deep.equal([3])
+    for (const list of [table("Amount (KES '000)", '45'), `All amounts in thousands\n${table('amount', '45')}`])
+      expect(() => read(list)).to.throw('in thousands or millions')
+    expect(paidRows(`Budget 90'000\n${table('amount', '45')}`)).to.deep.equal([3])
+  })
+
+  it('keeps a release by command while the row stays the same', () => {
+    const store = openLedger(null)
+    const request = { template, file: 'may.csv', by: 'Olive', at: '2027-05-01T00:00:00.000Z' }
+    const run = (remark: string, more = {}) =>
+      importList(store, { ...request, bytes: Buffer.from(table('amount,Remarks', '900,', `900,${remark}`)), ...more })
+    run('new roof', { corrections: [release(3)], isTrial: true })
+    expect(run('new roof')).to.include({ people: 1 })
+    expect(run('new roof', { corrections: [release(3)] })).to.include({ people: 2 })
+    expect(run('new roof')).to.include({ people: 2 })
+    expect(run('half only')).to.include({ people: 1 })
     store.close()
   })
 

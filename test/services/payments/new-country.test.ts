@@ -71,7 +71,10 @@ describe('an insurer in Mozambique', () => {
     const approval = (await run('pay approve 1 --by Mark --dry-run')).said
     expect(approval).to.contain('called the column "Observações" harmless')
     expect(approval).to.contain('Row 9 is not held: "Observações" says "falecido - pagar à viúva"')
-    expect((await run(`${IMPORT} --dry-run`)).said, 'a kept answer lets no death through').to.contain('2 people')
+    const again = (await run(`${IMPORT} --dry-run`)).said
+    expect(again, 'a kept answer lets no death through, but the released row stays')
+      .to.contain('3 people')
+      .and.contain('keep what the officer made of them: 12\n')
   })
 
   it('reads any word for a death in the columns of the eligible and the deceased, unless told not to', async () => {

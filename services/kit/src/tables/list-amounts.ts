@@ -1,6 +1,6 @@
-/** What can make a list's amounts a thousand times too small: a comma that splits a cell, and a mark that is read wrongly. */
+/** What can make a list's amounts a thousand times too small: a comma that splits a cell, a header in thousands, and a mark that is read wrongly. */
 import type { ListHeader } from './header.ts'
-import { isRemarks, namesCount, namesMoney, namesOtherNumber } from './header-words.ts'
+import { headerWith, isRemarks, namesCount, namesMoney, namesOtherNumber } from './header-words.ts'
 import { type DecimalMark, decimalMarkOf } from './numbers.ts'
 import { excerpt, Refusal } from './refusal.ts'
 import type { EachRecord } from './table.ts'
@@ -11,6 +11,19 @@ export const SPLIT_AMOUNT =
 /** What stands before and after the comma of `$1,200.50` and of `1.200,50`. */
 const THOUSANDS = [/^(\D{1,6})?[1-9]\d{0,2}$/, /^\d{3}(\.\d+)?( ?\D{1,6})?$/] as const
 const DECIMALS = [/^(\D{1,6})?\d+(\.\d{3})*$/, /^\d{1,2}$/] as const
+
+const namesNoHundreds = headerWith('date, fecha, tarehe, timestamp, phone, mobile, email, status, message')
+const HOUSEHOLD_SIZE = /^\s*((household|family|hh)[ _-]?(size|members)|dependants|dependents)\s*$/i
+
+/** Judges one row alone: whether an amount's last three digits stand in the next column, whose header allows no such number. */
+export function createSpillCheck(next: string): (amount: string, neighbour: string) => boolean {
+  if (!isRemarks(next) && !namesNoHundreds(next) && !HOUSEHOLD_SIZE.test(next)) return () => false
+  return (amount, neighbour) => THOUSANDS[1].test(neighbour.trim()) && THOUSANDS[0].test(amount.trim())
+}
+
+/** An amount that is so many times below all others has lost its thousands. */
+const MIN_GAP = 50
+const wholeOf = (amount = ''): number => Number(/\d+/.exec(amount)?.[0])
 
 /**
  * Without quotes, `1,200` spills into the next column. The row is then longer than others, or has a number where none belongs.
@@ -23,11 +36,16 @@ export function createSplitCheck({ names, delimiter }: ListHeader, eachRecord: E
   const next = names[place + 1]?.trim() ?? ''
   const takesText = next === '' || isRemarks(next)
   const takesNumbers = namesCount(next) || namesMoney(next) || namesOtherNumber(next)
+  const hasSpilled = createSpillCheck(next)
   function survey() {
-    const column = { minLength: names.length, numbers: 0, hasOwnNumbers: false }
+    // `least` is the smallest amount that is surely whole. It is 0 if the next column has hundreds of its own.
+    const column = { minLength: names.length, numbers: 0, hasOwnNumbers: false, least: Number.POSITIVE_INFINITY }
     eachRecord(fields => {
+      const neighbour = fields[place + 1]?.trim() ?? ''
+      if (/^\d\d?(\.\d+)?$/.test(neighbour)) column.least = Math.min(column.least, wholeOf(fields[place]) || 0)
+      else if (/^\d{3}/.test(neighbour) && !fits(THOUSANDS, fields)) column.least = 0
       if ((fields[place]?.trim() ?? '') !== '') column.minLength = Math.min(column.minLength, fields.length)
-      if (!/^[\d.]+$/.test(fields[place + 1]?.trim() ?? '')) return
+      if (!/^[\d.]+$/.test(neighbour)) return
       column.numbers++
       column.hasOwnNumbers ||= !fits(THOUSANDS, fields)
     })
@@ -38,11 +56,29 @@ export function createSplitCheck({ names, delimiter }: ListHeader, eachRecord: E
     const isGrouped = fits(THOUSANDS, fields)
     if (!isGrouped && !fits(DECIMALS, fields)) return false
     if (takesText || fields.length > names.length) return true
+    if (hasSpilled(fields[place] ?? '', fields[place + 1] ?? '')) return true
     column ??= survey()
+    if (isGrouped && Number.isFinite(column.least) && MIN_GAP * wholeOf(fields[place]) <= column.least) return true
     if (takesNumbers) return isGrouped && fields.length > column.minLength && !column.hasOwnNumbers
     if (isGrouped) return !column.hasOwnNumbers
     return column.numbers === 1 && !/\d{4}/.test(fields[place] ?? '')
   }
+}
+
+const SCALE_IN_TITLE = /(?<!\d)['’‘]000|\b(in|en|em) (thousands|millions|milliers|milhares|millones)\b/i
+const SCALE_IN_HEADER =
+  /(?<!\d[., '’]?)000|\b(thousands?|millions?|milliers|miles|milhares|millones)\b|[x×] ?1[., ]?000/i
+
+/** @param title the text above the header @throws Refusal `ambiguous-number` if either says that the amounts are in thousands or millions */
+export function requireWholeAmounts(header: string, title: string, line: number): void {
+  const isInHeader = SCALE_IN_HEADER.test(header)
+  if (!isInHeader && !SCALE_IN_TITLE.test(title)) return
+  const where = isInHeader ? `the header "${excerpt(header)}"` : 'the text above the header'
+  throw new Refusal(
+    'ambiguous-number',
+    `line ${line}: ${where} says that the amounts are in thousands or millions: write them in full, and remove that`,
+    { line },
+  )
 }
 
 interface Cell {

@@ -3,7 +3,8 @@ import type { KeptAnswers, ListAnswers } from './answers.ts'
 import { type BadRow, formatLines, MAX_BAD_ROWS, refuseBadRows } from './bad-rows.ts'
 import { type Columns, findColumns, type ListHeader, listColumns, type NamedHeader, requireColumns } from './header.ts'
 import { findLabels, isRemarks, labelOf } from './header-words.ts'
-import { createSplitCheck, SPLIT_AMOUNT } from './list-amounts.ts'
+import { describeHeading, followHeadings } from './headings.ts'
+import { createSplitCheck, requireWholeAmounts, SPLIT_AMOUNT } from './list-amounts.ts'
 import type { Visit } from './records.ts'
 import { excerpt, Refusal } from './refusal.ts'
 import { describeRivals, findRivals, type RoleColumn } from './rival-columns.ts'
@@ -90,6 +91,10 @@ export function openList<Column extends string>(
     const amounts = listColumns(spec.columns).find(column => spec.columns[column].role === 'amount')
     const amountPlace = chosen.isWorkbook || !amounts ? -1 : (header.places.get(amounts) ?? -1)
     const isSplit = createSplitCheck(header, eachRecord, amountPlace)
+    const amountHeader = amounts && header.names[header.places.get(amounts) ?? -1]
+    if (amountHeader && !onDoubt)
+      requireWholeAmounts(amountHeader, table.start.split('\n', header.headerLine - 1).join('\n'), header.headerLine)
+    const findHeading = spec.readsStatuses ? followHeadings(table.start, header) : undefined
     const bad: BadRow[] = []
     const doubtful = new Set<string>()
     const tolerated: number[] = []
@@ -104,6 +109,8 @@ export function openList<Column extends string>(
     }
 
     function findDoubt({ line, fields }: ListRow<Column>): Refusal | undefined {
+      const heading = findHeading?.(fields, line)
+      if (heading) return new Refusal('excluded-person', `line ${line}: ${describeHeading(heading)}`, { line })
       if (isSplit(fields)) {
         doubtful.delete(labelOf(header.names, amountPlace + 1))
         return new Refusal('too-many-fields', `line ${line}: ${SPLIT_AMOUNT}`, { line })

@@ -3,7 +3,7 @@ import { headerWith, labelOf, namesCount, namesMoney, namesOtherNumber, namesTex
 import { excerpt } from './refusal.ts'
 import { isAboutRelative, isNo, isYes } from './status-words.ts'
 import type { EachRecord } from './table.ts'
-import { isPlaceholder, latinDigits, plainWords } from './words.ts'
+import { isPlaceholder, latinDigits, plainWords, wordSet } from './words.ts'
 
 /** What a column can hold that decides who gets what. The `mark` says which rows count. */
 export type Role = 'account' | 'amount' | 'token' | 'mark'
@@ -18,7 +18,8 @@ export interface RoleColumn {
 
 export interface Rival {
   place: number
-  role: Role
+  /** A `deduction` may have to be taken off the amount. */
+  role: Role | 'deduction'
   /** The place of the column that is read instead, or -1. */
   readPlace: number
 }
@@ -35,6 +36,18 @@ const namesMark = headerWith(
   'decision, verdict, remove, paid, pay, approved, approval, hold, skip, include, included, selected',
 )
 const namesOtherMark = headerWith('consent, photo, has, have, does, do, own, owns')
+/** An entry here says that somebody was paid already, or has paid a premium. */
+const namesPastPayment = (header: string): boolean =>
+  /^(date paid|paid (on|at|date)|paye le|(m ?pesa|payment|transaction) receipt( no| number)?|m ?pesa code)$/.test(
+    plainWords(header),
+  )
+const namesMethod = wordSet(
+  'payment method, pay method, method of payment, payment mode, mode of payment, pay by, mode de paiement, forma de pago, forma de pagamento',
+)
+const namesDeduction = headerWith(
+  'deduction, deductions, deduct, retenue, retenues, deducción, descuento, desconto, makato',
+)
+const namesNet = headerWith('net, neto, líquido')
 
 const ADDRESS = /^0x[\da-f]{40}$/i
 const TOKEN_SYMBOL = /^([a-z]{0,2}(ETH|BTC|USD|EUR)[A-Za-z.]{0,3}|W(ETH|BTC|XDAI)|x?DAI|CELO|MATIC|POL|[$€£])$/
@@ -65,6 +78,8 @@ const readYesOrNo = (text: string): string | undefined =>
 interface Watch {
   see(text: string, own: string): void
   isRival(): boolean
+  /** If it is not the role that was watched for. */
+  role?: Rival['role']
 }
 
 function watchAny(differs: (text: string, own: string) => boolean): Watch {
@@ -106,13 +121,28 @@ function watchChoice(isMark: boolean): Watch {
   }
 }
 
+const METHODS = [/\b(cash|especes|efectivo|dinheiro|taslimu)\b/, /\b(cheque|check)\b/, /\b(bank|banque|banco|eft)\b/]
+
+/** One list is paid in one way. All that is not cash, a cheque or a bank counts as one way, as "M-Pesa" and "Airtel" do. */
+function watchMethods(): Watch {
+  const seen = new Set<number>()
+  return {
+    see(text) {
+      if (text !== '') seen.add(METHODS.findIndex(method => method.test(plainWords(text))))
+    },
+    isRival: () => seen.size > 1,
+  }
+}
+
 /** @returns null if the header says that the column is something else */
-function watch(header: string, { role, place, meaning }: RoleColumn): Watch | null {
+function watch(header: string, { role, place, meaning }: RoleColumn, ownHeader = ''): Watch | null {
   const isNamed = namesText(header) || namesCount(header) || namesOtherNumber(header)
   if (role === 'account') {
     if (namesOtherAccount(header) || (isNamed && !namesAccount(header))) return null
     return watchAny((text, own) => ADDRESS.test(text) && text.toLowerCase() !== own.toLowerCase())
   }
+  if (role === 'amount' && namesDeduction(header) && !namesCount(header) && !namesMoney(header))
+    return namesNet(ownHeader) ? null : { ...watchAny(text => /[1-9]/.test(latinDigits(text))), role: 'deduction' }
   if (role === 'amount')
     return namesCount(header) || (isNamed && !namesMoney(header)) ? null : watchAmounts(namesMoney(header))
   if (role === 'token') {
@@ -121,6 +151,8 @@ function watch(header: string, { role, place, meaning }: RoleColumn): Watch | nu
     const read = meaning ?? plainWords
     return watchAny((text, own) => (isToken || isCurrency(text)) && read(text) !== read(own))
   }
+  if (place === -1 && namesPastPayment(header)) return watchAny(() => true)
+  if (place === -1 && namesMethod(header)) return watchMethods()
   const isMark = namesMark(header)
   if (!isMark && (isNamed || namesOtherMark(header) || isAboutRelative(header))) return null
   if (place === -1 || !meaning) return watchChoice(isMark)
@@ -141,8 +173,8 @@ export function findRivals(
     settled.includes(place) || /^\s*_/.test(name)
       ? []
       : roles.flatMap(column => {
-          const one = watch(name, column)
-          return one ? { ...one, rival: { place, role: column.role, readPlace: column.place } } : []
+          const one = watch(name, column, names[column.place])
+          return one ? { ...one, rival: { place, role: one.role ?? column.role, readPlace: column.place } } : []
         }),
   )
   if (watched.length === 0) return []
@@ -154,9 +186,10 @@ export function findRivals(
   return rivals.filter((one, n) => rivals[n - 1]?.place !== one.place)
 }
 
-const HOLDS: Readonly<Record<Role, string>> = {
+const HOLDS: Readonly<Record<Rival['role'], string>> = {
   account: 'hold the accounts',
   amount: 'hold the amounts',
+  deduction: 'hold what must be taken off the amounts',
   token: 'name another token or currency',
   mark: 'say which rows count',
 }
@@ -166,7 +199,7 @@ export function describeRivals(names: readonly string[], rivals: readonly Rival[
   const quote = (place: number) => `"${excerpt(labelOf(names, place))}"`
   const parts = [...new Set(rivals.map(({ role }) => role))].map(role => {
     const some = rivals.filter(one => one.role === role)
-    const readPlace = some[0]?.readPlace ?? -1
+    const readPlace = role === 'deduction' ? -1 : (some[0]?.readPlace ?? -1)
     const subject = `${some.map(({ place }) => quote(place)).join(' and ')} ${some.length > 1 ? 'are' : 'is'} not read`
     return `${subject}, and could ${HOLDS[role]}${readPlace === -1 ? '' : ` in place of ${quote(readPlace)}`}`
   })

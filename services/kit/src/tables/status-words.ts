@@ -125,9 +125,34 @@ export function mayBeDeparture(text: string): boolean {
 
 export const mentionsDeath = (header: string): boolean => ANY_DEATH.test(header) || /\bdeath\b/.test(header)
 
-/** The remark in "Ana Cossa (falecida)" or "Ana Cossa - died in May", if it says that she has died or left. */
+/** The remark in "Ana Cossa (falecida)" or "Ana Cossa - died in May", if it says that she has died, has left or does not count. */
 export function findDepartureInName(name: string): string | undefined {
   const [, bracketed, dashed] = /\(([^()]+)\)$| [-–] ([^-–]+)$/.exec(name.trim()) ?? []
   const remark = bracketed ?? dashed
-  return remark !== undefined && isDepartureRemark(remark) ? remark : undefined
+  return remark !== undefined && (isExclusion(remark) || isHeld(remark) || isCopy(remark)) ? remark : undefined
 }
+
+const isCopy = wordSet('duplicate, doublon, duplicado, duplicada, مكرر')
+
+/** A dagger after a letter with an accent is part of a wrongly decoded letter. */
+const DEATH_MARKS = [
+  /^(the late|marehemu|(ال)?مرحومة?|المغفور لها?|(el|la) difunt[oa]|[oa] falecid[oa])\s+\p{L}/iu,
+  /^[†✝]|[\s(a-z][†✝]\)?$/i,
+  /(\sR\.I\.P\.?|\(R\.?I\.?P\.?\)|[,–-] RIP)$/i,
+]
+/** Late, Feu and Rip are also names, so they count only beside two other words. */
+const DOUBTFUL_MARKS = [/^(late|feue?)\.?\s+\S+\s+\S/i, /\S\s+\S+\s+RIP$/, /(\((late|feue?)\)|\s[-–] late)$/i]
+
+/** Whether a person's name has a mark of the dead, as in "The late Ana Cossa". A `doubtful` one can mean something else. */
+export function findDeathMark(name: string): 'sure' | 'doubtful' | undefined {
+  if (DEATH_MARKS.some(mark => mark.test(name))) return 'sure'
+  return DOUBTFUL_MARKS.some(mark => mark.test(name)) ? 'doubtful' : undefined
+}
+
+/** What a column of any name says of a row to pass over. */
+export const saysSkip = wordSet(
+  'skip, skipped, stop, stopped, hold, on hold, withhold, omit, exclude, reject, fail, failed, blocked, waiting list, duplicate',
+)
+export const saysProceed = wordSet(
+  'pay, send, transfer, insure, include, add, keep, approve, proceed, pass, passed, cleared, success, successful, payer, pagar, lipa',
+)

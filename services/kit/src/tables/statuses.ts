@@ -1,6 +1,7 @@
 /** Judges what each row of a list says of its person. A row counts only if it says nothing, or something that is known to be good. */
 import { headerWith, isRemarks, labelOf, namesText, wordsOf } from './header-words.ts'
 import {
+  findDeathMark,
   findDepartureInName,
   isAboutRelative,
   isActive,
@@ -14,6 +15,8 @@ import {
   mentionsDeath,
   readDeparture,
   STATUS_HEADERS,
+  saysProceed,
+  saysSkip,
 } from './status-words.ts'
 import type { EachRecord } from './table.ts'
 import { isPlaceholder, plainWords, wordSet } from './words.ts'
@@ -62,6 +65,16 @@ const isOtherStatus = headerWith(
 )
 const asksIfAlive = wordSet('alive, is alive, still alive, vivo, viva, vivo a, está vivo, vivant, en vie')
 const asksIfActive = wordSet('active, is active, activo, ativo, actif')
+const asksForVerdict = (header: string): boolean =>
+  /^(action|(verification|validation|screening|vetting|review|eligibility|kyc) (result|outcome))$/.test(header)
+const asksWhenLeft = wordSet(
+  'exit date, date of exit, date exited, leaving date, date of leaving, date left, withdrawal date, date of withdrawal, termination date',
+  'date de sortie, fecha de baja, fecha de salida, data de saída',
+)
+/** What has failed here is the reason to pay. */
+const isAboutLoss = headerWith('crop, crops, harvest, yield, rain, rains, season, germination')
+const isPersonsName = (header: string): boolean =>
+  /^((full|first|last|farmer|member|beneficiary|recipient|payee) )?(names?|nom|nombre|nome|jina|الاسم)$/.test(header)
 
 /** Not a consent to photos or to another interview. */
 const isConsent = (header: string): boolean =>
@@ -88,6 +101,11 @@ const isNumber = (text: string): boolean => /^(0x\w*|[\d\s.,+-]*)$/.test(text)
 const ofText: Rule = text =>
   isNumber(text) ? undefined : isExclusion(text) ? 'excluded' : mayBeDeparture(text) ? 'departure' : undefined
 const ofName: Rule = text => (findDepartureInName(text) === undefined ? undefined : 'excluded')
+const ofPerson: Rule = text => {
+  const mark = findDeathMark(text)
+  return mark === 'sure' ? 'excluded' : (ofName(text) ?? (mark && 'departure'))
+}
+const ofUnknown: Rule = text => ofText(text) ?? (!isNumber(text) && saysSkip(text) ? 'unknown-status' : undefined)
 const ofRemark: Rule = text => (isBlank(text) ? undefined : isHeld(text) ? 'excluded' : (ofText(text) ?? 'remark'))
 const ofStatus: Rule = text =>
   isOut(text) || isNo(text) ? 'excluded' : isOrdinaryStatus(text) ? undefined : (ofText(text) ?? 'unknown-status')
@@ -108,6 +126,8 @@ interface Judge {
   rule: Rule
   program?: Objection['program']
   isRemark?: boolean
+  /** It has the listed people's own names. */
+  isName?: boolean
   /** Its header does not say what the column is, so it is only searched for words that exclude. */
   isUnknown?: boolean
 }
@@ -152,24 +172,27 @@ function chooseJudge(
   if (chosen.eligible !== '' && !read.includes(place) && isConsent(header))
     return { rule: text => (isNo(text) || isHeld(text) ? 'excluded' : undefined) }
   if (chosen.status === '') return null
-  if (options.names?.includes(place)) return { rule: ofName }
+  if (options.names?.includes(place)) return { rule: ofPerson, isName: true }
   if (read.includes(place) || isAboutRelative(name)) return null
   if (isRemarks(name)) return { rule: ofRemark, isRemark: true }
   if (name === '')
     return { rule: text => (isNumber(text) ? undefined : ofRemark(text)), isRemark: true, isUnknown: true }
   if (isOpen('status') && hasStatusWord(name) && !isOtherStatus(name) && !name.startsWith('_'))
     return { rule: ofStatus }
+  if (isOpen('status') && asksForVerdict(header))
+    return { rule: text => (saysProceed(text) ? undefined : ofStatus(text)) }
   // Whoever has chosen the column of the excluded, or none, has said that no other header means it.
   if (chosen.excluded === undefined) {
     if (asksIfAlive(header)) return { rule: text => (isNo(text) ? 'excluded' : ofText(text)) }
     if (asksIfActive(header)) return { rule: text => (isNo(text) ? 'unknown-status' : ofText(text)) }
+    if (asksWhenLeft(header)) return { rule: text => (isBlank(text) || isNo(text) ? undefined : 'departure') }
     if (isDepartureRemark(header) || mentionsDeath(header)) return { rule: ofDeathColumn(isDepartureRemark(header)) }
   } else if (isUsualHeader.excluded(header)) return { rule: ofText }
-  const isName = namesText(name) && !/reason|description|purpose|warning/.test(header)
-  return {
-    rule: isName ? text => ofName(text) ?? (isExclusion(text) ? 'excluded' : undefined) : ofText,
-    isUnknown: true,
-  }
+  if (!namesText(name) || /reason|description|purpose|warning/.test(header))
+    return { rule: isAboutLoss(name) ? ofText : ofUnknown, isUnknown: true }
+  const isName = isPersonsName(header)
+  const ofOwn = isName ? ofPerson : ofName
+  return { rule: text => (isExclusion(text) ? 'excluded' : ofOwn(text)), isName, isUnknown: true }
 }
 
 export interface RowVerdict {
@@ -196,12 +219,13 @@ export function createStatusCheck(names: readonly string[], eachRecord: EachReco
       for (let place = 0; place < judges.length; place++) {
         const judge = judges[place]
         if (!judge) continue
-        const { rule, known, program, isRemark = false } = judge
+        const { rule, known, program, isName, isRemark = false } = judge
         const cell = fields[place]?.trim() ?? ''
         const kind = known.has(cell) ? known.get(cell) : rule(cell)
         if (known.size < MAX_KNOWN) known.set(cell, kind)
         if (!kind) continue
-        const text = (kind === 'excluded' && !isRemark && findDepartureInName(cell)) || cell
+        const said = isName && findDeathMark(cell) === 'sure' ? 'deceased' : cell
+        const text = (kind === 'excluded' && !isRemark && findDepartureInName(cell)) || said
         const one = { kind, column: labelOf(names, place), text, program, isRemark }
         const { objections, passed } = verdict
         if (kind === 'excluded') verdict = { objections: [one, ...objections], passed }

@@ -10,9 +10,15 @@ import { type Column, columnsOf, wordOf } from '../people/lists/columns.ts'
 import { type Header, listHarmless, type Mapping, toKeptColumns } from '../people/lists/header.ts'
 import { keepMapping, keptMappings } from '../people/lists/mappings.ts'
 import { type ListChoices, type Problem, readList, targetColumn } from '../people/lists/people.ts'
-import { readTable, type Table } from '../people/lists/people-table.ts'
+import { isRelease, readTable, type Table } from '../people/lists/people-table.ts'
 import { type ListQuestion, Question } from '../people/lists/question.ts'
-import { carryChanges, type ListChanges, readRowChanges, warnOfCarried } from '../people/lists/row-changes.ts'
+import {
+  carryChanges,
+  keepRowChanges,
+  type ListChanges,
+  readRowChanges,
+  warnOfCarried,
+} from '../people/lists/row-changes.ts'
 import { usedColumns } from '../people/lists/settle-columns.ts'
 import { readSheet } from '../people/lists/sheets.ts'
 import { attempt } from '../store/ledger.ts'
@@ -128,6 +134,12 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
     requireBalance(imported.total, request.balance ?? null, template.currency)
     if (Object.keys(request.columns ?? {}).length > 0 || request.ignoreColumn?.length)
       keepMapping(store, header.signature, toKeptColumns(header), by, at)
+    // The desk keeps its own changes when the list is submitted.
+    const released = request.list === undefined ? (request.corrections ?? []).filter(isRelease) : []
+    if (released.length > 0 && imported.number !== null) {
+      const scope = { purpose, cooperative: request.cooperative, submitted: imported.number, at }
+      keepRowChanges(store, scope, table, { corrections: [...carried.corrections, ...released], leftOut: [] })
+    }
     const check = imported.number === null ? null : checkApproval(store, imported.number, at)
     return { ...imported, breaches: check?.findings.filter(finding => finding.check === 'rule') ?? [] }
   })

@@ -1,3 +1,4 @@
+import { requireWholeAmounts } from '@nexus/kit/tables/list-amounts'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { findCurrencies, isWord, readCurrency, splitAmount } from '../../formats/currency-signs.ts'
@@ -25,10 +26,11 @@ const statesCurrency = ({ names, places }: Header): boolean =>
 const remedy = ({ currency }: Template): string =>
   `. If they are in ${currency}, call their column "amount (${currency})"`
 
-/** Checks the header of the amounts, and the title above it unless the table names its currency itself. @throws Refusal `other-currency` */
+/** Checks the header of the amounts, and the title above it unless the table names its currency itself. @throws Refusal `other-currency`, `ambiguous-number` */
 export function requireHeaderAgrees(header: Header, template: Template): void {
   const { names, places, title, headerLine } = header
   const name = names[places.amount[0] ?? -1] ?? ''
+  if (name !== '') requireWholeAmounts(name, title, headerLine)
   const { codes } = findCurrencies(name)
   if (contradicts(codes, template.currency))
     throw otherCurrency(`the header "${excerpt(name)}"`, codes, template, headerLine)

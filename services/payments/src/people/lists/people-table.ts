@@ -1,5 +1,6 @@
 import { readPhone } from '@nexus/kit/destination'
 import { findLabels } from '@nexus/kit/tables/header-words'
+import { describeHeading, followHeadings } from '@nexus/kit/tables/headings'
 import { hasExtraCells, tidy, visitRows } from '@nexus/kit/tables/list'
 import { createSplitCheck, SPLIT_AMOUNT } from '@nexus/kit/tables/list-amounts'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
@@ -30,6 +31,8 @@ export interface Correction {
 
 /** The correction by which an officer says that a row counts, although it has a remark or an unknown status. */
 export const release = (row: number): Correction => ({ row, column: 'status', value: 'active' })
+export const isRelease = ({ row, column, value }: Correction): boolean =>
+  column === 'status' && value === release(row).value
 
 export interface TableChoices {
   amount?: string | undefined
@@ -117,7 +120,8 @@ export function readTable(
   }
   const cells = (column: Column) =>
     correction(column) === undefined ? places[column].map(place => clean(fields[place], column)) : [cell(column)]
-  const judge = (row: number): Pick<TableRow, 'held' | 'remark'> => {
+  const judge = (row: number, heading: number | undefined): Pick<TableRow, 'held' | 'remark'> => {
+    if (heading) return { held: { kind: 'not approved', problem: describeHeading(heading) }, remark: '' }
     if (isSplit(fields)) return { held: { kind: 'wrong amount', problem: SPLIT_AMOUNT }, remark: '' }
     const { objections, passed } = statuses.check(fields)
     const said = [...objections, ...passed]
@@ -136,14 +140,18 @@ export function readTable(
     if (hiddenRows.has(row)) return { held: { kind: 'left out', problem: HIDDEN }, remark }
     return { held: isShifted ? { kind: 'wrong amount', problem: SHIFTED } : null, remark }
   }
-  const eachRow = (isChanged: boolean) => (visit: (row: TableRow) => void) =>
+  const eachRow = (isChanged: boolean) => (visit: (row: TableRow) => void) => {
+    const findHeading = header.mapping.status === '' ? undefined : followHeadings(text, header)
     visitRows(textTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
+      // A heading that the officer has left out still holds the rows below it.
+      const heading = findHeading?.(record, row)
       if (isChanged && leftOut.has(row)) return
       fields = record
       corrected = isChanged ? corrections.get(row) : undefined
-      const { held, remark } = judge(row)
+      const { held, remark } = judge(row, heading)
       visit({ row, cell, cells, written, held, remark, submission: fields[submissionPlace] ?? '' })
     })
+  }
   return {
     header,
     findWarnings: () => [

@@ -6,7 +6,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { parseConfig } from '@nexus/runtime/service/config'
 import { grouped, hashCode } from '../../formats/cash/codes.ts'
 import { type CashList, documentId, expiryMs, listSchema, MAX_VOUCHERS, sign } from '../../formats/cash/documents.ts'
-import { currencyDecimals, moneyText, parseMoney } from '../../formats/currency.ts'
+import { currencyDecimals, moneyText, readTypedMoney } from '../../formats/currency.ts'
 import { requireDay } from '../../formats/day.ts'
 import { plainText } from '../../formats/same-person.ts'
 import { sealList } from '../../formats/sealed.ts'
@@ -138,7 +138,7 @@ function makeList(
   const setting = <T>(byCell: ReadonlyMap<string, T> = new Map()) =>
     [...byCell].find(([other]) => plainText(other) === plainText(name))?.[1]
   const readLimit = (what: string, text: string, max: bigint): bigint => {
-    const units = parseMoney(text, currency)
+    const units = readTypedMoney(text, currency)
     if (units > 0n && units <= max) return units
     throw inputError('bad-limit', `the ${what} of ${name} must be above 0 and at most ${moneyText(max, currency)}`)
   }
