@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { createStudy } from '@nexus/cover/backtest/from-data'
 import { backtestEveryPlace, requireSinglePlace } from '@nexus/cover/backtest/run'
 import { NO_QUESTIONS } from '@nexus/cover/design/questions'
+import { planUpgrade } from '@nexus/cover/design/upgrade'
 import { fitToHistory } from '@nexus/cover/sheet/fit-history'
 import { askForWeeks } from '@nexus/cover/sheet/weeks'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
@@ -67,6 +68,39 @@ describe('a new design on a table with flags', () => {
     expect(results).to.deep.equal(['', '2012 100 %', '2012 100 %,2018 100 %'])
   })
 
+  it('is asked about ordinary headers, and about any column that calls a value missing', async () => {
+    const zeros = (header: string, good: string, bad: string) =>
+      april(year => (year === 2015 ? `0,${bad}` : `5,${good}`), `rain (mm),${header}`)
+    const columns = [
+      ['Status', 'ok', 'missing'],
+      ['Qualité', 'bonne', 'mauvaise'],
+      ['Validated', 'Y', 'N'],
+      ['Remarks', 'ok', 'gauge faulty'],
+      ['Hali', 'ok', 'missing'],
+    ] as const
+    for (const [header, good, bad] of columns) {
+      const history = zeros(header, good, bad)
+      await assert.rejects(draft({}, history), { message: new RegExp(`missingIf=${header}!=${good}`) })
+      expect(await paid({ ...(await draft({}, history, answering(good))), versions: TODAY }, history)).to.equal('')
+    }
+    const harmless = [zeros('Remarks', '', 'dry'), zeros('http_status', '200', '304'), zeros('wind', '3', 'missing')]
+    for (const history of harmless) expect((await draft({}, history)).settings).to.equal(undefined)
+  })
+
+  it('keeps the values whose remarks raise no doubt', async () => {
+    const history = april(
+      (year, day) => (day === 9 && { 2012: '150,storm', 2018: '300,suspect' }[year]) || '5,',
+      'rain (mm),Notes',
+    )
+    expect(await paid({ ...(await draft(flood, history, answering('(empty)'))), versions: TODAY }, history)).to.equal(
+      '2012 100 %',
+    )
+  })
+
+  it('is told by an upgrade which field takes the answer', async () => {
+    await assert.rejects(planUpgrade(study(flood, history)), /"settings": { "missingIf": "QC!=ok" }/)
+  })
+
   it('needs no answer for the flags of a column that it does not read', async () => {
     const other = april((_, day) => `5,3,${day === 9 ? 'wrong' : 'ok'}`, 'rain (mm),wind,wind_flag')
     expect((await draft(flood, other)).settings).to.equal(undefined)
@@ -94,6 +128,23 @@ describe('a new design on numbered periods', () => {
     expect(await ask('zeitraum', answering('month'))).to.deep.equal({ step: '1month' })
     expect(await ask('zeitraum', answering('weeks=mmwr'))).to.deep.equal({ weeks: 'mmwr' })
     expect(await ask('month', NO_QUESTIONS)).to.deep.equal({})
+  })
+
+  const weekly = table('year,week,cases', 52, (year, n) => `${year},${n},${year - 2000}`)
+
+  it('is told by an upgrade which field takes the calendar', async () => {
+    const design = { index: 'sum(cases)', variables: { cases: { calendar: 'week' } }, pays: '50: 0 %, 90: 100 %' }
+    await assert.rejects(planUpgrade(study(design, weekly)), /"settings": { "weeks": "iso" }/)
+    expect(await planUpgrade(study({ ...design, settings: { weeks: 'iso' } }, weekly))).to.have.property('versions')
+  })
+
+  it('gets the suggestion of its lengthened season', async () => {
+    const rulesUntil = async (last: string) => {
+      const phases = [{ ...phase('03-01', last, '', ''), rule: null }]
+      const cover = draftFor('outbreak', { hasSectorSheet: true, needs: { value: 'cases' }, phases })
+      return (await openHistory(ownFile(weekly))({ ...cover, options: 'weeks=iso' })).rules
+    }
+    expect(await rulesUntil('05-31')).to.deep.equal(await rulesUntil('06-06'))
   })
 
   it('is refused by the studio until its options name the calendar', async () => {

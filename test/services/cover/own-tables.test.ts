@@ -168,6 +168,15 @@ describe("a new design on an insurer's own table", () => {
     expect(report.understood).to.include('MMWR weeks')
   })
 
+  it('suggests the triggers of the season that it has lengthened', async () => {
+    const rows = Array.from({ length: 12 * 52 }, (_, n) => `${2010 + Math.floor(n / 52)},${(n % 52) + 1},${100 + n}`)
+    writeFileSync(join(folder, 'long.csv'), ['year,week,cases', ...rows, ''].join('\n'))
+    const about = ['value=cases', 'weeks=iso', '--template', 'outbreak', '--station', 'long.csv', '--limit', '200 USD']
+    for (const last of ['05-31', '06-06'])
+      await nexus(['cover', 'new', `${last}.json`, ...about, '--season', `03-01..${last}`], { cwd: folder })
+    expect(stored('05-31')).to.deep.include({ season: '03-01..06-06', pays: stored('06-06').pays })
+  })
+
   it('reads weeks in the columns that the design names, and warns if their calendar has no effect', async () => {
     const [named, dated] = await Promise.all([
       newOutbreak('minggu', weekly('year,minggu', apart), 'time=year,minggu', 'weeks=mmwr'),

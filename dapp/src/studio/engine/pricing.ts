@@ -79,7 +79,12 @@ export function openHistory(history: HistoryFile) {
     const settings = isSimple && { settings: Object.fromEntries(known) }
     return withCode({ ...written, ...settings, name: 'trial', pricing: undefined, loadings: {} })
   }
-  async function chooseRules(draft: CoverDraft, places: readonly PlaceDraft[]): Promise<(Rule | null)[][]> {
+  /** @param fitted the design, if its seasons may be longer than the draft's */
+  async function chooseRules(
+    draft: CoverDraft,
+    places: readonly PlaceDraft[],
+    fitted?: WrittenDesign,
+  ): Promise<(Rule | null)[][]> {
     const { side } = draft.template
     // A place that was chosen alone keeps its rule when the next file has only that station.
     const only = draft.places?.length === 1 && places.length === 0 ? draft.places[0]?.name : undefined
@@ -88,7 +93,10 @@ export function openHistory(history: HistoryFile) {
     )
     for (const [at, rules] of typed.entries())
       for (const rule of rules) if (rule) requireDirection(rule, side, places[at]?.name)
-    const past = !draft.sheet && typed.flat().includes(null) ? await studies.trial(writeTrial(draft, places)) : []
+    const past =
+      !draft.sheet && typed.flat().includes(null)
+        ? await studies.trial(withSeasons(writeTrial(draft, places), fitted))
+        : []
     return typed.map((rules, at) => {
       const report = past[at]?.report
       return rules.map((rule, n) => rule ?? (report?.counted ? suggestRule(report, n, side) : null))
@@ -105,8 +113,13 @@ export function openHistory(history: HistoryFile) {
 
   async function price(draft: CoverDraft, { year, place, language = 'en' }: View = {}): Promise<Priced> {
     const places = choosePlaces(draft, await listStations(draft))
-    const chosen = await chooseRules(draft, places)
-    const rules = chosen.map(own => own.map(rule => rule ?? anyRule(draft)))
+    const fill = (some: (Rule | null)[][]) => some.map(own => own.map(rule => rule ?? anyRule(draft)))
+    const first = await chooseRules(draft, places)
+    // Weekly reports lengthen the seasons of a sector's sheet, and a suggestion must be for those.
+    const chosen = draft.hasSectorSheet
+      ? await chooseRules(draft, places, await fit(draft, write(draft, places, fill(first))))
+      : first
+    const rules = fill(chosen)
     const written = write(draft, places, rules)
     if (year !== undefined) written.pricing = { ...written.pricing, year }
     const design = withCode(await fit(draft, written))
@@ -138,6 +151,11 @@ export function openHistory(history: HistoryFile) {
     }
   }
   return Object.assign(price, { listStations, workbook: studies.workbook })
+}
+
+function withSeasons(design: WrittenDesign, fitted: WrittenDesign | undefined): WrittenDesign {
+  const phases = design.phases?.map((phase, n) => ({ ...phase, season: (fitted?.phases?.[n] ?? phase).season }))
+  return phases ? { ...design, phases } : design
 }
 
 /** A history of one station is one place without a name. */

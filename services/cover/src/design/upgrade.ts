@@ -1,5 +1,6 @@
 import { NexusError } from '@nexus/kit/errors'
 import type { Study } from '../backtest/study.ts'
+import { isUnanswered } from '../sheet/doubts.ts'
 import { fitToHistory, toTermSheet } from '../sheet/fit-history.ts'
 import { canUpgrade } from './reader-faults.ts'
 import type { WrittenDesign } from './schema.ts'
@@ -21,7 +22,18 @@ export async function planUpgrade(
     const { variables } = (await fitToHistory({ ...design.written, ...changes }, { ...study, ...history })).design
     return { ...changes, ...(!design.sheet && variables && { variables }) }
   } catch (error) {
-    if (error instanceof NexusError) error.message = `${design.file ?? design.name} was not upgraded: ${error.message}`
+    if (error instanceof NexusError) {
+      const problem = isUnanswered(error) ? withField(error.message) : error.message
+      error.message = `${design.file ?? design.name} was not upgraded: ${problem}`
+    }
     throw error
   }
+}
+
+/** An upgrade takes no answers, so its question shows how the design states the first one that it offers. */
+function withField(question: string): string {
+  const [answer, name, value] = /\b(weeks|step|missingIf)=(\S.*(?= counts only)|\w+)/.exec(question) ?? []
+  if (answer === undefined) return question
+  const field = `"settings": { "${name}": ${JSON.stringify(value)} }`
+  return `${question.replace(/:$/, '.')} Write the answer into the design, and upgrade again: ${answer} is written as ${field}`
 }

@@ -8,6 +8,13 @@ import type { Question } from '../design/questions.ts'
 import type { Past } from './past.ts'
 
 const FLAG_COLUMN = /(?:^|[^a-z])(?:q?flags?|quality|qc)(?:$|[^a-z])/i
+/** Other headers of flags, alone or with the name of the column that they are about. */
+const STATUS_COLUMN =
+  /(?:^|[^\p{L}])(?:status|statut|estado|qualit[eé]|qualit[aä]t|calidad|qualidade|qualifiers?|qa|valid(?:ated|ation|ity|[eé]|ado)?|verified|approved|checked)(?:$|[^\p{L}])/iu
+const REMARK_COLUMN = /^(?:remar(?:k|que)s?|comments?|commentaires?|notes?|observaci[oó]n(?:es)?)$/
+/** A cell that says this flags its row, whatever the header is. */
+const DOUBT =
+  /\b(?:missing|suspect|suspicious|estimated|interpolated|doubtful|invalid|erroneous|faulty|no data|not measured|manquante?|douteux|faltante|dudoso)\b/i
 const HEAD_BYTES = 4_096
 /** A column with more different cells holds measurements, such as an air quality. */
 const MAX_MARKS = 20
@@ -21,7 +28,7 @@ function listUnread(names: readonly string[], plain: Past['parts']): string[] {
     .flatMap(({ reader }) => Object.values(reader.options))
     .join()
     .toLowerCase()
-  return names.map(name => name.trim()).filter(name => FLAG_COLUMN.test(name) && !settings.includes(name.toLowerCase()))
+  return names.map(name => name.trim()).filter(name => !settings.includes(name.toLowerCase()))
 }
 
 export function warnOfUnreadFlags(bytes: Uint8Array, parts: Past['parts']): string[] {
@@ -30,7 +37,8 @@ export function warnOfUnreadFlags(bytes: Uint8Array, parts: Past['parts']): stri
   if (first === undefined) return []
   // The cut can fall within quotes.
   const head = new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES)).replaceAll('"', '')
-  return listUnread(readTable(head)?.names ?? [], plain).map(
+  const flags = (readTable(head)?.names ?? []).filter(name => FLAG_COLUMN.test(name))
+  return listUnread(flags, plain).map(
     name =>
       `The column ${JSON.stringify(name)} is not read, so flagged values count and can pay. To make them gaps, name the mark: "variables": { "${first.name}": { "settings": { "missingIf": ${JSON.stringify(`${name}=suspect`)} } } }`,
   )
@@ -40,40 +48,61 @@ export interface FlagColumn {
   column: string
   /** Its different cells, the most frequent first. */
   marks: string[]
+  /** It has other remarks too, which raise no doubt and are not listed. */
+  hasOthers?: boolean
 }
 
 /** Lists the unread columns of flags that mark some values differently from others. */
 export function listUnreadFlags(bytes: Uint8Array, parts: Past['parts']): FlagColumn[] {
   const plain = listPlain(parts)
   const text = plain.length > 0 ? tableText(bytes) : ''
-  if (!FLAG_COLUMN.test(text.slice(0, HEAD_BYTES))) return []
+  const head = text.slice(0, HEAD_BYTES)
+  if (!FLAG_COLUMN.test(head) && !STATUS_COLUMN.test(head) && !DOUBT.test(text)) return []
   const { names: written = [], rows = [] } = readTable(text) ?? {}
   const names = written.map(name => name.trim())
   const bare = (name: string) => withoutBrackets(plainName(name))
   const read = plain.flatMap(({ name, reader }) => [bare(name), bare(`${reader.options['value'] ?? name}`)])
+  const stemOf = (column: string) => bare(column.replace(FLAG_COLUMN, '').replace(STATUS_COLUMN, ''))
+  // "http_status" and "valid_time" are no flags.
+  const isNamedFlag = (column: string) =>
+    FLAG_COLUMN.test(column) || (STATUS_COLUMN.test(column) && ['', 'data', 'value', ...read].includes(stemOf(column)))
   // "wind_flag" is about the column "wind", and says nothing of the rain.
   const isOfUnreadColumn = (column: string) => {
-    const stem = bare(column.replace(FLAG_COLUMN, ''))
+    const stem = stemOf(column)
     const isMentioned = plain.some(({ understood }) => understood.toLowerCase().includes(`, ${stem} in `))
-    return stem !== '' && names.map(bare).includes(stem) && !read.includes(stem) && !isMentioned
+    return (
+      stem !== '' && stem !== bare(column) && names.map(bare).includes(stem) && !read.includes(stem) && !isMentioned
+    )
   }
   // The reader of levels judges them by the column "quality".
   const isJudged = (column: string) =>
     bare(column) === 'quality' &&
     plain.every(({ name, reader }) => reader.adapter === 'csv' && (reader.options['quantity'] ?? name) === 'level')
-  return listUnread(names, plain).flatMap(column => {
+  const dated = rows.filter(({ fields }) => /\d/.test(fields.join()))
+  return listUnread(names, plain).flatMap((column): FlagColumn | [] => {
     if (isOfUnreadColumn(column) || isJudged(column)) return []
     const at = names.indexOf(column)
-    const cells = rows.flatMap(({ fields }) => (/\d/.test(fields.join()) ? (fields[at] ?? '').trim() : []))
+    const cells = dated.map(({ fields }) => (fields[at] ?? '').trim())
+    const isNamed = isNamedFlag(column)
+    if (!isNamed && !cells.some(cell => DOUBT.test(cell))) return []
     const groups = [...Map.groupBy(cells, plainName).values()].sort((a, b) => b.length - a.length)
-    return groups.length > 1 && groups.length <= MAX_MARKS ? { column, marks: groups.map(([mark = '']) => mark) } : []
+    const marks = groups.map(([mark = '']) => mark)
+    if (marks.length < 2) return []
+    if (REMARK_COLUMN.test(bare(column))) {
+      const usual = marks.find(mark => !DOUBT.test(mark))
+      const listed = marks.filter(mark => mark === usual || DOUBT.test(mark))
+      return { column, marks: listed, hasOthers: listed.length < marks.length }
+    }
+    // A column of numbers with the word "missing" is another measurement.
+    const isFlag = isNamed || (!read.includes(bare(column)) && !marks.some(mark => /\d/.test(mark)))
+    return isFlag && marks.length <= MAX_MARKS ? { column, marks } : []
   })
 }
 
 const EMPTY = '(empty)'
 
 /** Its answer lists the good marks, and becomes the conditions of the setting `missingIf`. */
-export function flagsQuestion({ column, marks }: FlagColumn): Question<string> {
+export function flagsQuestion({ column, marks, hasOthers }: FlagColumn): Question<string> {
   const shown = marks.map(mark => mark || EMPTY)
   return {
     flag: 'missingIf=',
@@ -82,7 +111,7 @@ export function flagsQuestion({ column, marks }: FlagColumn): Question<string> {
       const good = answer.split(',').map(mark => marks[shown.map(plainName).indexOf(plainName(mark))])
       if (good.includes(undefined))
         throw inputError('usage', `expected some of ${shown.join(', ')}, with commas between them`)
-      if (good.length === 1) return `${column}!=${good[0]}`
+      if (good.length === 1 && !hasOthers) return `${column}!=${good[0]}`
       const bad = marks.filter(mark => !good.includes(mark))
       // A condition that never holds records that all flags are good.
       return (bad.length > 0 ? bad : ['(none)']).map(mark => `${column}=${mark}`).join('; ')

@@ -38,8 +38,12 @@ export interface Asked {
   isOwnFile?: boolean
   file: string
   settings: readonly string[]
-  /** Takes the template once the user has named it. */
-  chosen?: { template?: Template | null }
+  chosen?: {
+    /** Takes the template once the user has named it. */
+    template?: Template | null
+    /** Gives a design the rules that the past suggests for its seasons. Only there if the user has stated no rule. */
+    suggestAgain?: (design: WrittenDesign) => Promise<WrittenDesign>
+  }
   options: NewOptions
   questions: Questions
   catalogue: Catalogue

@@ -153,7 +153,7 @@ async function fitted(
   notes.push(...found.notes.map(printable))
   if (design.source === undefined)
     notes.push('For the wording, add "place" and "source": where the station is, and who runs it')
-  return found.design
+  return chosen?.suggestAgain ? chosen.suggestAgain(found.design) : found.design
 }
 
 /** An option that another one makes useless was meant to do something. */
@@ -336,8 +336,8 @@ async function fromTemplate(
     ...(model === null ? {} : { index: template.index }),
     ...(Object.keys(settings).length === 0 ? {} : { settings }),
   }
-  const withRules = (pays: readonly WrittenRule[]) => {
-    const phases = seasons.map((season, n) => {
+  const withRules = (pays: readonly WrittenRule[], days = seasons) => {
+    const phases = days.map((season, n) => {
       const rule = pays[n]
       return { season: seasonText(season), ...(rule === undefined ? {} : { pays: rule }) }
     })
@@ -366,6 +366,16 @@ async function fromTemplate(
   const suggested = await suggestRules(history, { seasons, shape, side: template.side })
   if (suggested.kind === 'portfolio' && options.source === 'stations')
     throw inputError('usage', `${station} has the past of several gauges: say what their median pays with --pays`)
+  // Weekly reports lengthen a season, and the triggers of the shorter one would pay too often or too seldom.
+  async function suggestAgain(design: WrittenDesign): Promise<WrittenDesign> {
+    const days = (design.phases ?? [design]).map(one => parseSeason(`${one.season}`))
+    if (days.map(seasonText).join() === seasons.map(seasonText).join()) return design
+    const again = await suggestRules(history, { seasons: days, shape, side: template.side })
+    if (again.kind === 'single') return { ...design, ...withRules(again.rules, days) }
+    const known = Array.isArray(design.places) ? design.places : []
+    return { ...design, places: again.places.map(one => ({ ...known.find(({ name }) => name === one.name), ...one })) }
+  }
+  if (asked.chosen) asked.chosen.suggestAgain = suggestAgain
   return suggested.kind === 'single'
     ? { ...about, ...withRules(suggested.rules) }
     : { ...about, ...withRules([]), places: suggested.places }
