@@ -8,10 +8,13 @@ import { names } from '../apply/folder.ts'
 import { readNetworkFile } from '../apply/network-file.ts'
 import { listLacks } from '../apply/protections.ts'
 
-/** It finds nothing in a folder without a network file. @throws NexusError if that file cannot be read */
+/**
+ * Lists what the network file of an applied folder lacks. Elsewhere, a file of that name can hold the parameters of `nexus deploy`.
+ * @throws NexusError if the network file cannot be read
+ */
 export function checkProtections(folder: string): Finding[] {
   const fileName = path.join(folder, 'network.json')
-  if (!existsSync(fileName)) return []
+  if (!existsSync(fileName) || !existsSync(path.join(folder, names.lock))) return []
   const file = readNetworkFile(fileName)
   const findings = listLacks(file).map(({ check, found, remedy }) => warning(check, found, remedy))
   // Only the node's machine has the connection's token.
