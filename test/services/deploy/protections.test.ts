@@ -81,7 +81,7 @@ describe("a network's protections", () => {
     write('network.json', { version: 2, preset: 'testnet' })
     expect(checkProtections(root), 'with the parameters of `nexus deploy`').to.deep.equal([])
     write('network.json', { ...stored, ...lacking })
-    write('network.lock.json', {})
+    write('network.lock.json', { version: 1 })
     write('node/node.json', {})
     write('pawapay.json', { url: 'https://pawapay.example', pawapay: {} })
     const checks = () => checkProtections(root).map(({ check }) => check)

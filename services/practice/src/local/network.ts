@@ -121,7 +121,7 @@ export async function configureServices(
 
   await shell.run(`observatory init ${registrationFiles(layout, operators)}`, {
     dir: shell.relative(layout.observatory.folder),
-    port: ports.observatory,
+    listen: ports.observatory,
   })
   editConfig(layout.observatory.config, {
     ...fastObservatory,
@@ -136,7 +136,7 @@ export async function configureServices(
 
   const keeper = await shell.run<{ address: Hex }>('keeper init', {
     dir: shell.relative(layout.keeper.folder),
-    port: ports.keeper,
+    listen: ports.keeper,
     relayers: ports.relayers.map(port => `http://127.0.0.1:${port}`),
   })
   await sendEther(rpc, keeper.address, '10')
