@@ -65,19 +65,20 @@ export function usePlanner() {
     wallet?: Wallet,
     onRisk?: (name: string) => void,
   ) {
-    async function translate(error: unknown): Promise<never> {
+    /** After the review, a contract's refusal is told as when its call is tried: with the word that nothing was sent. */
+    async function translate(error: unknown, isReviewed = false): Promise<never> {
       if (!(error instanceof Refusal)) throw error
       const reason = await nameSubjects(suite, words, error.reason, texts['round'])
       const box = error instanceof RiskRefusal && onRisk && action.fields[error.risk]?.label
       if (box) onRisk(error.risk)
       const text = say(box ? sayCommon('tickRisk', { reason, box }) : reason)
-      const refusal = CATCH_ALLS.includes(error.reason.key) && refusalIn(error)
+      const refusal = (isReviewed || CATCH_ALLS.includes(error.reason.key)) && refusalIn(error)
       throw refusal ? new Refused(text, refusal) : new Impossible(text)
     }
     const chain = await connect(suite.base, suite.manifest)
     const signer = wallet && signerOf(wallet, account)
     const planned = await planDeclared({ chain, account, signer }, action, texts).catch(translate)
-    const check = () => checkAgain(planned.calls).catch(translate)
+    const check = () => checkAgain(planned.calls).catch(error => translate(error, true))
     const calls = (await toWalletCalls(account, planned)).map((call): WordedCall => ({ ...call, checkAgain: check }))
     const warnings: readonly Message[] = planned.warnings ?? []
     return { calls, warning: warnings.map(say).join(' ') || null }
