@@ -21,14 +21,9 @@ async function runOnce(workplace: Workplace, line: string, files: Files): Promis
   return backtests.get(key)
 }
 
-/** The terms of these records are in Latin-1, and their releases read each such letter as U+FFFD. Today such a file must be saved as UTF-8. */
+/** Follows the changelog's step for these records, whose terms are in a Windows code page: it saves their files as UTF-8. */
 const asUtf8 = (files: Files): Files =>
-  Object.fromEntries(
-    Object.entries(files).map(([name, text]) => [
-      name,
-      Buffer.from(Buffer.from(text, 'latin1').toString()).toString('latin1'),
-    ]),
-  )
+  Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text).toString('latin1')]))
 
 async function replay(release: Release, workplace: Workplace, { files, results }: Kept): Promise<void> {
   expect(Object.keys(results)).to.have.length.above(5)

@@ -4,7 +4,7 @@ import type { Release } from '../releases.ts'
 const RENAMED = [
   ['cover check ', 'cover verify '],
   ['distribution list ', 'distribution create '],
-  ['pool offer ', 'pool create --skip-rehearsal --allow-unmeasured '],
+  ['pool offer ', 'pool create --allow-unmeasured '],
   ['pool withdraw ', 'pool collect '],
   ['commons fund 1 ', 'commons fund "1 base unit" '],
   ['grievance bonds post 1 ', 'grievance bonds post "1 base unit" '],

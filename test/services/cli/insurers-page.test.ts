@@ -76,7 +76,8 @@ describe('the page for insurers (long)', () => {
       const onChain = commands.filter(args => args.includes('--rpc'))
       expect(onChain.map(([, name]) => name)).to.deep.equal(['create', 'show'])
       for (const args of onChain) {
-        const yes = args.includes('--key-env') ? ['--yes'] : []
+        // The operators of this chain are not running.
+        const yes = args.includes('--key-env') ? ['--allow-unmeasured', '--yes'] : []
         const { status, stderr } = await nexus([...args.map(word => values[word] ?? word), ...yes], {
           cwd: folder,
           env,
