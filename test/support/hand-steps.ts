@@ -75,7 +75,8 @@ nexus keeper --config keeper/keeper.json &
     sh: [
       'nexus pool create pool.json\n',
       'nexus pool deposit $POOL --amount "100000 nxUSD"\n',
-      'nexus pool buy $POOL --offer 0 --amount "1000 nxUSD" --holder $HOLDER\n',
+      // The operators start after the sale.
+      'nexus pool buy $POOL --offer 0 --amount "1000 nxUSD" --holder $HOLDER --allow-unmeasured\n',
     ],
   },
   '5. The payout': {
