@@ -110,7 +110,12 @@ interface ChainParts {
   jobs: readonly Job[]
   skipped: readonly Skipped[]
   /** Left out where the configuration names no `coverPools`. */
-  covers?: { unpaid: UnpaidWatch; follow(): ReturnType<typeof followCovers>; wanted(): Promise<Wanted[]> }
+  covers?: {
+    unpaid: UnpaidWatch
+    scopes: ReturnType<typeof operatorScopes>
+    follow(): ReturnType<typeof followCovers>
+    wanted(): Promise<Wanted[]>
+  }
   deps: WorkDeps
   measuring: MeasureDeps
   uptime: ReturnType<typeof createUptime>
@@ -232,6 +237,7 @@ function assemble(
       const checkSuspension = createSuspensionCheck({ client: chain.client, clock }, settings, config.addedPacks)
       return {
         unpaid,
+        scopes,
         follow: () =>
           followCovers({ clock, database, registry, unpaid, readFeed, scopes, own, catalogue, checkSuspension }),
         async wanted() {
@@ -520,7 +526,7 @@ export async function startObservatory(
         passedAt.set(clock.nowMs() / 1000)
         jobs.reset()
         for (const { outcome } of reports()) jobs.inc({ state: outcome.kind })
-        return pauseAfter(done)
+        return pauseAfter(done, await chain.covers?.scopes())
       }
       const pollMs = Math.min(config.delivery.retryMs, config.chain.pollMs)
       loops.push(repeat(name, pollMs, step, { sharedPollMs: idleMsOf(config.chain) }))

@@ -7,7 +7,7 @@ import { MAX_STATEMENT_BYTES, readStatement, type Statement } from '../scope/sta
 const TIMEOUT_MS = 5_000
 /** Relayers often start together with the observatory. It asks again sooner until all have answered once, for so long. */
 const START_MS = 60_000
-const START_RETRY_MS = 2_000
+export const START_RETRY_MS = 2_000
 
 export interface OperatorScopesDeps {
   transport: Pick<Transport, 'request'>
