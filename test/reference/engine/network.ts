@@ -82,6 +82,8 @@ export async function draftNetwork(world: World, adminUnits: number, initOptions
     operators: [1, 2, 3, 4].map(n => describeOperator(world, port, n)),
     funding: { gas: '10' },
     alerts: { webhook: { url: post.urlOf(ON_CALL) }, pauseSeconds: 0 },
+    // The trouble `lost-disk` takes the only disk.
+    declines: ['backup'],
     heartbeat: { url: post.urlOf('heartbeat') },
     contacts: 'contacts.csv',
     payments: {

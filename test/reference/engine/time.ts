@@ -64,6 +64,7 @@ export async function awaitRest(world: World): Promise<void> {
 export async function inRealTime<T>(world: World, work: Promise<T>): Promise<T> {
   const { chain, calendar } = world
   const ended = Promise.allSettled([work])
+  calendar.wake() // the second observatory sleeps through a long skip, and a slow command would leave it unready for real minutes
   while (!(await Promise.race([ended, sleep(NUDGE_MS, false)]))) {
     if (!(await isAtRest(world, listPids(world)))) continue
     await chain.mine(chain.hasUnfinal ? FINALITY_BLOCKS : 1)

@@ -93,7 +93,7 @@ export async function auditBonds(world: World): Promise<void> {
     await applyNetwork(world)
   }
   for (const generation of listGenerations(world)) {
-    const { operatorBonds, disputeBond } = network.read(locate(world, generation).manifest)
+    const { operatorBonds, disputeBond, feedFees } = network.read(locate(world, generation).manifest)
     await waitUntil(world, `the bonds of generation ${generation} to be free`, async () => {
       const { paid, released } = await countLines(world)
       expect(released, "the provider's bonds").to.equal(paid)
@@ -109,7 +109,12 @@ export async function auditBonds(world: World): Promise<void> {
       .and.not.include(honest)
     // Apply refills an operator whose tokens are in a dispute.
     const earned = BONDS.dispute + (hasLied ? 3 * BONDS.reward : 0)
-    expect(await readBalance(world, honest), 'the honest operator').to.be.oneOf([earned, earned + BONDS.dispute])
+    await waitUntil(world, "the honest operator's money", async () => {
+      const sent = await readEvents(world, { address: feedFees, abi: feedFeesAbi }, 'FeesWithdrawn')
+      const own = sent.filter(({ args }) => args.account?.toLowerCase() === honest.toLowerCase())
+      const fees = sum(own.map(({ args }) => Number(args.assets)))
+      expect((await readBalance(world, honest)) - fees).to.be.oneOf([earned, earned + BONDS.dispute])
+    })
   }
 }
 
