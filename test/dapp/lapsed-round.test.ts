@@ -26,6 +26,9 @@ describe('the pages of a round that has lapsed', () => {
       await page.locator('.page-lead', { hasText: 'the projects get no share' }).waitFor()
       const share = await page.locator('.projects .match strong').textContent()
       expect(share).to.match(/0/).and.not.to.match(/[1-9]/)
+      expect(await page.locator('.round-money').textContent()).to.match(
+        /due now32\snxUSDStill to return to funders900\s/,
+      )
     } finally {
       await page.close()
       await run.stop()

@@ -10,7 +10,7 @@ import { type CocmWorld, donorAt, recipientOf, startCocmWorld } from '../e2e/sup
 import { HONEST, PROJECTS, RING, TOKEN } from '../services/funding/cocm/gitcoin.ts'
 import { barriers } from './support/barriers.ts'
 import { builtPages } from './support/recorded-run.ts'
-import { confirmReview } from './support/review.ts'
+import { confirmReview, readReviews } from './support/review.ts'
 import { sharedBrowser } from './support/session.ts'
 import { installWallet } from './support/wallet.ts'
 
@@ -39,6 +39,17 @@ describe("the reviewer's lists on a round's page, on a phone", () => {
   async function organise(button: string): Promise<void> {
     await unfold('For those who run the round')
     await press(button)
+  }
+  /** Opens the round in a donor's browser, and waits for these words about her donations. */
+  async function asDonor(n: number, text: RegExp): Promise<void> {
+    const context = await page.context().browser().newContext({ locale: 'en-KE' })
+    const wallet = await installWallet(context, world.rpcUrl, admin.privateKey)
+    wallet.intercept = async method => (/accounts$/i.test(method) ? [donorAt(n)] : undefined)
+    const own = await context.newPage()
+    await own.goto(page.url())
+    await own.getByRole('button', { name: 'Show it with Test Wallet' }).click()
+    await own.locator('.own-gifts', { hasText: text }).waitFor()
+    await context.close()
   }
 
   before(async function () {
@@ -84,8 +95,11 @@ describe("the reviewer's lists on a round's page, on a phone", () => {
     await says('To accept: 8. To reject: 0.')
     await says(/Not done: line 10.*has not applied/)
     expect(await barriers(page)).to.deep.equal([])
+    const stopReading = await readReviews(page)
     await send()
+    await says(/Accept the application \W+wells/)
     await confirmReview(page)
+    await stopReading()
     await says('Your decisions are recorded')
     expect((await world.look('round', 'report', round)).projects).to.have.length(PROJECTS.length)
   })
@@ -104,8 +118,14 @@ describe("the reviewer's lists on a round's page, on a phone", () => {
       await send()
       if (counts.startsWith('To revoke')) await confirmReview(page) // it says when the refunds are due
       await says('The steps that were due are done')
-      if (counts.startsWith('To revoke')) await world.moveTo(15)
+      if (!counts.startsWith('To revoke')) break
+      await page.reload()
+      // The radio then weighs 2√155 of 2√155 + 2√50 + 2√40 + 25.
+      await says(/Removed donors who count until they are refunded: 2\. Without .* about \D?3,24[67]/)
+      await asDonor(4, /You were removed from this round\. You have \D?\d\sdays.*to come back.*10\snxUSD/s)
+      await world.moveTo(15)
     }
+    await asDonor(4, /10\snxUSD\W+went back/)
     const balances = await Promise.all([4, 5, 6].map(n => world.balance(donorAt(n))))
     expect(balances).to.deep.equal([1_000, 1_000, 990].map(tokens => BigInt(tokens * TOKEN)))
   })

@@ -1,8 +1,9 @@
+import { createHash } from 'node:crypto'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Page, Route } from 'playwright-core'
-import { getAddress, type Hex, keccak256, stringToHex, toFunctionSelector } from 'viem'
+import { erc20Abi, getAddress, type Hex, keccak256, parseUnits, stringToHex, toFunctionSelector } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { checkListCases } from '../support/list-cases.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
@@ -67,6 +68,7 @@ describe('the page of a funding round', () => {
   const sent = () => wallet.asked.filter(method => method === 'eth_sendTransaction').length
   const givenTo = async (projectId: number) =>
     (await town.rpc.client.readContract({ ...town.on(open.round), functionName: 'tallyOf', args: [projectId] }))[1]
+  const sumOf = (amounts: bigint[]) => amounts.reduce((sum, one) => sum + one, 0n)
   const fromPool = (page: Page, project: string) =>
     page.locator('.projects li', { hasText: project }).locator('.match strong').textContent()
 
@@ -108,6 +110,10 @@ describe('the page of a funding round', () => {
     expect(await notice.locator('.who').getAttribute('title')).to.equal(getAddress(accounts.attester.address))
     const [told, amounts] = [await notice.boundingBox(), await page.locator('.gift-amounts').first().boundingBox()]
     expect(told?.y).to.be.below(amounts?.y ?? Number.NaN)
+    await page.getByRole('button', { name: /^5\snxUSD for “Wells/ }).click()
+    await says(page, 'draws a match only once you are confirmed')
+    expect(await page.locator('.basket .stats').textContent()).to.match(/They get about\s*5\snxUSD/)
+    expect(await fromPool(page, 'Wells')).to.equal('552\u00a0nxUSD')
     await context.close()
   })
 
@@ -230,15 +236,63 @@ describe('the page of a funding round', () => {
     await confirm()
     await confirmReview(office) // this network keeps only the hash of a reason
     await says(office, '540.80 nxUSD of the match forfeited')
+    await close()
+    await says(office, 'The round has nothing more to pay to this project.')
   })
 
   it('reports what was paid and forfeited', async () => {
     await office.goto(`${session.run.url}/#/round/${open.round}`)
     await says(office, 'We dig.')
+    const query = {
+      address: town.asset,
+      abi: erc20Abi,
+      eventName: 'Transfer',
+      args: { from: open.round, to: wells.address },
+    }
+    const transfers = await town.rpc.client.getContractEvents({ ...query, fromBlock: 0n })
+    const balance = await town.rpc.client.readContract({ ...query, functionName: 'balanceOf', args: [open.round] })
+    const [paid, ...due] = (await office.locator('.round-money dd').allTextContents()).map(text =>
+      parseUnits(text.replace(/[^\d.]/g, ''), 6),
+    )
+    expect([paid, sumOf(due)]).to.deep.equal([sumOf(transfers.map(({ args }) => args.value)), balance])
+    await says(office, 'Later milestones, due by')
     await office.getByText('Public report').click()
     const row = office.getByRole('row', { name: /^Wells for three villages/ })
     expect(await row.textContent()).to.match(/540\.80\snxUSD840\.20\snxUSD$/) // 40 % of 1,352 is forfeited
     expect([await isTooWide(office), await barriers(office)]).to.deep.equal([false, []])
+  })
+
+  it('takes an application with a picture, and then leads to it', async () => {
+    const { round } = await town.open()
+    wallet.privateKey = wells.privateKey
+    await office.goto(`${session.run.url}/#/round/${round}`)
+    await office.reload()
+    await office.getByRole('button', { name: 'Apply with a project' }).click()
+    await office.getByLabel('Your project').fill('A pump\nFor the school.')
+    await office.getByLabel('Web address of a picture').fill('https://wells.example/pump.png')
+    const choose = (buffer: Buffer) =>
+      office.getByLabel('The same picture').setInputFiles({ name: 'pump.png', mimeType: 'image/png', buffer })
+    await choose(Buffer.from('no picture'))
+    await says(office, 'Choose a PNG, JPEG or WebP')
+    const picture = await office.screenshot({ clip: { x: 0, y: 0, width: 8, height: 8 } })
+    await choose(picture)
+    await office.getByText('Choose a PNG, JPEG or WebP').waitFor({ state: 'detached' })
+    await confirm()
+    await says(office, 'Your application arrived')
+    const [{ args }] = await town.rpc.client.getContractEvents({
+      ...town.on(round),
+      eventName: 'ProjectApplied',
+      fromBlock: 0n,
+    })
+    expect(decodeURIComponent(args.uri)).to.include(
+      `pump.png sha256:${createHash('sha256').update(picture).digest('hex')}`,
+    )
+    await close()
+    await office.getByRole('link', { name: 'See your application' }).click()
+    await office.getByRole('link', { name: 'Its picture, at wells.example' }).waitFor()
+    expect(await office.locator('main').textContent())
+      .to.include('For the school.')
+      .and.not.include('sha256')
   })
 
   it('shows a round without projects, and a large one in pages with a search', async () => {
@@ -260,7 +314,7 @@ describe('the page of a funding round', () => {
     await office.locator('.pager').getByRole('button').last().click()
     await office.locator('.projects h3').nth(1).waitFor({ state: 'detached' })
     expect([firstPage.length, new Set([...firstPage, ...(await titles())]).size]).to.deep.equal([12, 13])
-    await office.locator('#projects input[type=search]').fill('lac ecole')
+    await office.getByLabel('Find a project').first().fill('lac ecole')
     await says(office, 'École du lac')
     await office.locator('.pager').waitFor({ state: 'detached' })
     expect(await titles()).to.deep.equal(['École du lac'])

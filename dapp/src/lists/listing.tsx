@@ -9,7 +9,14 @@ import './lists.css'
 
 const TYPING_PAUSE_MS = 300
 
-export function SearchField({ search, changed }: { search: string; changed(search: string): void }) {
+interface SearchProps {
+  /** Without it, the label asks for a place or a name. */
+  label?: string | undefined
+  search: string
+  changed(search: string): void
+}
+
+export function SearchField({ label, search, changed }: SearchProps) {
   const { say } = useListWords()
   const [text, setText] = useState(search)
   useEffect(() => {
@@ -17,7 +24,7 @@ export function SearchField({ search, changed }: { search: string; changed(searc
     const timer = setTimeout(() => changed(text.trim()), TYPING_PAUSE_MS)
     return () => clearTimeout(timer)
   }, [text, search, changed])
-  return <Field label={say('list.search')} type="search" value={text} changed={setText} />
+  return <Field label={label ?? say('list.search')} type="search" value={text} changed={setText} />
 }
 
 interface ListingProps<Row> {

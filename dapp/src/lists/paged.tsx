@@ -9,6 +9,7 @@ interface PagedProps<Row> {
   rows: readonly Row[]
   /** What a search finds a row by: its words, and its addresses or IDs. Without it, there is no search. */
   findBy?(row: Row): readonly [text: string, ...ids: string[]]
+  searchLabel?: string
   /** A list of more rows than this gets its frame and search. By default, one that needs pages. */
   plainUpTo?: number
   children(rows: readonly Row[]): ReactNode
@@ -20,7 +21,7 @@ function keepEnter(event: KeyboardEvent): void {
 }
 
 /** A list that the page has read in full. A long one gets pages and a search, and a short one stays as it is. */
-export function Paged<Row>({ name, rows, findBy, plainUpTo = PAGE_SIZE, children }: PagedProps<Row>) {
+export function Paged<Row>({ name, rows, findBy, searchLabel, plainUpTo = PAGE_SIZE, children }: PagedProps<Row>) {
   const [view, setView] = useHistoryState(name, { search: '', offset: 0 })
   // A list that shrinks keeps its frame, so that a dialog in one of its rows stays open.
   const isLong = useRef(false)
@@ -49,7 +50,7 @@ export function Paged<Row>({ name, rows, findBy, plainUpTo = PAGE_SIZE, children
       {findBy && (
         // biome-ignore lint/a11y/noStaticElementInteractions: it only hears the keys of the field inside
         <div onKeyDown={keepEnter}>
-          <SearchField search={search} changed={next => setView({ search: next, offset: 0 })} />
+          <SearchField label={searchLabel} search={search} changed={next => setView({ search: next, offset: 0 })} />
         </div>
       )}
       <Listing route="" list={{ page, pending: null, isBusy: false, search, offset, turnTo }}>

@@ -1,8 +1,10 @@
 /** The parts by which every page shows an application: its state, its whole text, who is paid, and who else has its name. */
 
 import type { Applicant } from '@nexus/funding/chain/applicants'
+import { parseDossier } from '@nexus/funding/chain/dossier'
 import { roundPage } from '@nexus/funding/chain/parts'
 import type { Application, PhaseName } from '@nexus/funding/chain/round'
+import { parsePictureUrl, withoutPictureLine } from '@nexus/funding/pictures/reference'
 import type { Address } from 'viem'
 import { Markdown } from '../actions/markdown.tsx'
 import { Badge } from '../ui/badge.tsx'
@@ -25,6 +27,7 @@ export function ApplicationText({ application }: { application: Application }) {
   const text = useApplicationText(application)
   const { uri, dossierHash } = application
   if (text === undefined) return <Loading />
+  const pictureUrl = parsePictureUrl(parseDossier(text).picture?.url ?? '')
   return (
     <>
       {text === null ? (
@@ -32,7 +35,14 @@ export function ApplicationText({ application }: { application: Application }) {
           {say('application.unread')} <code>{dossierHash}</code>
         </p>
       ) : (
-        <Markdown text={text} />
+        <Markdown text={withoutPictureLine(text)} />
+      )}
+      {pictureUrl && (
+        <p>
+          <a href={pictureUrl} rel="noreferrer">
+            {say('picture.link', { host: new URL(pictureUrl).host })}
+          </a>
+        </p>
       )}
       {uri.startsWith('https://') && (
         <p>

@@ -16,7 +16,12 @@ export function Applications({ view: { state, applicants }, names }: { view: Rou
   if (open.length === 0) return null
   return (
     <Card className="applications" title={say('run.applications')}>
-      <Paged name="applications" rows={open} findBy={one => [names.nameOf(one), one.applicant, one.recipient]}>
+      <Paged
+        name="applications"
+        rows={open}
+        searchLabel={say('projects.search')}
+        findBy={one => [names.nameOf(one), one.applicant, one.recipient]}
+      >
         {shown => (
           <Rows>
             {shown.map(one => (

@@ -1,9 +1,11 @@
 /** The gifts that a donor has chosen. They last as long as the tab, so that she can read about a project before she gives. */
 import { MAX_GIFT } from '@nexus/funding/chain/gift'
 import { useMemo, useState } from 'react'
+import type { Address } from 'viem'
 import { assetsIn } from '../ui/amount.tsx'
 import { useDeferred } from '../ui/use-deferred.ts'
 import { useOwnAccount } from '../wallet/account.ts'
+import { useAdmission } from './admission.tsx'
 import { useEstimates } from './cocm/use-estimates.ts'
 import type { RoundState } from './read.ts'
 
@@ -24,7 +26,8 @@ function load(key: string): Stored {
   }
 }
 
-export function useBasket({ description, round, asset: own, tokens, isEarly }: RoundState, isOpen: boolean) {
+export function useBasket(state: RoundState, isOpen: boolean) {
+  const { description, round, asset: own, tokens, isEarly } = state
   const key = `nexus.basket.${round.address.toLowerCase()}`
   const [stored, setStored] = useState(() => load(key))
   function change(part: Partial<Stored>): void {
@@ -38,7 +41,12 @@ export function useBasket({ description, round, asset: own, tokens, isEarly }: R
   }
   const { token, typed } = stored
   const asset = tokens[token] ?? own
-  const account = useOwnAccount() ?? undefined
+  // Paying does not sign in, so the account that has tried may be known only here.
+  const [tried, setTried] = useState<Address | null>(null)
+  const account = useOwnAccount() ?? tried ?? undefined
+  const admission = useAdmission(state, (isOpen && account) || null).data?.kind
+  /** Only the gifts of a confirmed donor draw a match. */
+  const donor = admission === 'other-account' ? 'unconfirmed' : (admission ?? 'unknown')
   /** Base units of `asset`, by project. */
   const gifts: ReadonlyMap<number, bigint> = useMemo(() => {
     const entries = (isOpen ? round.projects : []).flatMap(({ projectId, status }) => {
@@ -51,14 +59,14 @@ export function useBasket({ description, round, asset: own, tokens, isEarly }: R
   const counted = useDeferred(useMemo(() => ({ gifts, token }), [gifts, token]))
   const request = useMemo(() => {
     // A project may have left the round since the amount was typed.
-    const donations = [...counted.gifts]
+    const donations = [...(donor === 'unconfirmed' ? [] : counted.gifts)]
       .filter(([projectId]) => description.projects[projectId]?.status === 'accepted')
       .map(([projectId, assets]) => ({ projectId, token: counted.token, assets }))
     return { donations, mode: 'add', account } as const
-  }, [counted, account, description])
+  }, [counted, account, donor, description])
   const estimates = useEstimates(isEarly ? null : description, request)
   const total = [...gifts.values()].reduce((sum, assets) => sum + assets, 0n)
-  return { token, asset, typed, gifts, total, estimates, change }
+  return { token, asset, typed, gifts, total, estimates, account, donor, setTried, change }
 }
 
 export type Basket = ReturnType<typeof useBasket>

@@ -15,7 +15,6 @@ import { Icon } from '../ui/icon.tsx'
 import { Card } from '../ui/layout.tsx'
 import { Row, Rows } from '../ui/row.tsx'
 import { Stats } from '../ui/stats.tsx'
-import { useOwnAccount } from '../wallet/account.ts'
 import { isInUse } from '../wallet/in-use.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import type { WordedCall } from '../wallet/worded-call.ts'
@@ -65,12 +64,8 @@ export function Give({ state, basket, names, isOpen, changed }: GiveProps) {
     basket.change({ typed: {} })
   }
 
-  // Paying does not sign in, so the account that has tried may be known only here.
-  const own = useOwnAccount()
-  const [tried, setTried] = useState<Address | null>(null)
-
   async function plan(account: Address): Promise<WordedCall[]> {
-    setTried(account)
+    basket.setTried(account)
     if (round.phase !== 'contribution') throw new Impossible(phaseText(words, round))
     if (total === 0n) throw new Impossible(say('give.nothing'))
     const texts = [...gifts].map(([projectId, assets]) => `${projectId}=${baseUnitsText(assets)}`)
@@ -125,7 +120,7 @@ export function Give({ state, basket, names, isOpen, changed }: GiveProps) {
           {say('basket.terms', { until })} {say('give.adds')}
         </p>
       )}
-      <GiveDirectly {...{ state, basket, names }} account={own ?? tried} />
+      <GiveDirectly {...{ state, basket, names }} account={basket.account ?? null} />
     </Card>
   )
 }
@@ -136,7 +131,9 @@ function Gift({ state, basket, project }: Pick<GiveProps, 'state' | 'basket'> & 
   const { projectId, recipient } = project
   const amount = formats.scaled(locale, basket.gifts.get(projectId) ?? 0n, basket.asset.decimals)
   const change = basket.estimates[projectId]?.changeAssets ?? 0n
-  const effect = say(change > 0n ? 'basket.adds' : change < 0n ? 'basket.lowers' : 'basket.adds-nothing', {
+  const adds = basket.donor === 'confirmed' ? 'basket.adds' : 'basket.adds-if'
+  const nothing = basket.donor === 'unconfirmed' ? 'basket.unconfirmed' : 'basket.adds-nothing'
+  const effect = say(change > 0n ? adds : change < 0n ? 'basket.lowers' : nothing, {
     amount: formats.about(locale, change < 0n ? -change : change, state.asset),
   })
   return (

@@ -24,7 +24,7 @@ export function RoundsPage() {
         </a>
       }
     >
-      <SearchField search={search} changed={setSearch} />
+      <SearchField label={words.say('rounds.search')} search={search} changed={setSearch} />
       <RoundCards search={search} />
     </Page>
   )

@@ -1,5 +1,6 @@
 import { collectPayouts, forfeitMilestones, releaseMilestone } from '@nexus/funding/actions/payouts'
 import { listMilestones } from '@nexus/funding/chain/milestones'
+import type { MoneyEntry } from '@nexus/funding/chain/money'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
 import { Milestone } from 'lucide'
 import { ActionButton } from '../actions/action-form.tsx'
@@ -19,6 +20,8 @@ const TONES = { waiting: 'neutral', released: 'warm', paid: 'good', forfeited: '
 interface MilestonesProps {
   state: RoundState
   project: ProjectOnChain
+  /** The project's entries of the round's money. */
+  money: readonly MoneyEntry[]
   named: Named
   reviews: Way
   changed(): void
@@ -28,34 +31,27 @@ interface MilestonesProps {
 export function Milestones({
   state: { description, round, asset },
   project,
+  money,
   named,
   reviews,
   changed,
 }: MilestonesProps) {
   const { say, locale } = useRoundWords()
-  const { projectId, released, contributed, heldUntil } = project
+  const { projectId, released } = project
   const isFinal = round.status === 'matched'
   const matched = description.projects[projectId]?.matchedAssets ?? 0n
-  const milestones = listMilestones(round.terms.milestoneBps, project, matched)
-  const next = isFinal && !round.hasLapsed ? milestones.find(({ state }) => state === 'waiting') : undefined
-  const paidTokens = named.applicant.steps.flatMap(({ eventName, args }) =>
-    eventName === 'ContributedPaid' ? args.token : [],
-  )
-  const hasUnpaidGifts =
-    contributed > 0n &&
-    round.given.some(
-      gift => gift.projectId === projectId && [...gift.byToken.keys()].some(n => !paidTokens.includes(n)),
-    )
-  const isDue = hasUnpaidGifts || milestones.some(({ state, assets }) => state === 'released' && assets > 0n)
+  const milestones = isFinal && matched === 0n ? [] : listMilestones(round.terms.milestoneBps, project, matched)
+  const next = isFinal ? milestones.find(({ state }) => state === 'waiting') : undefined
+  const isDue = money.some(({ kind }) => kind === 'due-to-projects')
   const given = { round: round.address, project: `${projectId}` }
   const form = { changed, children: <Subject {...named} /> }
   return (
     <Card id="milestones" title={say('milestones.title')}>
-      <p>
-        {milestones.length > 1
-          ? say('milestones.text', { time: formats.moment(locale, round.terms.payoutUntil) })
-          : say('milestones.one')}
-      </p>
+      {milestones.length === 1 && <p>{say('milestones.one')}</p>}
+      {milestones.length > 1 && milestones.some(({ state }) => state === 'waiting') && (
+        <p>{say('milestones.text', { time: formats.moment(locale, round.terms.payoutUntil) })}</p>
+      )}
+      {milestones.length === 0 && <p>{say('milestones.none')}</p>}
       <Rows>
         {milestones.map(({ number, assets, state }) => (
           <Row
@@ -67,8 +63,8 @@ export function Milestones({
                 {say('milestones.number', { number })} {formats.about(locale, assets, asset)}
               </span>
             }
+            detail={<Badge tone={TONES[state]}>{say(isFinal ? `milestones.${state}` : 'milestones.estimate')}</Badge>}
           >
-            <Badge tone={TONES[state]}>{say(isFinal ? `milestones.${state}` : 'milestones.estimate')}</Badge>
             {number > 1 && (
               <Decide
                 {...form}
@@ -89,7 +85,7 @@ export function Milestones({
           isSameRequest={() => false}
           action={withNames(collectPayouts, named.names)}
           given={{ ...given, to: '' }}
-          isOffered={isFinal && isDue && heldUntil <= round.timestamp}
+          isOffered={isDue}
           isMain
         />
         <Decide

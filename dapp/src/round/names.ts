@@ -35,6 +35,7 @@ export function useNames(applicants: readonly Applicant[]) {
     descriptionOf: (one: Applicant) => dossiers.get(one)?.description ?? null,
     /** As the project wrote it, for `withNames`; null if it cannot be read. */
     ofProject: (projectId: number) => [...names].find(([one]) => one.projectId === projectId)?.[1] ?? null,
+    ofDossier: (hash: string) => [...names].find(([one]) => one.dossierHash === hash)?.[1] ?? null,
     /** The others with its name, and whether they applied before it. A copy that was not accepted casts no doubt on a project. */
     namesakesOf(one: Applicant) {
       const all = alike.get(nameKey(names.get(one) ?? '')) ?? []

@@ -2,9 +2,16 @@
 import type { DeclaredAction } from '@nexus/actions/action'
 import type { Message } from '@nexus/actions/message'
 import { nameValue, replaceValues } from '@nexus/actions/names'
+import type { Names } from './names.ts'
 
 /** Null for a project whose name cannot be read. It keeps its number. */
 type NameOf = (projectId: number) => string | null
+
+/** An application has no number yet, so a sentence gives the hash of its text. */
+const nameApplications = (message: Message, nameOf: (dossierHash: string) => string | null): Message =>
+  replaceValues(message, (value, placeholder) =>
+    placeholder === 'dossier' && typeof value === 'string' ? nameValue(nameOf(value), value) : undefined,
+  )
 
 export const nameProjects = (message: Message, nameOf: NameOf): Message =>
   replaceValues(message, (value, placeholder) =>
@@ -12,10 +19,14 @@ export const nameProjects = (message: Message, nameOf: NameOf): Message =>
   )
 
 /** The same action, whose sentences name their projects. */
-export const withNames = (action: DeclaredAction, { ofProject }: { ofProject: NameOf }): DeclaredAction => ({
+export const withNames = (
+  action: DeclaredAction,
+  { ofProject, ofDossier }: Pick<Names, 'ofProject' | 'ofDossier'>,
+): DeclaredAction => ({
   ...action,
   async plan(context, input) {
     const plan = await action.plan(context, input)
-    return { ...plan, calls: plan.calls.map(call => ({ ...call, sentence: nameProjects(call.sentence, ofProject) })) }
+    const named = (sentence: Message) => nameApplications(nameProjects(sentence, ofProject), ofDossier)
+    return { ...plan, calls: plan.calls.map(call => ({ ...call, sentence: named(call.sentence) })) }
   },
 })

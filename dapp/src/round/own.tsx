@@ -41,7 +41,12 @@ export function OwnRounds({ account }: { account: Address }) {
   if (data.length === 0) return null
   return (
     <Card title={say('own.title')} className="own-rounds">
-      <Paged name="own rounds" rows={data} findBy={({ name, address }) => [name ?? '', address]}>
+      <Paged
+        name="own rounds"
+        rows={data}
+        searchLabel={say('rounds.search')}
+        findBy={({ name, address }) => [name ?? '', address]}
+      >
         {shown => (
           <ul className="rows">
             {shown.map(part => (

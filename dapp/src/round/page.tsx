@@ -1,26 +1,29 @@
-import { applyToRound } from '@nexus/funding/actions/projects'
+import { isSettled } from '@nexus/funding/chain/money'
+import { roundPage } from '@nexus/funding/chain/parts'
 import { printable } from '@nexus/kit/printable'
 import { dataText } from '@nexus/kit/published-text'
 import { lazy, Suspense, useState } from 'react'
 import type { Address } from 'viem'
-import { ActionButton } from '../actions/action-form.tsx'
 import { Figure } from '../ui/figure.tsx'
 import { Card, Page, Split } from '../ui/layout.tsx'
 import { Stats } from '../ui/stats.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
 import { Admission } from './admission.tsx'
 import { Applications } from './applications.tsx'
+import { Apply } from './apply.tsx'
 import { useBasket } from './basket.ts'
 import { Computed, isAsComputed } from './computed.tsx'
 import { EarlyNote, useEarlyThenWhole } from './donor/use-early.tsx'
 import { Give, GiveDock, isBasketInUse } from './give.tsx'
 import { Mine } from './mine.tsx'
+import { Money } from './money.tsx'
 import { useNames } from './names.ts'
 import { Organisers } from './organisers.tsx'
-import { phaseText } from './phase.ts'
+import { isEmpty, phaseText } from './phase.ts'
 import { PhaseBadge, Phases } from './phases.tsx'
 import { Projects } from './projects.tsx'
-import { type RoundView, readRoundView } from './read-page.ts'
+import { findApplicant, type RoundView, readRoundView } from './read-page.ts'
 import { useRoundWords } from './words.ts'
 import './round.css'
 
@@ -50,6 +53,16 @@ function RoundScreen({ view, hasFailed, changed }: { view: RoundView; hasFailed:
   const gifts = accepted.reduce((sum, { contributors }) => sum + contributors, 0)
   const amount = (assets: bigint) => <Figure>{formats.about(locale, assets, asset)}</Figure>
   const canApply = round.phase === 'application' && round.timestamp < terms.applyUntil
+  const account = useOwnAccount()
+  const own = account && findApplicant(applicants, account)
+  const canVote = hasCredits && (round.phase === 'application' || round.phase === 'contribution')
+  const isPaid = isSettled(round, view.money)
+  function describeState(): string {
+    if (isOpen) return say(round.cocm ? 'cocm.lead' : 'round.lead')
+    if (isEmpty(round)) return say('round.empty')
+    if (!isPaid || round.hasLapsed) return phaseText(words, round)
+    return say(round.status === 'cancelled' ? 'round.returned' : 'round.paid')
+  }
   const giving = { state, basket, names, isOpen, changed }
   return (
     <Page
@@ -57,11 +70,12 @@ function RoundScreen({ view, hasFailed, changed }: { view: RoundView; hasFailed:
       eyebrow={
         <>
           <a href="#/rounds">{say('nav.rounds')}</a>
-          {body?.kind === 'rail' && <bdi>{printable(body.name)}</bdi>} <PhaseBadge round={round} />
+          {body?.kind === 'rail' && <bdi>{printable(body.name)}</bdi>}{' '}
+          <PhaseBadge round={round} hasNoProject={isEmpty(round)} />
         </>
       }
       title={<bdi>{printable(dataText(terms.metadataURI) || say('round.unnamed'))}</bdi>}
-      lead={isOpen ? say('round.lead') : phaseText(words, round)}
+      lead={describeState()}
       figures={
         <Stats
           items={[
@@ -72,7 +86,8 @@ function RoundScreen({ view, hasFailed, changed }: { view: RoundView; hasFailed:
         />
       }
     >
-      <Phases round={round} />
+      <Money state={state} entries={view.money} />
+      <Phases round={round} isPaid={isPaid} />
       {isEarly && <EarlyNote hasFailed={hasFailed} />}
       {!isEarly && !isAsComputed(state) && (
         <Card>
@@ -89,16 +104,19 @@ function RoundScreen({ view, hasFailed, changed }: { view: RoundView; hasFailed:
           <>
             {(isOpen || isBasketInUse(state)) && <Give {...giving} />}
             {!isEarly && <Organisers view={view} changed={changed} />}
-            {!isEarly && <Mine {...giving} />}
+            {!isEarly && <Mine {...giving} money={view.money} />}
           </>
         }
       >
-        {(canApply || hasCredits) && (
+        {(canApply || canVote) && (
           <div className="actions">
-            {canApply && (
-              <ActionButton action={applyToRound} given={{ round: round.address }} changed={changed} isMain />
+            {canApply && <Apply round={round.address} isOffered={!own} changed={changed} isMain />}
+            {canApply && own && (
+              <a className="button" href={roundPage(round.address, own.applicant)}>
+                {say('apply.own')}
+              </a>
             )}
-            {hasCredits && (
+            {canVote && (
               <a className={canApply ? 'button' : 'button main'} href={`#/resident/${terms.gate}`}>
                 {say('give.letter')}
               </a>
@@ -106,6 +124,9 @@ function RoundScreen({ view, hasFailed, changed }: { view: RoundView; hasFailed:
           </div>
         )}
         {isOpen && <Admission view={view} />}
+        {round.cocm && accepted.length > 0 && !round.hasLapsed && round.phase !== 'cancelled' && (
+          <p className="source">{say('cocm.about')}</p>
+        )}
         <Projects view={view} names={names} basket={basket} />
         {!isEarly && <Applications view={view} names={names} />}
       </Split>

@@ -2,6 +2,10 @@ import type { RoundOnChain } from '@nexus/funding/chain/round'
 import * as formats from '../words/formats.ts'
 import type { useRoundWords } from './words.ts'
 
+/** Whether the time for donations has come, and no project takes part. */
+export const isEmpty = ({ status, phase, projects }: RoundOnChain): boolean =>
+  status === 'open' && phase !== 'application' && projects.every(project => project.status !== 'accepted')
+
 /** The steps that are possible now, and until when. */
 export function phaseText(
   { say, locale }: ReturnType<typeof useRoundWords>,

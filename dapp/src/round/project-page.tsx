@@ -3,6 +3,7 @@
 import type { HistoryEntry } from '@nexus/actions/reasons'
 import type { Applicant } from '@nexus/funding/chain/applicants'
 import { parseDossier } from '@nexus/funding/chain/dossier'
+import { isSettled } from '@nexus/funding/chain/money'
 import { roundPage } from '@nexus/funding/chain/parts'
 import { takesProgress } from '@nexus/funding/chain/progress'
 import { inputError } from '@nexus/kit/errors'
@@ -28,11 +29,13 @@ import { EarlyNote, useEarlyThenWhole } from './donor/use-early.tsx'
 import { Give, GiveDock, isBasketInUse } from './give.tsx'
 import { readHistory } from './history.ts'
 import { Milestones } from './milestones.tsx'
+import { Money } from './money.tsx'
 import { useApplicationText, useNames } from './names.ts'
 import { phaseText } from './phase.ts'
 import { Phases } from './phases.tsx'
 import { ProjectSteps } from './project-steps.tsx'
 import { findApplicant, type RoundView, readRoundView } from './read-page.ts'
+import { RemovedNote } from './removed.tsx'
 import { Reviewer } from './reviewer.tsx'
 import { useRoles } from './roles.ts'
 import { useRoundWords } from './words.ts'
@@ -81,6 +84,15 @@ function ProjectScreen(props: ProjectView & { hasFailed: boolean; changed(): voi
   const title = names.nameOf(applicant)
   const basket = useBasket(state, view.isOpen)
   const isOpen = view.isOpen && project !== undefined
+  const money = view.money.filter(entry => entry.projectId === projectId)
+  const isPaid = isSettled(round, money)
+  function describeState(): string {
+    if (status === 'rejected') return say('project.rejected')
+    if (status === 'waiting' && round.phase !== 'application') return say('project.unreviewed')
+    if (status === 'removed')
+      return say(money.some(({ kind }) => kind === 'due-to-donors') ? 'project.out' : 'project.out-returned')
+    return project && isPaid && !round.hasLapsed ? say('project.paid') : phaseText(words, round)
+  }
   const giving = { state, basket, names, isOpen, changed }
   return (
     <Page
@@ -94,7 +106,7 @@ function ProjectScreen(props: ProjectView & { hasFailed: boolean; changed(): voi
         </>
       }
       title={<bdi>{title}</bdi>}
-      lead={status === 'removed' ? say('project.out') : phaseText(words, round)}
+      lead={describeState()}
       figures={
         project && (
           <Stats
@@ -113,7 +125,9 @@ function ProjectScreen(props: ProjectView & { hasFailed: boolean; changed(): voi
         )
       }
     >
-      <Phases round={round} />
+      <Money state={state} entries={money} />
+      <Phases round={round} isPaid={isSettled(round, project ? money : view.money)} />
+      {project && <RemovedNote view={view} projectId={project.projectId} />}
       {isEarly && <EarlyNote hasFailed={hasFailed} />}
       <Namesakes {...named} />
       {heldUntil > round.timestamp && (
@@ -158,19 +172,15 @@ function ProjectScreen(props: ProjectView & { hasFailed: boolean; changed(): voi
             ]}
           />
           {roles.problem}
-          {!isEarly && (
-            <ProjectSteps round={round} named={named} roles={roles} canReport={canReport} changed={changed} />
-          )}
+          {!isEarly && <ProjectSteps {...{ round, named, roles, canReport, isPaid, changed }} />}
         </Card>
-        {project && !isEarly && (
-          <Milestones state={state} project={project} named={named} reviews={roles.reviews} changed={changed} />
-        )}
+        {project && !isEarly && <Milestones {...{ state, project, money, named, changed }} reviews={roles.reviews} />}
       </Split>
       {isOpen && <GiveDock {...giving} amountsId="amounts" />}
       {status === 'waiting' && round.phase === 'application' && roles.reviews && (
         <Dock title={say('status.waiting')} action={say('project.decide')} target="people" />
       )}
-      {project && description.isMatchFinal && (
+      {project && description.isMatchFinal && !isPaid && (
         <Dock
           title={formats.about(locale, matched, asset)}
           detail={say('card.final')}

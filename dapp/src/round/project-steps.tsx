@@ -3,7 +3,6 @@ import { endHold, holdPayouts } from '@nexus/funding/actions/powers'
 import {
   acceptApplication,
   acceptRecipient,
-  applyToRound,
   disqualifyProject,
   keepRecipient,
   leaveRound,
@@ -16,6 +15,7 @@ import { isAddressEqual } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import { type Named, Subject } from './application.tsx'
+import { Apply } from './apply.tsx'
 import { Decide } from './decide.tsx'
 import { withNames } from './naming.ts'
 import type { Roles } from './roles.ts'
@@ -27,10 +27,12 @@ interface StepsProps {
   roles: Roles
   /** Factories of earlier releases take no reports. */
   canReport: boolean
+  /** The round has nothing left to pay for this project. */
+  isPaid: boolean
   changed(): void
 }
 
-export function ProjectSteps({ round, named, roles: { reviews, holds }, canReport, changed }: StepsProps) {
+export function ProjectSteps({ round, named, roles: { reviews, holds }, canReport, isPaid, changed }: StepsProps) {
   const { say } = useRoundWords()
   const account = useOwnAccount()
   if (!account) return <p className="source">{say('project.sign-in')}</p>
@@ -52,14 +54,12 @@ export function ProjectSteps({ round, named, roles: { reviews, holds }, canRepor
   const ofProject = { ...form, given: { round: address, project: `${projectId}` } }
   return (
     <div className="actions">
-      <Decide {...review} key={`accept ${earlier.length}`} action={acceptApplication} isMain />
-      <Decide {...review} key={`reject ${earlier.length}`} action={rejectApplication} />
+      <Decide {...review} key={`accept ${earlier.length}`} action={withNames(acceptApplication, names)} isMain />
+      <Decide {...review} key={`reject ${earlier.length}`} action={withNames(rejectApplication, names)} />
       {isOwn && (
-        <ActionButton
-          action={applyToRound}
-          given={{ round: address }}
+        <Apply
+          round={address}
           button={say('apply.again')}
-          isSameRequest={() => false}
           isOffered={status === 'rejected' && phase === 'application' && now < terms.applyUntil}
           changed={changed}
         />
@@ -91,9 +91,14 @@ export function ProjectSteps({ round, named, roles: { reviews, holds }, canRepor
             {...ofProject}
             way={reviews}
             action={withNames(proposeRecipient, names)}
-            isOffered={isIn && !proposed}
+            isOffered={isIn && !isPaid && !proposed}
           />
-          <Decide {...ofProject} way={holds} action={withNames(holdPayouts, names)} isOffered={isIn && !wasHeld} />
+          <Decide
+            {...ofProject}
+            way={holds}
+            action={withNames(holdPayouts, names)}
+            isOffered={isIn && !isPaid && !wasHeld}
+          />
           <Decide {...ofProject} way={holds} action={withNames(endHold, names)} isOffered={now < heldUntil} />
         </>
       )}

@@ -15,7 +15,8 @@ import { Art } from './art.tsx'
 import type { Basket } from './basket.ts'
 import { ProjectPicture } from './donor/picture.tsx'
 import { readDossier } from './dossier.ts'
-import type { RoundState } from './read.ts'
+import type { RoundView } from './read-page.ts'
+import { RemovedNote } from './removed.tsx'
 import { useRoundWords } from './words.ts'
 
 /** A text that is on chain is there at once. */
@@ -40,26 +41,37 @@ function excerptOf(description: string): string {
 }
 
 interface ProjectProps {
-  state: RoundState
+  view: RoundView
   project: ProjectOnChain
   named: Named
   basket: Basket
-  /** Whether people can give. */
-  isOpen: boolean
   /** Gifts and match of the project that has most, which fill its bar. */
   mostAssets: bigint
 }
 
-export function Project({ state, project, named, basket, isOpen, mostAssets }: ProjectProps) {
-  const { round, asset, isEarly } = state
+export function Project({ view, project, named, basket, mostAssets }: ProjectProps) {
+  const { round, asset, isEarly } = view.state
   const { say, locale } = useRoundWords()
   const title = useTitle(project)
   const { description, picture } = useDossier(project)
   const { projectId, recipient, status, contributed, contributors, heldUntil } = project
   const isFinal = round.status === 'matched'
+  const isCancelled = round.status === 'cancelled'
   const matched = basket.estimates[projectId]?.matchedAssets ?? 0n
+  const isUnmatched =
+    round.terms.variant === 'cocm' &&
+    matched === 0n &&
+    contributors > 0 &&
+    round.poolAssets > 0n &&
+    !(isEarly || isCancelled || round.hasLapsed)
   const match = formats.about(locale, matched, asset)
-  const kind = say(isFinal ? 'card.final' : basket.gifts.size > 0 ? 'card.with-gifts' : 'card.so-far')
+  const kind = say(
+    isFinal
+      ? 'card.final'
+      : basket.gifts.size > 0 && basket.donor !== 'unconfirmed'
+        ? 'card.with-gifts'
+        : 'card.so-far',
+  )
   const given = say('card.given', { amount: formats.about(locale, contributed, asset), count: contributors })
   return (
     <li className={`card project ${basket.gifts.has(projectId) ? 'chosen' : ''}`}>
@@ -85,10 +97,10 @@ export function Project({ state, project, named, basket, isOpen, mostAssets }: P
       <div className="excerpt">{description && <Markdown text={excerptOf(description)} />}</div>
       {heldUntil > round.timestamp && <p>{say('project.held', { until: formats.day(locale, heldUntil) })}</p>}
       {status !== 'accepted' ? (
-        <p>{say('project.out')}</p>
+        <p>{say(contributors > 0 ? 'project.out' : 'project.out-returned')}</p>
       ) : (
         <>
-          {!isEarly && (
+          {!isEarly && !isCancelled && (
             <>
               <p className="match">
                 <strong>
@@ -106,8 +118,10 @@ export function Project({ state, project, named, basket, isOpen, mostAssets }: P
               />
             </>
           )}
-          <small key={given}>{given}</small>
-          {isOpen && <Amounts basket={basket} projectId={projectId} title={title} />}
+          {!isCancelled && <small key={given}>{given}</small>}
+          {isUnmatched && <p className="source">{say('cocm.zero')}</p>}
+          <RemovedNote view={view} projectId={projectId} />
+          {view.isOpen && <Amounts basket={basket} projectId={projectId} title={title} />}
         </>
       )}
     </li>

@@ -14,7 +14,7 @@ const FEW_PROJECTS = 3
 /** The cards of a round, in the visitor's own order. */
 export function Projects({ view, names, basket }: { view: RoundView; names: Names; basket: Basket }) {
   const { say } = useRoundWords()
-  const { state, applicants, isOpen } = view
+  const { state, applicants } = view
   const { address, projects } = state.round
   const byProject = new Map(applicants.map(applicant => [applicant.projectId, applicant]))
   const shuffled = useMemo(() => shuffleProjects(projects, `${getVisitorSeed()} ${address}`), [projects, address])
@@ -29,10 +29,13 @@ export function Projects({ view, names, basket }: { view: RoundView; names: Name
   return (
     <section id="projects" className="stack">
       <h2 className="visually-hidden">{say('projects.title')}</h2>
-      {all.length === 0 && <Empty>{say('projects.none')}</Empty>}
+      {all.length === 0 && (
+        <Empty>{say(state.round.phase === 'application' ? 'projects.none' : 'projects.none-ever')}</Empty>
+      )}
       <Paged
         name="projects"
         rows={all}
+        searchLabel={say('projects.search')}
         plainUpTo={FEW_PROJECTS}
         findBy={({ applicant }) => [
           `${names.nameOf(applicant)} ${names.descriptionOf(applicant) ?? ''}`,
@@ -46,7 +49,7 @@ export function Projects({ view, names, basket }: { view: RoundView; names: Name
                 <Project
                   key={project.projectId}
                   named={{ round: address, applicant, names }}
-                  {...{ state, project, basket, isOpen, mostAssets }}
+                  {...{ view, project, basket, mostAssets }}
                 />
               ))}
             </ul>

@@ -1,5 +1,7 @@
 import { findAttester, usesPassport } from '@nexus/funding/chain/admission'
 import { type Applicant, listApplicants, type RoundStep, readRoundSteps } from '@nexus/funding/chain/applicants'
+import { listMoney, type MoneyEntry, readRoundEvents } from '@nexus/funding/chain/money'
+import { forecastAfterRemovals } from '@nexus/funding/chain/removed'
 import { isRegister } from '@nexus/funding/residents/register'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -22,6 +24,10 @@ export interface RoundView {
   attester: Address | null
   /** Who paid into the pool, the largest first. */
   funders: Address[]
+  /** What the round has paid, and what it still has to pay. */
+  money: MoneyEntry[]
+  /** The matches once the removed donors are refunded; null if no refund is pending. */
+  afterRemovals: bigint[] | null
 }
 
 function listFunders(steps: readonly RoundStep[]): Address[] {
@@ -43,6 +49,11 @@ export async function readRoundView(suite: Suite, address: Address): Promise<Rou
     keepOnce(`passport ${terms.gate}`, () => usesPassport(suite, terms.gate)),
   ])
   const isOpen = phase === 'contribution' && !hasCredits && projects.some(({ status }) => status === 'accepted')
+  // The donors' events are many, so they are read again only if the round can have paid something.
+  const hasPayments =
+    phase === 'payout' ||
+    phase === 'cancelled' ||
+    steps.some(({ eventName }) => ['PersonStruck', 'ProjectDisqualified', 'PaymentOwed'].includes(eventName))
   return {
     state,
     applicants: listApplicants(steps),
@@ -52,6 +63,8 @@ export async function readRoundView(suite: Suite, address: Address): Promise<Rou
     isOpen,
     attester,
     funders: listFunders(steps),
+    money: listMoney(hasPayments ? await readRoundEvents(suite, state.round) : [], state.description),
+    afterRemovals: forecastAfterRemovals(state.round),
   }
 }
 

@@ -52,7 +52,12 @@ export function Report({
     return [applicant ? names.nameOf(applicant) : ''] as const
   }
   return (
-    <Paged<(typeof projects)[number]> name="report" rows={projects} findBy={findBy}>
+    <Paged<(typeof projects)[number]>
+      name="report"
+      rows={projects}
+      searchLabel={say('projects.search')}
+      findBy={findBy}
+    >
       {shown => (
         <>
           <Table<Row>

@@ -180,7 +180,7 @@ describe('a funding round in the browser', function () {
   it('shows its reviewer each whole text, who is paid, and which name is copied', async () => {
     const review = async ({ address }: Account) => {
       await page.locator('header a[href="#/mine"]').first().click()
-      await follow(new RegExp(`Review the application of .?${address}`, 'i'))
+      await follow(new RegExp(`Review the application of .*${address}`, 'i'))
     }
     await arrive(city, 'mine')
     await review(school)

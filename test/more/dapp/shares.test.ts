@@ -55,7 +55,7 @@ describe('a round whose shares are posted', () => {
     await page.reload()
     await page.locator('details.run summary').click()
     await step('Make the shares final')
-    await says('The shares of the projects are final, and are paid out.')
+    await says('The shares of the projects are final.')
     const [root] = await town.rpc.client.readContract({
       address: round,
       abi: quadraticRoundAbi,

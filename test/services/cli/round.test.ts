@@ -8,7 +8,7 @@ import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
 import { prepareWriteAction } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
+import { decodeFunctionData, erc20Abi, type Hex, isAddressEqual } from 'viem'
 import { openPairwiseRound } from '../../support/frozen/pairwise-round.ts'
 import { posterOn } from '../funding/watch/liar.ts'
 import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
@@ -66,6 +66,22 @@ describe('nexus round', () => {
   const give = async (round: Hex, person: Account, ...gifts: string[]) =>
     world.act(person, 'round', 'give', round, ...gifts, '--attestation', await world.attest(person))
   const show = async (round: Hex) => (await world.look('round', 'show', round)).json()
+
+  /** The report's payments must be the token's transfers, and what it calls due must be the round's balance. */
+  async function checkMoney(round: Hex): Promise<Record<string, bigint>> {
+    const { money } = (await world.look('round', 'report', round)).json()
+    const reported = Object.fromEntries(money.map(({ kind, assets }) => [kind, BigInt(assets)]))
+    const query = { address: world.asset, abi: erc20Abi, eventName: 'Transfer', args: { from: round }, fromBlock: 0n }
+    const sent = { projects: 0n, donors: 0n, funders: 0n }
+    for (const { args } of await world.rpc.client.getContractEvents(query)) {
+      const isAmong = (group: Account[]) => group.some(({ address }) => isAddressEqual(address, args.to))
+      sent[isAmong([governor]) ? 'funders' : isAmong([ana, ben, cem]) ? 'donors' : 'projects'] += args.value
+    }
+    for (const [to, assets] of Object.entries(sent)) expect(reported[`paid-to-${to}`] ?? 0n, to).to.equal(assets)
+    const due = Object.entries(reported).reduce((sum, [kind, assets]) => (/^paid/.test(kind) ? sum : sum + assets), 0n)
+    expect(due, 'the balance').to.equal(await world.balance(round))
+    return reported
+  }
 
   it('refuses terms that no round can have, with their place, before anything is sent', async () => {
     const good = await documentOf()
@@ -222,6 +238,10 @@ describe('nexus round', () => {
     expect(await world.balance(ana.address)).to.equal(had + 16n * UNIT)
     expect(await world.balance(governor.address)).to.equal(funded + 900n * UNIT)
     expect(await show(round)).to.include({ phase: 'cancelled', poolAssets: '0' })
+    expect(await checkMoney(round)).to.have.keys('paid-to-donors', 'paid-to-funders', 'due-to-donors')
+    expect(await world.read('round', 'report', round)).to.match(
+      /returned to donors +16 nxUSD.*due back to donors +16 /s,
+    )
   })
 
   it('pushes a matching with caps in small batches, holds and pays', async () => {
@@ -254,6 +274,7 @@ describe('nexus round', () => {
       ...why,
     )
     expect(await world.refused(stranger, 'round', 'collect', round, '0')).to.equal('Rounds_Held')
+    expect(await checkMoney(round)).to.include({ held: 570n * UNIT })
     await world.act(governor, 'round', 'end-hold', round, '0', ...why)
     const before = await world.balance(first.address)
     await world.act(stranger, 'round', 'collect', round, '0')
@@ -279,6 +300,7 @@ describe('nexus round', () => {
     const { effects } = (await world.act(stranger, 'round', 'refund-pool', round, governor.address)).json()
     expect(effects.assets).to.equal(stands.leftoverAssets)
     expect(await show(round)).to.include({ leftoverAssets: '0', unmatchedAssets: '0' })
+    expect(await checkMoney(round)).to.include({ 'paid-to-projects': 570n * UNIT })
   })
 
   it('keeps who renews an attestation, lets a project leave, and gives another its lost payments', async () => {
@@ -356,6 +378,7 @@ describe('nexus round', () => {
     expect(effects.assets).to.equal(`${900n * UNIT}`)
     const shown = await show(round)
     expect(shown.hasLapsed).to.equal(true)
+    expect(await checkMoney(round)).to.deep.equal({ 'paid-to-funders': 900n * UNIT, 'due-to-projects': 32n * UNIT })
     expect(shown.projects.map((one: { matchedAssets: string }) => one.matchedAssets)).to.deep.equal(['0', '0', '0'])
     expect(await world.read('round', 'show', round))
       .to.include('lapsed: no result became final in time, so every match is 0')

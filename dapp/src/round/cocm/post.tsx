@@ -36,19 +36,22 @@ const adoptInWorker: typeof adoptResult = {
 export function Post(props: PostProps) {
   const { say, locale } = useRoundWords()
   const { round } = props.view.state
-  const { post, guard } = requireCocm(round)
+  const { post, guard, teller } = requireCocm(round)
   const account = useOwnAccount()
   const guards = useLive(`round guard ${guard} ${account}`, async suite => account && findWayAs(suite, account, guard))
   const [isAsked, setAsked] = useState(false)
+  // The teller posts what her browser computes, so it starts at once.
+  const isComputed = isAsked || (account === teller && round.status === 'open' && post.status !== 'failed')
   const isOpen = round.status === 'open'
   const step = { given: { round: round.address }, changed: props.changed }
   return (
     <Card title={say('post.title')}>
+      {post.voidedRoot && <p>{say('post.voided')}</p>}
       <p>{say(`post.${post.status}`, { time: formats.moment(locale, post.standing?.finalAt ?? post.deadline) })}</p>
       {guards.error !== undefined && guards.pending}
-      {isAsked && <Recomputed {...props} />}
+      {isComputed && <Recomputed {...props} />}
       <div className="actions">
-        {!isAsked && (
+        {!isComputed && post.status !== 'failed' && (
           <button type="button" onClick={() => setAsked(true)}>
             {say('post.check')}
           </button>
@@ -113,6 +116,7 @@ function Recomputed({ view: { state, applicants }, names, changed }: PostProps) 
         action={postMatch}
         given={{ round: round.address, amounts: matched.join() }}
         changed={changed}
+        isSameRequest={() => false}
         isOffered={canPost && (!post.standing || differences.length > 0)}
         isMain
       />

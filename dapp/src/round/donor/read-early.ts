@@ -39,5 +39,16 @@ export async function readEarlyView(suite: Suite, address: Address): Promise<Rou
   if (hasCredits || !round.projects.some(({ status }) => status === 'accepted')) return null
   const asset = getToken(description, 0)
   const state = { description, round, asset, tokens, said, differences: [], isPostRight: null, isEarly: true } as const
-  return { state, applicants, hasCredits, hasPassport, body: null, isOpen: true, attester, funders: [] }
+  return {
+    state,
+    applicants,
+    hasCredits,
+    hasPassport,
+    body: null,
+    isOpen: true,
+    attester,
+    funders: [],
+    money: [],
+    afterRemovals: null,
+  }
 }

@@ -5,7 +5,7 @@ import { checkPicture, hashPicture } from '@nexus/funding/pictures/check'
 import { copyOtherDossiers } from '@nexus/funding/pictures/dossiers'
 import { onTheInternet } from '@nexus/funding/pictures/download'
 import { type PictureOutcome, publishPictures } from '@nexus/funding/pictures/publish'
-import { formatPictureLine } from '@nexus/funding/pictures/reference'
+import { formatPictureLine, parsePictureUrl } from '@nexus/funding/pictures/reference'
 import { readApplicants } from '@nexus/funding/review/decisions'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -27,10 +27,10 @@ export async function readPictureLine({ picture, pictureFile }: Input<typeof pic
   if (picture === undefined && pictureFile === undefined) return undefined
   if (picture === undefined || pictureFile === undefined)
     throw inputError('usage', 'a picture needs both --picture URL and --picture-file FILE')
-  const url = URL.parse(picture)
-  if (url?.protocol !== 'https:')
+  const url = parsePictureUrl(picture)
+  if (!url)
     throw inputError('bad-picture', `invalid --picture "${picture}": expected an address that begins with https://`)
-  return formatPictureLine({ url: url.href, sha256: checkPicture(pictureFile, await readBytes(pictureFile)).sha256 })
+  return formatPictureLine({ url, sha256: checkPicture(pictureFile, await readBytes(pictureFile)).sha256 })
 }
 
 const describe = (one: PictureOutcome): Row[] => {

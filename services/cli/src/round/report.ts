@@ -1,6 +1,7 @@
 import { amountText } from '@nexus/actions/asset'
 import { reportProgress } from '@nexus/funding/actions/projects'
 import { describeRound, type RoundDescription } from '@nexus/funding/chain/describe'
+import type { MoneyKind } from '@nexus/funding/chain/money'
 import { type ProjectFigures, type RoundReport, reportRound } from '@nexus/funding/chain/report'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { readApplicants, tableOfApplications } from '@nexus/funding/review/decisions'
@@ -14,6 +15,7 @@ import { zeroAddress } from 'viem'
 import { table } from '../fund/text.ts'
 import { optional, required } from '../shared/fields.ts'
 import { writeBytes } from '../shared/files.ts'
+import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { readingRound, roundAt } from './chain.ts'
 import { roundCommand } from './declared.ts'
@@ -120,6 +122,27 @@ function groupLines(round: RoundDescription, found: RoundReport): string[] {
   ]
 }
 
+function moneyLines(round: RoundDescription, { money }: RoundReport): string[] {
+  if (money.length === 0) return []
+  const labels: Record<MoneyKind, string> = {
+    'paid-to-projects': 'paid to projects',
+    'paid-to-donors': 'returned to donors',
+    'paid-to-funders': 'returned to funders',
+    'paid-to-commons': 'sent to the commons',
+    'due-to-projects': 'due to projects',
+    held: 'held back from projects',
+    unreleased: `to be released by ${formatUtcSeconds(round.state.terms.payoutUntil)}`,
+    'due-to-donors': 'due back to donors',
+    'due-to-funders': 'due back to funders',
+    'due-to-commons': 'due to the commons',
+    owed: 'owed after a failed transfer',
+  }
+  const lines = money.map(
+    ({ kind, token, assets }) => [labels[kind], amountText(assets, getToken(round, token))] as const,
+  )
+  return [rows('Where the money went', lines), '']
+}
+
 function reportText(round: RoundDescription, found: RoundReport): string {
   const words = found.projects.flatMap(({ projectId, name, description, uri, progress }) => [
     '',
@@ -133,6 +156,7 @@ function reportText(round: RoundDescription, found: RoundReport): string {
     '',
     ...table(tableOf(round, found)),
     '',
+    ...moneyLines(round, found),
     round.variant === 'cocm'
       ? "COCM is Gitcoin's cluster match without a mix. The round pays the column match."
       : "COCM is Gitcoin's cluster match, in which donors who support the same projects count less. It moves no money.",

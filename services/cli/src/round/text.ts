@@ -6,6 +6,7 @@ import { phaseEndsAt } from '@nexus/funding/chain/describe'
 import { dossierOf } from '@nexus/funding/chain/dossier'
 import type { DoubtedDonors } from '@nexus/funding/chain/doubted-donors'
 import { type Difference, type Forecast, isPostRight } from '@nexus/funding/chain/forecast'
+import { getRemovalState } from '@nexus/funding/chain/removed'
 import type { RemovedDonor, RoundOnChain } from '@nexus/funding/chain/round'
 import { isPosted, type RoundTerms } from '@nexus/funding/chain/terms'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
@@ -139,13 +140,15 @@ function leftoverNote(view: RoundView): string {
     : `, of which ${amountText(forfeited, getToken(view, 0))} was forfeited and goes to the commons`
 }
 
-function removalText({ address, terms, timestamp, cocm }: RoundOnChain, donor: RemovedDonor): string {
+function removalText(round: RoundOnChain, donor: RemovedDonor): string {
+  const { address, terms, timestamp } = round
+  const state = getRemovalState(round, donor)
   const { account, projectIds } = donor
   const from = donor.refundableFrom ?? timestamp
   const donations = `its donations to ${projectIds.length === 1 ? 'project' : 'projects'} ${projectIds.join(', ')}`
-  if (cocm?.leftOut.includes(account))
+  if (state === 'left-out')
     return `${account}: ${donations} draw no match${timestamp < terms.reviewUntil ? ', unless it registers again before the review ends' : ''}`
-  if (Math.max(from, timestamp) >= terms.reviewUntil)
+  if (state === 'late')
     return `${account}: ${donations} count in the match, because no refund is possible after the review`
   const when = `${from > timestamp ? `from ${formatUtcSeconds(from)} ` : ''}until ${formatUtcSeconds(terms.reviewUntil)}`
   return `${account}: removal pending, ${donations} count until they are refunded. Unless it registers again, a keeper or anyone can do that ${when}: nexus round refund ${address} ${projectIds[0]} ${account}`

@@ -2,6 +2,7 @@
 import { type ActionCall, type ActionContext, actionCall } from '@nexus/actions/action'
 import { addressField, hashField, textField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
+import { nameValue } from '@nexus/actions/names'
 import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
 import { withChainErrors } from '@nexus/actions/reading'
 import { hashReason } from '@nexus/actions/reasons'
@@ -48,12 +49,13 @@ const requireRoom = ({ chain }: ActionContext, round: Address): Promise<void> =>
       throw refusal('too-many-projects', say('roundIsFull', { count: MAX_POSTED_PROJECTS }), { round })
   })
 
-/** The review names the text by its hash, so the applicant cannot swap it. */
+/** The review names the text by its hash, so the applicant cannot swap it. Its sentence has the project's `name`, if that is known. */
 export function reviewCall(
   verdict: 'accept' | 'reject',
   { round, applicant, dossier, reason }: { round: Address; applicant: Address; dossier: Hex; reason: string },
+  name: string | null = null,
 ): ActionCall {
-  const sentence = say(`${verdict}Call`, { applicant: { account: applicant }, dossier })
+  const sentence = say(`${verdict}Call`, { applicant: { account: applicant }, dossier: nameValue(name, dossier) })
   return onRound(sentence, round, 'review', [applicant, dossier, verdict === 'accept', hashReason(reason)])
 }
 

@@ -1,8 +1,6 @@
 /** The public report of a round. The command, the page and the MCP tool only render it. */
 
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
-import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
-import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
 import { listLeftOut, readRevocations } from '../cocm/donors.ts'
 import { createCocmInput } from '../cocm/input.ts'
@@ -13,6 +11,7 @@ import type { RoundDescription } from './describe.ts'
 import { type Dossier, dossierOf } from './dossier.ts'
 import { type DoubtedDonors, findDoubtedDonors } from './doubted-donors.ts'
 import { unitsOf } from './ledger.ts'
+import { listMoney, type MoneyLine, type RoundEvents, readRoundEvents, sumMoney } from './money.ts'
 import { roundsOn } from './network.ts'
 import { type ProgressReport, readProgress } from './progress.ts'
 import type { ProjectStatusName, RoundOnChain } from './round.ts'
@@ -44,6 +43,8 @@ export interface ReportedProject extends Dossier, ProjectFigures {
   recipient: Address
   uri: string
   status: ProjectStatusName
+  /** Its part of the round's `money`. */
+  money: MoneyLine[]
   progress: ProgressReport[]
 }
 
@@ -53,6 +54,8 @@ export interface RoundReport {
   applications: ReportedApplication[]
   /** A donor counts once. */
   total: ProjectFigures
+  /** What the round has paid, and what it still has to pay. */
+  money: MoneyLine[]
   /** The donors that COCM leaves out, because they were struck or revoked in time. */
   leftOut: readonly Address[]
   /** Of a plain round: the revoked and struck donors that still count in its match. */
@@ -60,16 +63,6 @@ export interface RoundReport {
   /** Donors whose donations look alike. Honest donors can be among them. */
   groups: DonorGroup[]
 }
-
-const readRoundEvents = (network: Readable, { address, atBlock }: RoundOnChain) =>
-  readEvents(network.client, {
-    address,
-    abi: quadraticRoundAbi,
-    fromBlock: roundsOn(network).fromBlock,
-    toBlock: atBlock,
-    strict: true,
-  })
-type RoundEvents = Awaited<ReturnType<typeof readRoundEvents>>
 
 /** @param compute a page passes its worker */
 export async function reportRound(
@@ -81,7 +74,13 @@ export async function reportRound(
   const [events, progress] = await withChainErrors(() =>
     Promise.all([readRoundEvents(network, state), readProgress(network, state.address, state.atBlock)]),
   )
-  const { paid, forfeited } = sumPayments(events, state)
+  const money = listMoney(events, round)
+  const moneyByProject = Map.groupBy(money, ({ projectId }) => projectId)
+  const forfeited = new Map(
+    events.flatMap(({ eventName, args }) =>
+      eventName === 'MilestonesForfeited' ? [[args.projectId, args.forfeitedAssets] as const] : [],
+    ),
+  )
   const chain = roundsOn(network)
   const revocations = state.cocm ? undefined : await withChainErrors(() => readRevocations(chain, state))
   const stillCounted = await withChainErrors(() => findDoubtedDonors(chain, state, revocations))
@@ -91,6 +90,8 @@ export async function reportRound(
     const { projectId, recipient, uri, status, contributed } = project
     const matchedAssets = round.projects[projectId]?.matchedAssets ?? 0n
     const forfeitedAssets = forfeited.get(projectId) ?? 0n
+    const own = moneyByProject.get(projectId) ?? []
+    const paid = own.filter(({ kind }) => kind === 'paid-to-projects')
     const isFunded = status === 'accepted' && state.status !== 'cancelled'
     return {
       projectId,
@@ -104,7 +105,8 @@ export async function reportRound(
       cocmAssets: cocm[projectId] ?? 0n,
       forfeitedAssets,
       totalAssets: isFunded ? contributed + matchedAssets - forfeitedAssets : 0n,
-      paidAssets: paid.get(projectId) ?? 0n,
+      paidAssets: paid.reduce((all, { token, assets }) => all + unitsOf(token, assets, state.terms.others), 0n),
+      money: sumMoney(own),
       progress: progress.filter(one => one.projectId === projectId),
     }
   })
@@ -122,33 +124,11 @@ export async function reportRound(
       totalAssets: sum('totalAssets'),
       paidAssets: sum('paidAssets'),
     },
+    money: sumMoney(money),
     leftOut,
     stillCounted,
     groups: await findDonorGroups(state, round.forecast.matched, compute),
   }
-}
-
-function sumPayments(events: RoundEvents, { terms }: RoundOnChain) {
-  const [paid, forfeited] = [new Map<number, bigint>(), new Map<number, bigint>()]
-  const refused = new Map<string, { projectId: number; units: bigint }[]>()
-  const pay = (projectId: number, units: bigint) => paid.set(projectId, (paid.get(projectId) ?? 0n) + units)
-  for (const [n, event] of events.entries()) {
-    if (event.eventName === 'MilestonesForfeited') forfeited.set(event.args.projectId, event.args.forfeitedAssets)
-    else if (event.eventName === 'OwedPaid') {
-      const key = `${event.args.token} ${event.args.from}`
-      for (const { projectId, units } of refused.get(key) ?? []) pay(projectId, units)
-      refused.delete(key)
-    } else if (event.eventName === 'MatchPaid' || event.eventName === 'ContributedPaid') {
-      const { projectId, assets, to } = event.args
-      const units = unitsOf(event.eventName === 'MatchPaid' ? 0 : event.args.token, assets, terms.others)
-      const next = events[n + 1]
-      if (next?.eventName === 'PaymentOwed' && next.transactionHash === event.transactionHash) {
-        const key = `${next.args.token} ${to}`
-        refused.set(key, [...(refused.get(key) ?? []), { projectId, units }])
-      } else pay(projectId, units)
-    }
-  }
-  return { paid, forfeited }
 }
 
 function listApplications(events: RoundEvents, { applications, phase }: RoundOnChain): ReportedApplication[] {

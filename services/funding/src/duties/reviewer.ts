@@ -1,10 +1,12 @@
 /** What waits for the reviewer of a round. */
 import type { Duty } from '@nexus/actions/duty'
+import { nameValue } from '@nexus/actions/names'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { type Address, zeroAddress } from 'viem'
 import { roundErrorsAbi } from '../actions/errors.ts'
 import { say } from '../actions/messages.ts'
 import type { Applicant } from '../chain/applicants.ts'
+import { dossierOf } from '../chain/dossier.ts'
 import { roundsOn } from '../chain/network.ts'
 import { hasStep } from '../chain/parts.ts'
 import { personAt } from '../chain/person.ts'
@@ -17,7 +19,10 @@ function listDecisions(context: RoundContext, about: Applicant): Duty[] {
   const { terms, status, now } = context
   const { applicant, dossierHash: dossier, projectId: project, released, heldUntil } = about
   if (about.status === 'waiting' && status === 'open' && now < terms.contributeFrom) {
-    const task = say('reviewTask', { applicant: { account: applicant } })
+    const { name } = dossierOf(about)
+    const recipient = { account: applicant }
+    const named = name ? say('projectPaidTo', { project: nameValue(name, dossier), recipient }) : recipient
+    const task = say('reviewTask', { applicant: named })
     const facts = { task, ifSilent: say('takesNoPart'), deadline: terms.contributeFrom }
     return [roundDuty(context, kinds.review, { ...facts, about, input: { applicant, dossier } })]
   }

@@ -11,6 +11,23 @@ export type PictureExtension = (typeof PICTURE_EXTENSIONS)[number]
 
 export const formatPictureLine = ({ url, sha256 }: Picture): string => `Picture: ${url} sha256:${sha256}`
 
+/** @returns undefined unless it is an HTTPS address */
+export function parsePictureUrl(text: string): string | undefined {
+  try {
+    const { protocol, href } = new URL(text) // older browsers have no `URL.parse`
+    return protocol === 'https:' ? href : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The words of a dossier, for a page that shows the picture in another way. */
+export const withoutPictureLine = (text: string): string =>
+  text
+    .split(/\r\n?|\n/)
+    .filter(line => !parsePictureLine(line))
+    .join('\n')
+
 /** @returns undefined for any other line */
 export function parsePictureLine(line: string): Picture | undefined {
   const [, url, hash] = /^picture:\s*(\S+)\s+(?:sha-?256[:=]\s*)?(?:0x)?([0-9a-f]{64})$/i.exec(line.trim()) ?? []

@@ -140,7 +140,7 @@ export async function planDecisions(network: Readable, request: DecisionsRequest
         const { name } = dossierOf(found)
         plan.planned.push({ ...decision, dossierHash: dossier, name, hasNamesake: namesakes.has(applicant) })
         plan.reasons.push(reason)
-        plan.calls.push(reviewCall(isAccepted ? 'accept' : 'reject', { round, applicant, dossier, reason }))
+        plan.calls.push(reviewCall(isAccepted ? 'accept' : 'reject', { round, applicant, dossier, reason }, name))
       }
     }
   }

@@ -129,7 +129,8 @@ describe('the duties of a funding round', () => {
       [],
       [],
     ])
-    const [{ action, untrusted, page } = expect.fail()] = await dutiesOf(reviewer)
+    const [{ action, untrusted, page, task } = expect.fail()] = await dutiesOf(reviewer)
+    expect(messageText(task)).to.include('Review the application of “A roof”')
     expect([untrusted, page]).to.deep.equal(['A roof · Valley', `#/round/${round}/${getAddress(roof.address)}`])
     expect(await refusal(stranger, 'accept', { ...action.input, reason: 'Fine' })).to.include('Only the reviewer')
 
