@@ -8,6 +8,12 @@ import { recipientIdOf } from '@nexus/payments/formats/orders/order'
 import { readTemplate } from '@nexus/payments/formats/template'
 import { createListGroup } from '@nexus/payments/payouts/list-group'
 import type { Person } from '@nexus/payments/people/lists/people'
+import {
+  keepReleasedRows,
+  listReleasedRows,
+  readRowChanges,
+  withEarlierChanges,
+} from '@nexus/payments/people/lists/row-changes'
 import { enrolHeirs } from '@nexus/payments/people/payees/heir-list'
 import { differencesText } from '@nexus/payments/people/register/compare'
 import { enrol } from '@nexus/payments/people/register/enrol'
@@ -47,13 +53,13 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   keepHeapLean(bytes)
   const { folder, keyFile } = vaultFiles(options)
   const readFile = options.accounts ? readPayees : readContacts // only accounts have weights
-  const { read, columns, sheet, warnings, keepColumns, problemRows } = withFileErrors(file, () =>
-    readFile(folder, bytes, readTemplate(template), {
-      ...listChoices(options),
-      sharesPhones: !options.dryRun || existsSync(keyFile), // `enrol` then holds them
-    }),
-  )
-  warnings.forEach(printWarning)
+  const choices = {
+    ...listChoices(options),
+    sharesPhones: !options.dryRun || existsSync(keyFile), // `enrol` then holds them
+  }
+  const readRows = (changes = {}) =>
+    withFileErrors(file, () => readFile(folder, bytes, readTemplate(template), { ...choices, ...changes }))
+  let list = readRows()
   const pair = staffOf(options)
   if (options.accounts) await requireAbsent(options.accounts)
   const isDry = options.dryRun === true
@@ -64,21 +70,22 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   if (existsSync(keyFile)) {
     const vault = await openRegister(options)
     const before = vault.size()
-    const request = {
-      people: read.people,
-      consent,
-      by,
-      now,
-      confirmed: options.confirm,
-      isTrial: isDry,
-    }
     const done = await withRegister(options, vault, store => {
+      if (store && !options.heirs) {
+        const { cooperative } = choices
+        list = withEarlierChanges(list, readRowChanges(store, { cooperative }), choices, readRows)
+        if (!isDry)
+          keepReleasedRows(store, { cooperative, at: now() }, listReleasedRows(list.table, choices, list.read.people))
+      }
+      const { read, problemRows } = list
+      const request = { people: read.people, consent, by, now, confirmed: options.confirm, isTrial: isDry }
       if (store && !isDry && !options.heirs && read.problems.length > 0)
         holdListedDeaths(store, vault, { rows: problemRows(), template: readTemplate(template), consent, by })
       if (!options.heirs) return enrol(vault, request, store)
       if (!store) throw needsLedger()
       return enrolHeirs(store, vault, request)
     })
+    const { read, keepColumns } = list
     read.people = done.people
     read.problems = [...read.problems, ...done.held].sort((a, b) => a.row - b.row)
     differences = differencesText(done.differences)
@@ -95,6 +102,8 @@ export async function importPayees(file: string, options: ImportOptions): Promis
       )
     }
   }
+  const { read, columns, sheet, warnings } = list
+  warnings.forEach(printWarning)
   const [problemsFile = null] = isDry || read.problems.length === 0 ? [] : await writeProblems(file, read.problems)
   const [first] = read.problems
   const document = {

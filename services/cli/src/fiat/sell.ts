@@ -7,6 +7,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { printWarning } from '@nexus/kit/tables/list'
 import { currencyDecimals, moneyText, readTypedMoney } from '@nexus/payments/formats/currency'
+import { listReleasedRows, type ReleasedRow } from '@nexus/payments/people/lists/row-changes'
 import { isScoped, scopedId } from '@nexus/payments/people/register/identity'
 import { connectSales, type ListedPolicy, type PolicyClient } from '@nexus/payments/policies/premiums/client'
 import { suggestIdHeader } from '@nexus/payments/policies/premiums/members'
@@ -53,6 +54,7 @@ interface BuyersRead extends SaleRows {
   /** Says which columns were read, if they are not the usual ones. */
   columns?: string | false
   keepColumns?(): Promise<void>
+  released?: ReleasedRow[]
 }
 
 async function readBuyers(
@@ -80,7 +82,8 @@ async function readBuyers(
       'usage',
       `${list}: "${idHeader}" seems to have the members' IDs: add --column "id=${idHeader}", or --column id= to know them by their numbers`,
     )
-  return { ...read, columns: columnsLine(read.columns, read.sheet) }
+  const released = listReleasedRows(read.table, listChoices(options), read.buyers)
+  return { ...read, columns: columnsLine(read.columns, read.sheet), released }
 }
 
 async function correct(client: PolicyClient, policy: string, options: SellOptions): Promise<void> {
@@ -124,6 +127,7 @@ export function sell(options: SellOptions): Promise<void> {
     if (options.place !== undefined && !seller.hasPools)
       throw inputError('usage', '--place needs an entry with "pool" in premiums.offers of the bridge')
     const request = { consent, by, cooperative, cover, payer, retry, confirmed, isTrial }
+    if (!isTrial) await client.keepReleases(cooperative, read.released ?? [])
     const result = await sellList(client, read, request)
     if (!isTrial) await read.keepColumns?.()
     reportSale(result, options, read.columns)

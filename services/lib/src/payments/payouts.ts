@@ -10,6 +10,7 @@ import { listMessages, type Officer } from '@nexus/payments/payouts/messages'
 import { preparePayouts } from '@nexus/payments/payouts/prepare'
 import { relayOrders } from '@nexus/payments/payouts/relay'
 import { approvePayouts, signPayouts } from '@nexus/payments/payouts/sign'
+import { readRowChanges, withEarlierChanges } from '@nexus/payments/people/lists/row-changes'
 import { findOrderChanges } from '@nexus/payments/people/payees/changes'
 import { enrol } from '@nexus/payments/people/register/enrol'
 import { syncRegister } from '@nexus/payments/people/register/sync'
@@ -63,12 +64,11 @@ export async function registerPeople(
   try {
     const sharesPhones = Boolean(parameters.confirmed?.length)
     const template = readListTemplate(parameters)
-    const { read, warnings, problemRows } = readPayees(folder, bytes, template, { ...parameters, sharesPhones })
-    warnings.forEach(printWarning)
+    const read = (changes = {}) => readPayees(folder, bytes, template, { ...parameters, sharesPhones, ...changes })
+    let list = read()
     if (!existsSync(keyFile) && !existsSync(folder)) createVaultKey(keyFile)
     const vault = openVault(folder, keyFile)
     const request = {
-      people: read.people,
       confirmed: parameters.confirmed,
       consent,
       by: requireName(parameters),
@@ -76,16 +76,18 @@ export async function registerPeople(
     }
     const { ledger } = parameters
     const done = await (ledger === undefined
-      ? enrol(vault, request)
+      ? enrol(vault, { ...request, people: list.read.people })
       : withLedger(
           { ...parameters, ledger },
           store => {
-            holdListedDeaths(store, vault, { ...request, rows: problemRows(), template })
-            return enrol(vault, request, store)
+            list = withEarlierChanges(list, readRowChanges(store, { cooperative: parameters.cooperative }), {}, read)
+            holdListedDeaths(store, vault, { ...request, rows: list.problemRows(), template })
+            return enrol(vault, { ...request, people: list.read.people }, store)
           },
           true,
         ))
-    const problems = [...read.problems, ...done.held]
+    list.warnings.forEach(printWarning)
+    const problems = [...list.read.problems, ...done.held]
     if (parameters.asGroup && done.people.length > 0) {
       const { account } = await createListGroup(network, vault, parameters, done.people)
       return { people: done.people.map(({ person }) => ({ person, account })), problems }

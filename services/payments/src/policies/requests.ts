@@ -62,6 +62,10 @@ export const refusalsRequest = z.strictObject({ ...context, rows: z.array(refuse
 
 export const changesRequest = z.strictObject({ cooperative: text.optional() })
 
+export const releasesRequest = changesRequest.extend({
+  rows: z.array(z.strictObject({ fingerprint: text, person: text })).max(MAX_BUYERS),
+})
+
 export const policyRequest = z.strictObject({ policy: text, by: text })
 
 export const correctionRequest = policyRequest.extend({

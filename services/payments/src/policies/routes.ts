@@ -1,6 +1,6 @@
 import type { FastifyInstance } from '@nexus/runtime/http/server'
 import type { z } from 'zod'
-import { readRowChanges } from '../people/lists/row-changes.ts'
+import { keepReleasedRows, readRowChanges } from '../people/lists/row-changes.ts'
 import { cancelPolicy, confirmApplication, correctPolicy, identifyApplication } from './actions.ts'
 import { removeApplication } from './applications.ts'
 import type { SellerDeps } from './premiums/deps.ts'
@@ -14,6 +14,7 @@ import {
   parse,
   policyRequest,
   refusalsRequest,
+  releasesRequest,
   START_TIMEOUT_MS,
   salesRequest,
 } from './requests.ts'
@@ -67,6 +68,11 @@ export function servePolicies(
     return { application }
   })
   routes.post('/sales/changes', options, async ({ body }) => readRowChanges(store, parse(changesRequest, body)))
+  routes.post('/sales/releases', options, async ({ body }) => {
+    const { cooperative, rows } = parse(releasesRequest, body)
+    keepReleasedRows(store, { cooperative, at: new Date(deps.clock.nowMs()).toISOString() }, rows)
+    return { rows: rows.length }
+  })
   routes.post('/sales/refusals', options, async ({ body }) => {
     const { rows, ...request } = parse(refusalsRequest, body)
     store.atomically(() => {

@@ -3,7 +3,7 @@ import { type Hex, isHex } from 'viem'
 import { findUsualAmount } from '../formats/usual-amount.ts'
 import { readFallbackHeader } from '../people/lists/columns.ts'
 import type { ListChoices, Problem } from '../people/lists/people.ts'
-import { carryChanges, type RowChange, warnOfCarried } from '../people/lists/row-changes.ts'
+import { type RowChange, withEarlierChanges } from '../people/lists/row-changes.ts'
 import { idMatcher, readScope, scopedId } from '../people/register/identity.ts'
 import { namesCover } from './premiums/catalogue.ts'
 import type { PolicyClient } from './premiums/client.ts'
@@ -96,13 +96,8 @@ export function readChangedList(
   choices: ListChoices,
   earlier: readonly RowChange[],
 ): SaleList {
-  const list = readSaleList(folder, bytes, market, choices)
-  const carried = carryChanges(list.table, earlier)
-  const warnings = warnOfCarried(carried)
-  if (warnings.length === 0) return list
-  const corrections = [...carried.corrections, ...(choices.corrections ?? [])]
-  const changed = readSaleList(folder, bytes, market, { ...choices, corrections, leftOut: carried.leftOut })
-  return { ...changed, warnings: [...changed.warnings, ...warnings] }
+  const read = (changes = {}) => readSaleList(folder, bytes, market, { ...choices, ...changes })
+  return withEarlierChanges(read(), earlier, choices, read)
 }
 
 export interface ListRequest extends Pick<SalesRequest, 'isByPlace'> {

@@ -9,7 +9,7 @@ import { paysCash, type Template } from '../formats/template.ts'
 import { type Column, columnsOf, wordOf } from '../people/lists/columns.ts'
 import { type Header, listHarmless, type Mapping, toKeptColumns } from '../people/lists/header.ts'
 import { keepMapping, keptMappings } from '../people/lists/mappings.ts'
-import { type ListChoices, type Problem, readList, targetColumn } from '../people/lists/people.ts'
+import { type ListChoices, type PeopleRead, type Problem, readList, targetColumn } from '../people/lists/people.ts'
 import { isRelease, readTable, type Table } from '../people/lists/people-table.ts'
 import { type ListQuestion, Question } from '../people/lists/question.ts'
 import {
@@ -100,12 +100,7 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
   const corrections = [...carried.corrections, ...(request.corrections ?? [])]
   const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, { ...request, corrections, kept })
   warnings.push(...warnOfCarried(carried))
-  for (const { row, column } of carried.corrections)
-    read.remarks?.push({
-      row,
-      text: `an officer corrected its ${wordOf(column)} in an earlier upload`,
-      isHeld: read.problems.some(one => one.row === row),
-    })
+  remarkCarried(read, carried)
   const store = typeof ledger === 'function' ? ledger() : ledger
   const { header } = table
   // A copy would make the list of all IDs, which only corrections need.
@@ -145,6 +140,16 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
   })
   const fixes = listFixes(table, done.problems.slice(0, MAX_FIXES), template)
   return { kind: 'imported', ...done, purpose, sheet, warnings, columns: usedHeaders(header, template), fixes }
+}
+
+/** Tells the approver which cells are not those of the file. */
+export function remarkCarried(read: PeopleRead, { corrections }: ListChanges): void {
+  for (const { row, column } of corrections)
+    read.remarks?.push({
+      row,
+      text: `an officer corrected its ${wordOf(column)} in an earlier upload`,
+      isHeld: read.problems.some(one => one.row === row),
+    })
 }
 
 /** The rows as the file has them, before corrections. */

@@ -224,9 +224,9 @@ describe('selling on the desk', () => {
     expect((await upload(sorted, 'cooperative')).body)
       .to.include('The book has all of this list already')
       .and.include('4 changes to the file')
-    async function sellByCommand(lines: string[]) {
+    async function sellByCommand(lines: string[], more = '') {
       writeFileSync(office.file('hill.csv'), lines.join('\n'))
-      const line = `fiat sell --list hill.csv --cooperative Hill --paid-by Hill --consent forms --by Olive --bridge ${office.url} --token-file token`
+      const line = `fiat sell --list hill.csv --cooperative Hill --paid-by Hill --consent forms --by Olive --bridge ${office.url} --token-file token${more}`
       const { stdout, stderr } = await nexus(line.split(' '), { cwd: office.file(''), env: { HOME: office.file('') } })
       await office.settle()
       return stdout + stderr
@@ -235,6 +235,12 @@ describe('selling on the desk', () => {
     expect(office.pools.covers()).to.deep.equal([1000, 2000, 3000, 4000])
     await sellByCommand(rows.map(row => row.replace('East,5000', 'East,6000')))
     expect(office.pools.covers(), 'a changed row counts as it is').to.deep.equal([1000, 2000, 4000, 6000])
+
+    const remarked = [`${HEADER},Comments`, '6,Fay Were,0712000650,East,2500,moves in June']
+    await sellByCommand(remarked, ' --release-row 2')
+    expect(await sellByCommand(remarked))
+      .to.include('keep what the officer made of them: 2')
+      .and.not.include('--release-row')
   })
 
   it('holds a row with a remark until the officer releases it', async () => {

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
 import { recordDeath } from '../../../../services/payments/src/people/payees/deaths.ts'
@@ -158,6 +158,16 @@ describe('a policy', () => {
         .that.includes('nexus fiat import')
     await importRows([`1,Wanza Mutuku,${PHONE},Active`])
     expect(listPayees(office.store, office.deps.buyers)).to.deep.equal([{ ...before, name: 'Wanza Mutuku' }])
+  })
+
+  it('keeps a row released when the same list is imported again', async () => {
+    const rows = [`1,Wanza Mutua,${PHONE},moves in June`]
+    const problems = `${office.vault.folder}-problems.csv`
+    await importRows(rows, '--release-row', '2')
+    expect(await importRows(rows)).to.include('keep what the officer made of them: 2')
+    expect(existsSync(problems)).to.equal(false)
+    await importRows([`1,Wanza Mutua,${PHONE},moves in July`])
+    expect(existsSync(problems), 'a changed row is held again').to.equal(true)
   })
 
   it('is named in a warning if she died before its sale', async () => {

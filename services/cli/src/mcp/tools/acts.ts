@@ -20,10 +20,12 @@ import { readTemplate } from '@nexus/payments/formats/template'
 import { hasOtherAmount, hasOtherPayee, listImport } from '@nexus/payments/payouts/review/listing'
 import { keptMappings } from '@nexus/payments/people/lists/mappings'
 import { readList } from '@nexus/payments/people/lists/people'
+import { type ListChanges, readRowChanges, withEarlierChanges } from '@nexus/payments/people/lists/row-changes'
 import { agentName } from '@nexus/payments/store/agent-drafts'
 import { attempt } from '@nexus/payments/store/ledger'
 import { checkApproval } from '@nexus/payments/transfers/approval'
 import { importPeople } from '@nexus/payments/transfers/import'
+import { remarkCarried } from '@nexus/payments/transfers/import-list'
 import { z } from 'zod'
 import { planPurchase } from '../../agent/buy.ts'
 import { answersOf, episodesOf, purseAbi, readSigned } from '../../agent/shared.ts'
@@ -127,8 +129,16 @@ export const draftPayments = tool({
       const { provider, max } = allowed(mandate.drafts?.payments, 'prepare payments')
       const template = readTemplate(provider)
       const bytes = readFileSync(await world.file(name))
-      const kept = withLedgerOf(world.ledger, keptMappings)
-      const { read, warnings } = withFileErrors(name, () => readList(bytes, template, { kept, sheet }))
+      const { kept, earlier } = withLedgerOf(world.ledger, store => ({
+        kept: keptMappings(store),
+        earlier: readRowChanges(store, { purpose }),
+      }))
+      function readRows(changes?: ListChanges) {
+        const list = withFileErrors(name, () => readList(bytes, template, { kept, sheet, ...changes }))
+        if (changes) remarkCarried(list.read, changes)
+        return list
+      }
+      const { read, warnings } = withEarlierChanges(readRows(), earlier, {}, readRows)
       const listed = read.people.filter(({ row }) => !leaveOutRows.includes(row))
       const by = agentName(mandate.agent.name)
       const about = { template, purpose, isPurposeGiven: true, file: path.basename(name), by, isAgent: true }

@@ -6,7 +6,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { personKey, plainText } from '../../formats/same-person.ts'
 import { personal } from '../../store/encryption/personal.ts'
 import { readScope, scopedId } from '../register/identity.ts'
-import type { Correction, Table } from './people-table.ts'
+import { type Correction, isRelease, release, type Table, type TableChoices } from './people-table.ts'
 
 export interface RowChange {
   /** Stands for the row as its file had it, wherever it stood. */
@@ -73,6 +73,80 @@ export function warnOfCarried({ corrections, leftOut }: ListChanges): ListWarnin
   return rows.length > 0 ? [{ code: 'kept-changes', message }] : []
 }
 
+/** Reads a list again if some of its rows are as in an earlier upload, with what the officer made of them. */
+export function withEarlierChanges<List extends { table: Table; warnings: ListWarning[] }>(
+  list: List,
+  earlier: readonly RowChange[],
+  { corrections = [] }: TableChoices,
+  readAgain: (changes: ListChanges) => List,
+): List {
+  const carried = carryChanges(list.table, earlier)
+  const warnings = warnOfCarried(carried)
+  if (warnings.length === 0) return list
+  const changed = readAgain({ corrections: [...carried.corrections, ...corrections], leftOut: carried.leftOut })
+  return { ...changed, warnings: [...changed.warnings, ...warnings] }
+}
+
+/** A row of a list of members that an officer has released by command. */
+export interface ReleasedRow {
+  fingerprint: string
+  person: string
+}
+
+/** @param people those who were read. A row that is still held has none, and its release is not kept */
+export function listReleasedRows(
+  table: Table,
+  { corrections = [] }: TableChoices,
+  people: readonly { row: number | null; person: string }[],
+): ReleasedRow[] {
+  const rows = new Set(corrections.filter(isRelease).map(({ row }) => row))
+  if (rows.size === 0) return []
+  const fingerprints = takeFingerprints(table)
+  return people.flatMap(({ row, person }) => {
+    const fingerprint = row !== null && rows.has(row) && fingerprints.get(row)
+    return fingerprint ? { fingerprint, person } : []
+  })
+}
+
+/** Adds the releases to what is kept of these rows. */
+export function keepReleasedRows(
+  store: Store,
+  { cooperative, at }: Pick<ChangeScope, 'cooperative'> & { at: string },
+  rows: readonly ReleasedRow[],
+): void {
+  if (rows.length === 0) return
+  const scope = { cooperative, submitted: 0, at }
+  const kept = new Map(readRowChanges(store, scope).map(one => [one.fingerprint, one.cells]))
+  const { column, value } = release(0)
+  store.atomically(() => {
+    for (const { fingerprint, person } of rows) {
+      const others = (kept.get(fingerprint) ?? []).filter(cell => cell.column !== column)
+      deleteRowChange(store, scope, fingerprint)
+      insertRowChange(store, scope, person, { fingerprint, cells: [...others, { column, value }], isLeftOut: false })
+    }
+  })
+}
+
+type Submission = ChangeScope & { submitted: number; at: string }
+
+function deleteRowChange(store: Store, scope: ChangeScope, fingerprint: string): void {
+  store.run(
+    'DELETE FROM row_changes WHERE purpose = ? AND cooperative = ? AND fingerprint = ?',
+    ...keyOf(scope),
+    personal(store, fingerprint),
+  )
+}
+
+function insertRowChange(store: Store, scope: Submission, person: string, change: RowChange): void {
+  store.run(
+    'INSERT INTO row_changes (purpose, cooperative, fingerprint, person, change, submitted, changedAt) VALUES (?, ?, ?, ?, ?, ?, ?)',
+    ...keyOf(scope),
+    ...[change.fingerprint, personKey(person), JSON.stringify(change)].map(value => personal(store, value)),
+    scope.submitted,
+    scope.at,
+  )
+}
+
 /**
  * Replaces what is kept of a table's rows, so a change that was undone is forgotten.
  * @param scope `submitted` is the import that was made of it, or 0 for a sale
@@ -80,15 +154,14 @@ export function warnOfCarried({ corrections, leftOut }: ListChanges): ListWarnin
  */
 export function keepRowChanges(
   store: Store,
-  scope: ChangeScope & { submitted: number; at: string },
+  scope: Submission,
   table: Table,
   { corrections, leftOut }: ListChanges,
   people: readonly { row: number | null; person: string }[] = [],
 ): void {
-  const key = keyOf(scope)
   const kept = store.all<{ fingerprint: string }>(
     'SELECT fingerprint FROM row_changes WHERE purpose = ? AND cooperative = ?',
-    ...key,
+    ...keyOf(scope),
   )
   if (kept.length + corrections.length + leftOut.length === 0) return
   const fingerprints = takeFingerprints(table)
@@ -98,25 +171,13 @@ export function keepRowChanges(
   const ids = new Map(people.map(({ row, person }) => [row, person]))
   store.atomically(() => {
     for (const { fingerprint } of kept.filter(one => present.has(one.fingerprint)))
-      store.run(
-        'DELETE FROM row_changes WHERE purpose = ? AND cooperative = ? AND fingerprint = ?',
-        ...key,
-        personal(store, fingerprint),
-      )
+      deleteRowChange(store, scope, fingerprint)
     table.eachOriginalRow(({ row, cell }) => {
       const cells = (byRow.get(row) ?? []).map(({ column, value }) => ({ column, value }))
       if (cells.length === 0 && !out.has(row)) return
       const change: RowChange = { fingerprint: fingerprints.get(row) ?? '', cells, isLeftOut: out.has(row) }
       const id = cells.findLast(({ column }) => column === 'person')?.value ?? cell('person')
-      store.run(
-        'INSERT INTO row_changes (purpose, cooperative, fingerprint, person, change, submitted, changedAt) VALUES (?, ?, ?, ?, ?, ?, ?)',
-        ...key,
-        ...[change.fingerprint, personKey(ids.get(row) ?? scopedId(scope.cooperative, id)), JSON.stringify(change)].map(
-          value => personal(store, value),
-        ),
-        scope.submitted,
-        scope.at,
-      )
+      insertRowChange(store, scope, ids.get(row) ?? scopedId(scope.cooperative, id), change)
     })
   })
 }

@@ -1,7 +1,7 @@
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { jsonOf, type Transport } from '@nexus/runtime/http/transport'
 import { asker } from '../../formats/counterpart.ts'
-import type { RowChange } from '../../people/lists/row-changes.ts'
+import type { ReleasedRow, RowChange } from '../../people/lists/row-changes.ts'
 import type { Cancelled, Correction } from '../actions.ts'
 import type { Complaint } from '../complaints/complaints.ts'
 import type { Policy } from '../policies.ts'
@@ -38,9 +38,10 @@ export interface PolicyClient extends SalesClient {
   identify(application: string, by: string): Promise<Started>
   /** Forgets a held or refused row. */
   dismiss(application: string, by: string): Promise<void>
-  /** Keeps rows that could not be read, so that a clerk finds their people. */
-  /** What officers made of the rows of a cooperative's lists on the desk. */
+  /** What officers made of the rows of a cooperative's lists. */
   rowChanges(cooperative: string | undefined): Promise<RowChange[]>
+  keepReleases(cooperative: string | undefined, rows: readonly ReleasedRow[]): Promise<void>
+  /** Keeps rows that could not be read, so that a clerk finds their people. */
   keepRefusals(context: RefusalContext, rows: readonly RefusedRow[]): Promise<void>
 }
 
@@ -115,6 +116,10 @@ export function connectSales(transport: Transport, url: string, tokenFile: strin
     identify: (application, by) => call<Started>('/sales/identify', { application, by }).then(withAmounts),
     dismiss: async (application, by) => void (await call('/sales/dismiss', { application, by })),
     rowChanges: cooperative => call('/sales/changes', { cooperative }),
+    async keepReleases(cooperative, rows) {
+      for (let n = 0; n < rows.length; n += MAX_BUYERS)
+        await call('/sales/releases', { cooperative, rows: rows.slice(n, n + MAX_BUYERS) })
+    },
     async keepRefusals(context, rows) {
       for (let n = 0; n < rows.length; n += MAX_BUYERS)
         await call('/sales/refusals', { ...context, rows: rows.slice(n, n + MAX_BUYERS) })
