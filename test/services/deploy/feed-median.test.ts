@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { watchMedianApis } from '@nexus/evidence/observatory/median-apis'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
@@ -13,6 +14,7 @@ import { migrations } from '@nexus/evidence/relayer/state'
 import { toRepeatSettings } from '@nexus/evidence/scope/repeats'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
+import { listAlarms } from '@nexus/runtime/alarms/alarms'
 import { openStore } from '@nexus/runtime/database/sqlite'
 import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
@@ -94,6 +96,18 @@ describe('a median feed whose operators reach different APIs', () => {
     expect(await measure(100, GONE, 101.01)).to.contain('100.00 and 101.01 differ by more than the spread of 1 %')
     expect(await measure(100, GONE, LATE)).to.equal('no-index')
     expect(await measure(100, BUSY, BUSY)).to.equal('source-unavailable')
+  })
+
+  it('raises an alarm while its newest period lacks an API', async () => {
+    const note = watchMedianApis()
+    async function alarmAfter(seen, to = window.to) {
+      note({ name: 'price', feedId: '0x01', window: { to }, repeats: {} }, (await produce(seen)).result)
+      return listAlarms().find(({ code }) => code === 'feed-api-failing')?.message
+    }
+    expect(await alarmAfter([100, GONE, 100])).to.contain('address 2 is down')
+    expect(await alarmAfter([100, 100, 100], window.from), 'an earlier period').to.contain('address 2 is down')
+    expect(await alarmAfter([100, 100, LATE])).to.contain('address 3 has no value')
+    expect(await alarmAfter([100, 100, 100])).to.equal(undefined)
   })
 
   it('takes its spread from the entry, and not from the tolerance', async () => {

@@ -48,6 +48,7 @@ import { feedWaits } from './feed-waits.ts'
 import { followCovers } from './follow-covers.ts'
 import { findDelaysSeconds } from './interim.ts'
 import { createLines } from './lines.ts'
+import { watchMedianApis } from './median-apis.ts'
 import { operatorScopes } from './operators.ts'
 import type { JobReport } from './outcome.ts'
 import { renderJobs } from './page.ts'
@@ -167,7 +168,7 @@ function assemble(
   })
   const obtain: Obtain =
     deps.obtain ?? (async (feed, window) => (await obtainSource({ catalogue, feed, window, ...accessTo(feed) })).inputs)
-  const produce: WorkDeps['produce'] = ({ feed, window, coverId, repeats }, sequence, revises) =>
+  const measure: WorkDeps['produce'] = ({ feed, window, coverId, repeats }, sequence, revises) =>
     produceAep({
       catalogue,
       feed,
@@ -184,6 +185,12 @@ function assemble(
       // Strangers write the feeds of covers. One that breaks its model must not stop the others.
       throw inputError('bad-feed', `the feed cannot be computed: ${errorFields(error).error}`, { coverId }, error)
     })
+  const noteApis = watchMedianApis()
+  const produce: WorkDeps['produce'] = async (job, sequence, revises) => {
+    const produced = await measure(job, sequence, revises)
+    noteApis(job, produced.result)
+    return produced
+  }
   const awaitStart = watchLocalStart(transport, config, clock)
   const alone = oneAtATime()
   const observatory = sha256Hex(canonicalBytes([hostname(), config.databaseFile, config.relayers]))

@@ -214,6 +214,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Run `nexus node doctor`. If the source has moved, name a mirror in `sources`, or follow a table with `nexus operator allow --moved`. If operators are down, call them. If the data are late, ask the publisher.',
     },
+    'feed-api-failing': {
+      when: 'The newest period of a median feed was measured without one of its three APIs. One more failure stops the feed.',
+      remedy:
+        "Check that API's address, login and quota. If it has ended, add a feed with another API under a new name, and move your contracts to it.",
+    },
     'feed-out-of-range': {
       when: 'The newest value of a repeating feed is too large for its decimals, or would round to 0 although its entry states none. It is not signed.',
       remedy:

@@ -10,7 +10,7 @@ import { type BatchReader, createBatchReader } from '../rpc/batch-reader.ts'
 import { readMulticall, tryMulticall } from '../rpc/multicall.ts'
 import { coverBookReader, policyBookReader } from './books.ts'
 import { coverIdText, poolContractsOf } from './config.ts'
-import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll, SoldWindow } from './cover.ts'
+import type { ClosedCover, Holdings, ListedPack, OpenCover, Part, Question, ReadAll, SoldWindow } from './cover.ts'
 import { type CoverEvents, type EventsOptions, windowKey } from './events.ts'
 import { createOutcomesCheck } from './outcomes.ts'
 import { poolsReader } from './pools.ts'
@@ -29,6 +29,8 @@ export interface Found {
   open: Map<Hex, bigint[]>
   /** Their windows. */
   sold: SoldWindow[]
+  /** The sold covers of today's pools that are closed. */
+  closed: ClosedCover[]
 }
 
 export interface OldestDeps {
@@ -228,11 +230,8 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
     const time = { now: head.timestamp, pausedSeconds, challengeSeconds }
     const claims = holdings.flatMap(one => one.covers.flatMap(cover => claimsOf(one.contract, cover, time)))
     const outcomes = await checkOutcomes(reader, withTerms, time.now, time)
-    const replacements = await checkReplacements(
-      reader,
-      holdings.flatMap(one => one.closed ?? []),
-      time.now,
-    )
+    const closed = holdings.flatMap(one => one.closed ?? [])
+    const replacements = await checkReplacements(reader, closed, time.now)
     const unread = holdings.flatMap(one => one.unread ?? [])
     const refusals = [
       ...unread.map(({ id, reason }) => `cover ${toHex(id, { size: 32 })} cannot be read: ${reason}`),
@@ -247,6 +246,7 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
       refusals,
       surplus: holdings.flatMap(one => one.surplus ?? []),
       sold: [...all.flatMap(cover => windowsOf(cover, time)), ...outcomes.sold, ...replacements],
+      closed,
       open: new Map(holdings.map(one => [one.contract, idsOf(one)])),
     }
   }

@@ -7,6 +7,8 @@ import { idleMsOf, type Poller } from '../chain/polling.ts'
 import type { Store } from '../database/sqlite.ts'
 import type { Registry } from '../evidence-registry/registry.ts'
 import { scheduleRoutine } from '../node/shared-reads.ts'
+import { hasWindow } from '../pools/windows.ts'
+import { createBatchReader } from '../rpc/batch-reader.ts'
 import type { Clock } from '../service/clock.ts'
 import { errorFields, type Log } from '../service/log.ts'
 import type { Metrics } from '../service/metrics.ts'
@@ -15,6 +17,7 @@ import type { SoldWindow } from './cover.ts'
 import { type EventsOptions, openCoverEvents, RECENT_BLOCKS } from './events.ts'
 import { lateEvidence, lateText, watchLateEvidence } from './late-evidence.ts'
 import { createOldestFinder, type Found } from './oldest.ts'
+import type { FeedWindow } from './rereads.ts'
 
 /** As `/ready` shows it. */
 export interface Unpaid {
@@ -48,6 +51,8 @@ export interface UnpaidWatch {
    * @throws NexusError `covers-unknown`, retryable
    */
   sold(head: Head, since: number): Promise<readonly SoldWindow[]>
+  /** Whether a cover that `sold` no longer lists was sold on this window. Call it after `sold`. @throws NexusError retryable */
+  wasSold(head: Head, window: FeedWindow): Promise<boolean>
   status(): Unpaid
   /** Says that covers could not be checked, where that is so. */
   problems(): string[]
@@ -227,6 +232,12 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
         'covers-unknown',
         `the sold covers could not be read: ${failure ?? 'the check has not ended'}`,
       )
+    },
+    async wasSold(head, window) {
+      const reader = createBatchReader(chain, head)
+      const covers = (last?.found.closed ?? []).filter(({ from, to }) => from <= window.from && window.to <= to)
+      const terms = await Promise.all(covers.map(cover => cover.readTerms(reader)))
+      return terms.some(({ products }) => products.some(one => one.feedId === window.feedId && hasWindow(one, window)))
     },
     async stop() {
       stopping.abort()

@@ -1,7 +1,9 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { anchoredReport } from '@nexus/evidence/onchain/anchored-report'
 import { disputesSchema } from '@nexus/evidence/relayer/config'
 import { examine } from '@nexus/evidence/relayer/operator/doctor/doctor'
@@ -366,6 +368,23 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
       w.source.rain = null
       await returnLate()
       expect(await w.holds()).to.have.length(1)
+    })
+
+    // It comes late, because it closes the cover.
+    it('risks no bond on a window that is no period, if its cover has closed', async () => {
+      await w.clock.moveBy(400 * 86_400)
+      const listed = { address: w.manifest.registry, abi: windowRegistryAbi, eventName: 'PackListed' } as const
+      const packs = (await w.rpc.client.getContractEvents({ ...listed, fromBlock: 0n }))
+        .map(({ args }) => args)
+        .filter(({ from, to }) => from === w.village.from && to === from + 86_400)
+      const pools = { address: w.config.chain.coverPools, abi: coverPoolsAbi } as const
+      await w.rpc.send(accounts.keeper, { ...pools, functionName: 'settle', args: [w.village.coverId, packs] })
+      await w.village.pools.closed(w.village.coverId, 1_000)
+      await agree(0, { period: 'week' })
+      await w.fund(2)
+      const [unsold, sold] = [await w.anchor({ ...UNSOLD, value: 0n }), await w.anchor({ day: 1, value: 315n })]
+      await w.pass(5)
+      expect(await w.states(unsold, sold)).to.deep.equal(['disputed', 'anchored'])
     })
 
     // The last test, because it closes the committee.

@@ -113,12 +113,12 @@ async function readCovers({ config, registry, unpaid }: Parts): Promise<FindCove
   return Object.assign(find, { isUnknown: !sold })
 }
 
-/** A cover is sold before its window starts, so a list from after the window has it. One in any token counts: its signers were honest. */
+/** A cover is sold before its window starts, so a list from after the window has it. A closed one counts too, in any token: its signers were honest. */
 async function isSold({ config, registry, unpaid }: Parts, anchor: AnchorRecord): Promise<boolean> {
   const head = registry.head()
   if (!head || !config.chain.coverPools)
     throw tryAgainError('covers-unknown', 'the sold covers cannot be read: check chain.coverPools')
-  return (await unpaid.sold(head, anchor.to)).some(cover => paysOn(cover, anchor))
+  return (await unpaid.sold(head, anchor.to)).some(cover => paysOn(cover, anchor)) || unpaid.wasSold(head, anchor)
 }
 
 /** Lies that pay nothing must not take the time and the bonds from one that pays. */
