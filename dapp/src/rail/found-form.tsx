@@ -96,6 +96,10 @@ function TermsForm() {
       name: name.trim(),
       metadataURI: typed('site') || describeInline(name.trim()),
       charter: typed('charter'),
+      public: typed('public')
+        .split('\n')
+        .map(line => line.trim())
+        .filter(Boolean),
       founders: founders.members,
       budget: { amount: budget.written, periodDays: Number(typed('days')) || undefined },
       premiumFeePercent: feePercent,
@@ -159,6 +163,7 @@ function TermsForm() {
           %
         </Field>
         <Field label={say('form.site')} hint={words.say('found.site')} name="site" isCode />
+        <Field label={words.say('found.public')} hint={words.say('found.public.about')} name="public" rows={2} />
       </details>
     </DraftForm>
   )

@@ -79,7 +79,7 @@ export function amountReader({ decimals, decimalMark, isRoundedDown }: AmountFor
     if (WITH_EXPONENT.test(text))
       throw refuse(
         'bad-amount',
-        `${column} ${quoted} lacks digits: a spreadsheet shows all of them in the format Number`,
+        `${column} ${quoted} is in scientific notation, which can hide digits: give the column the format Number, and save it again`,
       )
     const [, before, written = '', after] = MONEY.exec(text) ?? []
     const number = written.replace(GROUPED, group => group.replace(/\D/g, ''))

@@ -183,6 +183,10 @@ describe('amounts of money', () => {
       expect(refusalOf(() => cents(list)).code).to.equal(code)
     })
 
+  it('are refused in scientific notation, with that cause', () => {
+    expect(refusalOf(() => cents(['1.250E+01'])).message).to.include('"1.250E+01" is in scientific notation')
+  })
+
   it('need the decimals of the token to be told', () => {
     for (const text of ['12.50', '$12', '5.00'])
       expect(refusalOf(() => cents([text], BASE_UNITS)).message, text).to.include('--decimals 2')

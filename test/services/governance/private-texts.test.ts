@@ -1,4 +1,6 @@
+import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
+import { planDecisionAction } from '@nexus/governance/nvm/actions'
 import { listUnmarkedInCharter } from '@nexus/governance/rail/file/private-charter'
 import { listUnmarked } from '@nexus/governance/rail/file/private-texts'
 import { assembleCharter, toOpeningFile } from '@nexus/governance/rail/rail-file'
@@ -54,6 +56,18 @@ describe("a contact in a rail's file", () => {
       .to.include(phone)
       .and.not.include(email)
     expect([await list([charter]), await list([], { public: [phone, email] })]).to.deep.equal([[], []])
+  })
+
+  it("is refused in the charter of the web app's form, unless the form marks it", async () => {
+    const terms = { name: 'Town', metadataURI: 'https://town.example', charter: 'Ask jane@coop.example' }
+    const plan = (more = {}) =>
+      planDecisionAction(
+        { manifest: { contracts: {}, pools: {}, assets: {} } },
+        { kind: 'openRail', terms: { ...terms, ...more } },
+        'Why',
+      )
+    await assert.rejects(plan(), /charter has "jane@coop.example"/)
+    await assert.rejects(plan({ public: ['jane@coop.example'] }), /founders|budget|voting|timelock/)
   })
 
   it('is not seen in amounts, days, accounts, or any example', () => {

@@ -15,7 +15,8 @@ import {
   prepareHoldDismissal,
   toFinding,
 } from '../disputes/ruling-calls.ts'
-import { assembleCharter, planRailOpening, type RailFileDeps } from '../rail/rail-file.ts'
+import { refusePrivateCharter } from '../rail/file/private-charter.ts'
+import { assembleCharter, planRailOpening, type RailFileDeps, toOpeningFile } from '../rail/rail-file.ts'
 import type { Payment } from '../treasury/payments.ts'
 import { planSafePayments } from '../treasury/safe.ts'
 import { hashRationale } from './rationale.ts'
@@ -114,7 +115,8 @@ export async function planDecisionAction(chain: ChainReader, action: DecisionAct
     case 'replaceSeat':
       return call('NexusValidationModule', 'replaceSeat', action.seatId, action.owner, action.owner, action.termEndsAt)
     case 'openRail': {
-      const terms = { ...action.terms, version: 2, reason, packs: [] }
+      const terms = toOpeningFile({ ...action.terms, version: 2, reason, packs: [] })
+      await refusePrivateCharter(chain, await assembleCharter(terms, INLINE_CHARTER), action.terms)
       return [await planRailOpening(chain, terms, INLINE_CHARTER)]
     }
     case 'calls':

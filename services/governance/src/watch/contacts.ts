@@ -1,6 +1,7 @@
 /** Where seats and accounts are told of their duties: a table, or a JSON list with the same fields. */
 import { inputError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
+import { withoutOptions } from '@nexus/kit/tables/answers'
 import type { Columns } from '@nexus/kit/tables/header'
 import { hasExtraCells, openList, printWarning, tidy } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
@@ -164,7 +165,7 @@ export function tryReadContacts(file: string, names = NO_NAMES) {
     return { contacts: [...found.values()], problems, isWhole: true }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException // readers throw only errors
-    return { contacts: [], problems: [code === 'ENOENT' ? 'no such file' : message], isWhole: false }
+    return { contacts: [], problems: [code === 'ENOENT' ? 'no such file' : withoutOptions(message)], isWhole: false }
   }
 }
 

@@ -22,7 +22,9 @@ describe('the contacts file', () => {
   it('reads a table as spreadsheets save it, and a JSON list', () => {
     const table = `Our contacts\r\n\r\nName;Seat;Account;E-mail;Webhook\r\nUnion;0;;"Dr. Ana Mwangi <chair@UNION.example>; mailto:deputy@union.example";\r\n;;;;\r\nAna;; ${ANA.toLowerCase()} ;;https://hooks.example/a\r\nNot known yet;3;;;\r\n`
     expect(readContacts(save(table))).to.deep.equal(expected)
-    expect(() => readContacts(save(Buffer.from(`\ufeff${table}`, 'utf16le')))).to.throw('line 1 is not UTF-8 text')
+    expect(() => readContacts(save(Buffer.from(`\ufeff${table}`, 'utf16le')))).to.throw(
+      /line 1 is not UTF-8 text(?!.*--encoding)/,
+    )
     expect(readContacts(save(JSON.stringify([...expected, ...expected]), 'contacts.json'))).to.deep.equal(expected)
   })
 
