@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { createStudy } from '@nexus/cover/backtest/from-data'
 import { backtestEveryPlace, requireSinglePlace } from '@nexus/cover/backtest/run'
 import { NO_QUESTIONS } from '@nexus/cover/design/questions'
@@ -8,6 +11,8 @@ import { askForWeeks } from '@nexus/cover/sheet/weeks'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { expect } from 'chai'
 import { openHistory } from '../../../dapp/src/studio/engine/pricing.ts'
+import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
+import { newDesign } from '../../../services/cli/src/cover/design/new.ts'
 import { draftFor, ownFile, phase } from './studio/drafts.ts'
 
 const catalogue = loadCatalogue()
@@ -208,4 +213,85 @@ describe('a design without versions', () => {
       })
     })
   }
+})
+
+describe('a history with cells that are no numbers', () => {
+  const withCells = (...cells: string[]) => april((year, day) => (year === 2015 && cells[day - 1]) || 5.5)
+  const sold = { gaps: {}, versions: TODAY }
+
+  it('is refused for full-width digits, also behind codes and for a design that names its code', async () => {
+    const histories = [withCells('１２'), withCells('-999', 'err', '9999', '１２'), april((_, day) => `１${day}`)]
+    for (const history of histories) await assert.rejects(paid(sold, history), /"１[２1]" has digits .* 0 to 9/)
+    await assert.rejects(draft({}, histories[0]), /"１２" has digits/)
+  })
+
+  it('is refused for a new design until each word is named as a gap', async () => {
+    await assert.rejects(draft({}, withCells('-999', '1O')), /at 2015-04-02: "1O" is not a number.*missing=1O/)
+    const design = { ...(await draft({}, withCells())), versions: TODAY }
+    await assert.rejects(paid(design, withCells('about 4')), /"about 4" is not a number/)
+    await draft({ settings: { missing: '1O' } }, withCells('-999', '1O', 'NA'))
+  })
+
+  it('keeps the gaps of a stored design and of a certificate', async () => {
+    const countGaps = async one => (await requireSinglePlace(one)).years.find(({ year }) => year === 2015).missingDays
+    expect(await countGaps(study(sold, withCells('err', 'x')))).to.equal(2)
+    expect(await countGaps({ ...study(sold, withCells('１２')), isCertified: true })).to.equal(1)
+  })
+})
+
+describe('the commands, on a table of the seller', () => {
+  let folder: string
+  before(() => {
+    folder = mkdtempSync(path.join(tmpdir(), 'nexus-doubts-'))
+  })
+  after(() => rmSync(folder, { recursive: true }))
+  function save(history: string): string {
+    writeFileSync(path.join(folder, 'table.csv'), history)
+    return path.join(folder, 'table.csv')
+  }
+  const { season, pays, limit } = COVER
+  async function paidYears(history: string, words: string[], options: object, questions?: object) {
+    const one = await readStudy(save(history), words, { season, pays, limit, ...options }, {}, questions)
+    return (await requireSinglePlace(one)).years.flatMap(({ year, payout }) => (payout?.wad ? year : []))
+  }
+
+  it('back-test no flagged value until the good flags are named', async () => {
+    const history = april(year => (year === 2015 ? '0,bad' : '5,ok'), 'rain (mm),QC')
+    for (const options of [{}, { model: 'sum(rain)' }]) {
+      await assert.rejects(paidYears(history, [], options), /missingIf= is missing/)
+      expect(await paidYears(history, ['missingIf=QC!=ok'], options)).to.deep.equal([])
+      expect(await paidYears(history, [], options, answering('ok'))).to.deep.equal([])
+      expect(await paidYears(history, [], options, answering('ok, bad'))).to.deep.equal([2015])
+    }
+  })
+
+  it('back-test no numbered weeks until their calendar is named', async () => {
+    const history = table('year,week,cases', 52, (year, week) => `${year},${week},${year === 2015 ? 100 : 1}`)
+    const options = { model: 'series', season: '01-01..03-31', pays: '500: 0 %, 900: 100 %' }
+    const words = ['value=cases', 'unit=cases', 'aggregate=sum']
+    await assert.rejects(paidYears(history, words, options), /weeks= is missing/)
+    const { design } = await readStudy(save(history), words, { limit, ...options }, {}, answering('mmwr'))
+    expect(design.settings).to.include('weeks=mmwr')
+  })
+
+  it('let no trend by chance take the expected loss out of a new design', async () => {
+    // Only the first two years are dry, and the others have no order.
+    const daily = [1, 1.2, 6, 5.4, 6.2, 5.2, 5.9, 5.5, 6.1, 5.3, 5.8, 5.6]
+    const station = save(april(year => daily[year - 2010]))
+    const file = path.join(folder, 'chance.json')
+    await newDesign(file, [], {
+      template: 'drought',
+      station,
+      season: [season],
+      pays,
+      limit,
+      source: 'table',
+      json: true,
+    })
+    const design = JSON.parse(readFileSync(file, 'utf8'))
+    const loss = async (changes: object) =>
+      (await requireSinglePlace(study({ ...design, ...changes }, readFileSync(station, 'utf8')))).expectedLoss.share
+    expect(await loss({ detrend: undefined }), 'a stored design').to.be.below(0.06)
+    expect(await loss({})).to.be.above(0.12)
+  })
 })

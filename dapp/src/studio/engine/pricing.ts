@@ -7,6 +7,7 @@ import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { suggestPays } from '@nexus/cover/design/templates'
 import { subsidyOf } from '@nexus/cover/onchain/pools/shares'
+import { withoutChanceTrend } from '@nexus/cover/pricing/chance-trend'
 import { SHEET_SETTINGS } from '@nexus/cover/sheet/fit-history'
 import { SERIES_INDEX } from '@nexus/cover/sheet/series-index'
 import { sheetWording } from '@nexus/cover/sheet/wording'
@@ -122,8 +123,14 @@ export function openHistory(history: HistoryFile) {
     const rules = fill(chosen)
     const written = write(draft, places, rules)
     if (year !== undefined) written.pricing = { ...written.pricing, year }
-    const design = withCode(await fit(draft, written))
-    const results = await studies.backtest(design, draft.losses ?? undefined)
+    const fitted = withCode(await fit(draft, written))
+    const backtest = (one: WrittenDesign) => studies.backtest(one, draft.losses ?? undefined)
+    const withTrend = await backtest(fitted)
+    const design = withoutChanceTrend(
+      fitted,
+      withTrend.flatMap(({ report }) => report ?? []),
+    )
+    const results = design === fitted ? withTrend : await backtest(design)
     if (results.length > rules.length)
       throw inputError('several-places', 'the file has several stations: name one in the options, as station=NAME')
     // The rule that stands in for a missing suggestion must never get a price.

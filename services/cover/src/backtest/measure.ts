@@ -13,6 +13,7 @@ import { inspectData } from './history/inspect.ts'
 import { withMissingDayRain } from './history/missing-days.ts'
 import { measureRain } from './history/rain-scale.ts'
 import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
+import { chooseRefusedCells, refuseUnreadCells } from './history/unread-cells.ts'
 import type { Measured } from './measured.ts'
 import { type Memo, NO_MEMO } from './memo.ts'
 import type { Report } from './report.ts'
@@ -42,9 +43,17 @@ export async function measureHistory(study: Study): Promise<Measured> {
     study.isTrial,
   ]
   const cached: Memo = (key, compute) => memo([reading, key], compute)
-  const history = await cached(['history'], () =>
-    readHistory({ ...study, ...study.design, catalogue, file, model: index.model, isOneOfMany }),
-  )
+  const input = { ...study, ...study.design, catalogue, file, model: index.model, isOneOfMany }
+  const history = await cached(['history'], () => readHistory(input))
+  await refuseUnreadCells(fileName(file), chooseRefusedCells(study), {
+    bytes: study.bytes,
+    understood: history.understood,
+    async readAgain(codes) {
+      const missing = [history.options['missing'] || [], codes].flat().join()
+      const others = settings.filter(text => !text.startsWith('missing='))
+      return (await readHistory({ ...input, settings: [...others, `missing=${missing}`] })).understood
+    },
+  })
   if (!namesCode(study) && history.source.adapter === 'csv') refuseDatedMonths(fileName(file), history.dataset)
   const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
   if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))

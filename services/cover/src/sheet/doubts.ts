@@ -1,5 +1,6 @@
 /** Settles what a new design must say about its table before anything is priced on it. */
 import { NexusError } from '@nexus/kit/errors'
+import { isUnreadCell } from '../backtest/history/unread-cells.ts'
 import type { Study } from '../backtest/study.ts'
 import { NO_QUESTIONS, type Questions } from '../design/questions.ts'
 import type { WrittenDesign } from '../design/schema.ts'
@@ -11,12 +12,13 @@ import { askForWeeks } from './weeks.ts'
  * Refuses a table whose calendar the design leaves open. `nexus cover new` has asked before it suggests a payout.
  * @throws NexusError `usage`, with the question
  */
-export async function requireCalendarSaid({ settings = {}, variables = {} }: WrittenDesign, bytes: Uint8Array) {
-  const isStated = Object.values(variables).some(
-    one => (one.settings?.['weeks'] ?? one.settings?.['step']) !== undefined,
-  )
-  if (!isStated) await askForWeeks(bytes, settings, NO_QUESTIONS)
+export async function requireCalendarSaid(design: WrittenDesign, bytes: Uint8Array) {
+  if (!isCalendarStated(design)) await askForWeeks(bytes, design.settings ?? {}, NO_QUESTIONS)
 }
+
+/** Whether one of its variables names the calendar in its own settings. */
+export const isCalendarStated = ({ variables = {} }: WrittenDesign): boolean =>
+  Object.values(variables).some(one => (one.settings?.['weeks'] ?? one.settings?.['step']) !== undefined)
 
 /** Asks which flags of a table are good. @returns the design with the answers. @throws NexusError `usage`, with the question */
 export async function askForFlags(
@@ -33,5 +35,6 @@ export async function askForFlags(
   return { ...design, settings: { ...design.settings, missingIf } }
 }
 
-/** A question that nobody has answered holds for every model, so no other one may be tried. */
-export const isUnanswered = (error: unknown): boolean => error instanceof NexusError && error.code === 'usage'
+/** An open question, or a cell that cannot be read, holds for every model, so no other one may be tried. */
+export const isUnanswered = (error: unknown): boolean =>
+  (error instanceof NexusError && error.code === 'usage') || isUnreadCell(error)

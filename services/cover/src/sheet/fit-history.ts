@@ -136,7 +136,8 @@ async function measureWritten(written: WrittenDesign, past: Past) {
   }
   const fitted = { ...readWritten(catalogue, design), name: place?.name ?? stated.name }
   const own = fitted.gauges || !station ? {} : { bytes, station: station.name, stationColumn: station.column }
-  const measured = fitted.sheet && (await measureSheet({ ...past, ...own, design: fitted, losses: null }, fitted.sheet))
+  const study = { isNew: true, ...past, ...own, design: fitted, losses: null }
+  const measured = fitted.sheet && (await measureSheet(study, fitted.sheet))
   return { design, measured, bytes: fitted.gauges ? past.bytes : bytes }
 }
 

@@ -52,12 +52,17 @@ export interface FlagColumn {
   hasOthers?: boolean
 }
 
+/** It is false only for a table without flags, and reads no rows. */
+export function mayHaveFlags(text: string): boolean {
+  const head = text.slice(0, HEAD_BYTES)
+  return FLAG_COLUMN.test(head) || STATUS_COLUMN.test(head) || DOUBT.test(text)
+}
+
 /** Lists the unread columns of flags that mark some values differently from others. */
 export function listUnreadFlags(bytes: Uint8Array, parts: Past['parts']): FlagColumn[] {
   const plain = listPlain(parts)
   const text = plain.length > 0 ? tableText(bytes) : ''
-  const head = text.slice(0, HEAD_BYTES)
-  if (!FLAG_COLUMN.test(head) && !STATUS_COLUMN.test(head) && !DOUBT.test(text)) return []
+  if (!mayHaveFlags(text)) return []
   const { names: written = [], rows = [] } = readTable(text) ?? {}
   const names = written.map(name => name.trim())
   const bare = (name: string) => withoutBrackets(plainName(name))

@@ -8,6 +8,7 @@ import type { Dataset } from '@nexus/kit/observation'
 import { countDatedMonths } from '../backtest/history/dated-months.ts'
 import { readPlainDays } from '../backtest/history/plain-days.ts'
 import { checkRainUnit } from '../backtest/history/seasons.ts'
+import { blameOtherDigits, refuseUnreadCells } from '../backtest/history/unread-cells.ts'
 import { hasNewerReader } from './model-version.ts'
 import { withoutOffSeason } from './off-season.ts'
 import { forStation, listReaders, SERIES, TABLE, type Table } from './readers.ts'
@@ -37,13 +38,16 @@ export async function readVariable(
   variable: Variable,
 ): Promise<ReadVariable> {
   const source = catalogue.source(VARIABLES)
+  async function readWith(reader: Reader) {
+    const { options } = variablesSource({ [name]: { ...reader, dataset: 'history' } })
+    const asked = { source, options, inputs: [{ name: `${name}.txt`, bytes: table.bytes }] }
+    const { dataset, read } = (table.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
+    return { dataset, understood: read.map(one => one.understood).join('; ') }
+  }
   const errors: NexusError[] = []
   for (const reader of await listReaders(catalogue, table, name, variable))
     try {
-      const { options } = variablesSource({ [name]: { ...reader, dataset: 'history' } })
-      const asked = { source, options, inputs: [{ name: `${name}.txt`, bytes: table.bytes }] }
-      const { dataset, read } = (table.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
-      const understood = read.map(one => one.understood).join('; ')
+      const { dataset, understood } = await readWith(reader)
       if (reader.adapter === TABLE && variable.quantity === 'rain') checkRainUnit(dataset, understood, reader.options)
       if (isExactReader(source)) requirePlausibleUnit({ name, dataset, understood }, variable)
       const counted =
@@ -51,11 +55,20 @@ export async function readVariable(
       const shown = isExactReader(source) && variable.quantity !== 'rain' ? withoutOffSeason(counted, dataset) : counted
       if (!table.isLive && hasNewerReader({ sources: { [VARIABLES]: source.version } }))
         refuseUnclearMark(name, understood)
+      await refuseUnreadCells(name, table.refusedCells ?? 'none', {
+        bytes: table.bytes,
+        understood,
+        async readAgain(codes) {
+          const missing = [reader.options['missing'] ?? [], codes].flat().join()
+          return (await readWith({ ...reader, options: { ...reader.options, missing } })).understood
+        },
+      })
       const pinned = pinDecimalMark(pinUnit(reader, understood), understood)
       return { dataset, understood: shown, reader: forStation(pinned, table, variable) }
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
       const { code } = error
+      blameOtherDigits(name, error)
       // NOAA's 41 can be °F or tenths of °C, whichever unit the index uses.
       if (isExactReader(source) && code === 'ambiguous-unit' && variable.unit)
         throw withAdvice(

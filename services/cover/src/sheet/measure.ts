@@ -13,6 +13,7 @@ import { fileName } from '../backtest/history/file-name.ts'
 import { inspectData } from '../backtest/history/inspect.ts'
 import { findVariableColumns, toReadings } from '../backtest/history/rain-columns.ts'
 import { measureRain } from '../backtest/history/rain-scale.ts'
+import { chooseRefusedCells } from '../backtest/history/unread-cells.ts'
 import type { Measured } from '../backtest/measured.ts'
 import { NO_MEMO } from '../backtest/memo.ts'
 import type { FallbackResult } from '../backtest/report.ts'
@@ -55,6 +56,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
     design.fallback,
     design.written.tables,
     versions,
+    chooseRefusedCells(study),
   ]
   const past = await memo(['past', design.fallback && design.name, key], () => readPast(study, catalogue, sheet))
   // Of many stations, the rows are never built.

@@ -7,6 +7,7 @@ import { plainName } from '@nexus/kit/tables/dialect'
 import { joinVariables } from '../backtest/history/rain-columns.ts'
 import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
 import { type StationTable, tableBytes } from '../backtest/history/stations.ts'
+import { chooseRefusedCells } from '../backtest/history/unread-cells.ts'
 import type { History, Study } from '../backtest/study.ts'
 import type { Fallback } from '../design/design.ts'
 import { type ReadVariable, readVariable, type Table } from './history.ts'
@@ -38,7 +39,9 @@ export async function readPast(study: Study, catalogue: Catalogue, { variables }
   const { tables = {} } = design.written
   const station = study.station === undefined ? undefined : { name: study.station, column: study.stationColumn ?? null }
   const isOneOfMany = station !== undefined && study.sealedReaderOnly !== true
-  const table: Table = { file, bytes, format: design.adapter, settings: design.settings, station, isOneOfMany }
+  const refusedCells = chooseRefusedCells(study)
+  const { adapter: format, settings } = design
+  const table: Table = { file, bytes, format, settings, station, isOneOfMany, refusedCells }
   const gauges =
     design.gauges && findSetting(design, 'station') === null
       ? [...(await stationTables(study)).values()].filter(({ column }) => column !== null)
@@ -52,7 +55,7 @@ export async function readPast(study: Study, catalogue: Catalogue, { variables }
       tableHashes[name] = history.historyHash
       parts.push({
         name,
-        ...(await readVariable(catalogue, { ...history, format: null, settings: [] }, name, variable)),
+        ...(await readVariable(catalogue, { ...history, format: null, settings: [], refusedCells }, name, variable)),
       })
       continue
     }
@@ -125,6 +128,7 @@ async function readFallback(study: Study, catalogue: Catalogue, variables: Sheet
     format: null,
     settings,
     station,
+    refusedCells: chooseRefusedCells(study),
   }
   const parts = []
   let lacking: unknown

@@ -6,6 +6,7 @@ import { isExactReader } from '@nexus/evidence/packs/reader-faults'
 import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
 import { defaultQuantity, QUANTITIES } from '../../../../oracles/sources/variables/v2/quantities.ts'
 import { detectAdapter } from '../backtest/history/seasons.ts'
+import type { RefusedCells } from '../backtest/history/unread-cells.ts'
 import { usualBounds } from './bounds.ts'
 import { lookUp } from './language.ts'
 import { hasNewerReader } from './model-version.ts'
@@ -24,6 +25,8 @@ export interface Table {
   isOneOfMany?: boolean
   /** It is watched, so one unclear row must not stop its reading. */
   isLive?: boolean
+  /** Left out, a few cells that cannot be read are gaps, as they are for operators. */
+  refusedCells?: RefusedCells
 }
 
 export const [SERIES, TABLE] = ['series', 'csv']

@@ -23,7 +23,7 @@ import { overPlaces, removeCheckpoints, resumable } from '../many-places.ts'
 import { type BacktestInput, coverOptions, type PriceInput } from './options.ts'
 import { readOutlines } from './outlines.ts'
 import { backtestDocument, backtestText, placesSummary, placesText, pricesText, priceText } from './print.ts'
-import { readStudy } from './study.ts'
+import { askForStudy } from './study.ts'
 import { prepareWorkbook } from './workbook.ts'
 import { writeOutputs } from './write.ts'
 
@@ -31,7 +31,7 @@ export async function backtest(input: BacktestInput): Promise<void> {
   const { file, settings = [], out: folder = null, overwrite = false, json = false, retain = null } = input
   if (input.upgrade) await (await import('../design/upgrade.ts')).upgradeDesigns([file])
   const study = choosePrice(
-    await readStudy(file, settings, input, input),
+    await askForStudy(file, settings, input, input),
     input,
     folder !== null || input.year !== undefined,
   )
@@ -80,7 +80,7 @@ export async function backtest(input: BacktestInput): Promise<void> {
 
 export async function price(input: PriceInput): Promise<void> {
   const { file, settings = [], add, json = false } = input
-  const { design, ...history } = choosePrice(await readStudy(file, settings, input), input, true)
+  const { design, ...history } = choosePrice(await askForStudy(file, settings, input, {}), input, true)
   const loadings = [...design.loadings, ...add.map(text => parseLoading(text, design.limit))]
   const study = { ...history, design: { ...design, loadings } }
   if (input.overwrite && input.workbook === undefined)

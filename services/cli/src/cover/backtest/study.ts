@@ -8,11 +8,15 @@ import { loadStudy } from '@nexus/cover/backtest/node/load-study'
 import type { Study } from '@nexus/cover/backtest/study'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { type Design, isDesign } from '@nexus/cover/design/design'
+import { NO_QUESTIONS } from '@nexus/cover/design/questions'
+import { RAIN } from '@nexus/cover/design/schema'
 import { fixedPhase } from '@nexus/cover/design/starts'
 import { readPayouts } from '@nexus/cover/sheet/amounts'
-import { readWritten } from '@nexus/cover/sheet/fit-history'
+import { listSheetSettings, readWritten } from '@nexus/cover/sheet/fit-history'
 import { applyTemplate } from '@nexus/cover/sheet/from-template'
 import { isExpression } from '@nexus/cover/sheet/schema'
+import { isSimpleModel } from '@nexus/cover/sheet/simple-models'
+import { askAboutTable } from '@nexus/cover/sheet/table-questions'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
@@ -20,6 +24,7 @@ import { toUtf8 } from '@nexus/kit/tables/table-text'
 import { decodeText } from '@nexus/kit/tables/text'
 import { flagName } from '../../shared/define.ts'
 import { readBytes } from '../../shared/files.ts'
+import { terminalQuestions } from '../../shared/questions.ts'
 import { type CoverOptions, coverOptions, type LossesOptions } from './options.ts'
 
 /** Reads a design with the history that it names, or a history whose cover is in the options. */
@@ -28,6 +33,7 @@ export async function readStudy(
   words: readonly string[],
   options: CoverOptions,
   losses: LossesOptions = {},
+  questions = NO_QUESTIONS,
 ): Promise<Study> {
   const more = words.filter(text => !text.includes('=') && existsSync(text))
   const settings = words.filter(text => !more.includes(text))
@@ -35,13 +41,14 @@ export async function readStudy(
   const text = designTextOrEmpty(file, history.bytes)
   if (!isDesign(text, file)) {
     const catalogue = loadCatalogue()
-    const design = designFromOptions(file, settings, options, catalogue)
+    const first = designFromOptions(file, settings, options, catalogue)
+    const study = { ...history, host: nodeHost, catalogue, design: first, isNew: true, losses: null }
+    const answers = Object.entries(await askAboutTable(study, questions))
+    const others = settings.filter(text => !answers.some(([name]) => text.startsWith(`${name}=`)))
+    const design = designFromOptions(file, [...others, ...answers.map(pair => pair.join('='))], options, catalogue)
     return {
-      ...history,
-      host: nodeHost,
-      catalogue,
-      design,
-      isNew: true,
+      ...study,
+      design: withSheetSettings(design, catalogue),
       losses: await readLossesFile(losses, design.limit),
     }
   }
@@ -55,6 +62,24 @@ export async function readStudy(
     )
   const study = await loadStudy(text, file)
   return { ...study, losses: await readLossesFile(losses, study.design.limit) }
+}
+
+/** As `readStudy`. A terminal is asked what the table leaves in doubt. */
+export function askForStudy(
+  file: string,
+  words: readonly string[],
+  options: CoverOptions,
+  losses: LossesOptions,
+): Promise<Study> {
+  const questions = terminalQuestions(process.stdin, process.stderr)
+  return readStudy(file, words, options, losses, questions).finally(() => questions.close())
+}
+
+/** A simple model's reader knows no flags or weeks, so with such a setting the cover becomes a term sheet. */
+function withSheetSettings(design: Design, catalogue: Catalogue): Design {
+  const { written, sheet, maxMissingDays } = design
+  if (sheet || !isSimpleModel(`${written.index ?? RAIN}`) || listSheetSettings(written).length === 0) return design
+  return { ...readWritten(catalogue, { ...written, gaps: { maxFilled: maxMissingDays } }), file: null }
 }
 
 /** @throws NexusError `usage` if the file has measurements instead */

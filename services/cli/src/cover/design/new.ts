@@ -5,7 +5,8 @@ import { readBadYears } from '@nexus/cover/backtest/losses'
 import { moneyText, parseMoney } from '@nexus/cover/backtest/money'
 import { readHistoryFiles } from '@nexus/cover/backtest/node/history-files'
 import { nodeHost } from '@nexus/cover/backtest/node/host'
-import { designSources } from '@nexus/cover/backtest/node/load-study'
+import { designSources, loadStudy } from '@nexus/cover/backtest/node/load-study'
+import { backtestSinglePlace } from '@nexus/cover/backtest/run'
 import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
 import { NEW_DESIGN } from '@nexus/cover/design/defaults'
 import { describeIndex } from '@nexus/cover/design/describe-index'
@@ -28,6 +29,7 @@ import { designVersions } from '@nexus/cover/design/versions'
 import { designText } from '@nexus/cover/design/write'
 import { gridSources } from '@nexus/cover/grid/products'
 import { withDesignPack } from '@nexus/cover/marketplace/design'
+import { CHANCE_TREND, withoutChanceTrend } from '@nexus/cover/pricing/chance-trend'
 import { fitToHistory, listSheetSettings, SHEET_SETTINGS } from '@nexus/cover/sheet/fit-history'
 import { fitSeries } from '@nexus/cover/sheet/fit-series'
 import { applyTemplate, listSheetVariables } from '@nexus/cover/sheet/from-template'
@@ -39,7 +41,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { writeFileDurably } from '@nexus/kit/durable'
-import { inputError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { toUtf8 } from '@nexus/kit/tables/table-text'
 import { requireAbsent } from '../../shared/files.ts'
@@ -87,13 +89,14 @@ export async function newDesign(file: string, settings: readonly string[], given
     const drafted = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
     // A pack's author has chosen its model.
     const own = ofPack && !ofPack.template.design ? drafted : await fitted({ ...drafted, ...ofPack?.design }, asked)
-    const design = {
+    const whole = {
       ...own,
       ...draftPublishers(own),
       ...ofPack?.design,
       ...NEW_DESIGN,
       versions: own.versions ?? designVersions(catalogue, own),
     }
+    const design = await checkTrend(whole, asked)
     if (ofPack)
       notes.push(
         `The pack's author gets ${ofPack.authorPercent} % of each premium`,
@@ -113,6 +116,20 @@ export async function newDesign(file: string, settings: readonly string[], given
     )
   } finally {
     questions.close()
+  }
+}
+
+/** Prices a design of one place. Several places share their trends, which makes one by chance rare. */
+async function checkTrend(design: WrittenDesign, { file, catalogue, notes }: Asked): Promise<WrittenDesign> {
+  if (design.places !== undefined || !existsSync(resolve(dirname(file), `${design.station}`))) return design
+  try {
+    const report = await backtestSinglePlace(await loadStudy(designText(design), file, catalogue))
+    const checked = withoutChanceTrend(design, report ? [report] : [])
+    if (checked !== design) notes.push(CHANCE_TREND)
+    return checked
+  } catch (error) {
+    if (error instanceof NexusError && error.exitCode === ExitCode.input) return design // its back-test reports that
+    throw error
   }
 }
 
