@@ -48,6 +48,24 @@ const HEADLINES = [
     'anchor by Chainlink OCR2Base, n = 7',
   ],
   [
+    'Put a second report into the same transaction',
+    'anchor with history, each further report in a batch of 2, n = 7',
+    'the same, with a transaction for each report',
+    'anchor by Chainlink OCR2Base, n = 7',
+  ],
+  [
+    'Put each further report into a transaction of three',
+    'anchor with history, each further report in a batch of 3, n = 7',
+    'the same',
+    'anchor by Chainlink OCR2Base, n = 7',
+  ],
+  [
+    'Put each further report into a transaction of eight',
+    'anchor with history, each further report in a batch of 8, n = 7',
+    'the same',
+    'anchor by Chainlink OCR2Base, n = 7',
+  ],
+  [
     'Slash an operator, with the proof',
     'evidence bonds: slash one signer of a misstatement',
     "Symbiotic's instant slasher, which checks no proof",

@@ -243,7 +243,7 @@ describe('the pages of pools and their covers', () => {
     await open(`/cover/${opened.coverId}?amount=60000`, depositor.privateKey)
     await says('Plan for early action: 1 if “flood-likely” holds')
     await press('Continue with Test Wallet')
-    await says('could make all plans together pay 60,000 nxUSD. The operators who sign it would lose 0 nxUSD.')
+    await says('could make all plans together pay 60,000 nxUSD. The bonds of the operators who sign it hold 0 nxUSD.')
     expect(sent()).to.equal(0)
   })
 

@@ -26,7 +26,7 @@ export function Findings({ findings }: { findings: readonly Finding[] }) {
       code !== 'cheap-to-block' &&
       code !== 'underpriced' && (
         <p key={code} role={severity === 'error' ? 'note' : undefined}>
-          {say(`sale.${code}`)}
+          {say(`sale.${code === 'bonds-sponsored' ? 'plans-exceed-bonds' : code}`)}
         </p>
       ),
   )

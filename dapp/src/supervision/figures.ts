@@ -11,6 +11,7 @@ const groupOfTable: Partial<Record<Figure['table'], Group>> = {
   pools: 'capital',
   covers: 'capital',
   disputes: 'evidence',
+  bonds: 'evidence',
   complaints: 'complaints',
 }
 

@@ -1,12 +1,16 @@
+import { MULTICALL3_ACCOUNT } from '@nexus/runtime/localchain/multicall3-code'
+import { toBatch } from '@nexus/runtime/sender/batches'
 import { expect } from 'chai'
 import { AbiCoder, keccak256, ZeroHash } from 'ethers'
+import type { Hex } from 'viem'
 import type { WindowRegistry } from '../../../types/ethers-contracts/index.ts'
-import { recordGas } from '../gas/ledger.ts'
+import { readLedger, recordGas } from '../gas/ledger.ts'
 import {
   anchor,
   attest,
   DAY,
   deploy,
+  ethers,
   hash,
   keyHashesOf,
   networkHelpers,
@@ -90,6 +94,42 @@ describe('Gas of anchoring with a history', () => {
     recordGas('anchor with history, first pack of a window, n = 7', first?.gasUsed ?? 0n, 112_000n)
     const second = await (await anchor(w, { ...another, sequence: 9, aepRoot: hash('again') })).wait()
     recordGas('anchor with history, another pack of a window, n = 7', second?.gasUsed ?? 0n, 95_000n)
+  })
+
+  it('is at most 0.85 times that of OCR2 for each further report in a batch of three or more', async () => {
+    const w = await networkHelpers.loadFixture(sevenWithHistory)
+    await networkHelpers.setCode(...MULTICALL3_ACCOUNT)
+    const [relayer = expect.fail('no account')] = await ethers.getSigners()
+    let feeds = 0
+    /** Each report is the second of a feed of its own. One alone goes straight to the registry. */
+    async function measure(count: number): Promise<bigint> {
+      const calls = []
+      for (let n = 0; n < count; n++) {
+        const first = { ...w.report, feedId: hash(`feed ${++feeds}`), aepRoot: hash(`first of ${feeds}`) }
+        await anchor(w, first)
+        const { feedId, aepId, receiptsRoot, header, signatures } = attest(w, nextOf(first))
+        const data = w.registry.interface.encodeFunctionData('anchor', [
+          feedId,
+          aepId,
+          receiptsRoot,
+          header,
+          signatures,
+        ])
+        calls.push({ to: w.registry.target as Hex, data: data as Hex })
+      }
+      const { to, data } = calls.length === 1 && calls[0] ? calls[0] : toBatch(calls)
+      const receipt = await (await relayer.sendTransaction({ to, data })).wait()
+      expect(receipt?.logs, 'two events for each report').to.have.length(2 * count)
+      return receipt?.gasUsed ?? 0n
+    }
+    const limit = (BigInt(readLedger()['anchor by Chainlink OCR2Base, n = 7']?.gasUsed ?? 106_230) * 85n) / 100n
+    const alone = await measure(1)
+    for (const count of [2, 3, 8]) {
+      const further = ((await measure(count)) - alone) / BigInt(count - 1)
+      // In a batch of two, one report bears all the fixed cost of Multicall3.
+      const max = count === 2 ? 95_000n : limit
+      recordGas(`anchor with history, each further report in a batch of ${count}, n = 7`, further, max)
+    }
   })
 })
 

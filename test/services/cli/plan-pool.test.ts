@@ -104,7 +104,7 @@ describe('a plan on chain (long)', () => {
     await buy(donor, 0, '1000 nxUSD')
     const tooMuch = await buy(donor, 1, '59000 nxUSD')
     expect([tooMuch.status, tooMuch.error().code]).to.deep.equal([3, 'plans-exceed-bonds'])
-    expect(tooMuch.error().message).to.include('plans pay 60000 nxUSD').and.include('would lose 50000 nxUSD')
+    expect(tooMuch.error().message).to.include('plans pay 60000 nxUSD').and.include('who sign hold 50000 nxUSD')
     expect((await buy(donor, 1, '49000 nxUSD')).status).to.equal(0)
     const beyond = await buy(donor, 1, '1000 nxUSD', '--beyond-bonds')
     expect(beyond.error().details.reason, 'the contract has the limit too').to.equal('Pools_SoldOut')

@@ -276,8 +276,10 @@ describe('pools with fixed offers', () => {
       'time to pay at most': '13',
       ...{ disputes: '0', 'false evidence': '0' },
       ...{ complaints: '0', 'complaints upheld': '0', 'complaints open': '0', 'wrong payments': '0' },
+      'quorum loses': '50000', // five of seven operators, who paid their own bonds
+      'quorum moves': '2000',
     })
-    expect(await world.read('report', 'verify', folder)).to.include('all 14 figures follow from the chain')
+    expect(await world.read('report', 'verify', folder)).to.include('all 16 figures follow from the chain')
 
     const page = readFileSync(`${folder}/report.html`, 'utf8')
     writeFileSync(`${folder}/report.html`, page.replace('>250.5 nxUSD<', '>950.5 nxUSD<'))

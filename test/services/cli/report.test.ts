@@ -58,6 +58,13 @@ describe('nexus report (long)', () => {
       const verified = await nexus(['report', 'verify', folder, ...on])
       expect(verified.status, verified.stderr).to.equal(0)
 
+      // So does a supervisor's report from before it had the bonds.
+      const request = { audience: 'supervisor', period: report.period, pools: null, pages: null } as const
+      const earlier = await makeReport(network, { ...request, withBonds: false })
+      expect(JSON.stringify(earlier)).not.to.match(/quorum|bonds/)
+      await writeFile(path.join(folder, 'report.json'), JSON.stringify(earlier))
+      expect((await nexus(['report', 'verify', folder, ...on])).status).to.equal(0)
+
       const supervisor = await figures('supervisor')
       expect(supervisor).to.include({ disputes: 2, 'false evidence': 2, complaints: 2, 'complaints upheld': 1 })
       expect(await figures('climate')).to.include({ 'climate payouts': 267_000, 'climate premiums': 23_500 })

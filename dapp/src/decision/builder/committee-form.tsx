@@ -94,11 +94,12 @@ function Candidates({ label, candidates }: { label: string; candidates: readonly
   return (
     <fieldset>
       <legend>{label}</legend>
-      {candidates.map(({ operator, isMember, isAtFault, untrusted }) => (
+      {candidates.map(({ operator, isMember, isAtFault, isIdle, untrusted }) => (
         <label key={operator}>
-          <input type="checkbox" name="members" value={operator} defaultChecked={isMember && !isAtFault} />
+          <input type="checkbox" name="members" value={operator} defaultChecked={isMember && !isAtFault && !isIdle} />
           <span className="candidate">
             <Who isFull address={operator} /> {isAtFault && <Badge tone="bad">{say('form.at-fault')}</Badge>}
+            {isIdle && <Badge tone="bad">{say('form.idle')}</Badge>}
             {untrusted && (
               <small>{say('form.claim', { name: printable(untrusted.organisation), url: untrusted.url })}</small>
             )}

@@ -62,9 +62,20 @@ export const stakes = query({
   text: report => (report.stakes.length === 0 ? 'no committee is in force' : reportText(report)),
 })
 
-function warningText({ winAssets, loseAssets }: Stake, { otherAssets }: Exposure, asset: Asset): string {
+function warningText(
+  { winAssets, loseAssets, sponsoredAssets }: Stake,
+  { otherAssets }: Exposure,
+  asset: Asset,
+): string {
   const what = otherAssets > 0n ? 'covers and other contracts' : 'covers'
-  return `${what} of ${amountText(winAssets, asset)} rest on ${amountText(loseAssets, asset)} of bonds. Only disputes stop a quorum that lies: have several people run a relayer with \`disputes\`, raise the bonds, or sell less`
+  const [sponsored, remedy] =
+    sponsoredAssets > 0n
+      ? [
+          `, without ${amountText(sponsoredAssets, asset)} that other accounts paid`,
+          'let operators pay their own bonds',
+        ]
+      : ['', 'raise the bonds']
+  return `${what} of ${amountText(winAssets, asset)} rest on ${amountText(loseAssets, asset)} of bonds${sponsored}. Only disputes stop a quorum that lies: have several people run a relayer with \`disputes\`, ${remedy}, or sell less`
 }
 
 const listUnknown = (feeds: readonly SecuredFeed[]) => feeds.filter(({ securedAssets }) => securedAssets === null)
@@ -104,14 +115,15 @@ function reportText({ asset, operators, quorum, stakes: all, tokens, feeds: repe
   const unknown = listUnknown(repeating).length > 0 ? ' and an unknown amount on feeds' : ''
   const more = `${others.length > 0 ? ` and ${insuredText(others)}` : ''}${unknown}`
   const money = (assets: bigint) => amountText(assets, asset)
-  const lines = all.map(({ liars, can, winAssets, loseAssets, loseLaterAssets }): Row => {
+  const lines = all.map(({ liars, can, winAssets, loseAssets, sponsoredAssets, loseLaterAssets }): Row => {
     const effect = {
       nothing: 'can do nothing',
       delay: 'can hold up evidence; covers wait',
       lie: `can win up to ${money(winAssets)}${more} if nobody disputes in time`,
     }[can]
     const later = loseLaterAssets > 0n ? `, and ${money(loseLaterAssets)} of fees a year` : ''
-    return [`${liars} ${liars === 1 ? 'liar' : 'liars'}`, `${effect}; lose ${money(loseAssets)}${later}`]
+    const sponsored = sponsoredAssets > 0n ? `; those who paid their bonds lose ${money(sponsoredAssets)}` : ''
+    return [`${liars} ${liars === 1 ? 'liar' : 'liars'}`, `${effect}; lose ${money(loseAssets)}${later}${sponsored}`]
   })
   const title = `What false evidence can win and cost: ${operators} operators, ${quorum} must sign`
   const feeds = tokens.flatMap(feedRows)

@@ -58,7 +58,7 @@ export function command(): Command {
     group('Make reports whose numbers anybody can compute again from the chain, and check them', {
       supervisor: reportFor(
         'supervisor',
-        'Report capital, covers in force, the largest possible loss, payouts, disputes and complaints',
+        "Report capital, covers in force, the largest possible loss, the operators' bonds, payouts, disputes and complaints",
       ),
       donor: action({
         description: 'Report where money in pools went: to how many people, why, and how fast',
@@ -185,6 +185,7 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
         pages,
         version,
         absent: stated.absent ?? [],
+        withBonds: stated.bonds !== undefined,
         withRails: stated.rails !== undefined,
         readAccounts: stated.accounts && accountsReaderFor(stated),
         cards: stated.control?.cards,

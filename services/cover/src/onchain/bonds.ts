@@ -2,9 +2,50 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import type { Address } from 'viem'
+import { min } from '@nexus/kit/bigint'
+import { type Address, isAddressEqual } from 'viem'
 
-/** The least that operators lose if they sign false evidence now. Null: they have no bonds. */
+/** As in BondState. */
+const POSTED = 1
+
+/**
+ * Whether a bond is its operator's own loss. A bond returns to its payer, so a liar loses nothing with one that another account paid.
+ * The chain cannot tell an operator's second wallet from a sponsor's, so neither counts.
+ */
+export const isOwnBond = ({ operator, payer }: { operator: Address; payer: Address }): boolean =>
+  isAddressEqual(operator, payer)
+
+/** How many of these bonds so many liars hold at the least: the members without one may all be among them. */
+export const countLiarsBonds = (liars: number, operators: number, bonds: number): number =>
+  Math.max(0, liars - (operators - bonds))
+
+/** The least that operators lose of their own money if they sign false evidence now. Null: they have no bonds. */
+export async function readQuorumLoss(network: Readable): Promise<{ asset: Address; assets: bigint } | null> {
+  const { client, manifest } = network
+  const slashable = await quorumOfBonds(network)
+  if (!slashable || slashable.assets === 0n || !manifest.operatorBonds) return slashable
+  const bonds = { address: manifest.operatorBonds, abi: evidenceBondsAbi } as const
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  return withChainErrors(async () => {
+    const version = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
+    const [[operators, quorum], committeeId, each] = await Promise.all([
+      client.readContract({ ...registry, functionName: 'configuration', args: [version] }),
+      client.readContract({ ...bonds, functionName: 'committeeOf', args: [version] }),
+      client.readContract({ ...bonds, functionName: 'bondAssets' }),
+    ])
+    const areOwn = await Promise.all(
+      operators.map(async operator => {
+        const call = { ...bonds, functionName: 'bondOf', args: [committeeId, operator] } as const
+        const { state, payer } = await client.readContract(call)
+        return state === POSTED && isOwnBond({ operator, payer })
+      }),
+    )
+    const count = countLiarsBonds(quorum, operators.length, areOwn.filter(Boolean).length)
+    return { asset: slashable.asset, assets: min(slashable.assets, BigInt(count) * each) }
+  })
+}
+
+/** The least that can be slashed for false evidence that is signed now, whoever paid it. Null: operators have no bonds. */
 export async function quorumOfBonds({
   client,
   manifest,

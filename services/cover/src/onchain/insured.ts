@@ -5,7 +5,7 @@ import { unlessRefused } from '@nexus/actions/unless-refused'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { sum } from '@nexus/kit/bigint'
 import { isAddressEqual } from 'viem'
-import { quorumOfBonds } from './bonds.ts'
+import { readQuorumLoss } from './bonds.ts'
 import { coverAt, coverIdsOf, coverPoolsOf, openedPools, viewOfferPool } from './pools/read.ts'
 import { coverStatuses } from './pools/settle.ts'
 
@@ -13,13 +13,13 @@ export interface Resting {
   asset: Asset
   /** The highest amount that open policies and covers can pay. */
   coverAssets: bigint
-  /** The least that operators lose if they sign false evidence. */
+  /** The least that operators lose of their own money if they sign false evidence. */
   bondAssets: bigint
 }
 
 /** The covers that rest on the bonds of operators, if they can pay more than these bonds. Null otherwise, and where operators have no bonds. */
 export async function beyondBonds(network: Readable): Promise<Resting | null> {
-  const bonds = await quorumOfBonds(network)
+  const bonds = await readQuorumLoss(network)
   if (!bonds) return null
   const asset = await assetAt(network, bonds.asset)
   const coverAssets = await coverAssetsOf(network, asset)

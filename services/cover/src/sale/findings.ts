@@ -14,6 +14,7 @@ export type FindingCode =
   | 'pack-suspended'
   | 'author-unpaid'
   | 'plans-exceed-bonds'
+  | 'bonds-sponsored'
   | 'not-measured'
   | 'feed-capped'
   | 'never-pays'
@@ -69,6 +70,7 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
     summary: 'it cannot be checked now whether operators measure it',
   },
   'measurement-unknown': { severity: 'warning', summary: 'too few operators have stated whether they measure it' },
+  'bonds-sponsored': { severity: 'warning', summary: 'others paid the bonds that its operators would lose by a lie' },
   'one-signer': { severity: 'warning', summary: 'one key signs for half or more of its gauges' },
   'cheap-to-block': { severity: 'warning', summary: 'a stranger can buy all of it, and cancel for little or nothing' },
   underpriced: { severity: 'error', summary: 'it is priced below its expected loss' },

@@ -9,7 +9,9 @@ import type { PackRecord } from './state.ts'
 
 export type { GatherDeps, GatherOutcome }
 
-export const anchorKey = (aepId: Hex) => `anchor:${aepId}`
+const ANCHOR_PREFIX = 'anchor:'
+export const anchorKey = (aepId: Hex) => `${ANCHOR_PREFIX}${aepId}`
+export const isAnchorKey = (key: string): boolean => key.startsWith(ANCHOR_PREFIX)
 
 /**
  * One attempt to bring a quorum together for an accepted pack and to have it anchored. Safe to repeat, which asks only those who owe an

@@ -21,6 +21,7 @@ import { watchGaps } from './disputes/gaps.ts'
 import { openLedger } from './disputes/ledger.ts'
 import { createDisputeLoop } from './disputes/wiring.ts'
 import { type GatherDeps, gather } from './gather.ts'
+import { idleCheck } from './idle-check.ts'
 import { receivePack, tryReceivePack } from './intake.ts'
 import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
@@ -51,6 +52,9 @@ const INDEX_EVERY_MS = 5_000
 /** After a source that forgets has failed. */
 const COLLECT_AGAIN_MS = 600_000
 
+/** A signed report waits at most this long for others that are being signed, to share their transaction. */
+const BATCH_WAIT_MS = 1_000
+
 /** Starts what the relayer does by itself, until the lifecycle ends. */
 export function startLoops(parts: Parts): void {
   const { config, identity, instruments, loops, sender, state, store, registry, peers, intake, s3, repairs } = parts
@@ -78,7 +82,7 @@ export function startLoops(parts: Parts): void {
   })
   const gas = gasCheck(parts.chain, account.address, { cost: ANCHOR, readBalance: () => balance ?? askBalance() })
   const quorum = quorumCheck({ operator: identity.operator, registry, peers }, config.chain.registry)
-  life.add('checks', startChecks([signerCheck(account), gas, quorum]).close)
+  life.add('checks', startChecks([signerCheck(account), gas, quorum, idleCheck(parts)]).close)
   add('send', config.chain.pollMs, async () => {
     const pauseMs = await sender.step()
     if (pauseMs !== undefined) loops.chain?.wake()
@@ -283,11 +287,19 @@ function leaderOf(parts: Parts): ReturnType<typeof createLeader> {
   const { config, identity, state, store, registry, sender, peers, domain, ownReceipt, onStep } = parts
   const { clock, log, operator, privateKey } = identity
   const offered = new Map<string, number>()
+  let gathering = 0
+  const wakeSender = () => parts.loops.send?.wake()
   const gatherDeps: GatherDeps = {
     clock,
     log,
     state,
-    sender,
+    sender: {
+      submit(call) {
+        parts.queueCall(call)
+        if (gathering > 1) void clock.sleep(BATCH_WAIT_MS, identity.life.signal).then(wakeSender)
+        else wakeSender()
+      },
+    },
     domain,
     operator,
     privateKey,
@@ -317,7 +329,14 @@ function leaderOf(parts: Parts): ReturnType<typeof createLeader> {
     isDown: leader => peers.get(leader)?.isDown?.() ?? false,
     answers: async leader => (await peers.get(leader)?.answers?.()) ?? false,
     hasReceipt: (aepId, version, one) => state.receiptOf(aepId, version, one) !== undefined,
-    gather: (pack, configuration) => gather(gatherDeps, pack, configuration),
+    async gather(pack, configuration) {
+      gathering++
+      try {
+        return await gather(gatherDeps, pack, configuration)
+      } finally {
+        gathering--
+      }
+    },
     onGathered: aepId => onStep('anchor-gathered', aepId),
   })
 }

@@ -34,6 +34,7 @@ import { stationReader } from '../stations/records/reader.ts'
 import type { RelayerConfig } from './config.ts'
 import { contradictions } from './contradictions.ts'
 import type { DecideStep } from './decide.ts'
+import { isAnchorKey } from './gather.ts'
 import { openHeldRecords } from './held-records.ts'
 import { createInstruments } from './instruments.ts'
 import type { IntakeDeps } from './intake.ts'
@@ -150,6 +151,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     log,
     config: config.transactions,
     errors: [...evidenceRegistryAbi, ...disputeBondAbi, ...evidenceBondsAbi],
+    mayBatch: isAnchorKey,
     onStep,
   })
   const peers = createPeers(transport, operator, config.peers, {
@@ -231,6 +233,8 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
         loops.send?.wake()
       },
     } satisfies Sender,
+    /** Queues a call, and leaves it to the caller to wake the loop that sends. */
+    queueCall: sender.submit,
     peers,
     intake,
     scope,

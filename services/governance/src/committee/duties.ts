@@ -3,7 +3,10 @@
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { amountValue } from '@nexus/actions/message'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
+import { MIN_OPERATORS } from '@nexus/runtime/network/committee'
+import { mayHaveIdle, readIdleOperators } from '@nexus/staking/committee/idle'
 import {
   type BondLedger,
   findCommittees,
@@ -18,11 +21,13 @@ import { seatsOf } from '../nvm/own-seat.ts'
 import { readSeats } from '../seats.ts'
 import { announceCommittee, postBond, proposeCommittee } from './actions.ts'
 import type { ProposedCommittee } from './proposed.ts'
+import { readStartLimits } from './start.ts'
 
 export const committeeDutyKinds = {
   bond: { name: 'staking.bond', role: 'operator', action: postBond },
   announce: { name: 'staking.announce', role: 'seat', action: announceCommittee },
   succeed: { name: 'staking.succeed', role: 'seat', action: proposeCommittee, hasOwnForm: true },
+  replace: { name: 'staking.replace', role: 'seat', action: proposeCommittee, hasOwnForm: true },
 } as const satisfies Record<string, DutyKind>
 
 export const holdsSeat = async ({ chain, account }: DutyContext): Promise<boolean> =>
@@ -119,4 +124,31 @@ export async function findSuccessionDuties(context: DutyContext, ending: EndingC
       input: {},
     }),
   ]
+}
+
+/**
+ * Asks the seats to replace idle operators, unless a successor is announced. The prepared committee has the other members. It takes
+ * nobody new, because anyone can publish a card.
+ */
+export async function findReplacementDuties(context: DutyContext, ledger: BondLedger): Promise<Duty[]> {
+  const { chain, now } = context
+  // The last announcement is the committee in force once it has started.
+  const committee = ledger.committees.at(-1)
+  if (!committee || !mayHaveIdle(committee, now) || !(await holdsSeat(context))) return []
+  const idle = await readIdleOperators(chain, committee, now)
+  if (idle.length === 0) return []
+  const members = committee.operators.filter(member => !idle.some(({ operator }) => operator === member))
+  const start = Math.ceil((await readStartLimits(chain)).safe / DAY) * DAY
+  const reason = idle.map(({ operator, since }) => `${operator} has signed nothing since ${formatUtcSeconds(since)}.`)
+  return idle.map(({ operator, since }) => {
+    const values = { operator: { account: operator }, since: { at: since } }
+    return toDuty(committeeDutyKinds.replace, `${committee.version}:${operator}`, {
+      task: say(members.length < MIN_OPERATORS ? 'replaceWithNewTask' : 'replaceTask', values),
+      headline: say('replaceHead', values),
+      ifSilent: say('replaceSilent'),
+      deadline: null,
+      page: '#/decision/new/committee',
+      input: { members: members.join(' '), start: formatUtcSeconds(start), reason: reason.join(' ') },
+    })
+  })
 }

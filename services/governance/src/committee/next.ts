@@ -5,6 +5,7 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { committeeOf, MAX_OPERATORS, MIN_OPERATORS } from '@nexus/runtime/network/committee'
 import { readCards } from '@nexus/staking/committee/cards'
+import { readIdleOperators } from '@nexus/staking/committee/idle'
 import { readBondLedger, readCurrentVersion } from '@nexus/staking/operator-bonds/ledger'
 import { say } from '@nexus/staking/operator-bonds/messages'
 import { readLies } from '@nexus/staking/operator-bonds/signers'
@@ -22,6 +23,8 @@ export interface Candidate {
   isMember: boolean
   /** It signed evidence that is proved false or was declared a fault, or it lost a bond. */
   isAtFault: boolean
+  /** It is a member that has signed nothing for 30 days, and has missed its last three turns to send. */
+  isIdle: boolean
   /** What its card says. Nobody checks it. */
   untrusted: { organisation: string; url: string } | undefined
 }
@@ -46,17 +49,20 @@ export async function readCommitteeChoices(
   network: GovernedNetwork,
   given?: readonly unknown[],
 ): Promise<CommitteeChoices> {
-  const [ledger, current, cards, limits] = await Promise.all([
+  const [ledger, current, cards, limits, { timestamp }] = await Promise.all([
     readBondLedger(network),
     readCurrentVersion(network),
     readCards(network, given),
     readStartLimits(network),
+    network.client.getBlock(),
   ])
   const { committees, bonds } = ledger
   const atFault = new Set([
     ...(await readLies(network, ledger)).flatMap(({ signers }) => signers),
     ...bonds.filter(({ state }) => state === 'slashed').map(({ operator }) => operator),
   ])
+  const inForce = committees.find(({ version }) => version === current)
+  const idle = inForce ? await readIdleOperators(network, inForce, Number(timestamp)) : []
   const keysOf = (list: typeof committees) =>
     list.flatMap(({ operators, pqKeyHashes }) => operators.map((one, n) => [one, pqKeyHashes[n] ?? '0x'] as const))
   const members = new Map(keysOf(committees.filter(({ version }) => version === current)))
@@ -73,6 +79,7 @@ export async function readCommitteeChoices(
       pqPublicKeyHash,
       isMember: members.has(operator),
       isAtFault: atFault.has(operator),
+      isIdle: idle.some(one => one.operator === operator),
       untrusted: card && { organisation: card.organisation, url: card.url },
     }
   })

@@ -20,6 +20,7 @@ import {
   findAnnounceDuties,
   findBondDuties,
   findEndingCommittee,
+  findReplacementDuties,
   findSuccessionDuties,
   holdsSeat,
 } from './duties.ts'
@@ -42,6 +43,9 @@ async function findCommitteeDuties(context: DutyContext, ledger: BondLedger): Pr
     readItem('the committees to announce', () => findAnnounceDuties(context, proposed)),
     readItem('the bonds that are free', () => findFreeBonds(context, ledger, awaited)),
     unsucceeded && readItem('the next committee', () => findSuccessionDuties(context, unsucceeded)),
+    proposed.length === 0 && !ending
+      ? readItem('the idle operators', () => findReplacementDuties(context, ledger))
+      : undefined,
     unsucceeded?.isClosed === false
       ? readItem('the notice of the committee', async () =>
           findNoticeDuties(context, ledger, unsucceeded, await readBondTerms(chain)),

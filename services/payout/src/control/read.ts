@@ -38,7 +38,7 @@ export interface Control {
   arbiters: number
 }
 
-async function readCommittee({ client, manifest }: Readable, range: Range, timestamp: bigint) {
+export async function readCommittee({ client, manifest }: Readable, range: Range, timestamp: bigint) {
   const events = await readEvents(client, { ...range, address: manifest.registry, abi: committeeAbi })
   // The last announcement of a version counts.
   const versions = new Map(events.map(({ args }) => [args.configVersion, args]))

@@ -24,7 +24,8 @@ const accountColumns: Partial<Record<System, readonly string[]>> = {
   ],
 }
 
-const systemOf = ({ table }: Figure): System => (table === 'disputes' || table === 'complaints' ? 'oracle' : 'covers')
+const systemOf = ({ table }: Figure): System =>
+  ['disputes', 'complaints', 'bonds'].includes(table) ? 'oracle' : 'covers'
 
 export function omitAbsent<Report extends Sheets>(report: Report, absent: readonly System[]): Report {
   if (absent.length === 0) return report

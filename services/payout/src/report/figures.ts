@@ -16,7 +16,7 @@ export interface Figure {
   /** Empty for a number of things. */
   unit: string
   /** The rows that it is computed from. */
-  table: TableName
+  table: TableName | 'bonds'
 }
 
 /** Enough for each token. */
@@ -35,7 +35,7 @@ function sums(rows: readonly Row[], signOf: (row: Row) => bigint = () => 1n, col
 const decimal = (value: bigint): string => trimDecimal(unscaleDecimal(value, DECIMALS))
 
 /** A figure for each token; none if there are no rows. */
-const money = (id: string, title: string, table: TableName, totals: Map<string, bigint>): Figure[] =>
+const money = (id: string, title: string, table: Figure['table'], totals: Map<string, bigint>): Figure[] =>
   [...totals].map(([token, total]) => ({ id, token, title, value: decimal(total), unit: token, table }))
 
 /** @param value NaN if a row's number is unknown */
@@ -241,6 +241,22 @@ const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figu
     ]
   },
 }
+
+/** Puts the loss of a lying quorum beside its gain. */
+export const bondFigures = (rows: readonly Row[]): Figure[] => [
+  ...money(
+    'quorum loses',
+    'Own bonds that a lying quorum of operators would lose',
+    'bonds',
+    sums(rows, undefined, 'would lose'),
+  ),
+  ...money(
+    'quorum moves',
+    'The most that this quorum could make all covers pay',
+    'bonds',
+    sums(rows, undefined, 'could move'),
+  ),
+]
 
 /** Means are rounded down. */
 function resultFigures(covers: readonly Row[]): Figure[] {

@@ -26,6 +26,8 @@ const tableTitles: Record<SheetName, string> = {
   payments: 'Payments. Each account has a number',
   capital: 'Capital that was put in or returned',
   orders: 'Payments to bank accounts and phones',
+  bonds:
+    'Bonds of a quorum of operators. Those that other accounts paid are slashed too, and cost the operators nothing',
   disputes: 'Disputed evidence',
   complaints: 'Complaints',
   wrong: 'Wrong payments',

@@ -1,4 +1,5 @@
 import { withChainErrors } from '@nexus/actions/reading'
+import { listGenerations } from '@nexus/chain/generations'
 import { leavesOut, type System, systemNames } from '@nexus/chain/systems'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -9,13 +10,14 @@ import { factsOfEarlier } from '../legacy/report.ts'
 import { omitAbsent } from './absent.ts'
 import type { readRailAccounts } from './accounts.ts'
 import { blocksOf } from './blocks.ts'
+import { readBondRows } from './bonds.ts'
 import { type Blocks, type Chain, type Facts, type ReportVersion, readGenerations, UNKNOWN } from './facts.ts'
-import { type Audience, audiences, type Figure, figuresOf } from './figures.ts'
+import { type Audience, audiences, bondFigures, type Figure, figuresOf } from './figures.ts'
 import { asOfBlock } from './generations.ts'
 import { factsOfOffers } from './offers.ts'
 import { readRailRows } from './rails.ts'
 import { withResults } from './results.ts'
-import { tableNames, tablesOf } from './tables.ts'
+import { type Row, tableNames, tablesOf } from './tables.ts'
 
 const row = z.record(z.string(), z.union([z.string(), z.number(), z.null()]))
 
@@ -44,10 +46,12 @@ export const reportSchema = z.strictObject({
       title: z.string(),
       value: z.string(),
       unit: z.string(),
-      table: z.enum(tableNames),
+      table: z.enum([...tableNames, 'bonds']),
     }),
   ),
   tables: z.record(z.enum(tableNames), z.array(row)),
+  /** The supervisor's: what a lying quorum would lose, and what it could move. Earlier reports lack it. */
+  bonds: z.array(row).optional(),
   /** The comparison of rails, if it was asked for. */
   rails: z.array(row).optional(),
   /** Each rail's own accounts, with the payouts and dividends behind them. Earlier reports lack all three. */
@@ -59,10 +63,10 @@ export const reportSchema = z.strictObject({
 })
 export type Report = z.infer<typeof reportSchema>
 
-export const sheetNames = ['accounts', 'events', 'dividends', 'rails', ...tableNames] as const
+export const sheetNames = ['accounts', 'events', 'dividends', 'rails', ...tableNames, 'bonds'] as const
 export type SheetName = (typeof sheetNames)[number]
-export const sheetOf = ({ accounts, events, dividends, rails, tables }: Report, name: SheetName) =>
-  ({ accounts, events, dividends, rails, ...tables })[name] ?? []
+export const sheetOf = ({ accounts, events, dividends, rails, bonds, tables }: Report, name: SheetName) =>
+  ({ accounts, events, dividends, rails, bonds, ...tables })[name] ?? []
 
 export interface ReportRequest {
   audience: Audience
@@ -76,6 +80,8 @@ export interface ReportRequest {
   version?: ReportVersion
   /** Of a report that is made again. Default: the systems that the manifest leaves out. */
   absent?: readonly System[]
+  /** Of a report that is made again. Default: a supervisor's report of a network with an oracle has the bonds. */
+  withBonds?: boolean
   /** Also compares the rails. */
   withRails?: boolean
   /** Adds each rail's own accounts: `readRailAccounts`. It reads evidence packs, whose code the pages must not load. */
@@ -98,6 +104,7 @@ export const makeReport = (
     withRails,
     readAccounts,
     absent = systemNames.filter(system => leavesOut(network.manifest, system)),
+    withBonds = audience === 'supervisor' && !absent.includes('oracle'),
   }: ReportRequest,
 ): Promise<Report> =>
   withChainErrors(async () => {
@@ -113,6 +120,7 @@ export const makeReport = (
     if (audience === 'donor' && (stated ?? 3) >= 3) facts.covers = await withResults(chain, blocks, facts.covers)
     const version = stated ?? chooseVersion(audience, facts, blocks)
     const tables = await tablesOf(chain, blocks, facts, { version, isOfAllPools: pools === null })
+    const bonds = withBonds ? await readBonds(chain, blocks, found) : undefined
     const report: Report = {
       format: 'nexus-report',
       version,
@@ -123,14 +131,25 @@ export const makeReport = (
       pools: pools && [...pools],
       pages,
       ...(absent.length > 0 && { absent: [...absent] }),
-      figures: figuresOf(audience, tables, version),
+      figures: [...figuresOf(audience, tables, version), ...bondFigures(bonds ?? [])],
       tables,
+      ...(bonds && { bonds }),
       ...(withRails && { rails: await readRailRows(chain, blocks, facts, { from, to }) }),
       ...(await readAccounts?.(chain, blocks, facts, from)),
       ...(cards && { control: reportControl(await readControl(chain, blocks.last, cards), absent) }),
     }
     return omitAbsent(report, absent)
   })
+
+/** Each generation has its own committee and bonds. Those of an earlier one count only while it has open covers. */
+async function readBonds(chain: Chain, blocks: Blocks, found: readonly (readonly Facts[])[]): Promise<Row[]> {
+  const rows = listGenerations(chain.manifest).map((manifest, n) => {
+    const covers = found[n]?.flatMap(facts => facts.covers) ?? []
+    const isOver = n < found.length - 1 && covers.every(({ atRiskAssets }) => atRiskAssets === 0n)
+    return isOver ? [] : readBondRows({ ...chain, manifest }, blocks, covers)
+  })
+  return (await Promise.all(rows)).flat()
+}
 
 /** Takes the lowest version that says everything, so that earlier releases can verify as many reports as possible. */
 function chooseVersion(audience: Audience, { covers, money }: Facts, { first }: Blocks): ReportVersion {

@@ -150,6 +150,12 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         'Run `nexus node doctor`. Ask the named operators whether their relayers run, and whether their ports are open. A proxy before a relayer must pass TLS through.',
     },
+    'operator-idle': {
+      when: 'A member of the committee has signed nothing for 30 days, and has missed its last three turns to send.',
+      remedy:
+        'Ask that operator to run `nexus node doctor`. Its next signature ends the alarm. If it has left, the seats or the admin replace it: docs/how-to/staking.md.',
+      level: 'warn',
+    },
     'not-in-committee': {
       when: 'The committee does not name this operator, so it signs nothing.',
       remedy:

@@ -13,7 +13,7 @@ type Block = Pick<Head, 'number'>
 /** Caches for each client whether its chain has Multicall3. */
 const withMulticall = new WeakMap<object, boolean>()
 
-async function hasMulticall({ client }: Reader): Promise<boolean> {
+export async function hasMulticall({ client }: Reader): Promise<boolean> {
   const known = withMulticall.get(client)
   if (known !== undefined) return known
   const code = await readChain(() => client.getCode({ address: MULTICALL3 }))

@@ -1,6 +1,7 @@
 import { HOUR_MS } from '@nexus/kit/time'
 import { clearAlarm, raiseAlarm } from '../alarms/alarms.ts'
 import type { Clock } from '../service/clock.ts'
+import { listUncarried } from './batches.ts'
 import type { Calls } from './calls.ts'
 
 const CODE = 'calls-not-sent'
@@ -17,7 +18,7 @@ export function watchLateCalls(
   /** By key, the oldest first. */
   const sinceMs = new Map<string, number>()
   return error => {
-    const waiting = new Set([...calls.inState('queued'), ...calls.inState('sent')].map(({ key }) => key))
+    const waiting = new Set([...listUncarried(calls), ...calls.inState('sent')].map(({ key }) => key))
     for (const key of sinceMs.keys()) if (!waiting.has(key)) sinceMs.delete(key)
     for (const key of waiting) if (!sinceMs.has(key)) sinceMs.set(key, clock.nowMs())
     const [oldest] = sinceMs

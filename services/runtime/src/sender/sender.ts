@@ -5,9 +5,11 @@ import { type Head, headOf } from '../chain/chain.ts'
 import { type FeeData, readFeeData, toWei } from '../gas/fees.ts'
 import { readL1Fee } from '../gas/l1-fee.ts'
 import { explainFailure, wordsOf } from '../rpc/failures.ts'
+import { hasMulticall } from '../rpc/multicall.ts'
 import { errorFields } from '../service/log.ts'
 import { broadcast } from '../transactions/broadcast.ts'
 import { watchEndpointFaults } from '../transactions/endpoint-faults.ts'
+import { isBatch, listUncarried, MAX_BATCH_CALLS, toBatch } from './batches.ts'
 import type { Attempt, Call, CallRecord } from './calls.ts'
 import { closeFormerAttempts } from './former-attempts.ts'
 import { costOf, createFunds } from './funds.ts'
@@ -142,9 +144,34 @@ export function createSender(deps: SenderDeps): Sender {
     return isFree ? earlier.nonce : undefined
   }
 
+  /** Sends queued calls in one transaction. @returns false if there is no batch to send, so the calls go singly */
+  async function sendBatch(head: Head, used: number, feeData: () => Promise<FeeData>): Promise<boolean> {
+    const open = new Set(calls.openAttempts().map(({ key }) => key))
+    const due = listUncarried(calls).filter(({ key }) => deps.mayBatch?.(key) && !open.has(key))
+    if (due.length < 2 || calls.inState('sent').length >= config.mostInFlight || !(await hasMulticall(chain)))
+      return false
+    // A call that somebody else has made meanwhile would fail all the others.
+    const sound: Call[] = []
+    for (const call of due) if (sound.length < MAX_BATCH_CALLS && (await simulate(call)) !== undefined) sound.push(call)
+    if (sound.length < 2) return false
+    const batch = toBatch(sound)
+    // A batch gets one chance. Otherwise one that passes its simulation and reverts on chain would be paid for again and again.
+    if (calls.attemptsOf(batch.key).length > 0) return false
+    calls.submit(batch)
+    const gas = await simulate(batch)
+    const attempt = gas === undefined ? undefined : await sign(batch, freeNonce(used), gas, await feeData())
+    if (!attempt) return false
+    log.info({ call: batch.key, calls: sound.map(({ key }) => key) }, 'calls share one transaction')
+    await offer(attempt, head)
+    return calls.get(batch.key)?.state === 'sent'
+  }
+
   async function sendQueued(head: Head, feeData: () => Promise<FeeData>): Promise<void> {
     const used = await transactionCount(head.number)
-    for (const call of calls.inState('queued')) {
+    while (await sendBatch(head, used, feeData));
+    // A batch that is still queued could not be signed, has lost its nonce, or is left from a crash. Its calls do not wait for it.
+    for (const { key } of calls.inState('queued')) if (isBatch(key)) calls.drop(key, 'its calls are sent without it')
+    for (const call of listUncarried(calls)) {
       if (deps.mayStart?.(call.key) === false) {
         calls.drop(call.key, 'it was not sent in time, or lost its nonce')
         continue

@@ -7,6 +7,7 @@ import { GAS_CAP } from '../gas/margin.ts'
 import { explainFailure, revertDataOf } from '../rpc/failures.ts'
 import { errorFields } from '../service/log.ts'
 import { estimateTransaction } from '../transactions/estimate.ts'
+import { isBatch } from './batches.ts'
 import type { Attempt, Call, CallRecord } from './calls.ts'
 import type { createFunds } from './funds.ts'
 import { finalRefusal } from './refusals.ts'
@@ -38,6 +39,7 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
   /** Nobody waits behind a call that can never succeed. It is tried again when it is asked for again. */
   function setAside(key: string, reason: string): void {
     calls.drop(key, reason)
+    if (isBatch(key)) return // its calls are sent singly, and raise their own alarms
     const message = `call ${key} can never succeed and was set aside: ${reason}`
     raiseAlarm({ code: SET_ASIDE, subject: key, message, details: { reason } })
   }

@@ -27,6 +27,8 @@ export interface SenderDeps {
   gasLimitOf?: ((key: string) => bigint | undefined) | undefined
   /** Asked before a queued call gets a nonce. If it says no, the call is dropped. */
   mayStart?: ((key: string) => boolean) | undefined
+  /** Whether a call may share a transaction with others. Anyone must be allowed to make it, and its contract must refuse it once it is done. */
+  mayBatch?: ((key: string) => boolean) | undefined
   onStep?: ((step: SenderStep, key: string) => void) | undefined
 }
 

@@ -1,8 +1,10 @@
 /** What operators could win by colluding on false evidence, against the bonds and fees that they would lose. */
 
+import { countLiarsBonds, isOwnBond } from '@nexus/cover/onchain/bonds'
 import { coverAssetsOf } from '@nexus/cover/onchain/insured'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { readYearlyFees } from '../fees/payments.ts'
+import { type BondLedger, readBondLedger } from '../operator-bonds/ledger.ts'
 import type { BondTerms } from '../operator-bonds/terms.ts'
 import { currentCommittees } from './committees.ts'
 
@@ -11,6 +13,8 @@ export interface Exposure {
   quorum: number
   /** How many members still have a bond. */
   bonds: number
+  /** How many of those paid it themselves. */
+  ownBonds: number
   bondAssets: bigint
   /** The highest amount that open policies and covers can pay. */
   coverAssets: bigint
@@ -25,10 +29,27 @@ export interface Stake {
   can: 'nothing' | 'delay' | 'lie'
   /** An upper bound, reached if no one disputes in time. */
   winAssets: bigint
-  /** A lower bound: members who lost their bonds already may be among the liars. */
+  /** A lower bound: members whose bond is lost, or was paid by another account, may be among the liars. */
   loseAssets: bigint
+  /** What is slashed besides, at the cost of those other accounts. */
+  sponsoredAssets: bigint
   /** The fees of a year, which they no longer earn. */
   loseLaterAssets: bigint
+}
+
+/** Counts the posted bonds of a committee, and those of them that their operators paid. */
+export function countCommitteeBonds({ bonds }: BondLedger, version: number): Pick<Exposure, 'bonds' | 'ownBonds'> {
+  const posted = bonds.filter(bond => bond.version === version && bond.state === 'posted')
+  return { bonds: posted.length, ownBonds: posted.filter(isOwnBond).length }
+}
+
+/** What so many liars lose, and what those lose who paid bonds for them. */
+export function computeLoss(
+  liars: number,
+  { operators, bonds, ownBonds, bondAssets }: Pick<Exposure, 'operators' | 'bonds' | 'ownBonds' | 'bondAssets'>,
+): Pick<Stake, 'loseAssets' | 'sponsoredAssets'> {
+  const [all, own] = [countLiarsBonds(liars, operators, bonds), countLiarsBonds(liars, operators, ownBonds)]
+  return { loseAssets: BigInt(own) * bondAssets, sponsoredAssets: BigInt(all - own) * bondAssets }
 }
 
 /** The exposure of the committee in force. @param otherAssets what rests on its evidence beyond this network's covers */
@@ -42,7 +63,7 @@ export async function readExposure(
   return {
     operators: members.length,
     quorum: committee?.quorum ?? 0,
-    bonds: members.filter(({ bond }) => bond === 'posted').length,
+    ...countCommitteeBonds(await readBondLedger(chain), committee?.configVersion ?? 0),
     bondAssets,
     coverAssets: await coverAssetsOf(chain, asset),
     otherAssets,
@@ -52,15 +73,14 @@ export async function readExposure(
 
 /** For each number of operators who lie together: what they can win, and what it costs them. */
 export function computeStakes(exposure: Exposure): Stake[] {
-  const { operators, quorum, bonds, bondAssets, coverAssets, otherAssets, feeAssets } = exposure
+  const { operators, quorum, coverAssets, otherAssets, feeAssets } = exposure
   return Array.from({ length: operators }, (_, i): Stake => {
     const liars = i + 1
-    const bonded = Math.max(0, liars - (operators - bonds))
     return {
       liars,
       can: liars >= quorum ? 'lie' : operators - liars < quorum ? 'delay' : 'nothing',
       winAssets: liars >= quorum ? coverAssets + otherAssets : 0n,
-      loseAssets: BigInt(bonded) * bondAssets,
+      ...computeLoss(liars, exposure),
       loseLaterAssets: BigInt(liars) * feeAssets,
     }
   })

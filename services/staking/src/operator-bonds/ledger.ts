@@ -31,9 +31,9 @@ export interface AnnouncedCommittee {
 export const sinceDeployment = ({ manifest }: Pick<Readable, 'manifest'>) =>
   ({ fromBlock: BigInt(manifest.deployedAtBlock), strict: true }) as const
 
-const readBondEvents = async (network: Readable) =>
+const readBondEvents = async (network: Readable, range: { toBlock?: bigint }) =>
   network.manifest.operatorBonds
-    ? readEvents(network.client, { ...requireBonds(network), ...sinceDeployment(network) })
+    ? readEvents(network.client, { ...requireBonds(network), ...sinceDeployment(network), ...range })
     : []
 
 export interface BondLedger {
@@ -44,13 +44,18 @@ export interface BondLedger {
   events: Awaited<ReturnType<typeof readBondEvents>>
 }
 
-/** A network without bonds has only committees. */
-export async function readBondLedger(network: Readable): Promise<BondLedger> {
+/** A network without bonds has only committees. @param range ends it at a past block */
+export async function readBondLedger(network: Readable, range: { toBlock?: bigint } = {}): Promise<BondLedger> {
   const registry = { address: network.manifest.registry, abi: evidenceRegistryAbi } as const
   const [events, announced] = await withChainErrors(() =>
     Promise.all([
-      readBondEvents(network),
-      readEvents(network.client, { ...registry, ...sinceDeployment(network), eventName: 'ConfigurationAnnounced' }),
+      readBondEvents(network, range),
+      readEvents(network.client, {
+        ...registry,
+        ...sinceDeployment(network),
+        ...range,
+        eventName: 'ConfigurationAnnounced',
+      }),
     ]),
   )
   const committees = announced.map(({ args: { configVersion, operators, pqKeyHashes, quorum, activeFrom } }) => ({

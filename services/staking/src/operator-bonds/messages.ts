@@ -164,6 +164,12 @@ export const say = defineMessages('staking', {
   ifUnbonded: 'Without it, the next committee cannot take over.',
   announceHead: 'Announce the next committee',
   ifUnannounced: 'All its bonds are posted. Unless it is announced, the seats must decide again.',
+  replaceTask:
+    '{operator} has signed nothing since {since}, and has missed its last three turns to send. Ask why, or propose the committee without it.',
+  replaceWithNewTask:
+    '{operator} has signed nothing since {since}, and has missed its last three turns to send. Ask why, or propose the committee with a new member in its place: the others are too few.',
+  replaceHead: 'Replace the idle operator {operator}',
+  replaceSilent: 'It stays a member. Fewer of the others can then fail before nothing is measured.',
   succeedHead: 'Name the next committee',
   whileClosed:
     'Committee {version} is closed, so nothing is measured. A cover that gets no evidence by its deadline pays nothing, and returns its premium.',

@@ -31,6 +31,7 @@ const WORDS: Record<FindingCode, RegExp> = {
   'no-waiting-period': /no waiting period/,
   'one-signer': /one key .*signs for/,
   'plans-exceed-bonds': /could make plans pay/,
+  'bonds-sponsored': /other accounts paid their bonds|others paid the bonds/,
   'author-unpaid': /does not pay the author|author-unpaid/,
   'pack-suspended': /pack is suspended|pack-suspended/,
 }

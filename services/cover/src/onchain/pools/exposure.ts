@@ -12,11 +12,11 @@ const OPEN = 0
 export interface PlanExposure {
   /** The highest amount that one false day could still make all plans pay, in this asset. */
   openAssets: bigint
-  /** The loss of the operators who sign it: a quorum of bonds. Null: there are no bonds in this asset. */
+  /** What can be slashed for it: a quorum of bonds, whoever paid them. Null: there are no bonds in this asset. */
   bondAssets: bigint | null
 }
 
-/** A quorum of operators must lose more by a false day than all plans together pay on it. @param more of a cover that is not bought yet */
+/** A quorum's bonds, which repay the pools, must hold what all plans together pay on a false day. @param more of a cover that is not bought yet */
 export const isBelowBonds = ({ openAssets, bondAssets }: PlanExposure, more = 0n): boolean =>
   bondAssets !== null && openAssets + more <= bondAssets
 

@@ -50,8 +50,11 @@ export const readWindowEnds = async (network: Readable, poolId: Hex): Promise<Wi
   findWindowEnds(await describeOffers(network, await describePool(network, poolId)))
 
 /** A donor can buy without our commands, and all who are harmed share the same bonds. */
-export const checkListing = async (network: Readable, poolId: Hex): Promise<Finding[]> =>
-  checkBonds(network, await assetOfPool(network, poolId), BigInt(coverIdOf(poolId, 0)), 0n)
+export const checkListing = async (network: Readable, poolId: Hex): Promise<Finding[]> => {
+  const findings = await checkBonds(network, await assetOfPool(network, poolId), BigInt(coverIdOf(poolId, 0)), 0n)
+  // A slashed bond repays a listed pool, whoever paid it.
+  return findings.filter(({ code }) => code !== 'bonds-sponsored')
+}
 
 /** @throws NexusError `no-such-contract` */
 function compensationOf({ manifest }: Readable) {
