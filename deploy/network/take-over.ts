@@ -2,6 +2,7 @@
 
 import type { Call } from '@nexus/governance/call'
 import type { HandOverOptions } from '@nexus/governance/hand-over'
+import { requireYoungerThanNetwork } from '@nexus/governance/take-over/age'
 import { checkSafe, type SafeBefore, type TakeOver } from '@nexus/governance/take-over/check'
 import { prepareTakeOver } from '@nexus/governance/take-over/prepare'
 import { requireUnaltered } from '@nexus/governance/take-over/tampering'
@@ -83,7 +84,10 @@ export function createTakeOver(
         createRules,
       )
       const check = (made: readonly Call[]) => requireUnaltered(network, established, seats.seats.length, made)
-      if (!network.manifest.governance) await check(isInstalled ? calls : [])
+      if (!network.manifest.governance) {
+        await requireYoungerThanNetwork(network, established, isInstalled)
+        await check(isInstalled ? calls : [])
+      }
       if (isInstalled) return established
       install = async () => {
         await send(migration.length > 0 ? 'migrate the Safe and install the NVM' : 'install the NVM', [

@@ -7,6 +7,7 @@ import { readNetworkFile } from '@nexus/deploy/apply/network-file'
 import { parseSeatsFile } from '@nexus/deploy/network/seats'
 import type { Call } from '@nexus/governance/call'
 import { batchOf } from '@nexus/governance/safe'
+import { requireYoungerThanNetwork } from '@nexus/governance/take-over/age'
 import { placeNvm } from '@nexus/governance/take-over/check'
 import {
   ensureDeployed,
@@ -231,6 +232,50 @@ describe('the NVM on an existing Safe (long)', () => {
     expect(otherAdmins).to.include(safe.address)
     expect(safes.has(safe.address), 'its owners cannot sign by apply').to.equal(false)
   })
+
+  it('refuses classes that two owners wrote before the network was deployed, also without an archive node', () =>
+    undoing(async () => {
+      const owned = await createOwnedSafe(wiring, SIX)
+      const [copy, real] = [await openNetworkFolder(chain), await openNetworkFolder(chain)]
+      try {
+        // The owners learn the network's addresses from its file, on a copy of the chain.
+        await init(copy, `--admin ${person(0).address}`)
+        real.write('network.json', copy.read('network.json'))
+        await undoing(async () => void (await copy.apply()))
+        const file = { version: 1, safe: owned.address, seats }
+        const { accessManager } = copy.read('manifest.json')
+        const place = (given: object) => {
+          const { contracts } = placeNvm({ ...parseSeatsFile(given, 'seats.json'), safe: owned.address, accessManager })
+          const addresses = Object.entries(contracts).map(([name, { address }]) => [name, address])
+          return { ...Object.fromEntries(addresses), safe: owned.address, data: contracts.actionClasses.data }
+        }
+        const early = place(file)
+        await mined(wiring, 'classes', { to: SINGLETON_FACTORY, data: early.data })
+        await owned.execute(call(early.actionClasses, actionClassesAbi, 'setClasses', token, ['0xa9059cbb'], 2))
+        await chain.request('hardhat_mine', '0x5')
+
+        await real.apply()
+        real.write('seats.json', file)
+        const handOver = () => real.run('deploy hand-over seats.json --yes', 3)
+        expect(await failure(handOver())).to.include("the NVM's classes were deployed before the network")
+        expect([await owned.read('nonce'), real.read('manifest.json').governance]).to.deep.equal([1n, undefined])
+
+        const fresh = { ...file, seats: seats.with(0, { ...seats[0], until: '2029-01-02' }) }
+        real.write('seats.json', fresh)
+        expect(await handOver(), 'the remedy').to.include('has 1 of 2 approvals')
+
+        // Endpoints without old state refuse it, or answer as if no contract had existed.
+        for (const getCode of [() => Promise.reject(new Error('missing trie node')), async () => undefined]) {
+          const client = { getCode, getContractEvents: wiring.client.getContractEvents }
+          const check = (placed: typeof early) =>
+            failure(requireYoungerThanNetwork({ client, manifest: real.read('manifest.json') }, placed, false))
+          expect(await check(early)).to.include("the NVM's classes were deployed before the network")
+          expect(await check(place(fresh))).to.equal('it succeeded')
+        }
+      } finally {
+        for (const one of [copy, real]) one.remove()
+      }
+    }))
 
   it('gets the powers of another admin by `deploy hand-over`, unless its owners have altered the NVM (deep)', async () => {
     folder.remove()

@@ -10,6 +10,8 @@ import { addConditions } from '../conditions.ts'
 import type { GovernedNetwork } from '../contracts.ts'
 import type { Established } from '../establish.ts'
 
+export const START_AFRESH = 'To start with fresh contracts, change the term of one seat by a day'
+
 /** One line for each event that a call of the class table emits. */
 function listEntries({ data }: Call): string[] {
   const { functionName, args } = decodeFunctionData({ abi: actionClassesAbi, data })
@@ -40,7 +42,7 @@ export async function requireUnaltered(
   if (altered.length === 0) return
   const remedy =
     made.length === 0
-      ? 'To start with fresh contracts, change the term of one seat by a day'
+      ? START_AFRESH
       : 'If the file has changed since they signed, put it back. Otherwise, hand over to another Safe'
   throw verificationError(
     'altered-nvm',
