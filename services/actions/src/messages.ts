@@ -15,5 +15,7 @@ export const say = defineMessages('common', {
   approve: 'Allow {spender} to take {amount}.',
   lacksMoney: 'This needs {amount}, and the account has {balance}.',
   publishReason: 'Publish your reason. It stays public for ever.',
+  overlongRound:
+    'This round gives its teller {post} and its guard {window}, so money in it could be locked that long. Choose a round that gives each at most {days} days.',
   cannotPublish: 'This network has the contracts of an earlier release. It keeps only the hash of your reason.',
 })

@@ -1,14 +1,23 @@
 import { writeFile } from 'node:fs/promises'
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { placeTellerResults } from '@nexus/chain/teller-results'
+import { termsArgument } from '@nexus/funding/actions/powers'
+import { giftWord } from '@nexus/funding/chain/gift'
+import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
+import { readRoundTokens } from '@nexus/funding/chain/tokens'
+import { planBallot } from '@nexus/funding/residents/ballot'
+import { planCredits } from '@nexus/funding/residents/credits'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
+import { planRound, planRoundFunding } from '@nexus/governance/rail/actions/rounds'
 import type { NexusError } from '@nexus/kit/errors'
 import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
 import { prepareWriteAction } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { decodeFunctionData, erc20Abi, type Hex, isAddressEqual } from 'viem'
+import { decodeFunctionData, erc20Abi, type Hex, isAddressEqual, parseEventLogs } from 'viem'
 import { openPairwiseRound } from '../../support/frozen/pairwise-round.ts'
 import { posterOn } from '../funding/watch/liar.ts'
 import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
@@ -363,6 +372,79 @@ describe('nexus round', () => {
     expect([bySdk.code, byCommand.code], 'the lost wallet paid the 9').to.deep.equal(['old-wallet', 'old-wallet'])
     await world.act(sponsor, 'round', 'withdraw', round, '0', '--to-old-wallet')
     await world.revoke(found)
+  })
+
+  it('takes no money into a round whose teller or guard has over 180 days, and lets all of it out', async () => {
+    const { rpc, manifest } = world
+    const asset = manifest.assets['nxUSD']
+    const roles = ['--teller', reviewer.address, '--guard', stranger.address]
+    await world.act(governor, 'round', 'teller', ...roles) // with the factory of CREATE2
+    /** No command opens such a round. */
+    async function openDirectly(postSeconds: number, windowSeconds: number): Promise<Hex> {
+      const posting = { teller: reviewer.address, guard: stranger.address, postSeconds, windowSeconds }
+      const { address: results, transaction } = placeTellerResults(posting)
+      const sent = await rpc.walletOf(governor).sendTransaction(transaction)
+      await rpc.client.waitForTransactionReceipt({ hash: sent })
+      const plain = parseRoundTerms('terms.json', await documentOf(), manifest)
+      const args = [termsArgument({ ...plain, asset, variant: 'cocm', results, postedParameter: 10_000n })]
+      const hash = await rpc.send(governor, {
+        address: manifest.funding.factory,
+        abi: roundFactoryAbi,
+        functionName: 'openRound',
+        args,
+      })
+      const { logs } = await rpc.client.waitForTransactionReceipt({ hash })
+      return parseEventLogs({ abi: roundFactoryAbi, eventName: 'RoundOpened', logs })[0].args.round
+    }
+    const tell = async (account: Account, ...args: string[]) =>
+      (await world.nexus(account, 'round', ...args, ...world.on, '--key-env', 'THE_KEY')).error().code
+    await world.act(governor, 'round', 'fund', await openDirectly(180 * DAY, 180 * DAY), '1 nxUSD')
+    expect(await tell(governor, 'fund', await openDirectly(DAY, 180 * DAY + 1), '1 nxUSD', '--yes')).to.equal(
+      'overlong-round',
+    )
+
+    const round = await openDirectly(2 ** 32 - 1, DAY)
+    expect(await tell(governor, 'fund', round, '900 nxUSD', '--yes')).to.equal('overlong-round')
+    await world.act(first, 'round', 'apply', round, ...dossier, '--uri', 'data:,')
+    await world.act(reviewer, 'round', 'accept', round, first.address, ...dossier, ...why)
+    await world.clock.moveBy(2 * DAY)
+    const uid = await world.attest(ana)
+    const gift = [round, '0=16 nxUSD', '--attestation', uid]
+    expect(await tell(ana, 'give', ...gift, '--yes')).to.equal('overlong-round')
+    const ballot = ['--deadline', time(2_000_000_000), '--out', world.file('overlong.ballot')]
+    expect(await tell(ana, 'sign-ballot', ...gift, ...ballot)).to.equal('overlong-round')
+
+    // Rails and residents are refused before anything else of theirs is read.
+    const network = { client: rpc.client, manifest }
+    const { terms } = await readRoundTokens(network, round)
+    const credits = { round, terms, phase: 'contribution', isFunded: true, creditsEach: 5 }
+    for (const plan of [
+      () => planRound(network, {}, { terms, assets: 0n }),
+      () => planRoundFunding(network, {}, { round, assets: 1n }),
+      () => planCredits(network, { counts: { residents: 1 } }, credits, { creditsEach: 5, creditAssets: 1n }),
+      async () => planBallot(credits, [{ projectId: 0, credits: 1 }]),
+    ])
+      expect(await plan().catch((error: NexusError) => error.code)).to.equal('overlong-round')
+
+    // An earlier release has sent these.
+    const [had, funded] = [await world.balance(ana.address), await world.balance(governor.address)]
+    const onRound = { address: round, abi: quadraticRoundAbi }
+    for (const account of [ana, governor])
+      await rpc.send(account, { address: asset, abi: erc20Abi, functionName: 'approve', args: [round, 900n * UNIT] })
+    await rpc.send(governor, { ...onRound, functionName: 'fundPool', args: [900n * UNIT] })
+    const words = [giftWord({ projectId: 0, token: 0, assets: 16n * UNIT })]
+    await rpc.send(ana, { ...onRound, functionName: 'contribute', args: [uid, words] })
+    expect(await tell(ana, 'give', round, '0=17 nxUSD', '--yes')).to.equal('overlong-round')
+    await world.act(ana, 'round', 'give', round, '0=9 nxUSD')
+    expect(await world.balance(ana.address)).to.equal(had - 9n * UNIT)
+    await rpc.send(ben, { address: asset, abi: erc20Abi, functionName: 'transfer', args: [round, UNIT] })
+    expect(await tell(stranger, 'fund', round, '0', '--yes')).to.equal('cannot-add')
+
+    expect(await show(round)).to.include({ phase: 'contribution', poolAssets: `${900n * UNIT}` })
+    await world.act(governor, 'round', 'cancel', round, ...why)
+    await world.act(stranger, 'round', 'refund', round, '0', ana.address)
+    await world.act(stranger, 'round', 'refund-pool', round, governor.address)
+    expect([await world.balance(ana.address), await world.balance(governor.address)]).to.deep.equal([had, funded])
   })
 
   it('ends a round for which nobody posts a result', async () => {

@@ -1,6 +1,7 @@
 /** The choice of a new round's match. The plain match is the default, and asks for nothing more. */
+import { MAX_POSTING_DAYS } from '@nexus/actions/posting-times'
 import { openRound } from '@nexus/funding/actions/powers'
-import { DEFAULT_POST_DAYS, DEFAULT_WINDOW_DAYS, MAX_POSTING_DAYS } from '@nexus/funding/cocm/days'
+import { DEFAULT_POST_DAYS, DEFAULT_WINDOW_DAYS } from '@nexus/funding/cocm/days'
 import { useState } from 'react'
 import { useSay } from '../../actions/say.ts'
 import { AddressField, addressIn } from '../../ui/address.tsx'

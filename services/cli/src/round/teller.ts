@@ -1,6 +1,7 @@
 /** The commands of a COCM round: its teller posts the match, anybody checks it, and its guard can void it. */
 
 import { amountText } from '@nexus/actions/asset'
+import { MAX_POSTING_DAYS } from '@nexus/actions/posting-times'
 import { placeTellerResults } from '@nexus/chain/teller-results'
 import { adoptResult, lapseRound } from '@nexus/funding/actions/payouts'
 import { postMatch, voidPost } from '@nexus/funding/actions/posts'
@@ -8,7 +9,7 @@ import { dossierOf } from '@nexus/funding/chain/dossier'
 import type { Difference } from '@nexus/funding/chain/forecast'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { comparePost, computeFinalMatch, requireCocm } from '@nexus/funding/cocm/check'
-import { DEFAULT_POST_DAYS, DEFAULT_WINDOW_DAYS, MAX_POSTING_DAYS } from '@nexus/funding/cocm/days'
+import { DEFAULT_POST_DAYS, DEFAULT_WINDOW_DAYS } from '@nexus/funding/cocm/days'
 import { findMissingResults } from '@nexus/funding/cocm/deploy'
 import { ensureResults } from '@nexus/funding/cocm/ensure'
 import { choosePosting } from '@nexus/funding/cocm/terms'

@@ -5,6 +5,7 @@ import type { Asset } from '@nexus/actions/asset'
 import { addressField, amountField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
+import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { withChainErrors } from '@nexus/actions/reading'
 import { approveCall } from '@nexus/chain/token'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
@@ -13,7 +14,7 @@ import { roundsOn } from '../chain/network.ts'
 import { isLeftoverForFunders, isUnstarted, listUnrefundedFunders, readPoolRefund } from '../chain/payouts.ts'
 import { canReturnTransfers, readPlainTransfers } from '../chain/plain-transfers.ts'
 import { readRound } from '../chain/round.ts'
-import { readToken } from '../chain/tokens.ts'
+import { getToken, readRoundTokens, readToken } from '../chain/tokens.ts'
 import { defineRoundAction, onFactory, onRound } from './define.ts'
 import { findRoundToken, ofRound, readRoundToken, withToken } from './fields.ts'
 import { say } from './messages.ts'
@@ -29,7 +30,9 @@ export const fundPool = defineRoundAction({
   done: say('fundDone'),
   fields: { ...ofRound, amount: amountField(say('amount'), findRoundToken) },
   async prepare({ chain }, { round, amount: assets }) {
-    const asset = await readRoundToken(chain, round)
+    const known = await readRoundTokens(chain, round)
+    requireLimitedTimes(known.terms.posting)
+    const asset = getToken(known, 0)
     const amount = amountValue(assets, asset)
     const approval = sayCommon('approve', { amount, spender: { account: round } })
     return {

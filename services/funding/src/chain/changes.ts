@@ -1,7 +1,8 @@
+import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type Address, isAddressEqual } from 'viem'
 import type { GiftWish } from './gift.ts'
-import type { RoundsOnChain } from './terms.ts'
+import type { RoundsOnChain, RoundTerms } from './terms.ts'
 
 /** The cost and the refund of a change of gifts, by token. */
 export interface Change {
@@ -27,6 +28,11 @@ export async function giftsBefore(
       return { ...gift, before: assets, payer }
     }),
   )
+}
+
+/** A donation can always be lowered. @throws Refusal `overlong-round` */
+export function checkRises({ posting }: RoundTerms, gifts: readonly (GiftWish & { before: bigint })[]): void {
+  if (gifts.some(({ assets, before }) => assets > before)) requireLimitedTimes(posting)
 }
 
 export function changesOf(

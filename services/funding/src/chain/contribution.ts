@@ -3,7 +3,7 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { inputError } from '@nexus/kit/errors'
 import { type Account, type Address, type Hex, isAddressEqual } from 'viem'
-import { type Change, changesOf, giftsBefore, listOwedToPayers, type OwedToPayer } from './changes.ts'
+import { type Change, changesOf, checkRises, giftsBefore, listOwedToPayers, type OwedToPayer } from './changes.ts'
 import { checkDonations, checkMode, type Donation, type DonationMode } from './donation.ts'
 import { attestationForDonation, readAccountBefore } from './donor.ts'
 import { type GiftWish, giftWord } from './gift.ts'
@@ -57,6 +57,7 @@ export async function planContribution(
   const earlier = await withChainErrors(() => giftsBefore(network, round.address, before, wanted))
   const totals = mode === 'add' ? earlier.map(gift => addToEarlier(gift, address)) : earlier
   const donations = checkDonations(round, totals)
+  checkRises(round.terms, totals)
   const changes = changesOf(totals, { contributor: address, payer: address })
   const owedToPayers = listOwedToPayers(totals, address)
   if (owedToPayers.length > 0) {

@@ -1,7 +1,7 @@
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import type { Account, Address, Hex } from 'viem'
 import { type Ballot, giftBallotTypedData } from './ballot.ts'
-import { changesOf, giftsBefore } from './changes.ts'
+import { changesOf, checkRises, giftsBefore } from './changes.ts'
 import { type Contribution, roundCall } from './contribution.ts'
 import { attestationForDonation, readAccountBefore, readBallotNonce } from './donor.ts'
 import { type GiftWish, giftWord } from './gift.ts'
@@ -62,7 +62,9 @@ const readChanges = (
 ) =>
   withChainErrors(async () => {
     const before = await readAccountBefore(network, round, ballot.contributor, ballot.attestation)
-    return changesOf(await giftsBefore(network, round.address, before, gifts), ballot)
+    const totals = await giftsBefore(network, round.address, before, gifts)
+    checkRises(round.terms, totals)
+    return changesOf(totals, ballot)
   })
 
 /** Plans the calls that send a ballot. The sender pays for the donations if the ballot names it as payer. */

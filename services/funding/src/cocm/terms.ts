@@ -1,5 +1,7 @@
 /** The terms of a new COCM round: its teller, its guard and their times. Every way to open one checks them here. */
+
 import { type Message, refusal } from '@nexus/actions/message'
+import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
@@ -28,12 +30,14 @@ const NOTICE_DAYS = 1
 
 const badTerms = (reason: Message) => refusal('bad-terms', reason)
 
-/** @throws Refusal `bad-terms` */
+/** @throws Refusal `bad-terms`, `overlong-round` */
 export function choosePosting(choice: PostingChoice): Posting {
   const { postDays = DEFAULT_POST_DAYS, windowDays = DEFAULT_WINDOW_DAYS } = choice
   const [teller, guard] = [getAddress(choice.teller), getAddress(choice.guard)]
   if (teller === guard || teller === zeroAddress || guard === zeroAddress) throw badTerms(say('sameGuard'))
-  return { teller, guard, postSeconds: postDays * DAY, windowSeconds: windowDays * DAY }
+  const posting = { teller, guard, postSeconds: postDays * DAY, windowSeconds: windowDays * DAY }
+  requireLimitedTimes(posting)
+  return posting
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { type Asset, readBalance } from '@nexus/actions/asset'
 import type { PlannedCall } from '@nexus/actions/planned-call'
+import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
@@ -120,7 +121,7 @@ export interface CreditsWish {
   payer?: Address | undefined
 }
 
-/** Plans only what differs, so a repetition pays nothing twice. @throws NexusError `bad-credits`, `voting-closed` */
+/** Plans only what differs, so a repetition pays nothing twice. @throws NexusError `bad-credits`, `voting-closed`, `overlong-round` */
 export async function planCredits(network: Readable, register: Register, credits: Credits, wish: CreditsWish) {
   const { creditsEach, creditAssets, payer } = wish
   const { residents } = register.counts
@@ -130,6 +131,7 @@ export async function planCredits(network: Readable, register: Register, credits
     throw inputError('bad-credits', 'invalid worth of a credit: expected 1 to 2^80 base units')
   if (residents === 0) throw inputError('bad-credits', 'the register has no residents: load the list first')
   if (isVotingOver(credits.phase)) throw inputError('voting-closed', `voting in round ${credits.round} is over`)
+  requireLimitedTimes(credits.terms.posting)
   const isSame = creditsEach === credits.creditsEach && creditAssets === credits.creditAssets
   if (credits.hasStarted && !isSame)
     throw inputError('bad-credits', 'residents have voted, so the number and worth of credits can no longer change')

@@ -1,6 +1,7 @@
 /** The calls by which a rail opens, funds and reviews a round. */
 
 import { MAX_POSTED_PROJECTS, readPosting } from '@nexus/actions/posting'
+import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
@@ -48,13 +49,14 @@ export async function readRoundTerms(network: GovernedNetwork, round: Address) {
   return network.client.readContract({ ...factory, functionName: 'termsOf', args: [round] })
 }
 
-/** @throws NexusError `bad-terms`, and those of `requireBudget` and `requireTime` */
+/** @throws NexusError `bad-terms`, `overlong-round`, and those of `requireBudget` and `requireTime` */
 export async function planRound(
   network: GovernedNetwork,
   rail: Rail,
   { terms, assets }: ActionOf<'openRound'>,
 ): Promise<Call[]> {
   const { manifest } = network
+  requireLimitedTimes(await readPosting(network.client, terms.results))
   if (assets !== 0n) await requireBudget(network, rail, assets, terms.asset)
   await requireTime(network, rail, terms.applyUntil, 'applications end (applyUntil)')
   if ([rail.treasury, rail.governor, rail.membership].some(one => isAddressEqual(one, terms.reviewer)))
@@ -75,13 +77,14 @@ export async function planRound(
   ]
 }
 
-/** @throws NexusError `no-such-round`, and those of `requireBudget` and `requireTime` */
+/** @throws NexusError `no-such-round`, `overlong-round`, and those of `requireBudget` and `requireTime` */
 export async function planRoundFunding(
   network: GovernedNetwork,
   rail: Rail,
   { round, assets }: ActionOf<'fundRound'>,
 ): Promise<Call[]> {
   const terms = await readRoundTerms(network, round)
+  requireLimitedTimes(await readPosting(network.client, terms.results))
   await requireBudget(network, rail, assets, terms.asset)
   await requireTime(network, rail, terms.reviewUntil, 'the matching pool closes')
   const data = encodeFunctionData({ abi: railTreasuryAbi, functionName: 'fundRound', args: [round, assets] })

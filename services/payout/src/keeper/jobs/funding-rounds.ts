@@ -179,7 +179,7 @@ export function createRoundsJob({ factory, account, known, chain, postedResultOf
       if (unstarted.length > 0) return { steps: unstarted, overdue: late(unstarted[0]), lookAt: now + DAY }
       if (now < terms.reviewUntil) {
         const removals = await planRemovals(chain, round, view, history, terms)
-        const { steps, lookAt } = await planPlainTransfers(round, view, terms)
+        const { steps, lookAt } = await planPlainTransfers(chain, round, view, terms)
         return {
           ...removals,
           steps: [...(removals.steps ?? []), ...steps],

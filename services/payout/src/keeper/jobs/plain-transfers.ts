@@ -1,3 +1,6 @@
+import { readPosting } from '@nexus/actions/posting'
+import { hasOverlongTimes } from '@nexus/actions/posting-times'
+import type { RoundsChain } from '@nexus/actions/successors'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY, HOUR } from '@nexus/kit/time'
@@ -9,9 +12,10 @@ import { possible } from './possible.ts'
  * has no event for a plain transfer, so the keeper looks every hour of that day.
  */
 export async function planPlainTransfers(
+  { client }: RoundsChain,
   round: Hex,
   view: View,
-  { contributeUntil, reviewUntil }: { contributeUntil: number; reviewUntil: number },
+  { contributeUntil, reviewUntil, results }: { contributeUntil: number; reviewUntil: number; results: Hex },
 ): Promise<{ steps: KeeperCall[]; lookAt: number }> {
   const now = view.head.timestamp
   const from = Math.max(contributeUntil, reviewUntil - DAY)
@@ -26,5 +30,7 @@ export async function planPlainTransfers(
     command: `nexus round fund ${round} 0`,
     budget: 'rounds',
   }
-  return { steps: await possible(view, [step]), lookAt: Math.min(now + HOUR, reviewUntil) }
+  const steps = await possible(view, [step])
+  const isLocking = steps.length > 0 && hasOverlongTimes(await readPosting(client, results))
+  return { steps: isLocking ? [] : steps, lookAt: Math.min(now + HOUR, reviewUntil) }
 }
