@@ -5,9 +5,9 @@ import {AggregatorInterface} from "@chainlink/contracts/src/v0.8/shared/interfac
 import {AggregatorV3Interface} from "@chainlink/contracts/src/v0.8/shared/interfaces/AggregatorV3Interface.sol";
 import {ShortString, ShortStrings} from "@openzeppelin/contracts/utils/ShortStrings.sol";
 
+import {IEvidenceHolds, Timeline} from "./IEvidenceHolds.sol";
 import {AepId, Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "./IEvidenceRegistry.sol";
-import {IFeedAggregator, RecordedRound} from "./IFeedAggregator.sol";
-import {Flaw, IIndexRounds} from "./IIndexRounds.sol";
+import {IFeedAggregator, RecordedRound, RoundFlaw} from "./IFeedAggregator.sol";
 
 /// @title The final evidence of one feed, read as a Chainlink price feed
 /// @dev It succeeds `IndexRounds`, and shares no code with it, because the bytecode of that contract must not change.
@@ -15,30 +15,38 @@ contract FeedAggregator is IFeedAggregator {
     using ShortStrings for *;
 
     struct Round {
-        // slot 0: 8 + 5 + 10 + 1 bytes; the end of the window is part of the round's ID
+        // slot 0: 8 + 5 + 10 + 5 + 1 bytes; the end of the window is part of the round's ID
         int64 value;
         uint40 from;
         uint80 previousId; // the next lower ID that is known, or 0
+        uint40 skippedUntil; // the end of its first challenge window, or 0 if `latestRoundData` must not skip it
         bool isRecorded; // false while it is only registered
         // slot 1
         AepId aepId; // 0 if the round is unknown
     }
 
     bytes12 private constant DECIMALS_KEY = hex"2c22646563696d616c73223a"; // ,"decimals":
-    /// @dev Below the end of its window, an ID has 32 bits of sequence and a zero. So `id - 1` is never the ID of a round.
-    uint8 private constant TIME_SHIFT = 33;
+    /// @dev INV-EV-30. An ID has 34 bits for the end of its window, which last until the year 2514, then 32 bits of sequence
+    /// and 14 zeros. A revision can have the next sequence after its original, and the zeros keep their IDs apart: each
+    /// number between them costs a cold read, so even a loop that catches reverts cannot cross within 2^24 gas.
+    uint8 private constant SEQUENCE_SHIFT = 14;
+    uint8 private constant TIME_SHIFT = SEQUENCE_SHIFT + 32;
 
-    /// @inheritdoc IIndexRounds
+    /// @inheritdoc IFeedAggregator
     IEvidenceRegistry public immutable registry;
-    /// @inheritdoc IIndexRounds
+    /// @inheritdoc IFeedAggregator
     FeedId public immutable feedId;
     /// @inheritdoc AggregatorV3Interface
     uint8 public immutable decimals;
-    /// @inheritdoc IIndexRounds
+    /// @inheritdoc IFeedAggregator
+    uint40 public immutable minWindowSeconds;
+    /// @inheritdoc IFeedAggregator
+    uint40 public immutable maxWindowSeconds;
+    /// @inheritdoc IFeedAggregator
     uint40 public immutable maxAgeSeconds;
-    /// @inheritdoc IIndexRounds
+    /// @inheritdoc IFeedAggregator
     uint8 public immutable minEql;
-    /// @inheritdoc IIndexRounds
+    /// @inheritdoc IFeedAggregator
     bool public immutable acceptsProvisional;
     ShortString private immutable DESCRIPTION;
 
@@ -48,21 +56,26 @@ contract FeedAggregator is IFeedAggregator {
     /// @inheritdoc IFeedAggregator
     uint32 public roundCount;
     uint32 private _knownCount;
-    mapping(uint256 sequence => uint80 roundId) private _idOfSequence;
 
     /// @param specification the feed's specification, in the bytes whose hash is its ID: the decimals are read from them
     /// @param description_ at most 31 bytes
     constructor(
         IEvidenceRegistry registry_,
         bytes memory specification,
+        uint40 minWindowSeconds_,
+        uint40 maxWindowSeconds_,
         uint40 maxAgeSeconds_,
         uint8 minEql_,
         bool acceptsProvisional_,
         string memory description_
     ) {
+        if (minWindowSeconds_ == 0 || minWindowSeconds_ > maxWindowSeconds_)
+            revert Rounds_BadWindowLimits(minWindowSeconds_, maxWindowSeconds_);
         registry = registry_;
         feedId = FeedId.wrap(keccak256(specification));
         decimals = _decimalsIn(specification);
+        minWindowSeconds = minWindowSeconds_;
+        maxWindowSeconds = maxWindowSeconds_;
         maxAgeSeconds = maxAgeSeconds_;
         minEql = minEql_;
         acceptsProvisional = acceptsProvisional_;
@@ -74,31 +87,33 @@ contract FeedAggregator is IFeedAggregator {
         (Anchor memory anchor, AnchorState state) = _anchorOf(aepId);
         roundId = _idOf(anchor);
         // It must be fit to answer as soon as it is final.
-        Flaw flaw = flawOf(anchor, state == AnchorState.Void ? state : AnchorState.Final);
-        if (flaw != Flaw.None) revert Rounds_Flawed(roundId, flaw);
+        RoundFlaw flaw = flawOf(anchor, state == AnchorState.Void ? state : AnchorState.Final);
+        if (flaw != RoundFlaw.None) revert Rounds_Flawed(roundId, flaw);
         if (_isKnown(roundId) && _stateOf(roundId) != AnchorState.Void) revert Rounds_AlreadyRecorded(roundId);
+        uint40 skippedUntil = state == AnchorState.Anchored ? _firstChallengeEnd(aepId, anchor.finalAt) : 0;
         _store(roundId, aepId, anchor);
+        _rounds[roundId].skippedUntil = skippedUntil;
         emit RoundRegistered(roundId, aepId);
     }
 
-    /// @inheritdoc IIndexRounds
+    /// @inheritdoc IFeedAggregator
     /// @dev INV-EV-16
     function record(AepId aepId) external returns (uint80 roundId) {
         (Anchor memory anchor, AnchorState state) = _anchorOf(aepId);
         roundId = _idOf(anchor);
-        Flaw flaw = flawOf(anchor, state);
-        if (flaw != Flaw.None) revert Rounds_Flawed(roundId, flaw);
+        RoundFlaw flaw = flawOf(anchor, state);
+        if (flaw != RoundFlaw.None) revert Rounds_Flawed(roundId, flaw);
         Round storage round = _rounds[roundId];
         if (!_counts(roundId)) _store(roundId, aepId, anchor);
         else if (round.isRecorded || AepId.unwrap(round.aepId) != AepId.unwrap(aepId))
             revert Rounds_AlreadyRecorded(roundId);
-        round.isRecorded = true;
+        (round.isRecorded, round.skippedUntil) = (true, 0);
         ++roundCount;
 
         emit RoundRecorded(roundId, aepId, anchor.value, anchor.from, anchor.to);
         if (roundId != _newestFinalId()) return roundId;
-        (Anchor memory latest, AnchorState latestState) = registry.latestOf(feedId);
-        if (_idOf(latest) > roundId && flawOf(latest, latestState) == Flaw.None) return roundId;
+        (Anchor memory latest, RoundFlaw latestFlaw) = _latestAnchor();
+        if (_idOf(latest) > roundId && latestFlaw == RoundFlaw.None) return roundId;
         emit NewRound(roundId, msg.sender, anchor.from);
         emit AnswerUpdated(anchor.value, roundId, anchor.to);
     }
@@ -155,7 +170,7 @@ contract FeedAggregator is IFeedAggregator {
 
     /// @inheritdoc AggregatorV3Interface
     function version() external pure returns (uint256) {
-        return 3;
+        return 4;
     }
 
     /// @inheritdoc AggregatorV3Interface
@@ -164,14 +179,13 @@ contract FeedAggregator is IFeedAggregator {
         view
         returns (uint80 roundId, int256 answer, uint256 startedAt, uint256 updatedAt, uint80 answeredInRound)
     {
-        (Anchor memory anchor, AnchorState state) = registry.latestOf(feedId);
-        Flaw flaw = flawOf(anchor, state);
+        (Anchor memory anchor, RoundFlaw flaw) = _latestAnchor();
         (roundId, answer, startedAt) = (_idOf(anchor), anchor.value, anchor.from);
         uint80 knownId = _newestFinalId();
-        if (knownId != 0 && (flaw != Flaw.None || roundId <= knownId)) {
+        if (knownId != 0 && (flaw != RoundFlaw.None || roundId <= knownId)) {
             roundId = knownId;
             (answer, startedAt) = (_rounds[roundId].value, _rounds[roundId].from);
-        } else if (flaw != Flaw.None) {
+        } else if (flaw != RoundFlaw.None) {
             revert Rounds_Flawed(roundId, flaw);
         }
         (updatedAt, answeredInRound) = (roundId >> TIME_SHIFT, roundId);
@@ -179,19 +193,21 @@ contract FeedAggregator is IFeedAggregator {
             revert Rounds_Stale(updatedAt, block.timestamp - maxAgeSeconds);
     }
 
-    /// @inheritdoc IIndexRounds
-    function flawOf(Anchor memory anchor, AnchorState state) public view returns (Flaw) {
-        if (state != AnchorState.Final && state != AnchorState.Upheld) return Flaw.NotFinal;
-        if (anchor.eql < minEql) return Flaw.EqlTooLow;
-        if (!acceptsProvisional && anchor.flags & AnchorFlags.PROVISIONAL != 0) return Flaw.Provisional;
-        return Flaw.None;
+    /// @inheritdoc IFeedAggregator
+    /// @dev INV-EV-29
+    function flawOf(Anchor memory anchor, AnchorState state) public view returns (RoundFlaw) {
+        uint256 from = anchor.from;
+        if (anchor.to < from + minWindowSeconds || anchor.to > from + maxWindowSeconds) return RoundFlaw.OtherWindow;
+        if (state != AnchorState.Final && state != AnchorState.Upheld) return RoundFlaw.NotFinal;
+        if (anchor.eql < minEql) return RoundFlaw.EqlTooLow;
+        if (!acceptsProvisional && anchor.flags & AnchorFlags.PROVISIONAL != 0) return RoundFlaw.Provisional;
+        return RoundFlaw.None;
     }
 
     function _store(uint80 roundId, AepId aepId, Anchor memory anchor) private {
         if (!_isKnown(roundId)) _link(roundId);
         Round storage round = _rounds[roundId];
         (round.value, round.from, round.isRecorded, round.aepId) = (anchor.value, anchor.from, false, aepId);
-        if (!_counts(_idOfSequence[anchor.sequence])) _idOfSequence[anchor.sequence] = roundId;
     }
 
     /// @dev Inserts a new ID into the list. The loop passes the rounds that are later than this one. Only a quorum can
@@ -211,29 +227,56 @@ contract FeedAggregator is IFeedAggregator {
         if (FeedId.unwrap(found) != FeedId.unwrap(feedId)) revert Rounds_OtherFeed(found);
     }
 
-    /// @dev Returns 0 if there is none, or if a later round was recorded and then proved false. The loop passes the
-    /// anchors since the last final one, which only a quorum can add to.
-    function _newestFinalId() private view returns (uint80 roundId) {
-        for (roundId = _newestId; roundId != 0 && !_counts(roundId); roundId = _rounds[roundId].previousId)
-            if (_rounds[roundId].isRecorded) return 0;
+    /// @dev INV-EV-31. Returns 0 for an anchor that a hold has reached, and on a registry that cannot tell. Too little gas
+    /// for `timeline` leaves too little to store the round, so no caller can choose that outcome.
+    /// @param finalAt of an open anchor that is not disputed; only a hold has moved it
+    function _firstChallengeEnd(AepId aepId, uint40 finalAt) private view returns (uint40) {
+        try IEvidenceHolds(address(registry)).timeline(aepId) returns (Timeline memory timeline) {
+            return finalAt == timeline.anchoredAt + registry.challengeSeconds() ? finalAt : 0;
+        } catch {
+            return 0;
+        }
     }
 
-    /// @param asked a round's ID, one less than the ID of the round after it, or an anchor's sequence
+    /// @dev Returns the registry's latest anchor. If a ruling has upheld it early, it is skipped as in the list. Otherwise
+    /// it would answer until the next anchor hides it, and then the round before it would answer again.
+    function _latestAnchor() private view returns (Anchor memory anchor, RoundFlaw flaw) {
+        AnchorState state;
+        (anchor, state) = registry.latestOf(feedId);
+        flaw = flawOf(anchor, state);
+        if (flaw == RoundFlaw.None && block.timestamp < _rounds[_idOf(anchor)].skippedUntil) flaw = RoundFlaw.NotFinal;
+    }
+
+    /// @dev Returns 0 if there is none, or if a later round was recorded and then proved false. The loop passes the
+    /// anchors since the last final one, which only a quorum can add to. INV-EV-31: a skipped round costs one slot, and no call.
+    function _newestFinalId() private view returns (uint80 roundId) {
+        for (roundId = _newestId; roundId != 0;) {
+            Round storage round = _rounds[roundId];
+            if (block.timestamp >= round.skippedUntil) {
+                if (_counts(roundId)) return roundId;
+                if (round.isRecorded) return 0;
+            }
+            roundId = round.previousId;
+        }
+    }
+
+    /// @dev It skips nothing, so that a walk back misses no final period.
+    /// @param asked a round's ID, or one less than the ID of the round after it
     function _find(uint256 asked) private view returns (uint80, int256, uint256, uint256, uint80) {
         if (asked >= type(uint80).max) revert Rounds_UnknownRound(asked);
-        uint80 roundId = asked >> TIME_SHIFT == 0 ? _idOfSequence[asked] : uint80(asked);
+        uint80 roundId = uint80(asked);
         if (_counts(roundId)) return _recorded(roundId);
 
         (Anchor memory anchor, AnchorState state) = registry.latestOf(feedId);
         uint80 latestId = _idOf(anchor);
-        if (asked == latestId || asked == anchor.sequence) {
-            Flaw flaw = flawOf(anchor, state);
-            if (flaw != Flaw.None) revert Rounds_Flawed(latestId, flaw);
+        RoundFlaw flaw = flawOf(anchor, state);
+        if (asked == latestId) {
+            if (flaw != RoundFlaw.None) revert Rounds_Flawed(latestId, flaw);
             return (latestId, anchor.value, anchor.from, anchor.to, latestId);
         }
 
         if (_isKnown(asked + 1)) roundId = _rounds[asked + 1].previousId;
-        else roundId = asked + 1 == latestId && latestId > _newestId ? _newestId : 0;
+        else roundId = asked + 1 == latestId && flaw == RoundFlaw.None && latestId > _newestId ? _newestId : 0;
         // The loop passes only rounds that are open or void, and earlier values for the same end of a window.
         while (roundId != 0 && (roundId >> TIME_SHIFT == (asked + 1) >> TIME_SHIFT || !_counts(roundId)))
             roundId = _rounds[roundId].previousId;
@@ -262,7 +305,7 @@ contract FeedAggregator is IFeedAggregator {
     }
 
     function _idOf(Anchor memory anchor) private pure returns (uint80) {
-        return (uint80(anchor.to) << TIME_SHIFT) | (uint80(anchor.sequence) << 1);
+        return (uint80(anchor.to) << TIME_SHIFT) | (uint80(anchor.sequence) << SEQUENCE_SHIFT);
     }
 
     /// @dev The first `,"decimals":` is the key itself: keys are sorted, only the text of `datasetVersion` comes before, and a quote

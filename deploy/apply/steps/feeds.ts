@@ -8,6 +8,7 @@ import { maxEqlOf } from '@nexus/evidence/aep/eql'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { describeTolerance } from '@nexus/evidence/scope/feeds/tolerance'
+import { windowLimitsOf } from '@nexus/evidence/scope/feeds/window-limits'
 import { maxAgeSeconds, type RepeatRequest, repeatRequestSchema } from '@nexus/evidence/scope/repeats'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { feedSpecBytes } from '@nexus/kit/feed'
@@ -27,7 +28,7 @@ import { type Admin, type Change, type Item, planFile, type Step, send, wait, wa
 import type { World } from '../world.ts'
 
 /** For the contract, and for publishing its feed. */
-const FEED_GAS = 2_300_000n
+const FEED_GAS = 2_500_000n
 
 const requestPath = (name: string): string => `${names.published}/feeds/${name}.json`
 
@@ -178,7 +179,8 @@ function planContract(
   const maxAge = maxAgeSeconds(request, file.rules.challengeWindow)
   const level = maxEqlOf(feed, licence)
   const artifact = ownArtifact('FeedAggregator')
-  const args = [manifest.registry, specification, maxAge, level, false, name]
+  const { minWindowSeconds, maxWindowSeconds } = windowLimitsOf(period)
+  const args = [manifest.registry, specification, minWindowSeconds, maxWindowSeconds, maxAge, level, false, name]
   const { address } = placed(artifact, args)
   async function run(admin: Admin) {
     const label = `publish the feed ${name}`

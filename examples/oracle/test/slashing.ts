@@ -3,7 +3,7 @@ import { BrowserProvider, keccak256, toUtf8Bytes } from 'ethers'
 import { network } from 'hardhat'
 import { getBonds, nexusActions } from 'nexus'
 import { anchorReading, deployNexus } from 'nexus/testing'
-import { IndexRounds__factory } from 'nexus/typechain'
+import { FeedAggregator__factory } from 'nexus/typechain'
 
 it('answers with the true reading, and slashes those who signed a false one', async () => {
   const { provider } = await network.create({ override: { initialDate: '2030-01-01' } })
@@ -11,8 +11,9 @@ it('answers with the true reading, and slashes those who signed a false one', as
   const nexus = client.extend(nexusActions({ manifest }))
   const spec = toUtf8Bytes('{"datasetVersion":"1","decimals":1,"model":"rain"}')
   const rain = { manifest, feedId: keccak256(spec) as `0x${string}` }
-  const factory = new IndexRounds__factory(await new BrowserProvider(provider).getSigner())
-  const feed = await factory.deploy(manifest.registry, spec, 30 * 86_400, 1, false, 'Rain in mm')
+  const factory = new FeedAggregator__factory(await new BrowserProvider(provider).getSigner())
+  const day = 86_400 // its shortest and its longest window
+  const feed = await factory.deploy(manifest.registry, spec, day, day, 30 * day, 1, false, 'Rain in mm')
   await anchorReading(client, { ...rain, from: '2030-01-02', to: '2030-01-03', value: 315n })
   const [, answer] = await feed.latestRoundData()
   assert.equal(answer, 315n)

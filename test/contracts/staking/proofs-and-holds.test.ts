@@ -175,7 +175,16 @@ describe('A committee that lies', () => {
   it('has no false round served or listed by a FeedAggregator', async () => {
     const specification = '{"datasetVersion":"1","decimals":1,"model":"rain-sum"}'
     const words = ethers.toUtf8Bytes(specification)
-    const feed = await ethers.deployContract('FeedAggregator', [w.registry, words, 90 * DAY, 3, false, 'Rain, mm'])
+    const feed = await ethers.deployContract('FeedAggregator', [
+      w.registry,
+      words,
+      1,
+      365 * DAY,
+      90 * DAY,
+      3,
+      false,
+      'Rain, mm',
+    ])
     const lie = await add(specification)
     await time.increase(CHALLENGE)
     await feed.record(lie.aepId)

@@ -47,6 +47,10 @@ export const kinds: Readonly<Record<string, Kind>> = {
   abis: {
     title: 'functions, events and errors of contracts',
     factsOf: ({ root }) => abisOf(root),
+    retired: [
+      // Only a deployment calls it, and this one cannot limit its windows.
+      /^FeedAggregator: constructor\(address registry_, bytes specification, uint40 maxAgeSeconds_,/,
+    ],
     advice: 'Deployed contracts keep their ABI: write a new contract beside the old one.',
   },
   routes: {

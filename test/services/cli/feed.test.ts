@@ -12,12 +12,13 @@ import { writeBridge } from '@nexus/edge-bridge/setup'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { feedIdOf, feedSpecBytes } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { freePorts } from '@nexus/runtime/http/ports'
 import { parseConfig } from '@nexus/runtime/service/config'
 import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { ServerTCP } from 'modbus-serial'
-import { type Hex, toHex } from 'viem'
+import { getAddress, type Hex, toHex } from 'viem'
 import { nexus as runNexus } from '../../support/nexus.ts'
 import { eventually } from '../../support/process.ts'
 import { CHAIN_ID, rainFeed, startChain, type World } from '../payout/reconstruct/fixture.ts'
@@ -27,7 +28,7 @@ const DAY = 86_400
 const first = { from: '2012-03-01T00:00:00Z', to: '2012-03-07T00:00:00Z' }
 const second = { from: '2012-03-07T00:00:00Z', to: '2012-03-13T00:00:00Z' }
 const roundIdOf = ({ to }: typeof first, sequence: number) =>
-  `${BigInt(Date.parse(to) / 1_000) * 2n ** 33n + 2n * BigInt(sequence)}`
+  `${BigInt(Date.parse(to) / 1_000) * 2n ** 46n + 2n ** 14n * BigInt(sequence)}`
 
 describe('nexus feed', () => {
   let world: World
@@ -41,7 +42,7 @@ describe('nexus feed', () => {
     return { status, stdout, stderr, json: () => JSON.parse(stdout), error: () => JSON.parse(stderr) }
   }
   const open = (...args: string[]) =>
-    nexus('open', ...args, '--max-age-days', '30', '--min-eql', '1', '--key-env', 'THE_KEY', '--json')
+    nexus('open', '--window', '6d', ...args, '--max-age-days', '30', '--min-eql', '1', '--key-env', 'THE_KEY', '--json')
   const show = async (address: string, ...more: string[]) => {
     const run = await nexus('show', '--address', address, ...more)
     expect(run.status, run.stderr).to.equal(0)
@@ -90,7 +91,10 @@ describe('nexus feed', () => {
     const { address, keeper: configuration, effects } = opened.json()
     expect(configuration).to.deep.equal({ chain: { indexRounds: [address] } })
     expect(effects).to.deep.include({ decimals: 1, maxAgeSeconds: 30 * DAY, minEql: 1, acceptsProvisional: false })
-    expect((await show(address)).stdout).to.include('latest     none: there is no evidence of this feed yet')
+    expect(effects).to.include({ minWindowSeconds: 6 * DAY, maxWindowSeconds: 6 * DAY })
+    expect((await show(address)).stdout)
+      .to.include('window     6 days')
+      .and.include('latest     none: there is no evidence of this feed yet')
 
     const { aepId } = await world.anchor({ window: first })
     const record = { address: address as Hex, abi: indexRoundsAbi, functionName: 'record', args: [aepId] }
@@ -168,6 +172,42 @@ describe('nexus feed', () => {
     }
   })
 
+  it('has the doctor name a contract of an earlier release, with the command that replaces it', async () => {
+    const args = [world.registry, toHex(feedSpecBytes(rainFeed())), 30 * DAY, 1, true, 'Rain']
+    const hash = await world.rpc.walletOf(keeper).deployContract({ ...ownArtifact('IndexRounds'), args })
+    const older = getAddress((await world.rpc.client.waitForTransactionReceipt({ hash })).contractAddress)
+    async function examine(...indexRounds: string[]) {
+      await writeFile(file('keeper.json'), JSON.stringify({ chain: { indexRounds } }))
+      const on = ['--rpc', world.url, '--manifest', file('manifest.json')]
+      const { stdout } = await runNexus(['doctor', ...on, '--keeper', file('keeper.json'), '--json'])
+      return JSON.parse(stdout).findings.filter(({ check }) => check === 'feeds')
+    }
+    const [named, unread, ...rest] = await examine(older, world.asset)
+    expect([named.state, unread.state, rest]).to.deep.equal(['warning', 'unknown', []])
+    expect(named.found).to.include(`${older} answers with a window of any length`)
+    expect((await show(older)).stdout).to.match(/warning +the feed contract/)
+
+    const [, command] = /`nexus feed (.*)`/.exec(named.remedy)
+    const opened = await nexus(
+      ...command.replace('LENGTH', 'month').split(' '),
+      '--key-env',
+      'THE_KEY',
+      '--yes',
+      '--json',
+    )
+    expect(opened.status, opened.stderr).to.equal(0)
+    const { address, effects } = opened.json()
+    expect(effects).to.include({
+      feedId: feedIdOf(rainFeed()),
+      maxAgeSeconds: 30 * DAY,
+      minEql: 1,
+      acceptsProvisional: true,
+    })
+    expect(effects).to.include({ minWindowSeconds: 28 * DAY, maxWindowSeconds: 31 * DAY })
+    expect((await examine(address)).map(({ state }) => state)).to.deep.equal(['good'])
+    expect((await show(address, '--json')).json().whyNone).to.include('has a window of another length')
+  })
+
   it('says what is wrong before anything is sent', async () => {
     const refused = async (...args: string[]) => {
       const run = await nexus('open', ...args, '--key-env', 'THE_KEY', '--yes')
@@ -177,6 +217,12 @@ describe('nexus feed', () => {
     expect(await refused(file('rain.json'), '--max-age-days', '2')).to.include('2 is too short')
     await writeFile(file('own.json'), JSON.stringify({ ...rainFeed(), uncertainty: null }))
     expect(await refused(file('own.json'), '--max-age-days', '30')).to.include('Give --min-eql 1')
+    const valid = [file('rain.json'), '--max-age-days', '30', '--min-eql', '1']
+    expect(await refused(...valid))
+      .to.include('how long is the window')
+      .and.include('Add --window')
+    for (const window of ['90', '0d', '3d-2d', '1d-2d-3d', '1d-', 'year'])
+      expect(await refused(...valid, '--window', window)).to.include(`invalid --window "${window}"`)
     await writeFile(file('bad.json'), JSON.stringify({ ...rainFeed(), decimals: 'one' }))
     expect(await refused(file('bad.json'), '--max-age-days', '30')).to.include('decimals')
     const other = await nexus('show', '--address', world.asset)

@@ -6,6 +6,7 @@ import path from 'node:path'
 import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
+import { windowLimitsOf } from '@nexus/evidence/scope/feeds/window-limits'
 import { listPeriods, maxAgeSeconds, periodSchema, toRepeatSettings } from '@nexus/evidence/scope/repeats'
 import { windowObjection } from '@nexus/evidence/scope/rules'
 import { scopeOf } from '@nexus/evidence/scope/scope'
@@ -247,4 +248,16 @@ describe("a network's own feed", () => {
     expect(read(feed)[0]?.feed.modelCodeHash).to.equal(catalogue.model('series', '2.0.0').codeHash)
     expect(() => read({ ...feed, decimals: 'one' })).to.throw(/job "March" cannot use .*feed\.json: .*decimals/)
   })
+})
+
+describe("the windows of a feed's contract", () => {
+  for (const period of periodSchema.options)
+    it(`are the shortest and the longest ${period} of four years`, () => {
+      const windows = listPeriods({ period, firstDay: '2027-03-01' }, NOW, NOW + 4 * 366 * DAY)
+      const lengths = windows.map(({ from, to }) => to - from)
+      expect(windowLimitsOf(period)).to.deep.equal({
+        minWindowSeconds: Math.min(...lengths),
+        maxWindowSeconds: Math.max(...lengths),
+      })
+    })
 })

@@ -28,6 +28,10 @@ const doctor = action({
       'file',
       'Contacts of a watcher, to find whom nobody tells of their duties (default: those of the node beside the manifest)',
     ),
+    keeper: optional(
+      'file',
+      'Settings of a keeper, to find its feed contracts that can answer for another window (default: those of the node beside the manifest)',
+    ),
     ledger: optional('folder', 'Ledger of payments whose journal to check (default: yours, if you name nothing else)'),
     designs: optional(
       'folder',

@@ -6,8 +6,9 @@ import { readContacts } from '@nexus/governance/watch/contacts'
 import type { Finding } from '@nexus/runtime/doctor/finding'
 import { trustOf } from '../shared/event-indexes.ts'
 import { type CommandNetwork, type NetworkOptions, openNetwork, withChainErrors } from '../shared/network.ts'
+import { examineFeedContracts } from './feed-contracts.ts'
 
-type Options = NetworkOptions & { contacts?: string }
+type Options = NetworkOptions & { contacts?: string; keeper?: string }
 
 async function examineContacts(network: CommandNetwork, { contacts: file, manifest }: Options): Promise<Finding[]> {
   const contacts = file ? readContacts(file) : manifest && findNodeContacts(path.dirname(manifest))
@@ -42,6 +43,7 @@ export const openAndExamine = (options: Options): Promise<Finding[]> =>
       const found = await Promise.all([
         examineNetwork(network),
         examineReaders(network),
+        examineFeedContracts(network, options),
         examineContacts(network, options),
         examineProtections(options),
       ])

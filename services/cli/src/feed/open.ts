@@ -2,17 +2,20 @@ import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
 import { readChallengeSeconds } from '@nexus/cover/onchain/feed-contract'
 import { maxEqlOf } from '@nexus/evidence/aep/eql'
 import { readLatestAnchor } from '@nexus/evidence/onchain/latest-anchor'
+import { describeWindowLimits } from '@nexus/evidence/scope/feeds/window-limits'
 import { decimalsText } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
 import { type Deployment, deployContract, tryDeployment } from '../shared/deploy.ts'
 import { flag, type Input, optional, required, withDefault } from '../shared/fields.ts'
-import { withChainErrors } from '../shared/network.ts'
+import { type NetworkOptions, withChainErrors } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { feedNamed } from './specification.ts'
+import { readStatedFeeds } from './stated.ts'
+import { chooseWindow, parseWindow, WINDOW_FORMS } from './window.ts'
 
 /** The longest text that fits into a word of storage with its length. */
 const MAX_NAME_BYTES = 31
@@ -25,6 +28,11 @@ const args = {
 }
 
 const options = {
+  window: optional(
+    'length',
+    `answer only with evidence whose window is this long: ${WINDOW_FORMS} (default: the period in which operators measure the feed)`,
+    parseWindow,
+  ),
   maxAgeDays: required(
     'days',
     'refuse to answer when the latest evidence is older: the days between two values plus the challenge window, or more',
@@ -35,12 +43,12 @@ const options = {
   name: optional('text', 'name that the contract gives itself, at most 31 bytes (default: model and data set)'),
 }
 
-type OpenInput = Input<typeof args> & Input<typeof options>
+type OpenInput = Input<typeof args> & Input<typeof options> & Pick<NetworkOptions, 'manifest'>
 
 export const open = transaction({
   description:
     "Deploy a contract that gives the latest final value of a feed, and earlier ones, through Chainlink's AggregatorV3Interface. Anyone can do this.",
-  example: 'rain.json --max-age-days 35',
+  example: 'rain.json --window month --max-age-days 35',
   args,
   options,
   needsKey: true,
@@ -65,13 +73,25 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
     )
 
   requireReachable(spec, minEql)
+  const stated = (await readStatedFeeds(network, input.manifest)).find(one => one.feedId === feedId)
+  const limits = chooseWindow(input.window, stated?.periods)
+  const { minWindowSeconds, maxWindowSeconds } = limits
 
   const { account, sending } = deps
   const provisional = input.provisional === true
   const deployment: Deployment = {
     contract: 'FeedAggregator',
     abi: feedAggregatorAbi,
-    args: [network.manifest.registry, specification, maxAgeSeconds, minEql, provisional, name],
+    args: [
+      network.manifest.registry,
+      specification,
+      minWindowSeconds,
+      maxWindowSeconds,
+      maxAgeSeconds,
+      minEql,
+      provisional,
+      name,
+    ],
   }
   await withChainErrors(() => tryDeployment(network, account.address, deployment))
   const doubts: Row[] =
@@ -91,13 +111,22 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
       `${spec.model} of ${spec.source.dataset}, with ${decimalsText(spec.decimals)}${unit ? `, in ${unit}` : ''}`,
     ],
     ['answers', `final evidence of quality level ${minEql} or better${provisional ? ', also provisional ones' : ''}`],
+    ['window', `${describeWindowLimits(limits)}. It ignores evidence of another length`],
     ['max age', `${maxAgeSeconds / DAY} days after the end of the measured window`],
     ...doubts,
   ])
   return {
     calls: [],
     text,
-    effects: { feedId, name, decimals: spec.decimals, maxAgeSeconds, minEql, acceptsProvisional: provisional },
+    effects: {
+      feedId,
+      name,
+      decimals: spec.decimals,
+      ...limits,
+      maxAgeSeconds,
+      minEql,
+      acceptsProvisional: provisional,
+    },
     json: { address: null, keeper: null },
     async execute() {
       const address = await deployContract(network, account, deployment, sending)

@@ -1,5 +1,7 @@
 import { type Round, readFeedContract } from '@nexus/cover/onchain/feed-contract'
+import { describeAnyWindow } from '@nexus/cover/onchain/feeds/any-window'
 import { describeTolerance, TOLERANCE_MEANING } from '@nexus/evidence/scope/feeds/tolerance'
+import { describeWindowLimits } from '@nexus/evidence/scope/feeds/window-limits'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import type { Address } from 'viem'
@@ -41,9 +43,16 @@ async function readFeedDocument(
   const tolerances = stated.find(({ feedId }) => feedId === feed.feedId)?.tolerances
   // Each operator has agreed to its own. They differ until all have taken a change.
   const tolerance = tolerances?.map(one => describeTolerance(one, feed.unit)).join(', or for some operators ') ?? null
+  const anyWindow = describeAnyWindow(feed, stated)
   const earlier = recorded.filter(({ roundId }) => roundId !== feed.latest?.roundId)
   return {
-    document: { ...feed, tolerance, recordedRounds: recordedCount, earlier: earlier.slice(0, maxRounds) },
+    document: {
+      ...feed,
+      warning: anyWindow && `${anyWindow.risk}. ${anyWindow.remedy}`,
+      tolerance,
+      recordedRounds: recordedCount,
+      earlier: earlier.slice(0, maxRounds),
+    },
     earlierCount: Math.max(earlier.length, recordedCount - (recorded.length - earlier.length)),
   }
 }
@@ -64,10 +73,12 @@ function feedText({ document, earlierCount }: Awaited<ReturnType<typeof readFeed
   lines.push(...listed('earlier', earlier.length === 0 ? ['none recorded'] : earlier.map(roundText)))
   if (earlierCount > earlier.length)
     lines.push(['', `and ${earlierCount - earlier.length} more: add --rounds ${earlierCount}`])
+  lines.push(['window', document.windowLimits ? describeWindowLimits(document.windowLimits) : 'any length'])
   lines.push(['max age', `${maxAgeSeconds / DAY} days after the end of the measured window`])
   lines.push([
     'tolerance',
     tolerance ? `${tolerance}. ${TOLERANCE_MEANING}` : 'unknown: no operator that answers lists it as a repeating feed',
   ])
+  if (document.warning) lines.push(['warning', document.warning])
   return rows(`${name}, read at ${address}`, lines)
 }

@@ -1,4 +1,4 @@
-/** The network's repeating feeds, for commands that show their tolerance or what rests on them. */
+/** The network's repeating feeds, for commands that need their period, their tolerance or what rests on them. */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { generationOf } from '@nexus/chain/generations'
@@ -13,8 +13,9 @@ async function readOwnFeeds({ manifest }: CommandNetwork, manifestFile: string |
   const { openFolder } = await import('@nexus/deploy/apply/folder')
   const { openGenerationFolder } = await import('@nexus/deploy/apply/generations/folder')
   const { lock } = openGenerationFolder(openFolder(root), generationOf(manifest))
-  return Object.values(lock.feeds ?? {}).map(({ request: { feed, tolerance }, valueSecured }) => ({
+  return Object.values(lock.feeds ?? {}).map(({ request: { feed, period, tolerance }, valueSecured }) => ({
     feedId: feedIdOf(feed),
+    period,
     dataset: feed.source.dataset,
     tolerance,
     valueSecured,

@@ -3,15 +3,17 @@
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { type Refusal, unlessRefused } from '@nexus/actions/unless-refused'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { feedAggregatorAbi } from '@nexus/chain/abi/FeedAggregator'
 import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import { publishedFeed } from '@nexus/evidence/onchain/feed'
 import { readLatestAnchor } from '@nexus/evidence/onchain/latest-anchor'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
+import { takesWindow, type WindowLimits } from '@nexus/evidence/scope/feeds/window-limits'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, getAddress, type Hex } from 'viem'
-import { type RawRound, readRounds } from './feeds/rounds.ts'
+import { LIMITS_VERSION, type RawRound, readRounds } from './feeds/rounds.ts'
 
 export interface Round {
   roundId: string
@@ -29,12 +31,17 @@ export const readChallengeSeconds = ({ client, manifest }: Readable): Promise<nu
     client.readContract({ address: manifest.registry, abi: evidenceRegistryAbi, functionName: 'challengeSeconds' }),
   )
 
-/**
- * The settings of a feed contract, its current answer, and the rounds that it has recorded, newest first.
- * @param maxRounds the most recorded rounds to return
- * @throws NexusError `no-feed-contract`, `wrong-contract`
- */
-export async function readFeedContract(network: Readable, address: Address, maxRounds = Number.POSITIVE_INFINITY) {
+async function readWindowLimits({ client }: Readable, address: Address): Promise<WindowLimits> {
+  const contract = { address, abi: feedAggregatorAbi } as const
+  const [minWindowSeconds, maxWindowSeconds] = await Promise.all([
+    client.readContract({ ...contract, functionName: 'minWindowSeconds' }),
+    client.readContract({ ...contract, functionName: 'maxWindowSeconds' }),
+  ])
+  return { minWindowSeconds, maxWindowSeconds }
+}
+
+/** What a feed contract was deployed with. @throws NexusError `no-feed-contract`, `wrong-contract` */
+export async function readFeedSettings(network: Readable, address: Address) {
   const { client, manifest } = network
   const contract = { address, abi: indexRoundsAbi } as const
   const settings = await unlessRefused(() =>
@@ -46,6 +53,7 @@ export async function readFeedContract(network: Readable, address: Address, maxR
       client.readContract({ ...contract, functionName: 'maxAgeSeconds' }),
       client.readContract({ ...contract, functionName: 'minEql' }),
       client.readContract({ ...contract, functionName: 'acceptsProvisional' }),
+      client.readContract({ ...contract, functionName: 'version' }),
     ]),
   )
   if ('refusal' in settings)
@@ -54,18 +62,43 @@ export async function readFeedContract(network: Readable, address: Address, maxR
       `${address} does not serve a feed: give the address that \`nexus feed open\` printed`,
       { address },
     )
-  const [name, feedId, registry, decimals, maxAgeSeconds, minEql, acceptsProvisional] = settings.value
+  const [name, feedId, registry, decimals, maxAgeSeconds, minEql, acceptsProvisional, version] = settings.value
   if (getAddress(registry) !== manifest.registry)
     throw inputError(
       'wrong-contract',
       `${address} takes its evidence from the registry ${registry}, not from that of this deployment, ${manifest.registry}: do not rely on it`,
       { expected: manifest.registry, actual: registry },
     )
+  const windowLimits =
+    Number(version) >= LIMITS_VERSION ? await withChainErrors(() => readWindowLimits(network, address)) : null
+  return {
+    address,
+    name,
+    feedId,
+    decimals,
+    version: Number(version),
+    windowLimits,
+    maxAgeSeconds,
+    minEql,
+    acceptsProvisional,
+  }
+}
+
+export type FeedSettings = Awaited<ReturnType<typeof readFeedSettings>>
+
+/**
+ * The settings of a feed contract, its current answer, and the rounds that it has recorded, newest first.
+ * @param maxRounds the most recorded rounds to return
+ * @throws NexusError `no-feed-contract`, `wrong-contract`
+ */
+export async function readFeedContract(network: Readable, address: Address, maxRounds = Number.POSITIVE_INFINITY) {
+  const settings = await readFeedSettings(network, address)
+  const { feedId, decimals, windowLimits, maxAgeSeconds } = settings
   const [published, rounds, newest, answer] = await Promise.all([
     publishedFeed(network, feedId),
-    withChainErrors(() => readRounds(network, address, feedId, maxRounds)),
+    withChainErrors(() => readRounds(network, settings, maxRounds)),
     readLatestAnchor(network, feedId),
-    unlessRefused(() => client.readContract({ ...contract, functionName: 'latestRoundData' })),
+    unlessRefused(() => network.client.readContract({ address, abi: indexRoundsAbi, functionName: 'latestRoundData' })),
   ])
   const toRound = ({ roundId, aepId, value, from, to }: Omit<RawRound, 'aepId'> & Pick<Round, 'aepId'>): Round => ({
     roundId: `${roundId}`,
@@ -82,18 +115,12 @@ export async function readFeedContract(network: Readable, address: Address, maxR
   const state = newest?.state
   const isWaiting = state === 'anchored' || state === 'disputed'
   return {
-    address,
-    name,
-    feedId,
-    decimals,
+    ...settings,
     unit: published && unitOfFeed(published.spec),
-    maxAgeSeconds,
-    minEql,
-    acceptsProvisional,
     latest: 'refusal' in answer ? null : await withPack({ roundId, value, from: Number(from), to: Number(to) }),
     whyNone: 'refusal' in answer ? explainNoAnswer(answer, newest !== null, maxAgeSeconds) : null,
     waiting:
-      newest && isWaiting
+      newest && isWaiting && takesWindow(windowLimits, newest)
         ? {
             ...(await withPack({ ...newest, roundId: rounds.idOf(newest) })),
             state,
@@ -105,8 +132,14 @@ export async function readFeedContract(network: Readable, address: Address, maxR
   }
 }
 
-/** As in Flaw. */
-const flaws = ['', 'is not final yet', 'has a lower evidence quality than this contract takes', 'is provisional']
+/** As in RoundFlaw. */
+const flaws = [
+  '',
+  'is not final yet',
+  'has a lower evidence quality than this contract takes',
+  'is provisional',
+  'has a window of another length than this contract takes',
+]
 
 function explainNoAnswer({ refusal, args }: Refusal, hasEvidence: boolean, maxAgeSeconds: number): string {
   if (!hasEvidence) return 'there is no evidence of this feed yet'

@@ -8,6 +8,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { readMulticall, tryMulticall } from '@nexus/runtime/rpc/multicall'
 import type { Submit } from '@nexus/runtime/sender/submit'
 import { encodeFunctionData } from 'viem'
+import { toWindowBounds, WITHIN_BOUNDS, type WindowBounds, windowCalls } from './feeds/windows.ts'
 
 /** For the keeper's own database: anchors that a contract has recorded, or never will. */
 export const roundsMigration = `
@@ -18,6 +19,11 @@ export const roundsMigration = `
 const MAX_ANCHORS = 50
 const OPEN_STATE = 1
 const FINAL_STATES: readonly unknown[] = [3, 4, 5] // final, upheld, void: they never change
+
+interface Feed {
+  feedId: Hex
+  bounds: WindowBounds
+}
 
 export interface RoundsWork {
   (head: Head): Promise<number>
@@ -35,14 +41,15 @@ export function createRoundsWork(deps: {
   contracts: readonly Hex[]
 }): RoundsWork {
   const { chain, store, submit, registry, contracts } = deps
-  const feeds = new Map<Hex, Hex>()
+  const feeds = new Map<Hex, Feed>()
   let dueAt = Number.POSITIVE_INFINITY
 
-  async function learnFeed(head: Head, rounds: Hex): Promise<Hex | undefined> {
+  async function learnFeed(head: Head, rounds: Hex): Promise<Feed | undefined> {
     const contract = { address: rounds, abi: indexRoundsAbi } as const
-    const [feedId, itsRegistry] = await readMulticall<Hex>(chain, head, [
+    const [feedId, itsRegistry, ...limits] = await readMulticall<Hex>(chain, head, [
       { ...contract, functionName: 'feedId' },
       { ...contract, functionName: 'registry' },
+      ...windowCalls(rounds),
     ])
     if (!feedId || !itsRegistry) return undefined
     if (itsRegistry.toLowerCase() !== registry)
@@ -51,17 +58,19 @@ export function createRoundsWork(deps: {
         `the rounds ${rounds} take their evidence from registry ${itsRegistry}, the configuration names ${registry}`,
         { expected: itsRegistry, actual: registry },
       )
-    feeds.set(rounds, feedId)
-    return feedId
+    const feed = { feedId, bounds: toWindowBounds(limits) }
+    feeds.set(rounds, feed)
+    return feed
   }
 
   async function record(head: Head, rounds: Hex): Promise<number> {
-    const feedId = feeds.get(rounds) ?? (await learnFeed(head, rounds))
-    if (!feedId) return 0
+    const feed = feeds.get(rounds) ?? (await learnFeed(head, rounds))
+    if (!feed) return 0
     const anchors = store.all<{ aep_id: Hex }>(
-      `SELECT aep_id FROM anchors WHERE feed_id = ? AND aep_id NOT IN (SELECT aep_id FROM rounds_done WHERE rounds = ?)
+      `SELECT aep_id FROM anchors WHERE feed_id = ? AND ${WITHIN_BOUNDS}
+       AND aep_id NOT IN (SELECT aep_id FROM rounds_done WHERE rounds = ?)
        ORDER BY from_s, to_s LIMIT ?`,
-      ...[feedId, rounds, MAX_ANCHORS],
+      ...[feed.feedId, ...feed.bounds, rounds, MAX_ANCHORS],
     )
     const answers = await tryMulticall<unknown>(
       chain,

@@ -27,8 +27,9 @@ const ALARM = 'feed-not-answering'
 async function world() {
   const w = await deploy()
   const fees = await ethers.deployContract('FeedFees', [w.registry, await w.bonds.commons(), 1_000, 30 * DAY])
-  const open = (name: string) => ethers.deployContract(name, [w.registry, WORDS, MAX_AGE, 3, false, 'diesel'])
-  const [feed, older] = [await open('FeedAggregator'), await open('IndexRounds')]
+  const open = (name: string, ...windows: number[]) =>
+    ethers.deployContract(name, [w.registry, WORDS, ...windows, MAX_AGE, 3, false, 'diesel'])
+  const [feed, older] = [await open('FeedAggregator', DAY, DAY), await open('IndexRounds')]
   const start = await time.latest()
   /** Anchors day `n` an hour after its end. */
   async function measure(n: number): Promise<string> {
@@ -85,6 +86,22 @@ describe('a keeper of feeds', () => {
     await measure(1)
     await time.increase(DAY + HOUR)
     expect(await feed.getFunction('latestAnswer')()).to.equal(100n)
+  })
+
+  it("serves a day's value behind more open seasons than one pass looks at, and takes none of them for a day", async () => {
+    const { w, feed, start, measure, config } = await loadFixture(world)
+    const day = await measure(0)
+    for (let length = 2; length < 54; length++)
+      await anchorPack(w, 6_120n, { from: start + (1 - length) * DAY, to: start + DAY }, { feedId })
+    await keeper.start({ ...config, indexRounds: [feed.target] })
+    await eventually('the registration', async () => (await feed.queryFilter(feed.getEvent('RoundRegistered')))[0])
+    await time.increase(CHALLENGE)
+    await eventually('the record', async () => (await feed.queryFilter(feed.getEvent('RoundRecorded')))[0])
+    expect((await feed.getFunction('recentRounds')(9)).map(({ aepId }) => aepId)).to.deep.equal([day])
+    expect(await feed.getFunction('latestAnswer')()).to.equal(100n)
+    await time.increase(3 * DAY)
+    await anchorPack(w, 6_120n, { from: start - 85 * DAY, to: start + 5 * DAY }, { feedId })
+    await alarmWith(/ reverts: the operators have anchored no period after/)
   })
 
   it('names a hold on the committee', async () => {

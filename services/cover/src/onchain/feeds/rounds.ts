@@ -26,8 +26,16 @@ export interface FeedRounds {
   findPack(round: Pick<RawRound, 'roundId' | 'to'>): Promise<Hex | undefined>
 }
 
+interface FeedContract {
+  address: Address
+  feedId: Hex
+  version: number
+}
+
 /** The `version` from which a contract is a FeedAggregator. */
-const AGGREGATOR_VERSION = 3n
+const AGGREGATOR_VERSION = 3
+/** The `version` from which it limits its windows, and leaves wide gaps between its IDs. */
+export const LIMITS_VERSION = 4
 /** One call returns so many rounds within the gas that endpoints allow. */
 const MAX_RECENT_ROUNDS = 1_000
 
@@ -56,8 +64,7 @@ async function estimateBlock({ client, manifest }: Readable, time: number): Prom
 /** A FeedAggregator keeps its rounds in its state. Only the pack of an unrecorded round needs events, from the end of its window on. */
 async function readAggregator(
   network: Readable,
-  address: Address,
-  feedId: Hex,
+  { address, feedId, version }: FeedContract,
   maxRounds: number,
 ): Promise<FeedRounds> {
   const { client, manifest } = network
@@ -67,7 +74,8 @@ async function readAggregator(
     client.readContract({ ...contract, functionName: 'recentRounds', args }),
     client.readContract({ ...contract, functionName: 'roundCount' }),
   ])
-  const idOf: FeedRounds['idOf'] = ({ to, sequence }) => (BigInt(to) << 33n) | (BigInt(sequence) << 1n)
+  const gapBits = version >= LIMITS_VERSION ? 14n : 1n
+  const idOf: FeedRounds['idOf'] = ({ to, sequence }) => ((BigInt(to) << 32n) | BigInt(sequence)) << gapBits
   async function findPack({ roundId, to }: Pick<RawRound, 'roundId' | 'to'>) {
     const find = async (fromBlock: bigint, toBlock?: bigint) =>
       (await readAnchors(network, feedId, fromBlock, toBlock)).findLast(anchor => idOf(anchor) === roundId)?.aepId
@@ -89,8 +97,7 @@ async function tryOne(client: Client, call: object): Promise<Answer<unknown>> {
 /** An IndexRounds lists nothing, so it is asked about each anchor of its feed. The ID of a round is the sequence of its anchor. */
 async function readIndexRounds(
   network: Readable,
-  address: Address,
-  feedId: Hex,
+  { address, feedId }: FeedContract,
   maxRounds: number,
 ): Promise<FeedRounds> {
   const { client, manifest } = network
@@ -111,12 +118,5 @@ async function readIndexRounds(
   }
 }
 
-export async function readRounds(
-  network: Readable,
-  address: Address,
-  feedId: Hex,
-  maxRounds: number,
-): Promise<FeedRounds> {
-  const version = await network.client.readContract({ address, abi: indexRoundsAbi, functionName: 'version' })
-  return (version >= AGGREGATOR_VERSION ? readAggregator : readIndexRounds)(network, address, feedId, maxRounds)
-}
+export const readRounds = (network: Readable, contract: FeedContract, maxRounds: number): Promise<FeedRounds> =>
+  (contract.version >= AGGREGATOR_VERSION ? readAggregator : readIndexRounds)(network, contract, maxRounds)

@@ -3,9 +3,11 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { fetchStatements } from '../fetch-statements.ts'
+import type { Period } from '../repeats.ts'
 
 export interface FeedStatement {
   feedId: Hex
+  period: Period
   dataset?: string | undefined
   tolerance?: string | undefined
   valueSecured?: string | undefined
@@ -15,6 +17,8 @@ export interface StatedFeed {
   feedId: Hex
   /** As the network file has it. Null if only operators of an earlier release list the feed. */
   name: string | null
+  /** Each period that somebody states. */
+  periods: Period[]
   /** Each tolerance that somebody states, in the feed's unit. Null stands for the default. */
   tolerances: (string | null)[]
   /** Each amount that is stated to rest on the feed, such as "250000 USDC". */
@@ -35,6 +39,7 @@ export async function listStatedFeeds(network: Readable, own: readonly FeedState
     feedId,
     name:
       group.flatMap(({ dataset = '' }) => /^([a-z][a-z\d-]{0,30})-[0-9a-f]{8}$/.exec(dataset)?.[1] ?? [])[0] ?? null,
+    periods: [...new Set(group.map(({ period }) => period))],
     tolerances: [...new Set(group.map(({ tolerance }) => tolerance ?? null))],
     valuesSecured: [...new Set(group.flatMap(({ valueSecured }) => valueSecured ?? []))],
   }))

@@ -9,6 +9,7 @@ import type { Chain, Head } from '@nexus/runtime/chain/chain'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { readMulticall, tryMulticall } from '@nexus/runtime/rpc/multicall'
 import { type Candidate, diagnoseFeed, type FeedRules, isAtRisk } from './diagnose.ts'
+import { toWindowBounds, WITHIN_BOUNDS, type WindowBounds, windowCalls } from './windows.ts'
 
 /** The newest anchors of a feed that are looked at. A committee's hold covers about so many days. */
 const MAX_CANDIDATES = 20
@@ -16,6 +17,7 @@ const MAX_CANDIDATES = 20
 interface Feed extends FeedRules {
   name: string
   feedId: Hex
+  bounds: WindowBounds
 }
 
 export interface FeedAlarmsDeps {
@@ -35,10 +37,12 @@ export function watchFeeds({ chain, store, registry: address, contracts }: FeedA
 
   async function learn(head: Head, contract: Hex): Promise<void> {
     const names = ['description', 'feedId', 'maxAgeSeconds', 'minEql', 'acceptsProvisional']
-    const settings = await readMulticall<unknown>(chain, head, [
+    const answers = await readMulticall<unknown>(chain, head, [
+      ...windowCalls(contract),
       ...names.map(functionName => ({ address: contract, abi: indexRoundsAbi, functionName })),
       { ...registry, functionName: 'challengeSeconds' },
     ])
+    const [bounds, settings] = [toWindowBounds(answers), answers.slice(2)]
     if (settings.includes(undefined)) return // not deployed yet at this block; the doctor names a wrong address
     // in the order of the calls
     const [name, feedId, maxAgeSeconds, minEql, acceptsProvisional, challengeSeconds] = settings as [
@@ -49,13 +53,21 @@ export function watchFeeds({ chain, store, registry: address, contracts }: FeedA
       boolean,
       number,
     ]
-    feeds.set(contract, { name: printable(name), feedId, maxAgeSeconds, minEql, acceptsProvisional, challengeSeconds })
+    feeds.set(contract, {
+      name: printable(name),
+      feedId,
+      bounds,
+      maxAgeSeconds,
+      minEql,
+      acceptsProvisional,
+      challengeSeconds,
+    })
   }
 
-  async function readCandidates(head: Head, feedId: Hex, after: number): Promise<Candidate[]> {
+  async function readCandidates(head: Head, { feedId, bounds }: Feed, after: number): Promise<Candidate[]> {
     const rows = store.all<{ aep_id: Hex }>(
-      'SELECT aep_id FROM anchors WHERE feed_id = ? AND to_s > ? ORDER BY to_s DESC, sequence DESC LIMIT ?',
-      ...[feedId, after, MAX_CANDIDATES],
+      `SELECT aep_id FROM anchors WHERE feed_id = ? AND ${WITHIN_BOUNDS} AND to_s > ? ORDER BY to_s DESC, sequence DESC LIMIT ?`,
+      ...[feedId, ...bounds, after, MAX_CANDIDATES],
     )
     const answers = await readMulticall<unknown>(
       chain,
@@ -89,7 +101,7 @@ export function watchFeeds({ chain, store, registry: address, contracts }: FeedA
         const answer = answers[n]
         const updatedAt = answer?.ok ? Number(answer.result[3]) : undefined
         const problem = isAtRisk(feed, updatedAt, now)
-          ? diagnoseFeed(feed, updatedAt, await readCandidates(head, feed.feedId, updatedAt ?? 0), now)
+          ? diagnoseFeed(feed, updatedAt, await readCandidates(head, feed, updatedAt ?? 0), now)
           : undefined
         const since = sinceOf.get(contract) ?? now
         if (problem) sinceOf.set(contract, since)

@@ -1,0 +1,48 @@
+/** The option `--window` of `nexus feed open`. */
+import type { StatedFeed } from '@nexus/evidence/scope/feeds/stated'
+import { describeWindowLimits, type WindowLimits, windowLimitsOf } from '@nexus/evidence/scope/feeds/window-limits'
+import { periodSchema } from '@nexus/evidence/scope/repeats'
+import { inputError } from '@nexus/kit/errors'
+import { DAY, HOUR } from '@nexus/kit/time'
+
+export const WINDOW_FORMS = `a period (${periodSchema.options.join(', ')}), a length such as 90d, 6h or 15min, or a range such as 89d-92d`
+
+const UNIT_SECONDS: Record<string, number> = { d: DAY, h: HOUR, min: 60 }
+
+function secondsOf(text: string): number {
+  const [, count, unit = ''] = /^([1-9]\d{0,4})(d|h|min)$/.exec(text) ?? []
+  return Number(count) * (UNIT_SECONDS[unit] ?? Number.NaN)
+}
+
+export function parseWindow(text: string, name: string): WindowLimits {
+  const period = periodSchema.safeParse(text)
+  if (period.success) return windowLimitsOf(period.data)
+  const [min = Number.NaN, max = min, ...rest] = text.split('-').map(secondsOf)
+  if (min <= max && rest.length === 0) return { minWindowSeconds: min, maxWindowSeconds: max }
+  throw inputError('usage', `invalid ${name} "${text}": expected ${WINDOW_FORMS}`, { text })
+}
+
+/** @param periods in which the feed is stated to be measured @throws NexusError `no-window`, `other-window` */
+export function chooseWindow(given: WindowLimits | undefined, periods: StatedFeed['periods'] = []): WindowLimits {
+  const period = periods.length === 1 ? periods[0] : undefined
+  if (!period) {
+    if (given) return given
+    const why =
+      periods.length === 0
+        ? 'no network file or operator states a period for this feed'
+        : `operators state different periods for this feed: ${periods.join(', ')}`
+    throw inputError(
+      'no-window',
+      `how long is the window of each value that your contract expects? It cannot be looked up, because ${why}. Add --window with ${WINDOW_FORMS}`,
+      { periods },
+    )
+  }
+  const own = windowLimitsOf(period)
+  if (!given) return own
+  if (given.minWindowSeconds <= own.minWindowSeconds && given.maxWindowSeconds >= own.maxWindowSeconds) return given
+  throw inputError(
+    'other-window',
+    `operators sign this feed only for each ${period}, so a contract for windows of ${describeWindowLimits(given)} would miss its values. Leave out --window`,
+    { period },
+  )
+}
