@@ -108,7 +108,12 @@ export function readConfig(json: unknown): Config {
   const stores = new Set([...relayers, ...publicStores].map(url => url.replace(/\/+$/, '')))
   const known = Object.fromEntries(Object.entries(names).map(([account, name]) => [account.toLowerCase(), name]))
   return {
-    ...{ rpcUrls, manifest, subgraph, helpEmail, explorerUrl, names: known },
+    rpcUrls,
+    manifest,
+    subgraph,
+    helpEmail,
+    explorerUrl,
+    names: known,
     ...(title && { title }),
     ...(ens && { ens }),
     ...(manualUrl && { manualUrl }),

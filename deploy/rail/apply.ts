@@ -54,6 +54,8 @@ export interface RailApplyOptions {
   fileName: string
   account: LocalAccount
   say(line: string): void
+  /** Gives payees their covers although operators will not measure them. */
+  allowUnmeasured?: boolean | undefined
   /** Asked once, if there is something to do. */
   confirm(plan: RailPlan): Promise<boolean>
 }
@@ -64,7 +66,7 @@ const proposeDue: RailStep = async world => (await planVotes(world, await planSt
  * Does all that one key can do now. A change that is refused stops no other.
  * @throws NexusError `run-in-progress`, and whatever `planRail` refuses
  */
-export const applyRail = (deps: RailDeps, { fileName, account, say, confirm }: RailApplyOptions) =>
+export const applyRail = (deps: RailDeps, { fileName, account, say, confirm, allowUnmeasured }: RailApplyOptions) =>
   withApplyLock(fileName, async () => {
     const { network } = deps
     const input = await readInput(deps, fileName, account.address)
@@ -85,7 +87,9 @@ export const applyRail = (deps: RailDeps, { fileName, account, say, confirm }: R
     async function carryOut(items: RailItem[]): Promise<string[]> {
       const made: string[] = []
       for (const change of items.filter(item => item.kind === 'change'))
-        await withChainErrors(() => change.run({ network, account, abi: eventsAndErrorsAbi, say })).then(
+        await withChainErrors(() =>
+          change.run({ network, account, abi: eventsAndErrorsAbi, say, allowUnmeasured }),
+        ).then(
           () => made.push(change.text),
           error => refused.push(`cannot ${change.text}: ${refusalText(error)}`),
         )

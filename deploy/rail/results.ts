@@ -60,7 +60,7 @@ export async function prepareResultsPool(
   const own = createResultsPool(plan, catalogue, { funder: manager, register: registerOf(network).address })
   const written = { ...own, asset: asset.address, startsAt, shares }
   const parsed = await parsePool(network, written, { catalogue: createFeedCatalogue(catalogue) })
-  // Operators learn of the receivers from this apply.
+  // Operators learn of the receivers from this apply. The commitment checks that they read them.
   const { poolId, calls } = await planOpening(network, parsed, { allowUnmeasured: true })
   return { written, poolId, calls }
 }

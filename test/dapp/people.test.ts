@@ -73,8 +73,8 @@ describe('the pages follow people through a season', () => {
       30,
       underwriter.address,
     )
-    await deposit(rpc.walletOf(investor), { manifest, poolId, assets: 10_000n * USD })
-    await deposit(rpc.walletOf(stranger), { manifest, poolId: imitation, assets: 500n * USD })
+    await deposit(rpc.walletOf(investor), { manifest, poolId, assets: 10_000n * USD, allowUnderpriced: true })
+    await deposit(rpc.walletOf(stranger), { manifest, poolId: imitation, assets: 500n * USD, allowUnderpriced: true })
   })
   after(() => run?.stop())
   afterEach(() => page?.context().close())

@@ -84,6 +84,15 @@ describe("the checks of a sale on the household's page", () => {
       if (one.offer === 'unread') await inspect(page, 'not-measured')
     })
 
+  it('let her buy an unmeasured cover once she has ticked its box', async () => {
+    const coverId = market.cover('unread')
+    await open(`cover/${coverId}?amount=80&for=${buyer.address}`)
+    await page.getByLabel('Go on, although the cover may never pay').check()
+    await pay()
+    await page.locator('.sending .done').waitFor()
+    expect(await market.insured(buyer.address, coverId)).to.equal(80n * USD)
+  })
+
   it('are not contradicted by the list', async () => {
     await open(`offers?q=${market.cover('unread')}`)
     await page.locator('.offer-card').waitFor()

@@ -141,7 +141,18 @@ describe('the pages of a network of `nexus deploy`', () => {
     await reader.write('Amount', '5000')
     await reader.press('Continue with Test Wallet')
     await says('arrived in the pool')
-    await site.run(south, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD', '--layer', 'senior', '--yes')
+    await site.run(
+      south,
+      'pool',
+      'deposit',
+      '--allow-underpriced',
+      poolId,
+      '--amount',
+      '5000 nxUSD',
+      '--layer',
+      'senior',
+      '--yes',
+    )
   })
 
   it('tell a farmer what each amount of rain pays, how often it paid, and who sells it', async () => {

@@ -19,14 +19,16 @@ describe('the page "Pass a decision"', () => {
     expect((await readBalance(reader(), '$WELLS')) - GIFT_ASSETS).to.equal(250n * USD)
   })
 
-  it('warns that a corrected decision leaves the wrong one open', () => {
+  it('refuses a corrected decision while the wrong one is open', () => {
     function openWith(amount: number): string {
       reader().type(`sed -i -E 's/"[0-9]+"/"${amount}000000"/' grant.json`)
       return reader().type('as SEAT0; nexus nvm open --seat 0 --calls grant.json --reason "A pump" --yes').stdout
     }
     const wrong = openWith(7_500)
     expect(wrong).to.not.include('stays open')
-    expect(openWith(750)).to.include(`the decision ${/decision: (0x\w+)/.exec(wrong)?.[1]}, which stays open`)
+    expect(openWith(750)).to.include(
+      `the decision ${/decision: (0x\w+)/.exec(wrong)?.[1]}, which stays open, so both could be paid`,
+    )
   })
 })
 

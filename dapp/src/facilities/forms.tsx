@@ -4,7 +4,7 @@ import { sumAssets } from '@nexus/kit/bigint'
 import type { Address } from 'viem'
 import { transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { DepositForm, depositName } from '../pools/deposit-form.tsx'
+import { DepositForm, depositName, type PriceRisk } from '../pools/deposit-form.tsx'
 import { detailAssets, usePrepare } from '../pools/prepare.ts'
 import { usePoolsWords } from '../pools/words.ts'
 import { Card } from '../ui/layout.tsx'
@@ -26,13 +26,17 @@ export function Deposit({ facility: { facility, asset, maxSeniorPercent }, chang
   const { base, manifest } = useSuite()
   const prepare = usePrepare()
   const amount = (detail: unknown) => formats.amount(locale, detailAssets(detail), asset)
-  async function plan(layer: Layer, assets: bigint, account: Address) {
+  async function plan(layer: Layer, assets: bigint, account: Address, { allowUnderpriced, underpriced }: PriceRisk) {
     const { prepareDepositToFacility } = await import('@nexus/lib/actions/deposit-to-facility')
-    return prepare(() => prepareDepositToFacility(base, { manifest, account, facility, assets, layer }), {
-      'facility-full': ({ roomAssets }) => say('full', { room: amount(roomAssets) }),
-      'bad-amount': () => money.say('pool.no-amount'),
-      'insufficient-balance': ({ balanceAssets }) => money.say('pool.too-little', { balance: amount(balanceAssets) }),
-    })
+    return prepare(
+      () => prepareDepositToFacility(base, { manifest, account, facility, assets, layer, allowUnderpriced }),
+      {
+        underpriced,
+        'facility-full': ({ roomAssets }) => say('full', { room: amount(roomAssets) }),
+        'bad-amount': () => money.say('pool.no-amount'),
+        'insufficient-balance': ({ balanceAssets }) => money.say('pool.too-little', { balance: amount(balanceAssets) }),
+      },
+    )
   }
   return (
     <Card id="deposit" title={money.say('pool.give')}>

@@ -40,8 +40,9 @@ function Purchase(props: BuyProps) {
   const suite = useSuite()
   const local = useLocalMoney(pool.asset, coverId)
   const listed = useShop(coverId)
-  // A shop insures a phone, so it cannot answer a link that names an account.
-  const shop = proposed.holder || isFramed() ? null : (listed.shop ?? storedOrder(coverId)?.shop)
+  // A shop insures a phone, so it cannot answer a link that names an account. It sells no unmeasured cover.
+  const shop =
+    proposed.holder || props.allowUnmeasured || isFramed() ? null : (listed.shop ?? storedOrder(coverId)?.shop)
   const [method, setMethod] = useState<(typeof methods)[number]>(() =>
     shop && (storedOrder(coverId) || !sentBefore(suite, purchaseName(props))) ? 'phone' : 'tokens',
   )

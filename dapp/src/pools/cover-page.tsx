@@ -3,7 +3,7 @@ import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
 import type { Suspension } from '@nexus/cover/onchain/pools/sale'
 import { findRefusal } from '@nexus/cover/sale/findings'
 import { findPayout } from '@nexus/payout/reconstruct/find-payout'
-import { useRef } from 'react'
+import { useRef, useState } from 'react'
 import type { Address, Hex } from 'viem'
 import { CoverWording } from '../clauses/cover-wording.tsx'
 import { progressText } from '../cover/part.tsx'
@@ -16,10 +16,12 @@ import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Loading } from '../ui/loading.tsx'
+import { RiskBox } from '../ui/risk-box.tsx'
 import { Share } from '../ui/share.tsx'
 import { type Stat, Stats } from '../ui/stats.tsx'
 import { isInUse } from '../wallet/in-use.ts'
 import * as formats from '../words/formats.ts'
+import { useMoneyWords } from '../words/money/texts.ts'
 import { ArbiterShortage } from './arbiter-shortage.tsx'
 import { BackingNote } from './backing.tsx'
 import { BrakeNote, useBrake } from './brake.tsx'
@@ -96,7 +98,11 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
   const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
   const { coverId, pool, suspension } = cover
   const { data: findings } = useFindings(cover)
-  const refusal = findRefusal(findings ?? [])
+  const money = useMoneyWords()
+  const [allowUnmeasured, setAllowUnmeasured] = useState(false)
+  const doubt = findRefusal(findings ?? [])
+  const canLift = doubt && !suspension && !findRefusal(findings ?? [], { allowUnmeasured: true })
+  const refusal = canLift && allowUnmeasured ? undefined : doubt
   const sale = refusal ? 'suspended' : cover.sale
   const checked: CoverDescription = { ...cover, sale }
   const { name: title, place } = nameOffer(words, cover)
@@ -145,7 +151,10 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
       {suspension && <Suspended suspension={suspension} />}
-      {!suspension && refusal && <Findings findings={[refusal]} />}
+      {!suspension && doubt && <Findings findings={[doubt]} />}
+      {canLift && cover.sale === 'on-sale' && (
+        <RiskBox label={money.say('risk.unmeasured')} isTicked={allowUnmeasured} changed={setAllowUnmeasured} />
+      )}
       {cover.documentStatus !== 'none' && <DocumentProblem offer={cover} />}
       {!isClosed && <Essentials offer={cover} buy={sale === 'on-sale' ? goToForm : null} />}
       <Split
@@ -157,7 +166,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
             {!hasForm && <BackingNote pool={pool} offers={[cover]} />}
             {hasForm && (
               <div className="card" ref={form}>
-                <Buy cover={cover} proposed={proposed} changed={changed} />
+                <Buy cover={cover} proposed={proposed} allowUnmeasured={allowUnmeasured} changed={changed} />
                 <Findings findings={findings ?? []} />
               </div>
             )}

@@ -7,7 +7,7 @@ import { useSuite } from '../chain/suite.tsx'
 import type { WordedCall } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
-import { DepositForm, depositName } from './deposit-form.tsx'
+import { DepositForm, depositName, type PriceRisk } from './deposit-form.tsx'
 import { detailAssets, usePrepare } from './prepare.ts'
 import { usePoolsWords } from './words.ts'
 
@@ -26,10 +26,16 @@ export function Deposit({ pool, maturity, changed }: DepositProps) {
   const { poolId, asset, seniorRoomAssets } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
 
-  async function plan(layer: Layer, assets: bigint, account: Address): Promise<readonly WordedCall[]> {
+  async function plan(
+    layer: Layer,
+    assets: bigint,
+    account: Address,
+    { allowUnderpriced, underpriced }: PriceRisk,
+  ): Promise<readonly WordedCall[]> {
     const { prepareDeposit } = await import('@nexus/lib/actions/deposit')
     const tooMuchSenior = () => say('pool.no-senior', { most: amount(seniorRoomAssets) })
-    return prepare(() => prepareDeposit(base, { manifest, account, poolId, assets, layer }), {
+    return prepare(() => prepareDeposit(base, { manifest, account, poolId, assets, layer, allowUnderpriced }), {
+      underpriced,
       Pools_TooMuchSenior: tooMuchSenior,
       'bad-amount': () => money.say('pool.no-amount'),
       'insufficient-balance': ({ balanceAssets }) =>

@@ -31,6 +31,7 @@ export interface BuyProps {
   cover: OfferDescription
   /** Values that a link proposes. */
   proposed: { amount: string; holder: string }
+  allowUnmeasured?: boolean
   changed: () => void
 }
 
@@ -39,7 +40,7 @@ export const purchaseName = ({ cover, proposed }: Omit<BuyProps, 'changed'>): st
   proposed.holder ? `buy.${cover.coverId}.${proposed.holder.toLowerCase()}` : `buy.${cover.coverId}`
 
 /** Insures a sum at the price of the pool. The price, and who gets the payouts, are said before any wallet opens. */
-export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
+export function BuyWithTokens({ cover, proposed, allowUnmeasured, changed }: BuyProps) {
   const { say, locale } = usePoolsWords()
   const money = useMoneyWords()
   const suite = useSuite()
@@ -65,7 +66,7 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
     if (holder && !other) throw new Impossible(say('buy.no-account'))
     if (sponsored && subsidy?.seller && !isAddressEqual(account, subsidy.seller)) throw new Impossible(sponsored)
     const { preparePurchase } = await import('@nexus/lib/purchase')
-    const purchase = { coverId, sumInsuredAssets: insured, holder: other ?? account }
+    const purchase = { coverId, sumInsuredAssets: insured, holder: other ?? account, allowUnmeasured }
     const notManager = () => say('buy.manager', { manager })
     const soldOut = () => say('buy.left', { left: exact(capacityAssets) })
     return prepare(() => preparePurchase(suite.base, { manifest: suite.manifest, account, ...purchase }), {

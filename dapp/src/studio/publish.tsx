@@ -11,11 +11,13 @@ import { useSuite } from '../chain/suite.tsx'
 import { Copy } from '../ui/copy.tsx'
 import { Card, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
+import { RiskBox } from '../ui/risk-box.tsx'
 import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import { Who } from '../ui/who.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { asDecoded } from '../wallet/worded-call.ts'
 import * as formats from '../words/formats.ts'
+import { useMoneyWords } from '../words/money/texts.ts'
 import { compute } from './compute.ts'
 import type { CheckedPool } from './engine/publishing.ts'
 import { coverUrl } from './offers.ts'
@@ -28,12 +30,14 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
   const { say } = useStudioWords()
   const { config } = useSuite()
   const [openPoolId, setOpenPoolId] = useState<Hex>()
+  const money = useMoneyWords()
+  const [allowUnmeasured, setAllowUnmeasured] = useState(false)
   const start = useRef<HTMLDivElement>(null)
   useEffect(() => start.current?.focus(), [])
   const isPlan = checked.budgets.length > 0
   const hasOneCover = !isPlan && checked.documents.length === 1
   async function plan(account: Address) {
-    const { calls, poolId } = await explained(compute('preparePool', config, checked, account), {
+    const { calls, poolId } = await explained(compute('preparePool', config, checked, account, allowUnmeasured), {
       'too-late': say('failure.too-late'),
     })
     rememberPool(poolId, checked.budgets)
@@ -47,31 +51,39 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
     </button>
   )
   const refusal = findRefusal(checked.findings)
-  const wallet = refusal ? (
+  const canLift = !findRefusal(checked.findings, { allowUnmeasured: true })
+  const doubt = refusal && (
     <>
       <p role="alert">{say(refusal.code === 'never-pays' ? 'check.never-pays' : 'check.measured.no')}</p>
-      {change}
+      {canLift && (
+        <RiskBox label={money.say('risk.unmeasured')} isTicked={allowUnmeasured} changed={setAllowUnmeasured} />
+      )}
     </>
-  ) : (
-    <Sending
-      name={`studio open ${keccak256(toBytes(stringify(checked.pool)))}`}
-      only="wallets"
-      plan={plan}
-      idle={change}
-      result={logs =>
-        parseEventLogs({ abi: coverPoolsAbi, eventName: 'PoolOpened', logs: [...logs] }).map(({ args }) => (
-          <Published key={`${args.poolId}`} poolId={tokenIdText(args.poolId)} hasOneCover={hasOneCover} />
-        ))
-      }
-    >
-      <p>{say('publish.final')}</p>
-    </Sending>
   )
+  const wallet =
+    refusal && !allowUnmeasured ? (
+      change
+    ) : (
+      <Sending
+        name={`studio open ${keccak256(toBytes(stringify(checked.pool)))}`}
+        only="wallets"
+        plan={plan}
+        idle={change}
+        result={logs =>
+          parseEventLogs({ abi: coverPoolsAbi, eventName: 'PoolOpened', logs: [...logs] }).map(({ args }) => (
+            <Published key={`${args.poolId}`} poolId={tokenIdText(args.poolId)} hasOneCover={hasOneCover} />
+          ))
+        }
+      >
+        <p>{say('publish.final')}</p>
+      </Sending>
+    )
   return (
     <div ref={start} tabIndex={-1}>
       <Split
         aside={
           <Card title={say('step.publish')}>
+            {!openPoolId && doubt}
             {openPoolId ? <Published poolId={openPoolId} hasOneCover={hasOneCover} /> : wallet}
           </Card>
         }

@@ -190,6 +190,12 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     return follow({ ...sent, hash })
   }
 
+  /** A plan's refusal gives only its cause. After the review, the reader must also learn that nothing has happened. */
+  function sayNotSent(error: unknown): never {
+    if (error instanceof Impossible) error.message = `${say('send.not-sent')} ${error.message}`
+    throw error
+  }
+
   async function run(wallet: Wallet, typed: Typed): Promise<void> {
     const fields = [...document.querySelectorAll<HTMLInputElement>('input, textarea')].map(({ value }) => value)
     const [account, { describeCall }, { readDoubtfulAccounts }] = await Promise.all([
@@ -211,7 +217,7 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     await review.ask({ kind: 'calls', summary: frozen, warning: warning?.(account) ?? null, doubtful, isPasskey })
     setSummary(frozen)
     if (resume()) return // another window was faster
-    for (const check of new Set(calls.map(call => call.checkAgain))) await check?.()
+    for (const check of new Set(calls.map(call => call.checkAgain))) await check?.().catch(sayNotSent)
     if (wallet.order) {
       const sent = { hash: null, isLast: true, summary: frozen, order: await wallet.order(calls) }
       if (resume()) return // another window was faster

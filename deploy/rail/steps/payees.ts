@@ -1,4 +1,5 @@
 /** The members vote on each plan's payees, and its manager then buys their covers. */
+
 import { amountText } from '@nexus/actions/asset'
 import { planGroupPurchase } from '@nexus/cover/onchain/pools/buy'
 import { compareWithHoldings } from '@nexus/cover/onchain/pools/insured-members'
@@ -21,7 +22,7 @@ import { yearOf } from '../days.ts'
 import type { Motion } from '../motion.ts'
 import { copyName, isSameList, type PayeeList, readCopies, readPayeeTable, shareBudget, writeCopy } from '../payees.ts'
 import type { RailPool } from '../pools.ts'
-import { type Clerk, type RailItem, refusalText, send } from '../step.ts'
+import { type Clerk, type RailItem, refusalText, refuseUnmeasured, send } from '../step.ts'
 import type { RailWorld } from '../world.ts'
 
 /** A correction holds up the purchase until so long before the sales end. The list that was voted on is then better than none. */
@@ -183,9 +184,8 @@ async function planStage(
   const members = shareBudget(budgetAssets, list.payees)
   async function run(clerk: Clerk): Promise<void> {
     const buyer = { ...clerk, network: { ...clerk.network, manifest } }
-    // The covers are free, and operators can still add the source after the sales have ended.
-    const overrides = { allowUnmeasured: true }
-    const { calls, findings } = await planGroupPurchase(buyer, { coverId, members, overrides })
+    const overrides = { allowUnmeasured: clerk.allowUnmeasured }
+    const { calls, findings } = await planGroupPurchase(buyer, { coverId, members, overrides }).catch(refuseUnmeasured)
     for (const { message } of findings) clerk.say(`Warning: ${name}: ${message}`)
     await send(buyer, calls)
   }

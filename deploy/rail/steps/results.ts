@@ -11,7 +11,7 @@ import { type Hex, isAddressEqual } from 'viem'
 import { wait, warning } from '../../engine/items.ts'
 import type { RailPool } from '../pools.ts'
 import { readPromised, readSites } from '../results.ts'
-import { type Clerk, fact, type RailItem, type RailStep, send } from '../step.ts'
+import { type Clerk, fact, type RailItem, type RailStep, refuseUnmeasured, send } from '../step.ts'
 import type { RailWorld } from '../world.ts'
 
 export const planResults: RailStep = async world => {
@@ -74,7 +74,9 @@ async function planCommitment(world: RailWorld, { name, manager, opened }: RailP
     const during = `from ${formatUtcSeconds(opened.startsAt)} to ${formatUtcSeconds(until)}`
     return [...notes, wait(`${during}, ${manager} applies this file, to ${text}`)]
   }
-  const run = async (clerk: Clerk) =>
-    send(clerk, (await planCommitting(network, await describePool(network, poolId), promised)).calls)
+  async function run(clerk: Clerk): Promise<void> {
+    const pool = await describePool(network, poolId)
+    await send(clerk, (await planCommitting(network, pool, promised, clerk).catch(refuseUnmeasured)).calls)
+  }
   return [...notes, { kind: 'change', text, run }]
 }

@@ -51,6 +51,13 @@ function findPayee({ functionName, args = [] }: ReturnType<typeof decode>) {
 export const listPayees = (calls: readonly EncodedCall[]): Address[] =>
   calls.flatMap(({ data }) => findPayee(decode(data))?.to ?? [])
 
+/** Whether calls pay one of the accounts or amounts of earlier ones, as they do after somebody has corrected a payment. */
+export function mayCorrect(calls: readonly EncodedCall[], earlier: readonly EncodedCall[]): boolean {
+  const list = (some: readonly EncodedCall[]) => some.flatMap(({ data }) => findPayee(decode(data)) ?? [])
+  const before = list(earlier)
+  return list(calls).some(({ to, assets }) => before.some(one => one.assets === assets || isAddressEqual(one.to, to)))
+}
+
 /**
  * Names each payment among calls, so that equal payments have equal names. The release of a milestone counts as one.
  * @param timelock of a rail. Money only passes through it, so the call that takes it from there is the payment

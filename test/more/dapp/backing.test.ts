@@ -93,7 +93,7 @@ describe('the ruling on a lie that cost its pool 8,000', () => {
     page = site.page
     await visit(`/pool/${poolId}`, 'The seats can list it once deposits have closed, but they need not.')
     await page.goto('about:blank')
-    await site.run(investor, 'pool', 'deposit', poolId, '--amount', '8000 nxUSD', '--yes')
+    await site.run(investor, 'pool', 'deposit', '--allow-underpriced', poolId, '--amount', '8000 nxUSD', '--yes')
     await site.clock.moveTo(seconds('2024-01-11'))
     const purchase = ['pool', 'buy', '--allow-unmeasured', poolId, '--offer', '0', '--amount', '8000 nxUSD']
     expect(await site.run(buyer, ...purchase, '--dry-run', '--json')).to.match(/"status": ?"not-listed"/)

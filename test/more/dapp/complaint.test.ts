@@ -237,7 +237,7 @@ describe('complaints and hearings, in the browser', function () {
     }
     const { poolId } = await openPool(rpc.walletOf(insurer), { manifest, pool })
     coverId = coverIdOf(poolId, 0)
-    await site.run(investor, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD', '--yes')
+    await site.run(investor, 'pool', 'deposit', '--allow-underpriced', poolId, '--amount', '5000 nxUSD', '--yes')
     await site.clock.moveTo(seconds('2024-01-11'))
     await site.run(
       farmer,

@@ -72,10 +72,11 @@ describe('a lie in the browser', function () {
     await site.mint(cooperative.address, 9_000n * USD)
     await site.mint(farmer.address, 1_600n * USD)
     const insured = ['--amount', '4000 nxUSD', '--yes']
-    for (const crop of crops) await site.run(cooperative, 'pool', 'deposit', poolIdOf(crop), ...insured)
+    for (const crop of crops)
+      await site.run(cooperative, 'pool', 'deposit', '--allow-underpriced', poolIdOf(crop), ...insured)
     await site.mint(investor.address, 8_500n * USD)
     await site.mint(buyer.address, 1_600n * USD)
-    await site.run(investor, 'pool', 'deposit', poolId, '--amount', '8000 nxUSD', '--yes')
+    await site.run(investor, 'pool', 'deposit', '--allow-underpriced', poolId, '--amount', '8000 nxUSD', '--yes')
     await site.clock.moveTo(seconds('2024-01-11'))
     await site.run(
       buyer,

@@ -142,6 +142,12 @@ describe('a design or a plan, sold by a pool', () => {
       ({ code, message }: Error & { code: string }) => code === 'underpriced' && message.includes('isCapitalGift'),
     )
     expect((await openCheap({ isCapitalGift: true })).status).to.equal(0)
+    const gift = await world.act(seller, 'pool', 'create', '--skip-rehearsal', world.file('cheap.json'))
+    const capital = ['pool', 'deposit', gift.json().effects.poolId, '--amount', '10 nxUSD']
+    const losing = await world.nexus(seller, ...capital, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json')
+    expect(losing.error()).to.include({ code: 'underpriced' })
+    expect(losing.error().message).to.include('add --allow-underpriced')
+    expect((await world.act(seller, ...capital, '--allow-underpriced')).json().sent).to.equal(true)
     const [young] = (await open('create', '--dry-run', '--source', 'kisumu=none')).json().effects.rehearsals
     expect(young.status).to.equal('not-rehearsed')
 
@@ -298,7 +304,7 @@ describe('a design or a plan, sold by a pool', () => {
     const sources = Object.fromEntries(cases.map(({ history }, n) => [`design-${n}`, history]))
     const pool = { asset: 'nxUSD', startsAt: '2028-01-05T00:00:00Z', complaintBond: '0', offers, sources }
     const { poolId } = await openPool(wallet, { ...on, pool: { ...pool, isCapitalGift: true } })
-    await deposit(wallet, { ...on, poolId, assets: 20_000n * USD })
+    await deposit(wallet, { ...on, poolId, assets: 20_000n * USD, allowUnderpriced: true })
     await world.clock.moveTo(seconds('2028-01-05') + 60)
     const coverIds: Hex[] = []
     for (const [offer, { sumInsuredAssets }] of cases.entries())

@@ -119,7 +119,7 @@ describe('nexus policy (long)', () => {
     const events = settled.json().transactions[0].events.map(({ event }: { event: string }) => event)
     expect(events).to.include.members(['Settled', 'PayoutSettled', 'Transfer'])
     const twice = await act(keeper, 'settle', ...on, '--yes')
-    expect([twice.status, twice.error().details.reason]).to.deep.equal([2, 'Policies_NothingDue'])
+    expect([twice.status, twice.error().details.reason]).to.deep.equal([3, 'Policies_NothingDue'])
   })
 
   it('refuses a manifest of another chain, a key that is none, and a transaction without a key', async () => {

@@ -74,7 +74,12 @@ describe('a programme of several designs', () => {
     expect(Number(funding.outlook?.losses?.expectedLossWad) / 1e12).to.be.closeTo(meanPpm, 1)
     expect(poolText(funding)).to.include('offer 1 is priced below').and.not.include('list-for-compensation')
 
-    await deposit(client, { manifest, poolId, assets: 2_000n * USD })
+    const capital = { manifest, poolId, assets: 2_000n * USD }
+    expect(await deposit(client, capital).catch(error => error)).to.include({
+      code: 'underpriced',
+      risk: 'allowUnderpriced',
+    })
+    await deposit(client, { ...capital, allowUnderpriced: true })
     await skipTo(client, { time: pool.startsAt })
     const { coverId } = await buyCover(client, { manifest, poolId, offer: 0, sumInsuredAssets: 1_000n * USD })
     await anchorReading(client, { manifest, coverId, value: '200' })

@@ -152,8 +152,6 @@ describe('nexus rail', () => {
     const off = ['--rpc', 'http://127.0.0.1:9', '--manifest', file('manifest.json')]
     const unreached = await nexus(keeper, 'show', ...off)
     expect([unreached.status, unreached.error().code]).to.deep.equal([75, 'chain-unavailable'])
-    const other = await look('vote', 'no-such-file', 'for')
-    expect([other.status, other.error().code]).to.deep.equal([2, 'no-key'])
     expect((await look('simulate')).error().code).to.equal('usage')
   })
 

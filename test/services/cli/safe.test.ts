@@ -296,7 +296,7 @@ describe('rounds and rails without seats, by their pages (long)', () => {
           env: { ...folder.env, KEY: keyAt(0) },
         })
       ).stderr
-    expect(await readGift('3000 nxUSD')).to.include('This gives it once more')
+    expect(await readGift('3000 nxUSD')).to.include('This gives it once more. To go on anyway, add --again')
     expect(await readGift('300 nxUSD'))
       .to.include('Give 300 nxUSD')
       .and.not.include('once more')
@@ -325,7 +325,7 @@ describe('rounds and rails without seats, by their pages (long)', () => {
       .and.include(': 1 vote, member since')
   })
 
-  it('warns that a corrected proposal leaves the wrong one open (deep)', async () => {
+  it('refuses a corrected proposal while the wrong one is open (deep)', async () => {
     async function propose(amount: string): Promise<string> {
       const words = ['rail', 'spend', '--to', fill('$PUMPS'), '--amount', amount, '--description', 'A new pump']
       const env = { ...folder.env, KEY: keyAt(1) }
@@ -334,7 +334,8 @@ describe('rounds and rails without seats, by their pages (long)', () => {
     const afterExecuted = await propose('1.5 nxUSD')
     expect(afterExecuted).to.include('1.5 nxUSD').and.not.include('stays open')
     const { proposalId } = folder.read('pump.json')
-    expect(await propose('1500 nxUSD')).to.include(`nexus rail cancel ${proposalId}`)
+    expect(await propose('1500 nxUSD')).to.include(`first run \`nexus rail cancel ${proposalId}\`. To pay both`)
+    expect(folder.read('pump.json')).to.include({ proposalId })
     await send(`rail cancel ${proposalId}`, 1)
   })
 })

@@ -27,27 +27,23 @@ const UNDECLARED: Record<string, string[]> = {
   'It deploys contracts or follows a file step by step, which is no fixed list of calls.': [
     ...under('deploy', 'apply', 'contracts', 'operators', 'hand-over', 'hearings', 'pools', 'attestations'),
     ...under('feed', 'open', 'gateway'),
-    ...under('round', 'gate', 'teller', 'open'),
+    ...under('round', 'gate', 'teller'),
     'rail apply',
     'residents open',
   ],
   'It runs the action of whichever duty it is given.': ['duty'],
   'It shares the planner of a function of the SDK, whose input is richer than the fields of an action.': [
     ...under('pool', 'create', 'accept', 'facility', 'sponsor', 'buy', 'cancel', 'settle'),
-    'round withdraw',
+    'round open',
     ...under('residents', 'load', 'vote'),
-    ...under('nvm', 'open', 'vote'),
   ],
   'It makes the calls of a proposal, and then shares the planner of `rail.propose`.': [
     ...under('rail', 'propose', 'spend', 'budget', 'fee', 'represent', 'enable', 'disable', 'endorse', 'subsidise'),
     ...under('rail', 'fund-plan', 'facility', 'open-round', 'fund-round', 'review', 'release', 'join'),
   ],
-  'It shares the planner of its action, and also serves signed files, other seats or the admin.': [
-    ...under('nvm', 'relay', 'brake', 'still-here'),
-  ],
+  'It opens a decision through `nvm.open`, or makes the same calls as the admin.': ['nvm brake'],
   'It sends many steps at once, where the action takes one.': [
     ...under('round', 'attest', 'review', 'remove'),
-    'distribution claim',
     'feed pay',
     'nip submit-standards',
   ],
@@ -71,18 +67,20 @@ const UNDECLARED: Record<string, string[]> = {
     'plan fund',
     'complaint cite',
   ],
-  'No action is declared for this step yet.': [
-    ...under('complaint', 'strike', 'award', 'miss', 'forward', 'give'),
-    ...under('registry', 'withdraw', 'name-maintainer', 'link-feed', 'enforce'),
-    ...under('fiat', 'unpaid', 'apply', 'deposit', 'withdraw'),
-    ...under('round', 'index', 'revoke', 'void'),
-    'residents set-clerk',
-    'credential revoke',
-    'distribution rest',
-    'pool end',
+  'Its page makes the same call, and the SDK has no such function.': ['pool end', 'credential revoke'],
+  'It does by hand what the keeper does by itself. No page or function of the SDK has this step.': [
+    ...under('complaint', 'award', 'miss', 'forward'),
     'feed deliver',
-    'deploy mint',
   ],
+  'Only this command has the step, so there is no second check to keep alike. The contract refuses what is wrong.': [
+    ...under('fiat', 'deposit', 'withdraw', 'unpaid', 'apply'),
+    ...under('registry', 'withdraw', 'name-maintainer', 'link-feed', 'enforce'),
+    ...under('round', 'index', 'revoke', 'void'),
+    ...under('complaint', 'give', 'strike'),
+    'residents set-clerk',
+    'distribution rest',
+  ],
+  'It makes test tokens, which have no value.': ['deploy mint'],
 }
 
 describe('a command that sends', () => {

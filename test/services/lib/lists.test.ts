@@ -66,7 +66,7 @@ describe("the SDK's lists and names (long)", () => {
     }
     for (const [n, description] of ['An oven', 'A roof', 'A van'].entries()) {
       const action = { kind: 'spend', to: client.account.address, assets: BigInt(n + 1) } as const
-      await nexus.rail.fund({ rail: 1, amount: '1 nxUSD' })
+      await nexus.rail.fund({ rail: 1, amount: '1 nxUSD', again: n > 0 })
       await sdk.proposeToRail(client, { manifest, rail: 1, action, description })
     }
     for (const n of [1, 2]) await openDispute(n)
@@ -84,6 +84,8 @@ describe("the SDK's lists and names (long)", () => {
     expect(second).to.deep.include({ address: unnamed, untrusted: { metadataURI: 'data:,100%', ...empty } })
     expect((await sdk.getRound(client, { manifest, round })).untrusted).to.include(named)
     expect((await directory.rounds()).rows.map(row => row.untrusted)).to.deep.equal([empty, named])
+    const { rows } = await directory.rounds({ direction: 'asc' })
+    expect(rows.map(row => row.address)).to.deep.equal([first?.address, second?.address])
   })
 
   it('decodes those of projects, applications and rails, whose released lists stay arrays, oldest first', async () => {

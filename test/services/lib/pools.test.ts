@@ -138,6 +138,8 @@ describe('the SDK for pools and covers', () => {
     expect(await late({})).to.include(`offer 0 on the dataset ${JSON.stringify(PLACE)}`)
     expect(await world.rpc.client.getTransactionCount({ address: keeper.address })).to.equal(nonce)
 
+    const bare = prepareOpenPool(client, { manifest, pool: { ...pool, complaintBond: '500' } })
+    expect(await bare.catch(error => error.message)).to.include('"500 nxUSD" for whole tokens, or "500 base units"')
     const opened = await openPool(client, { manifest, pool, allowUnmeasured: true })
     poolId = opened.poolId
     ;[february = '0x', march = '0x', anyReading = '0x'] = opened.coverIds

@@ -24,7 +24,9 @@ import { preparePayouts } from '../../../services/payments/src/payouts/prepare.t
 import { dropBatch } from '../../../services/payments/src/payouts/record.ts'
 import { reviewImport } from '../../../services/payments/src/payouts/review/review.ts'
 import { requireRuns } from '../../../services/payments/src/payouts/runs/view.ts'
+import { approvePayouts } from '../../../services/payments/src/payouts/sign.ts'
 import { signDraft } from '../../../services/payments/src/payouts/sign-files.ts'
+import { openDesk } from './desk-world.ts'
 import { testAccount } from './premiums/promise-world.ts'
 import { startRunOrders } from './run-orders-world.ts'
 
@@ -79,6 +81,14 @@ describe("what officers can order after a provider's return (long)", function ()
     // The desk and the SDK show both officers this review.
     const at = new Date().toISOString()
     const number = await preparePayouts(w, w.terms, { retry: true, by: 'Olive', at })
+    const desk = openDesk(w.store, w.settings)
+    const [officer, approver] = [await desk.logIn('Olive', 'officer'), await desk.logIn('Peter', 'approver')]
+    await w.useWallet(officer, number, 'sign')
+    const { body, answers } = await w.useWallet(approver, number, 'approve')
+    await desk.server.close()
+    expect(body).to.match(/says came back: 2\..*tick the box.*type="checkbox" name="reversed"/s)
+    const answer = { number, by: 'Peter', at, hasLogin: true }
+    expect(await approvePayouts(w, answer, answers).catch(error => error)).to.include({ code: 'confirmed-again' })
     expect(`${reviewImport(w.store, number, at).warnings}`).to.include(
       'repeats 2 payments that the committee confirmed',
     )

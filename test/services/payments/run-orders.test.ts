@@ -368,7 +368,8 @@ describe('the officers of a payout run', () => {
     }
     await mintTokens(client, { manifest, to, assets: 8_000_000n })
     expect(await pay({ confirmPayee: () => false }).catch(error => error.code)).to.equal('not-allowed')
-    expect(await pay({})).to.equal('number')
+    expect(await pay({}).catch(error => error.message)).to.include('pass `confirmPayee`')
+    expect(await pay({ confirmPayee: () => true })).to.equal('number')
   })
 
   it('order a cash voucher once, whichever of her groups could pay it (INV-CASH-6)', async () => {

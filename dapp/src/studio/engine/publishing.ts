@@ -73,8 +73,13 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
 }
 
 /** The calls that are still missing; none if this account has opened the pool. @throws NexusError as `openPool` */
-export async function preparePool(site: Site, { pool, rehearsals }: CheckedPool, account: Address) {
-  const parameters = { manifest: site.manifest, account, pool }
+export async function preparePool(
+  site: Site,
+  { pool, rehearsals }: CheckedPool,
+  account: Address,
+  allowUnmeasured = false,
+) {
+  const parameters = { manifest: site.manifest, account, pool, allowUnmeasured }
   const { calls, poolId } = await prepareRehearsedOpening(clientFor(site), parameters, async () => rehearsals)
   return { calls: await bundlePublications(await connect(clientFor(site), site.manifest), calls), poolId }
 }

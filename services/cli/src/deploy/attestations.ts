@@ -18,7 +18,7 @@ interface AttestationsOptions extends WriteOptions {
 
 /** Gives a network its attestation service (EAS) and registers the schema of residents. */
 export const deployAttestations = (options: AttestationsOptions): Promise<void> =>
-  transact(options, deps => planAttestations(deps, options), { sender: 'anyone', revertIsInputError: true })
+  transact(options, deps => planAttestations(deps, options), { sender: 'anyone' })
 
 async function planAttestations({ network, account, sending }: Deps, options: AttestationsOptions): Promise<Plan> {
   const { manifest } = network

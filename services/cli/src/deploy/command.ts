@@ -153,7 +153,6 @@ const mint = transaction({
   args: { accounts: requiredList('address', 'Accounts that get it', text => parseAddress(text)) },
   options: { amount: required('amount', 'What each gets, such as "500 nxUSD"') },
   requires: requireTestToken,
-  revertIsInputError: true,
   plan: ({ accounts, amount }, { network }) => planMint(network, accounts, amount),
 })
 

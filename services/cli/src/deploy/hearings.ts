@@ -18,7 +18,6 @@ export const deployHearings = (file: string, options: WriteOptions & { manifest:
   transact(options, deps => planHearings(deps, file, options.manifest), {
     sender: 'anyone',
     requires: governanceOf,
-    revertIsInputError: true,
   })
 
 async function planHearings({ network, account, sending }: Deps, file: string, manifestFile: string): Promise<Plan> {

@@ -24,7 +24,6 @@ export const deployPools = (files: Files, options: WriteOptions & { manifest: st
   transact(options, deps => planPools(deps, files, options.manifest), {
     sender: 'anyone',
     requires: governanceOf,
-    revertIsInputError: true,
   })
 
 async function planPools({ network, account, sending }: Deps, files: Files, manifestFile: string): Promise<Plan> {

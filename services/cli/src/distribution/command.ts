@@ -1,11 +1,13 @@
 import { createWriteStream } from 'node:fs'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
+import { planParsed } from '@nexus/actions/action'
 import { amountText, assetAt } from '@nexus/actions/asset'
 import { batchesOf } from '@nexus/cover/onchain/distribution/calls'
 import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
-import { planHouseholdPayouts, planRest } from '@nexus/cover/onchain/distribution/claims'
+import { planRest } from '@nexus/cover/onchain/distribution/claims'
 import { type DistributionAt, factoryOf, findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'
+import { payHouseholds } from '@nexus/cover/onchain/holders/declared'
 import type { ColumnChoice } from '@nexus/cover/terms/distribution/households'
 import {
   type Claim,
@@ -18,7 +20,7 @@ import {
 } from '@nexus/cover/terms/distribution/list'
 import { readEntries } from '@nexus/cover/terms/distribution/read-entries'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { printWarning } from '@nexus/kit/tables/list'
 import { openPlainTable } from '@nexus/kit/tables/table-file'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -219,11 +221,17 @@ const claim = transaction({
   options: claimOptions,
   sender: 'anyone',
   requires: factoryOf,
+  actions: [payHouseholds],
   async plan(input, deps) {
     const claims = await claimsIn(input)
     const terms = claims[0]?.terms
     if (!terms) throw new Error('a list without entries')
-    const { calls, assets, at, waitingAssets } = await planHouseholdPayouts(deps, terms, claims)
+    const context = { chain: deps.network, account: deps.account.address }
+    const { calls, money } = await planParsed(context, payHouseholds, { list: claims }).catch(error => {
+      if (!(error instanceof NexusError) || error.code !== 'nothing-due') throw error
+      return { calls: [], money: error.details as Awaited<ReturnType<typeof payHouseholds.plan>>['money'] } // as the action gives them
+    })
+    const { assets, at, waitingAssets } = money
     const asset = await assetAt(deps.network, terms.asset)
     const households = claims.reduce((sum, { entries }) => sum + entries.length, 0)
     return {

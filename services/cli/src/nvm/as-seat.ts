@@ -3,7 +3,7 @@
 import { type ActionPlan, type DeclaredAction, planParsed } from '@nexus/actions/action'
 import type { ActionFields, ActionInput } from '@nexus/actions/fields'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
-import { findTypedData, type SeatHolder } from '@nexus/governance/nvm/holder'
+import { findTypedData, signingOnce } from '@nexus/governance/nvm/holder'
 import type { SeatContext } from '@nexus/governance/nvm/own-seat'
 import { requireSeat, type SeatView } from '@nexus/governance/seats'
 import type { TypedData } from '@nexus/governance/signing/signature'
@@ -65,12 +65,6 @@ export async function planForSeat<F extends ActionFields, P extends ActionPlan>(
   const plan = await hinted(() => planParsed(context, declared, values))
   for (const call of plan.calls) await simulate(deps, call)
   return { ...plan, seat }
-}
-
-/** A plan is made again after its confirmation, and a device must not ask twice. */
-function signingOnce({ by, sign }: SeatHolder): SeatHolder {
-  let signature: ReturnType<SeatHolder['sign']> | undefined
-  return { by, sign: (...request) => (signature ??= sign(...request)) }
 }
 
 /** For a step that only adds a signature to a file. */

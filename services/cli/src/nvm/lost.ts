@@ -1,6 +1,12 @@
+import { planParsed } from '@nexus/actions/action'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
-import { planStop } from '@nexus/governance/nvm/replace-seat'
-import { completeReplacementAction, nameStandInAction } from '@nexus/governance/nvm/seat-actions'
+import { type SeatHolder, signingOnce } from '@nexus/governance/nvm/holder'
+import {
+  completeReplacementAction,
+  type KeepingContext,
+  keepSeatAction,
+  nameStandInAction,
+} from '@nexus/governance/nvm/seat-actions'
 import { replacementDocument, typedDataOfReplacement } from '@nexus/governance/replacement-file'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -113,15 +119,23 @@ export const stillHere = seatTransaction({
     'Stop the replacement of a seat, because its holder is still there. Only the holder and its stand-in can do this.',
   example: '--seat 3',
   options: { seat: required('n', 'Number of the seat that is being replaced', parseSeatId) },
+  actions: [keepSeatAction],
   plan: (input, deps, keys) => planStillHere(deps, input.seat, keys),
 })
 
 export async function planStillHere(deps: Deps, seatId: number, keys: HolderOptions): Promise<Plan> {
   const sender = signsApart(keys) ? null : deps.account.address
-  const { call, replacement } = await hinted(() => planStop(deps.network, seatId, sender, () => holderOf(keys, seatId)))
-  await simulate(deps, call)
+  let holder: Promise<SeatHolder> | undefined
+  const openHolder = () => (holder ??= holderOf(keys, seatId).then(signingOnce))
+  const context: KeepingContext = {
+    chain: deps.network,
+    account: deps.account.address,
+    kept: { seatId, sender, openHolder },
+  }
+  const { calls, replacement } = await hinted(() => planParsed(context, keepSeatAction, {}))
+  for (const call of calls) await simulate(deps, call)
   return {
-    calls: [call],
+    calls,
     effects: { replacement: viewDocument(replacement) },
     text: `Stop this replacement\n${viewText(replacement)}`,
   }

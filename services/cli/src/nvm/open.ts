@@ -6,12 +6,14 @@ import { readCallsFile } from '@nexus/governance/calls-file'
 import { readDecision } from '@nexus/governance/decisions'
 import { planDecisionAction } from '@nexus/governance/nvm/actions'
 import type { OpeningPlan } from '@nexus/governance/nvm/open'
+import { openAction } from '@nexus/governance/nvm/propose'
 import type { Rationale } from '@nexus/governance/nvm/rationale'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { safeTreasury } from '@nexus/governance/treasury/safe'
 import { inputError } from '@nexus/kit/errors'
 import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
 import { draftNotes, findMadeFrom } from '@nexus/runtime/files/own-names'
+import { checkCorrection } from '../shared/corrected.ts'
 import { flag, type Input, optional, optionalList, required, withDefault } from '../shared/fields.ts'
 import { readBytes, readJson } from '../shared/files.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
@@ -67,26 +69,26 @@ export const open = seatTransaction({
     'Open a decision on behalf of a seat. Its calls determine its class, and so the votes and the delay that it needs. Only the holder of the seat can do this.',
   example: `--seat 2 --calls calls.json --cite ${PACK} --reason "Pause anchoring until the feed is repaired"`,
   options,
+  actions: [openAction],
   async plan(input, deps, keys) {
     const rationale = await readRationale(input)
     const calls = await planCalls(deps.network, input, rationale)
+    if (input.calls !== undefined) await checkEdited(deps.network, input.calls, calls, input.again)
     const plan = await planDecision(input, deps, keys, { ...rationale, calls })
     if (input.calls === undefined) return plan
-    await warnIfCorrected(deps.network, input.calls)
     const decision = { id: `${plan.effects['decisionId']}`, owner: `opened by seat ${input.seat}`, file: input.calls }
     return { ...plan, notes: draftNotes(deps.network.manifest, [{ kind: 'decision', ...decision }]) }
   },
 })
 
-/** A corrected decision does not withdraw the wrong one. The plan itself warns of one that does the same. */
-async function warnIfCorrected(network: CommandNetwork, file: string): Promise<void> {
+/** The plan itself checks a decision that does the same. */
+async function checkEdited(network: CommandNetwork, file: string, calls: readonly Call[], again: boolean | undefined) {
   const earlier = findMadeFrom(file, 'decision', network.manifest)
   if (!earlier || earlier.isUnchanged) return
-  const { id, state } = await withChainErrors(() => readDecision(network, parseHash(earlier.id, 'decision')))
-  if (['open', 'passed', 'ready'].includes(state))
-    process.stderr.write(
-      `warning: before it was edited, ${file} opened the decision ${id}, which stays open. If that was a mistake, ask the seats to veto it.\n`,
-    )
+  const { id, state, proposal } = await withChainErrors(() => readDecision(network, parseHash(earlier.id, 'decision')))
+  if (!['open', 'passed', 'ready'].includes(state)) return
+  const problem = `before it was edited, ${file} opened the decision ${id}, which stays open`
+  checkCorrection(calls, { id, calls: proposal.calls, problem, remedy: 'ask the seats to veto it' }, again)
 }
 
 /** Plans the opening of a decision by a seat, whatever key it has. */

@@ -1,13 +1,14 @@
+import { planParsed } from '@nexus/actions/action'
 import { messageText } from '@nexus/actions/message'
 import { readBallot } from '@nexus/governance/ballot-file'
-import { planBallotReason } from '@nexus/governance/nvm/ballot-actions'
-import { hasVoted, type NamedBallot, planRelays, type RelayPlan } from '@nexus/governance/nvm/relay'
+import { type BallotContext, relayAction } from '@nexus/governance/nvm/ballot-actions'
+import { hasVoted, type NamedBallot, type RelayPlan } from '@nexus/governance/nvm/relay'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { flag, requiredList } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { transaction } from '../shared/transaction.ts'
-import { type Deps, type Plan, simulate } from '../shared/write.ts'
+import { type Plan, simulate } from '../shared/write.ts'
 import { decisionRows } from './rows.ts'
 import { byAnyone, hinted } from './settings.ts'
 
@@ -18,18 +19,19 @@ export const relay = transaction({
   args: { files: requiredList('ballots', 'Signed ballot files, as `nexus nvm vote --export` writes them') },
   options: { publishReason: flag('Also publish the reasons that the ballots carry, for ever, after the votes') },
   ...byAnyone,
+  actions: [relayAction],
   async plan({ files, publishReason }, deps) {
     const ballots = await readBallots(files)
-    const plan = await planRelay(deps, ballots)
-    if (!publishReason) return plan
-    const distinct = new Map(ballots.map(({ ballot }) => [ballot.rationaleHash, ballot]))
-    const reasons = await Promise.all([...distinct.values()].map(ballot => planBallotReason(deps.network, ballot)))
-    const [warning] = reasons.flatMap(({ warnings }) => warnings)
-    return {
-      ...plan,
-      calls: [...plan.calls, ...reasons.flatMap(({ calls }) => calls)],
-      text: `${plan.text}\n${warning ? messageText(warning) : 'The reasons become public for ever.'}`,
+    const context: BallotContext = {
+      chain: deps.network,
+      account: deps.account.address,
+      isReasonPrivate: !publishReason,
+      simulate: call => simulate(deps, call),
     }
+    const { calls, warnings, relays } = await hinted(() => planParsed(context, relayAction, { ballot: ballots }))
+    const { effects, text } = showRelays(relays)
+    const note = warnings[0] ? messageText(warnings[0]) : 'The reasons become public for ever.'
+    return { calls, effects, text: publishReason ? `${text}\n${note}` : text }
   },
 })
 
@@ -37,12 +39,6 @@ export async function readBallots(files: readonly string[]): Promise<NamedBallot
   const ballots: NamedBallot[] = []
   for (const file of files) ballots.push({ ballot: await readBallot(await readJson(file), file), where: file })
   return ballots
-}
-
-export async function planRelay(deps: Deps, ballots: readonly NamedBallot[]): Promise<Plan> {
-  const plan = showRelays(await hinted(() => planRelays(deps.network, ballots)))
-  for (const call of plan.calls) await simulate(deps, call)
-  return plan
 }
 
 export const showRelays = (plans: readonly RelayPlan[]): Plan => ({

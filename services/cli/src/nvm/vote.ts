@@ -1,5 +1,6 @@
 import { type BallotFile, ballotDocument } from '@nexus/governance/ballot-file'
 import { ballotDigest, typedDataOfBallot } from '@nexus/governance/decision'
+import { voteAction } from '@nexus/governance/nvm/ballot-actions'
 import { requireSeat } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -51,6 +52,7 @@ export const voteCommand = action({
     ballot: optional('file', 'Unsigned ballot file to complete with --signature'),
     ...seatOptions,
   },
+  actions: [voteAction],
   run: vote,
 })
 

@@ -16,6 +16,7 @@ import { transaction } from '../shared/transaction.ts'
 import { audit } from './audit.ts'
 import { planBuy } from './buy.ts'
 import { facility, findFacility, planFacilityCollection, planFacilityDeposit, roll } from './facility.ts'
+import { allowUnmeasured } from './hints.ts'
 import { list } from './list.ts'
 import { planCreatePool } from './open.ts'
 import { planAccept, planCancel, planCollect, planDeposit, planEnd, planListing, planSettle } from './plans.ts'
@@ -38,8 +39,6 @@ const poolFile = required(
   'the pool and its offers (JSON, described in docs/reference/cover-files.md#the-pool-file)',
 )
 const beyondBonds = flag('for plans: also if all of them together could pay more than the operators would lose')
-
-const allowUnmeasured = flag('go on although operators will not measure the cover, so that it may never pay')
 
 function parseOffer(text: string, name: string): number {
   if (/^\d{1,4}$/.test(text)) return Number(text)
@@ -108,6 +107,7 @@ export const poolCommands = {
       amount: required('amount', 'amount with its token, such as "5000 nxUSD"'),
       layer: layerField,
       roll: flag('only for facilities: give a standing order, which rolls what returns into the next season'),
+      allowUnderpriced: flag('deposit although a cover is priced below its expected loss'),
     },
     actions: [depositCapital],
     async plan(input, deps) {

@@ -6,12 +6,11 @@ import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import { planRoll } from '@nexus/cover/onchain/facilities/invest'
 import { hasFacilities, isFacility } from '@nexus/cover/onchain/facilities/read'
 import { collectFromFacility, stopStandingOrder } from '@nexus/cover/onchain/holders/declared'
-import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { assetOfPool, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { prepareDepositToFacility } from '@nexus/lib/actions/deposit-to-facility'
+import { type DepositToFacilityParameters, prepareDepositToFacility } from '@nexus/lib/actions/deposit-to-facility'
 import { getFacility } from '@nexus/lib/actions/get-facility'
 import { prepareOpenFacility } from '@nexus/lib/actions/open-facility'
 import { prepareSetStandingOrder } from '@nexus/lib/actions/set-standing-order'
@@ -199,13 +198,18 @@ function planOrderEnd(deps: Deps, facility: Address, input: TransactOptions) {
 export async function planFacilityDeposit(
   deps: Deps,
   facility: Address,
-  { amount, layer, roll }: { amount: string; layer?: Layer | undefined; roll?: boolean | undefined },
+  {
+    amount,
+    layer,
+    roll,
+    allowUnderpriced,
+  }: Pick<DepositToFacilityParameters, 'layer' | 'roll' | 'allowUnderpriced'> & { amount: string },
 ): Promise<Plan> {
   const { client, manifest } = deps.network
   const shown = await getFacility(client, { manifest, facility })
   const assets = parseAmount(amount, shown.asset)
   const { calls, ...effects } = await withPoolHints(() =>
-    prepareDepositToFacility(client, { ...sending(deps), facility, assets, layer, roll }),
+    prepareDepositToFacility(client, { ...sending(deps), facility, assets, layer, roll, allowUnderpriced }),
   )
   const text = facilityText(shown, [
     ['you pay', `${amountText(assets, shown.asset)} as ${effects.layer} capital`],

@@ -1,7 +1,10 @@
 import { type Asset, amountText } from '@nexus/actions/asset'
 import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { flag } from '../shared/fields.ts'
 import { listRequests } from './measurement-text.ts'
+
+export const allowUnmeasured = flag('go on although operators will not measure the cover, so that it may never pay')
 
 const GO_ON_UNMEASURED = '\nTo go on although it may never pay, add --allow-unmeasured'
 
@@ -35,7 +38,7 @@ export async function withPoolHints<T>(run: () => Promise<T>, file?: string): Pr
   try {
     return await run()
   } catch (cause) {
-    if (!(cause instanceof NexusError)) throw cause
+    if (!(cause instanceof NexusError) || 'risk' in cause) throw cause
     const { exitCode, code, message, details } = cause
     // Scripts know this case as the token's revert.
     if (code === 'insufficient-balance')
@@ -50,6 +53,13 @@ export async function withPoolHints<T>(run: () => Promise<T>, file?: string): Pr
     throw new NexusError(exitCode, code, text, { details: { ...details, ...(isAboutFile && { file }) }, cause })
   }
 }
+
+/** As `withPoolHints`, for the refusals that `--allow-unmeasured` lifts. */
+export const withMeasurementHints = <T>(run: () => Promise<T>): Promise<T> =>
+  run().catch(error => {
+    if (error instanceof NexusError && error.details['override']) return withPoolHints(() => Promise.reject(error))
+    throw error
+  })
 
 /** Reverts whose only numbers are amounts of the pool's token. */
 const ABOUT_AMOUNTS = new Set<unknown>(['Pools_TooMuchSenior', 'Pools_SoldOut', 'Pools_BudgetSpent'])

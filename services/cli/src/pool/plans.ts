@@ -58,13 +58,13 @@ export async function planEnd({ network, account }: Deps, poolId: Hex): Promise<
 export async function planDeposit(
   deps: Deps,
   poolId: Hex,
-  input: TransactOptions & { amount: string; layer?: Layer | undefined },
+  input: TransactOptions & { amount: string; layer?: Layer | undefined; allowUnderpriced?: boolean | undefined },
 ) {
   const { client, manifest } = deps.network
   const asset = await assetOfPool(deps.network, poolId)
   return withAmountHints(asset, () =>
     planAction(deps, input, depositCapital, {
-      values: { pool: poolId, amount: input.amount, layer: input.layer },
+      values: { pool: poolId, amount: input.amount, layer: input.layer, allowUnderpriced: input.allowUnderpriced },
       show: async ({ pool }, { amount, layer = 'junior' }) => ({
         text: rows(`Deposit into pool ${poolId} as ${layer} capital`, [
           ...bondLimitRows(pool),

@@ -1,6 +1,6 @@
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
-import { optional, withDefault } from '../shared/fields.ts'
+import { flag, optional, withDefault } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
 import { writeOptions } from '../shared/transact.ts'
 
@@ -22,6 +22,11 @@ export const apply = action({
     "Do what a rail's file needs now: open pools, propose the rest to the members or the seats, and finish what they have passed. It is safe to repeat.",
   example: `rail.json ${sending}`,
   args,
-  options: writeOptions,
+  options: {
+    allowUnmeasured: flag(
+      'Give payees their covers although operators will not measure them, so that they may never pay',
+    ),
+    ...writeOptions,
+  },
   run: async input => (await import('./run-apply.ts')).runApply(input),
 })

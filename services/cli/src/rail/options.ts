@@ -22,7 +22,7 @@ export interface RailOptions {
 export const railOptions = { rail: orName(optional('number|governor', RAIL), 'rail') }
 export const proposalField = required('proposal', PROPOSAL)
 
-export const byMember = { requires: railsOf, keyFirst: true, exportable: true } satisfies TransactSettings
+export const byMember = { requires: railsOf, exportable: true } satisfies TransactSettings
 export const byAnyone = { ...byMember, sender: 'anyone' } satisfies TransactSettings
 
 const hints: Hints = {

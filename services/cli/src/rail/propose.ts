@@ -1,9 +1,11 @@
 import { writeFile } from 'node:fs/promises'
+import { hashReason } from '@nexus/actions/reasons'
 import { namePayments } from '@nexus/actions/twins'
 import { encodeCall } from '@nexus/governance/call'
 import { readCallsFile } from '@nexus/governance/calls-file'
 import { eventsAndErrorsAbi, type Rail } from '@nexus/governance/contracts'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
+import { planMembers } from '@nexus/governance/rail/actions/members'
 import { type ProposalPlan, planAdmission } from '@nexus/governance/rail/calls'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
 import { parseEffects } from '@nexus/governance/rail/effects'
@@ -19,7 +21,7 @@ import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { type Input, optional, optionalList, required } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
-import { openNetwork } from '../shared/network.ts'
+import { openNetwork, withChainErrors } from '../shared/network.ts'
 import { emit, listed, rows } from '../shared/output.ts'
 import { againOption, warnOfLateTwins } from '../shared/payees.ts'
 import { asVerdict } from '../shared/refusal.ts'
@@ -30,7 +32,7 @@ import { transaction } from '../shared/transaction.ts'
 import { exportOptions, isExport } from '../shared/unsigned.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { byAnyone, byMember, CALLS, hinted, railIn, railOptions, textOf } from './options.ts'
-import { warnIfReplacing } from './replaced.ts'
+import { checkReplaced } from './replaced.ts'
 import { contentRows, rawCalls } from './text.ts'
 
 const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
@@ -60,7 +62,7 @@ export async function planAndSave(
   const prepared = await hinted(() => prepareProposeToRail(client, { ...draft, rail: rail.id, manifest, account }))
   const plan = showProposing(prepared, nameConsenter(manifest))
   const file = out ?? `proposal-${prepared.proposalId}.json`
-  await warnIfReplacing(network, file, prepared.proposalId)
+  await checkReplaced(network, file, prepared.proposal, draft.again)
   return {
     ...plan,
     effects: { ...plan.effects, file },
@@ -147,12 +149,11 @@ const memberIn = async (network: Deps['network'], text: string): Promise<Address
 
 async function planJoin(deps: Deps, input: JoinOptions): Promise<Plan> {
   const rail = await railIn(deps.network, input.rail)
-  const { call, description } = planAdmission(
-    rail,
-    await memberIn(deps.network, input.account ?? deps.account.address),
-    input.reason,
-  )
-  return planAndSave(deps, rail, { calls: [encodeCall(call)], description }, input.out)
+  const account = await memberIn(deps.network, input.account ?? deps.account.address)
+  const admission = { kind: 'admit', accounts: [account] } as const
+  const calls = await withChainErrors(() => planMembers(deps.network, rail, admission, hashReason(input.reason)))
+  const { description } = planAdmission(rail, account, input.reason)
+  return planAndSave(deps, rail, { calls, description }, input.out)
 }
 
 async function printAdmission(account: string, input: JoinOptions): Promise<void> {

@@ -28,7 +28,7 @@ export const createRailDeps = (network: CommandNetwork, railFile: string): RailD
       sources: await readPoolSources(file, written, []),
       histories: await readPoolHistories(file, written),
     }
-    // Operators may learn of the sources from this apply. Each sale checks them again.
+    // Operators learn of the sources from this apply, and an opening binds no money. Each sale and commitment checks them.
     const parameters = { manifest: network.manifest, account, pool, allowUnmeasured: true }
     const { poolId, calls, findings, offers } = await prepareRehearsedOpening(network.client, parameters)
     const rehearsals = offers.flatMap(({ rehearsal }) => rehearsal ?? [])
@@ -94,7 +94,9 @@ export async function showPlan(input: Input<typeof lookOptions> & { file: string
   emit(input.json === true, plan, () => planText(network, plan))
 }
 
-export async function runApply(input: Input<typeof writeOptions> & { file: string }): Promise<void> {
+export async function runApply(
+  input: Input<typeof writeOptions> & { file: string; allowUnmeasured?: boolean | undefined },
+): Promise<void> {
   if (input.dryRun) return showPlan(input)
   const network = await openNetwork(input)
   const deps = createRailDeps(network, input.file)
@@ -106,7 +108,13 @@ export async function runApply(input: Input<typeof writeOptions> & { file: strin
     return (await confirmAndExecute(input, { effects: {}, text: planText(network, plan), execute })).document.sent
   }
   const say = (line: string) => process.stderr.write(`${printable(line)}\n`)
-  const { done, refused, left, names } = await applyRail(deps, { fileName: input.file, account, say, confirm })
+  const { done, refused, left, names } = await applyRail(deps, {
+    fileName: input.file,
+    account,
+    say,
+    confirm,
+    allowUnmeasured: input.allowUnmeasured,
+  })
   emit(input.json === true, { done, refused, left }, () =>
     planText(network, { ...left, warnings: left.warnings.filter(text => !shown.includes(text)) }, done, names),
   )

@@ -1,18 +1,18 @@
+import { planParsed } from '@nexus/actions/action'
 import { amountText, parseAmount } from '@nexus/actions/asset'
 import { planChecked } from '@nexus/actions/check-again'
 import { messageText } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { giveDirectly } from '@nexus/funding/actions/direct-donation'
-import { refundGift, warnOfOwed } from '@nexus/funding/actions/gifts'
+import { refundGift, warnOfOwed, withdrawGift, withdrawingGifts } from '@nexus/funding/actions/gifts'
 import type { Change } from '@nexus/funding/chain/changes'
-import { type ContributionRequest, roundCall } from '@nexus/funding/chain/contribution'
+import { roundCall } from '@nexus/funding/chain/contribution'
 import type { GiftWish } from '@nexus/funding/chain/gift'
 import { planRelay, type SignedBallot, signBallot, signNextBallot } from '@nexus/funding/chain/signed-ballot'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import { prepareContribute } from '@nexus/lib/actions/contribute'
-import { getDonor } from '@nexus/lib/actions/get-donor'
+import { type PrepareContributeReturnType, prepareContribute } from '@nexus/lib/actions/contribute'
 import { type Account, zeroHash } from 'viem'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
@@ -29,8 +29,8 @@ import { transaction } from '../shared/transaction.ts'
 import { isKeyless } from '../shared/unsigned.ts'
 import type { Deps } from '../shared/write.ts'
 import { ballotDocument, readBallot } from './ballot.ts'
-import { parseProject, tokenNamed, tokensAt } from './chain.ts'
-import { roundCommand } from './declared.ts'
+import { contextOf, parseProject, tokenNamed, tokensAt } from './chain.ts'
+import { commandContext, roundCommand } from './declared.ts'
 import { offerDirect, planDirectDonations } from './direct-donation.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument, tokenField } from './fields.ts'
 import { giftText, parseGifts } from './gifts.ts'
@@ -71,36 +71,25 @@ const toNamedCall = ({ address, functionName, args }: PlannedCall): NamedCall =>
   args,
 })
 
-async function planDonations(
-  { network, account }: Deps,
-  round: RoundTokens,
-  {
-    title,
-    gifts,
-    ...request
-  }: { title: string; gifts: readonly GiftWish[] } & Pick<ContributionRequest, 'attestation' | 'toOldWallet'>,
-): Promise<NamedPlan> {
-  const { calls, changes, owedToPayers, permitCount } = await planChecked(() =>
-    prepareContribute(network.client, {
-      manifest: network.manifest,
-      account: isKeyless(account) ? account.address : account, // without a key there is no permit
-      round: round.address,
-      donations: gifts,
-      ...request,
-      simulate: false, // `transact` does
-    }),
-  )
-  return {
-    title,
-    calls: calls.map(toNamedCall),
-    effects: { round: round.address, contributor: account.address, gifts, changes, owedToPayers, permits: permitCount },
-    rows: [
-      ['round', round.address],
-      ...donationRows(round, gifts, changes),
-      ...listed('WARNING', warnOfOwed(round, owedToPayers).map(messageText)),
-    ],
-  }
+type PlannedDonations = Pick<PrepareContributeReturnType, 'changes' | 'owedToPayers' | 'permitCount'> & {
+  calls: readonly PlannedCall[]
 }
+
+const showDonations = (
+  { account }: Deps,
+  round: RoundTokens,
+  { title, gifts }: { title: string; gifts: readonly GiftWish[] },
+  { calls, changes, owedToPayers, permitCount }: PlannedDonations,
+): NamedPlan => ({
+  title,
+  calls: calls.map(toNamedCall),
+  effects: { round: round.address, contributor: account.address, gifts, changes, owedToPayers, permits: permitCount },
+  rows: [
+    ['round', round.address],
+    ...donationRows(round, gifts, changes),
+    ...listed('WARNING', warnOfOwed(round, owedToPayers).map(messageText)),
+  ],
+})
 
 export const give = transaction({
   description:
@@ -123,7 +112,19 @@ export const give = transaction({
     const gifts = parseGifts(known, texts, token)
     // An owner who joins a Safe's transaction confirms what the first owner has chosen.
     if (direct) return planDirectDonations(deps, known, { gifts, mayRepeat: again === true || safeTx !== undefined })
-    return planDonations(deps, known, { title: 'Donate', gifts, attestation, toOldWallet }).catch(offerDirect)
+    const { network, account } = deps
+    const planned = await planChecked(() =>
+      prepareContribute(network.client, {
+        manifest: network.manifest,
+        account: isKeyless(account) ? account.address : account, // without a key there is no permit
+        round: known.address,
+        donations: gifts,
+        attestation,
+        toOldWallet,
+        simulate: false, // `transact` does
+      }),
+    ).catch(offerDirect)
+    return showDonations(deps, known, { title: 'Donate', gifts }, planned)
   },
 })
 
@@ -135,19 +136,12 @@ export const withdraw = transaction({
     projects: optionalList('projects', 'Number of the project in the round, starting at 0', parseProject),
   },
   options: oldWalletOption,
+  actions: [withdrawGift],
   async plan({ round, projects = [], toOldWallet }, deps) {
-    const { client, manifest } = deps.network
-    const account = deps.account.address
     const known = await tokensAt(deps.network, round)
-    const { donations } = await getDonor(client, { manifest, round, account })
-    const gifts = donations
-      .filter(({ projectId }) => projects.length === 0 || projects.includes(projectId))
-      .map(donation => ({ ...donation, assets: 0n }))
-    if (gifts.length === 0)
-      throw inputError('nothing-given', `nothing to withdraw: ${account} has no such donations in this round`, {
-        account,
-      })
-    return planDonations(deps, known, { title: 'Withdraw donations', gifts, toOldWallet })
+    const context = { ...contextOf(deps), ...commandContext({}) }
+    const planned = await planParsed(context, withdrawingGifts(projects), { round: known.address, toOldWallet })
+    return showDonations(deps, known, { title: 'Withdraw donations', gifts: planned.donations }, planned)
   },
 })
 

@@ -65,7 +65,7 @@ export const open = transaction({
   },
 })
 
-/** A repeated command must not pay twice. Without `--fund`, earlier releases opened a second round, so that only warns. */
+/** A repeated command must not pay twice. Without `--fund`, a second round takes no money, and can be cancelled. */
 async function checkRepetition(
   { network, sending }: Deps,
   terms: RoundTerms,

@@ -109,7 +109,6 @@ export const gate = transaction({
   example: `--attester ${EXAMPLE_ACCOUNT} --threshold 20000`,
   options,
   abi: schemaRegistryAbi,
-  revertIsInputError: true,
   needsKey: true,
   async plan(input, deps) {
     const { network } = deps

@@ -65,7 +65,6 @@ export const attest = transaction({
     index: negated('Do not index the attestations. That saves gas, and each first donation then scans the chain'),
   },
   abi: attestationsAbi,
-  revertIsInputError: true,
   needsKey: true,
   async plan(input, deps) {
     const named = await parseResidents(input)
@@ -163,7 +162,6 @@ export const revoke = transaction({
     attestation: required('account', 'Address of the account, or the ID of one attestation', parseRevoked),
   },
   abi: attestationsAbi,
-  revertIsInputError: true,
   async plan({ gate: address, attestation: named }, { network, account }) {
     const gate = await readOwnGate(network, address, account.address)
     const { calls, uids, wasAttested } =

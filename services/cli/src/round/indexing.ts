@@ -65,7 +65,6 @@ export const index = transaction({
   args: { gate: gateArgument },
   abi: indexerAbi,
   sender: 'anyone',
-  revertIsInputError: true,
   needsKey: true,
   async plan({ gate }, deps) {
     const { network } = deps

@@ -37,12 +37,8 @@ export interface TransactSettings {
   exportable?: true
   /** The command needs no role, so its `--as-calls` plans for the account that governs the network. */
   printsForGovernance?: boolean
-  /** Reports a missing key before any fault of the input, as some released commands do. */
-  keyFirst?: true
   /** Events and errors to decode. By default, those of all contracts. */
   abi?: Abi
-  /** Reports a revert as `would-revert` (exit 2), as some released commands do. By default it is `refused` (exit 3). */
-  revertIsInputError?: true
   /** After a failure: an empty plan, if another account has done the same. */
   planIfDone?: (deps: Deps) => Promise<Plan | undefined>
   /** Options that may differ when the command is repeated to resume it. */
@@ -127,7 +123,7 @@ export function transact(
     })
     await sent?.verify?.()
   }
-  return settings.revertIsInputError ? run() : asVerdict(run)
+  return asVerdict(run)
 }
 
 /** What the user asked for. A repetition may use another endpoint, or print in another form. */
@@ -145,7 +141,6 @@ async function openDeps(options: TransactOptions, settings: TransactSettings): P
   if (signer || namesKey(options)) return { network, abi, account: await (signer ?? signerOf)(options) }
   if (sender === 'anyone' && (options.dryRun || options.asCalls))
     return { network, abi, account: toAccount(zeroAddress) }
-  if (settings.keyFirst) throw noKeyError()
   return {
     network,
     abi,

@@ -93,6 +93,10 @@ export const findRefusal = (findings: readonly Finding[], overrides: Overrides =
     return severity === 'error' && !(override && overrides[override])
   })
 
+/** The first finding that only `allowUnmeasured` lifts. */
+export const findMeasurementRefusal = (findings: readonly Finding[]): Finding | undefined =>
+  findings.find(({ code }) => RULES[code].override === 'allowUnmeasured')
+
 /** Its `details.override` names the parameter that lifts the refusal, if a user may do that. */
 export function findingError({ code, message, details }: Finding): NexusError {
   const { override } = RULES[code]

@@ -73,26 +73,46 @@ export const warnOfOwed = (round: RoundTokens, owed: readonly OwedToPayer[]): Me
     say('owedToPayer', { amount: amountValue(assets, getToken(round, token)), account: { account: payer } }),
   )
 
-export const withdrawGift = defineRoundAction({
+/** @param projects all, if it is empty */
+async function prepareWithdrawal(
+  { chain, account }: ActionContext,
+  { round, toOldWallet }: { round: Address; toOldWallet: boolean | undefined },
+  projects: readonly number[],
+) {
+  const known = await readRoundTokens(chain, round)
+  const donations = (await readDonor(chain, known, account)).donations
+    .filter(({ projectId }) => projects.length === 0 || projects.includes(projectId))
+    .map(gift => ({ ...gift, assets: 0n }))
+  if (donations.length === 0) throw refusal('nothing-given', say('nothingDue'), { account })
+  const planned = await planContribution(chain, known, toAccount(account), { donations, toOldWallet })
+  const withdrawn = [...new Set(donations.map(({ projectId }) => projectId))]
+  const sentence = joinSentences(withdrawn.map(project => say('withdrawCall', { project })))
+  const calls = planned.calls.map(call => actionCall(sentence, call))
+  return { ...planned, calls, warnings: warnOfOwed(known, planned.owedToPayers), donations }
+}
+
+const withdrawal = {
   name: 'round.withdraw',
   title: say('withdraw'),
   about: say('withdrawAbout'),
   who: say('byDonor'),
   done: say('withdrawDone'),
-  fields: { ...ofProject, toOldWallet: riskField(say('toOldWallet')) },
-  async prepare({ chain, account }, { round, project, toOldWallet }) {
-    const known = await readRoundTokens(chain, round)
-    const donations = (await readDonor(chain, known, account)).donations
-      .filter(({ projectId }) => projectId === project)
-      .map(gift => ({ ...gift, assets: 0n }))
-    if (donations.length === 0) throw refusal('nothing-given', say('nothingDue'), { account })
-    const { calls, owedToPayers } = await planContribution(chain, known, toAccount(account), { donations, toOldWallet })
-    return {
-      calls: calls.map(call => actionCall(say('withdrawCall', { project }), call)),
-      warnings: warnOfOwed(known, owedToPayers),
-    }
-  },
+}
+const withOldWallet = { toOldWallet: riskField(say('toOldWallet')) }
+
+export const withdrawGift = defineRoundAction({
+  ...withdrawal,
+  fields: { ...ofProject, ...withOldWallet },
+  prepare: (context, input) => prepareWithdrawal(context, input, [input.project]),
 })
+
+/** `withdrawGift` for several projects in one transaction, or for all if it gets none. */
+export const withdrawingGifts = (projects: readonly number[]) =>
+  defineRoundAction({
+    ...withdrawal,
+    fields: { ...ofRound, ...withOldWallet },
+    prepare: (context, input) => prepareWithdrawal(context, input, projects),
+  })
 
 export const registerAsPerson = defineRoundAction({
   name: 'round.register',

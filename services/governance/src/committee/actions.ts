@@ -78,8 +78,7 @@ export const announceCommittee = defineAction({
   fields: { decision: hashField(say('decisionField')), payers: optionalField(addressesField(say('payersField'))) },
   async plan(context, input) {
     const { decision, state, members, payers, readyAt, activeFrom } = await requireProposed(context, input.decision)
-    const unknown = payers.filter(one => !one.isKnown && !input.payers?.some(payer => isAddressEqual(payer, one.payer)))
-    const stranger = unknown.find(({ isNewMember }) => !isNewMember)
+    const stranger = payers.find(one => !one.isKnown && !input.payers?.some(payer => isAddressEqual(payer, one.payer)))
     if (stranger)
       throw refusal('unknown-payer', describePayer(stranger), { operator: stranger.operator, payer: stranger.payer })
     const count = members.filter(({ needsBond }) => needsBond).length
@@ -94,7 +93,6 @@ export const announceCommittee = defineAction({
     return {
       calls: [actionCall(say('announceCall', { start: { at: activeFrom } }), call)],
       effects: { activeFrom },
-      ...(unknown.length > 0 && { warnings: unknown.map(describePayer) }),
     }
   },
 })

@@ -1,6 +1,6 @@
 /** What a seat does with a decision that is open. */
-import { type ActionCall, type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
-import { choiceField, hashField, reasonField, textField } from '@nexus/actions/fields'
+import { type ActionCall, actionCall, defineAction } from '@nexus/actions/action'
+import { type ActionField, choiceField, hashField, reasonField, textField } from '@nexus/actions/fields'
 import { type Message, refusal, tooEarly } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { hashReason, planReason } from '@nexus/actions/reasons'
@@ -19,10 +19,10 @@ import { isOpenDecision } from './effects.ts'
 import { executionCall } from './execute.ts'
 import { explainRevert } from './explain-revert.ts'
 import { say } from './messages.ts'
-import { type OwnSeat, requireInTerm, requireOwnSeat } from './own-seat.ts'
-import { planRelays } from './relay.ts'
+import { requireInTerm, requireOwnSeat, type SeatContext } from './own-seat.ts'
+import { type NamedBallot, planRelays } from './relay.ts'
 import { canAnswer, choiceOf, readStanding, wouldCast } from './standing.ts'
-import { castCall, planWithdrawal, signBallot, unsignedBallot, type Vote, withCheckedDeadline } from './vote.ts'
+import { castCall, planWithdrawal, signBallot, unsignedBallot, withCheckedDeadline } from './vote.ts'
 
 const MAX_BALLOT_LENGTH = 200_000
 
@@ -57,33 +57,17 @@ async function requireVotable(chain: ChainReader, decisionId: Hex, seat: SeatVie
 }
 
 /** A signed ballot hashes a reason that is all hex as bytes, so its text could not be found by that hash. */
-export const planBallotReason = (network: GovernedNetwork, { rationale, rationaleHash }: BallotFile) =>
+const planBallotReason = (network: GovernedNetwork, { rationale, rationaleHash }: BallotFile) =>
   planReason(network, rationale !== null && hashReason(rationale) === rationaleHash ? rationale : undefined)
 
-interface BallotOptions {
-  publishesReason: boolean
+/** What a command or a program adds to the context of a vote or a relay. */
+export interface BallotContext extends SeatContext {
+  /** Only the hash of the reason goes on chain. */
+  isReasonPrivate?: boolean | undefined
   /** Of a signed ballot. */
   deadlineAt?: number | undefined
-}
-
-/** The calls of one vote, for forms, commands and the SDK. With a holder, it signs the ballot. */
-export async function planBallot(
-  network: GovernedNetwork,
-  { seat, holder }: OwnSeat,
-  vote: Vote,
-  options: BallotOptions,
-) {
-  const { publishesReason, deadlineAt } = options
-  const unsigned = unsignedBallot(network, seat, vote)
-  const ballot = holder
-    ? await signBallot(await withCheckedDeadline(network, unsigned, deadlineAt), holder)
-    : { ...unsigned, ...(publishesReason && { rationaleHash: hashReason(vote.rationale) }) }
-  const sending = holder
-    ? (await planRelays(network, [{ ballot, where: 'the ballot' }])).flatMap(({ calls }) => calls)
-    : [castCall(network, ballot)]
-  const published = publishesReason ? await planBallotReason(network, ballot) : { calls: [], warnings: [] }
-  const calls = [...sending.map(call => voteCall(call, ballot)), ...published.calls]
-  return { calls, warnings: published.warnings, ballot }
+  /** Tries a call, so that a refusal names the contract's error. Without it, the action reads the cause, and says it in words. */
+  simulate?(call: PlannedCall): Promise<unknown>
 }
 
 /** Checks a vote before it is signed. @returns the end that its ballot needs, if the seat has withdrawn one */
@@ -93,12 +77,22 @@ export async function readEndOfSignedVote(chain: ChainReader, decisionId: Hex, s
   return withdrawals > 0 ? { deadline: expiresAt, withdrawals } : undefined
 }
 
-async function planVote(context: ActionContext, decisionId: Hex, choice: ChoiceName, rationale: string) {
-  const { chain } = context
-  const own = await requireOwnSeat(context)
-  if (!own.holder) await requireVotable(chain, decisionId, own.seat, false)
-  const deadlineAt = own.holder ? (await readEndOfSignedVote(chain, decisionId, own.seat))?.deadline : undefined
-  return planBallot(chain, own, { decisionId, choice, rationale }, { publishesReason: true, deadlineAt })
+async function planVote(context: BallotContext, decisionId: Hex, choice: ChoiceName, rationale: string) {
+  const { chain, isReasonPrivate, simulate } = context
+  const { seat, holder } = await requireOwnSeat(context)
+  if (!simulate && !holder) await requireVotable(chain, decisionId, seat, false)
+  const end = !simulate && holder ? await readEndOfSignedVote(chain, decisionId, seat) : undefined
+  const unsigned = unsignedBallot(chain, seat, { decisionId, choice, rationale })
+  const ballot = holder
+    ? await signBallot(await withCheckedDeadline(chain, unsigned, context.deadlineAt ?? end?.deadline), holder)
+    : { ...unsigned, ...(!isReasonPrivate && { rationaleHash: hashReason(rationale) }) }
+  const sending = holder
+    ? (await planRelays(chain, [{ ballot, where: 'the ballot' }])).flatMap(({ calls }) => calls)
+    : [castCall(chain, ballot)]
+  const published = isReasonPrivate ? { calls: [], warnings: [] } : await planBallotReason(chain, ballot)
+  const calls = [...sending.map(call => voteCall(call, ballot)), ...published.calls]
+  for (const call of calls) await simulate?.(call)
+  return { calls, warnings: published.warnings, ballot }
 }
 
 export const voteAction = defineAction({
@@ -131,23 +125,35 @@ export const vetoAction = defineAction({
   plan: (context, input) => planVote(context, input.decision, 'veto', input.reason),
 })
 
+/** A form takes one ballot. A command passes those of its files. */
+const ballotsField: ActionField<readonly NamedBallot[]> = {
+  ...textField(say('ballot'), MAX_BALLOT_LENGTH),
+  async parse(...given) {
+    const [where, text] = ['the ballot', await textField(say('ballot'), MAX_BALLOT_LENGTH).parse(...given)]
+    return [{ ballot: await readBallot(parseJson(say('ballot'), text), where), where }]
+  },
+}
+
 export const relayAction = defineAction({
   name: 'nvm.relay',
   title: say('relay'),
   about: say('relayAbout'),
   who: say('byAnyone'),
   done: say('voteDone'),
-  fields: { ballot: textField(say('ballot'), MAX_BALLOT_LENGTH) },
-  async plan({ chain }, input) {
-    const where = 'the ballot'
-    const ballot = await readBallot(parseJson(say('ballot'), input.ballot), where)
-    await requireVotable(chain, ballot.decisionId, await requireSeat(chain, ballot.seatId), true)
-    const [plans, published] = await Promise.all([
-      planRelays(chain, [{ ballot, where }]),
-      planBallotReason(chain, ballot),
-    ])
-    const calls = plans.flatMap(plan => plan.calls).map(call => voteCall(call, ballot))
-    return { calls: [...calls, ...published.calls], warnings: published.warnings }
+  fields: { ballot: ballotsField },
+  async plan({ chain, isReasonPrivate, simulate }: BallotContext, { ballot: named }) {
+    const ballots = named.map(({ ballot }) => ballot)
+    for (const { decisionId, seatId } of simulate ? [] : ballots)
+      await requireVotable(chain, decisionId, await requireSeat(chain, seatId), true)
+    const relays = await planRelays(chain, named)
+    const votes = relays.flatMap(({ calls, ballots: [first] }) =>
+      first ? calls.map(call => voteCall(call, first)) : [],
+    )
+    for (const call of votes) await simulate?.(call)
+    const distinct = new Map(isReasonPrivate ? [] : ballots.map(ballot => [ballot.rationaleHash, ballot]))
+    const reasons = await Promise.all([...distinct.values()].map(ballot => planBallotReason(chain, ballot)))
+    const warnings = reasons.flatMap(one => one.warnings).slice(0, 1)
+    return { calls: [...votes, ...reasons.flatMap(({ calls }) => calls)], warnings, relays }
   },
 })
 

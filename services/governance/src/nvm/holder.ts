@@ -71,3 +71,9 @@ export async function findTypedData(
   })
   return asked
 }
+
+/** A plan is made again after its confirmation, and a device must not ask twice. */
+export function signingOnce({ by, sign }: SeatHolder): SeatHolder {
+  let signature: ReturnType<SeatHolder['sign']> | undefined
+  return { by, sign: (...request) => (signature ??= sign(...request)) }
+}

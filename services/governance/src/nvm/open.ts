@@ -3,7 +3,7 @@ import { namePayments } from '@nexus/actions/twins'
 import { bytesToBigInt, type Hex } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { GovernedNetwork } from '../contracts.ts'
-import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
+import { decisionIdOf, type Proposal } from '../decision.ts'
 import { citedStates, type DecisionView, type Rule, readDecision, readOpened } from '../decisions.ts'
 import type { DecodedCall } from '../decode.ts'
 import type { CallEffects, Warning } from '../effects/effect.ts'
@@ -11,7 +11,6 @@ import type { Transfer } from '../money.ts'
 import type { SeatView } from '../seats.ts'
 import { areSameCalls } from './constraints.ts'
 import { isOpenDecision, readDraft } from './effects.ts'
-import { type SeatHolder, signForSeat } from './holder.ts'
 import { moduleAt, moduleCall } from './module.ts'
 
 export interface OpeningPlan {
@@ -49,23 +48,19 @@ async function warnOfDuplicates(network: GovernedNetwork, id: Hex, calls: readon
   return others.filter(({ state }) => isOpenDecision(state)).map(one => ({ kind: 'duplicate', decision: one.id }))
 }
 
-/** @throws NexusError `not-the-seats-key` */
-export async function planOpening(
+/** What the proposer must see before a decision is opened. */
+export async function describeOpening(
   network: GovernedNetwork,
   seat: SeatView,
   proposal: Proposal,
-  holder: SeatHolder | null,
-): Promise<OpeningPlan> {
-  const at = moduleAt(network)
-  const { id: decisionId, contextHash } = decisionIdOf(at, proposal, seat.epoch)
+): Promise<Omit<OpeningPlan, 'calls'>> {
+  const { id: decisionId, contextHash } = decisionIdOf(moduleAt(network), proposal, seat.epoch)
   const [{ class: className, rule, calls: decoded, money, effects }, cited] = await Promise.all([
     readDraft(network, proposal.calls),
     citedStates(network, proposal.citedAeps),
   ])
   const duplicates = await warnOfDuplicates(network, decisionId, decoded)
-  const typedData = openTypedData(at, { decisionId, seatId: seat.seatId, seatEpoch: seat.epoch })
   return {
-    calls: [openingCall(network, proposal, await signForSeat(seat, holder, typedData))],
     decisionId,
     contextHash,
     class: className,

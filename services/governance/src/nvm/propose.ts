@@ -39,6 +39,8 @@ export interface ProposalContent extends Rationale {
   citedAeps?: readonly Hex[] | undefined
   /** Confirms payments that are open already, or were proposed in the last 21 days. */
   again?: boolean | undefined
+  /** Tells this decision from an identical one. Random by default. */
+  nonce?: bigint | undefined
   /** The seat votes yes in a second call. */
   votesYes?: boolean | undefined
 }
@@ -46,11 +48,11 @@ export interface ProposalContent extends Rationale {
 /** @throws Refusal `no-seat`, `seat-lapsed`, `pays-token`, `repeated-payment`; NexusError `no-rationale`, `bad-assessment` */
 export async function planProposal(context: ActionContext, content: ProposalContent) {
   const { chain } = context
-  const { calls, citedAeps = [], votesYes } = content
+  const { calls, citedAeps = [], nonce = randomNonce(), votesYes } = content
   const { seat, holder } = await requireOwnSeat(context)
   const { seatId, epoch: seatEpoch } = seat
   const rationale = encodeRationale(content, calls, await checkSafePayments(context, calls, content.again))
-  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...rationale, citedAeps }
+  const proposal: Proposal = { seatId, nonce, calls, ...rationale, citedAeps }
   const { id: decisionId } = decisionIdOf(moduleAt(chain), proposal, seatEpoch)
   const act = describeAct(await decodeCalls(asNvmReads(chain), calls))
   const signature = await signForSeat(seat, holder, openTypedData(moduleAt(chain), { decisionId, seatId, seatEpoch }))
@@ -62,7 +64,7 @@ export async function planProposal(context: ActionContext, content: ProposalCont
     const call = holder ? relayCall(chain, decisionId, [await signBallot(ballot, holder)]) : castCall(chain, ballot)
     planned.push(voteCall(call, ballot))
   }
-  return { calls: inOrder(planned), decisionId, effects: { decisionId, seatId } }
+  return { calls: inOrder(planned), decisionId, proposal, effects: { decisionId, seatId } }
 }
 
 export const discussionField: ActionField<string | undefined> = optionalField({
@@ -93,7 +95,7 @@ export const openAction = defineAction({
     }),
 })
 
-/** `openAction` for content that a form has built and shown. @param charter is published first */
+/** `openAction` for content that a form, a command or a program has built. @param charter is published first */
 export const proposing = (content: ProposalContent, charter: Uint8Array | null = null) =>
   defineAction({
     ...openAction,

@@ -1,14 +1,16 @@
 /** What keeps a seat with its holder, or passes it on. */
-import { actionCall, defineAction } from '@nexus/actions/action'
+
+import { type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
 import { addressField, numberField, optionalField, timeField } from '@nexus/actions/fields'
 import { refusal, tooEarly } from '@nexus/actions/message'
 import { DAY } from '@nexus/kit/time'
-import { zeroAddress } from 'viem'
+import { type Address, zeroAddress } from 'viem'
 import type { GovernedNetwork } from '../contracts.ts'
 import { readReplacement } from '../lost-seats.ts'
 import { MAX_SEATS, requireSeat } from '../seats.ts'
 import { planDecisionAction } from './actions.ts'
 import { explainRevert } from './explain-revert.ts'
+import type { SeatHolder } from './holder.ts'
 import { say } from './messages.ts'
 import { findOwnSeat, seatsOf, toHolder } from './own-seat.ts'
 import { defineProposal, requireEndWithin } from './propose.ts'
@@ -33,6 +35,26 @@ async function requireUnderway(network: GovernedNetwork) {
   throw refusal('no-replacement', say('noReplacement'))
 }
 
+interface KeptSeat {
+  seatId: number
+  /** Null if a key signs apart from the account that sends. */
+  sender: Address | null
+  openHolder(): Promise<SeatHolder>
+}
+
+/** A command names the seat and its key. */
+export interface KeepingContext extends ActionContext {
+  kept?: KeptSeat
+}
+
+async function findKeptSeat(context: ActionContext): Promise<KeptSeat> {
+  const { chain, account } = context
+  const { successor, standIn } = await requireUnderway(chain)
+  const seat = await requireSeat(chain, successor.seatId)
+  if (account !== standIn && seatsOf([seat], account).length === 0) throw refusal('no-seat', say('keepSeatWho'))
+  return { seatId: seat.seatId, sender: account, openHolder: async () => toHolder(context, seat) }
+}
+
 export const keepSeatAction = defineAction({
   name: 'nvm.keepSeat',
   title: say('keepSeat'),
@@ -40,13 +62,10 @@ export const keepSeatAction = defineAction({
   who: say('keepSeatWho'),
   done: say('keepSeatDone'),
   fields: {},
-  async plan(context) {
-    const { chain, account } = context
-    const { successor, standIn } = await requireUnderway(chain)
-    const seat = await requireSeat(chain, successor.seatId)
-    if (account !== standIn && seatsOf([seat], account).length === 0) throw refusal('no-seat', say('keepSeatWho'))
-    const { call } = await planStop(chain, seat.seatId, account, async () => toHolder(context, seat))
-    return { calls: [actionCall(say('keepSeatCall', { seat: seat.seatId }), call)] }
+  async plan(context: KeepingContext) {
+    const { seatId, sender, openHolder } = context.kept ?? (await findKeptSeat(context))
+    const { call, replacement } = await planStop(context.chain, seatId, sender, openHolder)
+    return { calls: [{ ...call, sentence: say('keepSeatCall', { seat: seatId }) }], replacement }
   },
 })
 

@@ -114,9 +114,7 @@ export function parseEffects(json: unknown): Effects {
     throw inputError(
       'too-many-effects',
       `effects: ${count} changes, but a proposal can commit to ${MAX_DECLARED} at most. Simulate with --balances-only`,
-      {
-        ...{ count, most: MAX_DECLARED },
-      },
+      { count, most: MAX_DECLARED },
     )
   const actual = effectsHashOf(effects)
   if (actual !== effectsHash.toLowerCase())

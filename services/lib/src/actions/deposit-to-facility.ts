@@ -18,6 +18,8 @@ export interface DepositToFacilityParameters extends WriteParameters {
   layer?: Layer | undefined
   /** Also gives a standing order. */
   roll?: boolean | undefined
+  /** Deposits although a cover is priced below its expected loss. */
+  allowUnderpriced?: boolean | undefined
 }
 
 export interface FacilityDeposit {
@@ -38,6 +40,7 @@ export type DepositToFacilityErrorCode =
   | 'bad-layer'
   | 'bad-facility'
   | 'facility-full'
+  | 'underpriced'
   | 'sales-paused'
   | 'sales-ended'
   | 'insufficient-balance'
@@ -67,8 +70,8 @@ export async function prepareDepositToFacility(
 ): Promise<PrepareDepositToFacilityReturnType> {
   requireNetwork(client, parameters, '{ manifest, facility, assets }')
   const facility = parseRecipient(parameters.facility, 'facility')
-  const { assets, layer = 'junior' } = parameters
-  const wanted = { facility, assets, layer, roll: parameters.roll === true }
+  const { assets, layer = 'junior', allowUnderpriced } = parameters
+  const wanted = { facility, assets, layer, roll: parameters.roll === true, allowUnderpriced }
   const sender = await connectSender(client, parameters)
   return { facility, assets, layer, ...(await planChecked(() => planFacilityDeposit(sender, wanted))) }
 }

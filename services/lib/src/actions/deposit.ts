@@ -16,6 +16,8 @@ export interface DepositParameters extends WriteParameters {
   assets: bigint
   /** Junior capital bears losses first, and earns more premium. Default: `junior`. */
   layer?: Layer | undefined
+  /** Deposits although a cover is priced below its expected loss. */
+  allowUnderpriced?: boolean | undefined
 }
 
 export interface Deposited {
@@ -29,7 +31,13 @@ export interface Deposited {
 
 export type PrepareDepositReturnType = Deposited & Prepared
 export type DepositReturnType = Deposited & { transactions: SentCall[] }
-export type DepositErrorCode = SendErrorCode | GetPoolErrorCode | 'bad-amount' | 'bad-layer' | 'insufficient-balance'
+export type DepositErrorCode =
+  | SendErrorCode
+  | GetPoolErrorCode
+  | 'bad-amount'
+  | 'bad-layer'
+  | 'underpriced'
+  | 'insufficient-balance'
 
 /**
  * Puts capital into a pool that has not started. It approves exactly this amount first. The deposit is final: it earns premiums and bears
@@ -51,8 +59,8 @@ export async function deposit(client: Client, parameters: DepositParameters): Pr
  */
 export async function prepareDeposit(client: Client, parameters: DepositParameters): Promise<PrepareDepositReturnType> {
   requireNetwork(client, parameters, '{ manifest, poolId, assets }')
-  const { assets, layer = 'junior' } = parameters
+  const { assets, layer = 'junior', allowUnderpriced } = parameters
   const wanted = { poolId: parsePoolId(parameters.poolId), assets, layer }
   const sender = await connectSender(client, parameters)
-  return { ...wanted, ...(await planChecked(() => planDeposit(sender, wanted))) }
+  return { ...wanted, ...(await planChecked(() => planDeposit(sender, { ...wanted, allowUnderpriced }))) }
 }

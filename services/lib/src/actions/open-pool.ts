@@ -1,4 +1,5 @@
 import type { Asset } from '@nexus/actions/asset'
+import { requireClearAmount } from '@nexus/actions/asset'
 import type { SentCall } from '@nexus/actions/send-calls'
 import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
@@ -6,6 +7,7 @@ import type { PremiumShare } from '@nexus/cover/onchain/pools/pool-terms'
 import type { Rehearsal } from '@nexus/cover/rehearsal/result'
 import type { Finding } from '@nexus/cover/sale/findings'
 import type { Address, Client, Hex } from 'viem'
+import { isAddress } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { nameOverride } from '../findings.ts'
 import { prepareRehearsedOpening } from '../opening.ts'
@@ -132,6 +134,8 @@ export async function prepareOpenPool(
   requireNetwork(client, parameters, '{ manifest, pool }')
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
   requireBoolean('skipRehearsal', parameters.skipRehearsal)
+  const { complaintBond, asset } = parameters.pool ?? {}
+  if (typeof complaintBond === 'string') requireClearAmount(complaintBond, isAddress(asset) ? undefined : asset)
   const { parsed: _, ...opening } = await prepareRehearsedOpening(client, parameters).catch(nameOverride)
   return opening
 }

@@ -1,15 +1,17 @@
-import { planChecked } from '@nexus/actions/check-again'
+import { type ActionCall, planParsed } from '@nexus/actions/action'
 import { withChainErrors } from '@nexus/actions/reading'
 import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import { namePayments } from '@nexus/actions/twins'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
 import { contractsOf } from '@nexus/governance/contracts'
-import type { SeatHolder } from '@nexus/governance/nvm/holder'
-import { type OpeningPlan, planOpening, randomNonce } from '@nexus/governance/nvm/open'
+import { type SeatHolder, signingOnce } from '@nexus/governance/nvm/holder'
+import { describeOpening, type OpeningPlan, randomNonce } from '@nexus/governance/nvm/open'
+import type { SeatContext } from '@nexus/governance/nvm/own-seat'
+import { proposing } from '@nexus/governance/nvm/propose'
 import { encodeRationale, type Rationale } from '@nexus/governance/nvm/rationale'
 import { findSeat } from '@nexus/governance/seats'
-import { checkSafePayments, safeTreasury } from '@nexus/governance/treasury/safe'
+import { safeTreasury } from '@nexus/governance/treasury/safe'
 import { readLateWarnings } from '@nexus/governance/treasury/twins'
 import type { Client, Hex } from 'viem'
 import type { CheckedCalls } from '../checked-calls.ts'
@@ -53,6 +55,7 @@ export type ProposeDecisionErrorCode =
   | 'repeated-payment'
   | 'no-seat'
   | 'vacant-seat'
+  | 'seat-lapsed'
   | 'not-the-seats-key'
 
 /**
@@ -72,16 +75,15 @@ export async function prepareProposeDecision<const Call extends CallInput>(
   encodeRationale(parameters) // wrong input is reported before anything is read
   const sender = await connectSender(client, parameters)
   const seat = await withChainErrors(() => findSeat(sender.network, seatId, sender.account.address))
-  const proposer = { chain: sender.network, account: sender.account.address }
-  const check = () => withChainErrors(() => checkSafePayments(proposer, calls, parameters.again))
-  const rationale = encodeRationale(parameters, calls, await check())
-  const proposal = { seatId: seat.seatId, nonce, calls, ...rationale, citedAeps }
-  const plan = await planChecked(
-    () => withChainErrors(() => planOpening(sender.network, seat, proposal, holder)),
-    () => check().then(() => null),
-  )
-  await simulateCall(sender, plan.calls[0])
-  return plan
+  const ownSeat = { seat, holder: holder && signingOnce(holder) }
+  const context: SeatContext = { chain: sender.network, account: sender.account.address, ownSeat }
+  const { rationale, rationaleUri, assessment, again } = parameters
+  const action = proposing({ rationale, rationaleUri, assessment, calls, citedAeps, nonce, again })
+  const planned = await planParsed(context, action, {})
+  const [{ sentence: _, ...call }] = planned.calls as [ActionCall] // without a charter or a vote, it only opens
+  const opening = await withChainErrors(() => describeOpening(sender.network, seat, planned.proposal))
+  await simulateCall(sender, call)
+  return { calls: [{ ...call, label: call.functionName }], ...opening }
 }
 
 /**

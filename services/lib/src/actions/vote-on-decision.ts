@@ -1,12 +1,13 @@
+import { planParsed } from '@nexus/actions/action'
 import { messageText } from '@nexus/actions/message'
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { withChainErrors } from '@nexus/actions/reading'
 import { type SentCall, simulateCall } from '@nexus/actions/send-calls'
 import type { BallotFile } from '@nexus/governance/ballot-file'
 import type { ChoiceName } from '@nexus/governance/decision'
-import { planBallot } from '@nexus/governance/nvm/ballot-actions'
+import { type BallotContext, voteAction } from '@nexus/governance/nvm/ballot-actions'
 import { type DecisionDescription, readDecisionDescription } from '@nexus/governance/nvm/describe'
-import type { SeatHolder } from '@nexus/governance/nvm/holder'
+import { type SeatHolder, signingOnce } from '@nexus/governance/nvm/holder'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
 import { findSeat, type SeatView } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
@@ -78,16 +79,21 @@ export async function prepareVoteOnDecision(
     throw inputError('usage', 'the vote of an owner counts as soon as it is sent: leave out the deadline')
   const sender = await connectSender(client, parameters)
   const { network, account } = sender
-  const prepared = await withChainErrors(async () => {
+  return withChainErrors(async () => {
     const seat = await findSeat(network, seatId, account.address)
     const decision = await readDecisionDescription(network, decisionId)
-    const options = { publishesReason: parameters.publishReason === true, deadlineAt }
-    const vote = { decisionId, choice, rationale }
-    const { calls, ballot, warnings } = await planBallot(network, { seat, holder: holder ?? null }, vote, options)
+    const context: BallotContext = {
+      chain: network,
+      account: account.address,
+      ownSeat: { seat, holder: holder ? signingOnce(holder) : null },
+      isReasonPrivate: parameters.publishReason !== true,
+      deadlineAt,
+      simulate: call => simulateCall(sender, call),
+    }
+    const input = { decision: decisionId, choice, reason: rationale }
+    const { calls, ballot, warnings } = await planParsed(context, voteAction, input)
     return { calls, decision, seat, ballot, ...(warnings.length > 0 && { warnings: warnings.map(messageText) }) }
   })
-  for (const call of prepared.calls) await simulateCall(sender, call)
-  return prepared
 }
 
 /**

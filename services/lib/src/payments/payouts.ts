@@ -155,7 +155,9 @@ export function draftOrders(
 export interface ApproveOrdersParameters {
   number: number
   by: string
-  /** Asked for each order that goes to another payee than the approved one. Without it, all are signed, with a warning. */
+  /** Repeats confirmed payments that the provider gave back. Find each reversal on its statement first. */
+  reversed?: boolean | undefined
+  /** Asked for each order that goes to another payee than the approved one. Without it, such a batch is refused. */
   confirmPayee?(change: {
     person: string
     kind: string
@@ -167,7 +169,10 @@ export interface ApproveOrdersParameters {
 async function confirmPayees({ store }: PayoutDeps, { number, confirmPayee }: ApproveOrdersParameters): Promise<void> {
   const changes = findOrderChanges(store, eachOrder(store, number))
   if (changes.length > 0 && !confirmPayee)
-    console.error(`warning: this also signs ${changes.length} changed payees: check each with \`confirmPayee\``)
+    throw inputError(
+      'not-allowed',
+      `import ${number} has ${changes.length} changed payees, and a false one would get the money: pass \`confirmPayee\`, and check each in it`,
+    )
   for (const { entry, kind, earlierNumber } of changes)
     if (confirmPayee && !(await confirmPayee({ person: entry.person, kind, to: entry.to, earlierNumber })))
       throw inputError(
@@ -183,7 +188,13 @@ function signAs(
 ): Promise<void> {
   return withPayouts(client, parameters, async (deps, at) => {
     const { account } = await connectSender(client, parameters)
-    const answer = { number: parameters.number, by: requireName(parameters), at, hasLogin: false }
+    const answer = {
+      number: parameters.number,
+      by: requireName(parameters),
+      at,
+      hasLogin: false,
+      reversed: parameters.reversed,
+    }
     const signatures: Hex[] = []
     const { messages } = listMessages(deps.store, answer.number, officer)
     if (officer === 'approver') await confirmPayees(deps, parameters)
@@ -200,7 +211,7 @@ export function signOrders(
   return signAs('initiator', client, parameters)
 }
 
-/** Signs it, and its changed payees, as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`; `needs-login` once the desk has logins */
+/** Signs it, and its changed payees, as its approver. @throws NexusError `not-allowed`, `bad-signature`, `outdated`, `confirmed-again`; `needs-login` once the desk has logins */
 export function approveOrders(client: Client, parameters: OrderParameters & ApproveOrdersParameters): Promise<void> {
   return signAs('approver', client, parameters)
 }

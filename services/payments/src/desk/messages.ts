@@ -29,6 +29,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/import the new one with nexus fiat import(?: FILE .* TEXT)?/, 'enter the new one on her page'],
   [/sell to her with --id \(as shown\), --phone and --amount/, 'change her number on her page'],
   [/(: see| or from) nexus fiat sales.*$/, ''],
+  [/pass `reversed: true`/, 'tick the box below'],
   [/add --purpose with/g, 'enter a purpose with'],
   [/add --purpose/g, 'enter the purpose'],
 ]

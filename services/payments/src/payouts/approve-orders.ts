@@ -1,6 +1,5 @@
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import type { Readable } from '@nexus/actions/reading'
-import { requireRiskAccepted } from '@nexus/actions/risk'
 import { LINES } from '@nexus/cover/runs/formats'
 import { recordsOf } from '@nexus/cover/runs/list'
 import type { RunsView } from '@nexus/cover/runs/view'
@@ -8,8 +7,8 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import type { PlannedRun } from '../payouts/runs/approve.ts'
 import { ordersAt, readEach, toMulticalls } from '../store/onchain/contract.ts'
-import { say } from './duties/messages.ts'
 import type { OrderFile } from './order-file.ts'
+import { requireReversalsFound } from './runs/reversals.ts'
 
 /** Pages load it only for a file with a run. */
 const loadRunCheck = () => import('../payouts/runs/approve.ts')
@@ -67,8 +66,7 @@ export async function planApproval(
     throw inputError('unknown-payee', `the vault does not know ${unknown} of the payees: ask who signed this file`, {
       unknown,
     })
-  const count = listed?.confirmedAgain ?? 0
-  if (count > 0) requireRiskAccepted({ reversed }, 'confirmed-again', say('confirmedAgain', { count }), { count })
+  requireReversalsFound(listed?.confirmedAgain ?? 0, reversed)
   const data = orders.map(({ recipient, order, signature }) =>
     encodeFunctionData({ abi: at.abi, functionName: 'open', args: [recipient, order, signature] }),
   )

@@ -1,6 +1,7 @@
 /** The two signatures of a batch. They come from the officers' own wallets, and are only checked and kept here. */
 
 import { withChainErrors } from '@nexus/actions/reading'
+import { listConfirmedAgain } from '@nexus/cover/runs/legacy/confirmed'
 import type { List } from '@nexus/cover/runs/list'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, hashTypedData, isAddressEqual } from 'viem'
@@ -21,6 +22,7 @@ import { listMessages, type Officer } from './messages.ts'
 import { requireRight } from './runs/approve.ts'
 import { checkPromises } from './runs/promises.ts'
 import { findRun, rebuildList } from './runs/record.ts'
+import { requireReversalsFound } from './runs/reversals.ts'
 import { requireRuns } from './runs/view.ts'
 import { checkOrders } from './single-orders/check.ts'
 
@@ -118,21 +120,28 @@ export async function signPayouts(
 
 /**
  * Approves a batch as any import is approved. From then on its orders can reach the chain, so they count as sent.
- * @throws NexusError `not-signed`, `bad-signature`, `outdated`, `wrong-run`, `not-screened`, and as `approveImport`
+ * @throws NexusError `not-signed`, `bad-signature`, `outdated`, `wrong-run`, `not-screened`, `confirmed-again`, and as `approveImport`
  */
-export async function approvePayouts(deps: PayoutDeps, answer: Answer, given: readonly string[]): Promise<void> {
+export async function approvePayouts(
+  deps: PayoutDeps,
+  { reversed, ...answer }: Answer & { reversed?: boolean | undefined },
+  given: readonly string[],
+): Promise<void> {
   const { store } = deps
   const { number, by, at } = answer
   requireApprovable(store, number, by)
   if (!requireBatch(store, number).signatures)
     throw inputError('not-signed', `an officer must sign import ${number} first`, { number })
-  requireUnaltered(deps, number)
+  const list = requireUnaltered(deps, number)
   const signatures = await requireSigned(deps, number, 'approver', given)
   await shareChecks(store, deps.vault)
   await requireCurrent(deps, number, at)
+  const draft = findRun(store, number)
+  const repeated = draft && list ? await listConfirmedAgain(await requireRuns(deps.network), draft.run, list) : []
+  requireReversalsFound(repeated.length, reversed)
   const changes = findOrderChanges(store, eachOrder(store, number))
   const signed = changes.length > 0 && (await checkChanges(signingChain(deps.network), changes, signatures.changes[0]))
-  journalOrders(store, [...eachOrder(store, number, 'single')], findRun(store, number)?.runId)
+  journalOrders(store, [...eachOrder(store, number, 'single')], draft?.runId)
   const [approval = null] = [...signatures.orders, ...signatures.run]
   store.atomically(() => {
     store.run('UPDATE payout_batches SET approval = ? WHERE import = ?', approval, number)

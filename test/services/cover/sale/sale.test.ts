@@ -1,7 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { planAcceptance } from '@nexus/cover/onchain/pools/accept'
 import { planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
+import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
 import { assetOfPool, coverPoolsOf, poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { planCommitting } from '@nexus/cover/plan/results/commit'
 import { checkBonds } from '@nexus/cover/sale/check-bonds'
 import { checkPacks } from '@nexus/cover/sale/check-sale'
 import { requireNoRefusal } from '@nexus/cover/sale/findings'
@@ -184,6 +186,18 @@ describe('opening pools and selling covers (long)', () => {
       expect(await codes(market.cover('plan'), { beyondBonds: true })).to.deep.equal(['no error'])
       expect(await codes(market.cover('unread'), { allowUnmeasured: true })).to.deep.equal(['no error'])
       expect(await codes(market.cover('unread'))).to.deep.equal(['not-measured'])
+    })
+
+    it("commit a plan's budget to no cover that is not measured", async () => {
+      const { network } = await connect()
+      const coverId = market.cover('unread')
+      const pool = await describePool(network, poolIdOf(coverId))
+      const period = { from: pool.readAt + 60, to: pool.readAt + 120 }
+      const commit = (overrides: object) =>
+        failure(
+          planCommitting(network, pool, [{ coverId, payee: owner.address, period, assets: 1_000n * USD }], overrides),
+        )
+      expect([await commit({}), await commit({ allowUnmeasured: true })]).to.deep.equal(['not-measured', 'no error'])
     })
 
     it('check the bonds, the pack and the consent, each by itself', async () => {

@@ -259,7 +259,7 @@ describe('telling people of their duties (long)', () => {
       const sources = { [name.toLowerCase()]: history }
       const pool = { asset: 'nxUSD', startsAt, manager: underwriter.address, complaintBond: '0', sources, offers }
       const { poolId } = await openPool(rpc.walletOf(underwriter), { manifest, pool: { ...pool, isCapitalGift: true } })
-      await world.run(holders[0], 'pool', 'deposit', poolId, ...amount)
+      await world.run(holders[0], 'pool', 'deposit', '--allow-underpriced', poolId, ...amount)
       pools.push(poolId)
     }
     await clock.moveTo(startsAt + DAY)

@@ -15,8 +15,10 @@ import { exclude } from '../../../../services/payments/src/people/register/exclu
 import { listPayees } from '../../../../services/payments/src/people/register/payees.ts'
 import { findRefusal } from '../../../../services/payments/src/policies/local-currency/account-orders.ts'
 import { orderValue } from '../../../../services/payments/src/policies/local-currency/day-rate.ts'
+import { findOfferRate, rateMessage } from '../../../../services/payments/src/policies/local-currency/offer-rates.ts'
 import { policyMoney } from '../../../../services/payments/src/policies/local-currency/policy-money.ts'
 import { serveRates } from '../../../../services/payments/src/policies/local-currency/publish.ts'
+import { encodeRate } from '../../../../services/payments/src/policies/local-currency/rate-file.ts'
 import { listRests } from '../../../../services/payments/src/policies/local-currency/rests.ts'
 import { createPayoutWatch } from '../../../../services/payments/src/policies/premiums/due-payouts.ts'
 import { addSale, findSales } from '../../../../services/payments/src/policies/premiums/sales.ts'
@@ -24,6 +26,7 @@ import { openSeals } from '../../../../services/payments/src/policies/seals.ts'
 import { listPending } from '../../../../services/payments/src/store/batches.ts'
 import { openLedger } from '../../../../services/payments/src/store/ledger.ts'
 import type { OpenedOrder } from '../../../../services/payments/src/store/orders.ts'
+import { dutiesIn } from '../../../support/duties.ts'
 import { failure } from '../../lib/pool-fixtures.ts'
 import { openDesk, type TestBrowser } from '../desk-world.ts'
 import { programme } from '../programme-world.ts'
@@ -90,6 +93,25 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
     const opened = await w.listOpen()
     expect(await w.askBridge(opened)).to.deep.equal(opened.map(() => 'markSent'))
     return opened
+  }
+
+  /** The rests among the first officer's duties, for which an operator's store has the seller's rate of maize. */
+  async function listRestDuties() {
+    const seller = testAccount(0)
+    const rate = { ...(findOfferRate(w.store, w.maize) ?? expect.fail()), seller: seller.address.toLowerCase() as Hex }
+    const file = encodeRate({ ...rate, signature: await seller.signMessage({ message: rateMessage(rate) }) })
+    const store = fastify().get('/rates/*', () => Buffer.from(file))
+    const { initiator, approver } = w.terms
+    const officers = { initiator, approver, provider: seller.address }
+    const manifest = {
+      ...w.network.manifest,
+      officers,
+      listStores: [await store.listen({ host: '127.0.0.1', port: 0 })],
+    }
+    const duties = await dutiesIn({ client: w.network.client, manifest }, initiator, /^payments\.order/).finally(() =>
+      store.close(),
+    )
+    return duties.map(({ text }) => text).filter(text => text.includes('KES'))
   }
 
   async function watch() {
@@ -172,7 +194,9 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
     const short = await approve()
     expect(shillings(short)).to.deep.equal(['ann 900', 'ben 464.4'])
     expect((await sign()).file.orders, 'the first order can still return').to.deep.equal([])
+    expect(await listRestDuties()).to.deep.equal([])
     await w.confirm(short)
+    expect(await listRestDuties()).to.deep.equal(['Sign orders for 100 KES on the payments desk. People who wait: 1'])
     expect(money('ann', w.maize)).to.include({ paidAmount: 290_000n, outstandingAmount: 10_000n, restAmount: 10_000n })
     expect(await watch()).to.contain('the rest of 100 KES')
     const owed = new Set(listRests(w.store).map(({ recipientId }) => recipientId))
@@ -185,6 +209,7 @@ describe('the promise of shillings (INV-RATE-1, INV-RATE-2, INV-RATE-3)', () => 
     expect(await prepare()).to.contain('100 KES are the rest')
     const rest = await approve()
     expect(shillings(rest)).to.deep.equal(['ann 100'])
+    expect(await listRestDuties()).to.deep.equal([])
     expect(await review(twice))
       .to.contain('would return')
       .and.contain('another order has taken its money')

@@ -17,7 +17,7 @@ const EXAMPLE_POLICY = '0x5fbdb2315678afecb367f032d93f642f64180aa300000000000000
 const policy = required('id', 'ID of the policy: a decimal number, or hex starting with 0x', parsePolicyId)
 const aep = required('id', AEP, parseAepId)
 
-const policySettings = { keyFirst: true, abi: suiteAbi, revertIsInputError: true } as const
+const policySettings = { abi: suiteAbi } as const
 
 const settle = transaction({
   description: 'Pay the holder what final evidence makes due, minus earlier payouts. Anyone can do this.',

@@ -6,6 +6,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { allowUnmeasured, withMeasurementHints } from '../../pool/hints.ts'
 import { findingWarnings } from '../../pool/measurement-text.ts'
 import { required } from '../../shared/fields.ts'
 import { readDocument } from '../../shared/files.ts'
@@ -19,12 +20,13 @@ export const fund = transaction({
     'Fund a plan for results. Run it twice: first it opens the pool and deposits the budget; in the week before the first period, it commits the budget to the payee',
   example: 'pumps.json',
   args: { file: required('file', 'the plan (JSON, described in docs/how-to/results.md)') },
-  async plan({ file }, deps) {
+  options: { allowUnmeasured },
+  async plan({ file, ...overrides }, deps) {
     const written = await readDocument(file)
     if (!isForResults(written))
       throw inputError('usage', `${file} has no "kind": "results". For an early-action plan, use nexus plan pool`)
     const plan = readResultsPlan(written, file)
-    const funding = await planFunding(deps, plan, loadCatalogue())
+    const funding = await withMeasurementHints(() => planFunding(deps, plan, loadCatalogue(), overrides))
     const { calls, poolId, step, assets, missed, sites, measurements, findings } = funding
     const next = nextStep(file, plan, funding)
     const table = rows(titleOf(funding), [

@@ -8,7 +8,9 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { brakeError } from '../brake.ts'
 import { type Layer, requireLayer } from '../pools/deposit.ts'
+import { describePool } from '../pools/describe-pool.ts'
 import { planPayment, requireAmount } from '../pools/payment.ts'
+import { requireFairPrice } from '../pools/underpriced.ts'
 import { facilityCall, orderCall } from './calls.ts'
 import { canRoll, encodeLayerId } from './layers.ts'
 import { describeFacility, type FacilityDescription, readHolding, readSeasons, type Season } from './read.ts'
@@ -47,13 +49,15 @@ function requireCurator({ facility, curator }: FacilityDescription): void {
 
 export async function planFacilityDeposit(
   sender: Sender,
-  wanted: { facility: Address; assets: bigint; layer: Layer; roll: boolean },
+  wanted: { facility: Address; assets: bigint; layer: Layer; roll: boolean; allowUnderpriced?: boolean | undefined },
 ): Planned<{ asset: Asset; warnings: string[] }> {
   const { network, account } = sender
   const { assets, layer, roll } = wanted
   const facility = await describeFacility(network, wanted.facility)
   requireRoom(facility, layer, assets)
   if (roll) requireCurator(facility)
+  for (const { poolId } of facility.allocations)
+    await requireFairPrice(network, await describePool(network, poolId), wanted.allowUnderpriced)
   const { asset } = facility
   const { hasStandingOrder, positions } = await readHolding(network, wanted.facility, account.address)
   const call = facilityCall(network.manifest, 'deposit', 'deposit', [

@@ -1,13 +1,22 @@
 /** What holders of covers and capital do. */
 
-import { actionCall, defineAction } from '@nexus/actions/action'
+import { defineAction } from '@nexus/actions/action'
 import { isApproval } from '@nexus/actions/approval'
-import { addressField, amountField, choiceField, hashField, optionalField, textField } from '@nexus/actions/fields'
+import {
+  type ActionField,
+  addressField,
+  amountField,
+  choiceField,
+  hashField,
+  optionalField,
+  textField,
+} from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
 import type { PlannedCall } from '@nexus/actions/planned-call'
+import { riskField } from '@nexus/actions/risk'
 import { toSender } from '@nexus/actions/sender'
-import { readList } from '../../terms/distribution/list.ts'
+import { type Claim, readList } from '../../terms/distribution/list.ts'
 import { batchesOf } from '../distribution/calls.ts'
 import { planHouseholdPayouts } from '../distribution/claims.ts'
 import { planFacilityCollection, planOrder } from '../facilities/invest.ts'
@@ -52,9 +61,10 @@ export const depositCapital = defineAction({
       async (chain, { pool = '' }) => (await describePool(chain, parsePoolId(pool))).asset,
     ),
     layer: optionalField(choiceField(say('layer'), { junior: say('junior'), senior: say('senior') })),
+    allowUnderpriced: riskField(say('allowUnderpriced')),
   },
-  async plan(context, { pool, amount: assets, layer = 'junior' }) {
-    const planned = await planDeposit(toSender(context), { poolId: parsePoolId(pool), assets, layer })
+  async plan(context, { pool, amount: assets, layer = 'junior', allowUnderpriced }) {
+    const planned = await planDeposit(toSender(context), { poolId: parsePoolId(pool), assets, layer, allowUnderpriced })
     const amount = amountValue(assets, planned.asset)
     const sentence = say(layer === 'junior' ? 'depositCall' : 'seniorDepositCall', { amount })
     const calls = planned.calls.map(call => ({
@@ -103,19 +113,29 @@ export const stopStandingOrder = defineAction({
   },
 })
 
+/** A form takes the whole list. A command can pass the claims of a large file, or that of one household. */
+const claimsField: ActionField<readonly Claim[]> = {
+  ...textField(say('list'), Number.MAX_SAFE_INTEGER),
+  parse: text => batchesOf(readList(parseJson(text))),
+}
+
 export const payHouseholds = defineAction({
   name: 'holder.payHouseholds',
   title: say('payHouseholds'),
   about: say('payHouseholdsAbout'),
   who: say('anyone'),
   done: say('householdsPaid'),
-  fields: { list: textField(say('list'), Number.MAX_SAFE_INTEGER) },
-  async plan(context, input) {
-    const list = readList(parseJson(input.list))
-    const { calls, at } = await planHouseholdPayouts(toSender(context), list.terms, batchesOf(list))
-    if (calls.length === 0) throw refusal('nothing-due', say('nothing'))
-    const values = { distribution: at.distribution, steps: calls.length }
-    return { calls: calls.map((call, n) => actionCall(say('householdsCall', { ...values, step: n + 1 }), call)) }
+  fields: { list: claimsField },
+  async plan(context, { list: claims }) {
+    const terms = claims[0]?.terms
+    if (!terms) throw new Error('a list without entries')
+    const { calls, ...money } = await planHouseholdPayouts(toSender(context), terms, claims)
+    if (calls.length === 0) throw refusal('nothing-due', say('nothing'), money)
+    const values = { distribution: money.at.distribution, steps: calls.length }
+    return {
+      calls: calls.map((call, n) => ({ ...call, sentence: say('householdsCall', { ...values, step: n + 1 }) })),
+      money,
+    }
   },
 })
 

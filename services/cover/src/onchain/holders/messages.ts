@@ -38,6 +38,8 @@ export const say = defineMessages('holder', {
   senior: 'Senior: it bears losses last',
   seniorDepositCall:
     'Deposit {amount} as senior capital. It is locked until sales end, and what backs a cover until that cover closes.',
+  underpriced: 'Covers priced below their expected loss: {count} of {all}. Expect to lose money on them.',
+  allowUnderpriced: 'Deposit, although I can expect to lose money',
   deposited: 'The pool has the capital.',
   fundTask: 'Find capital for the pool {pool}: it has none',
   fundSilent: 'Deposits end, and the pool can never sell a cover.',

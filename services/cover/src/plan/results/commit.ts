@@ -1,4 +1,5 @@
 /** Commits a pool's budget to its payees. It reads only the chain, so no later edit of a file changes who is paid. */
+
 import type { Asset } from '@nexus/actions/asset'
 import { readDocument } from '@nexus/actions/documents'
 import type { PlannedCall } from '@nexus/actions/planned-call'
@@ -11,6 +12,8 @@ import { brakeError, readBrake } from '../../onchain/brake.ts'
 import { buyCall, endCall } from '../../onchain/pools/calls.ts'
 import type { PoolDescription } from '../../onchain/pools/describe-pool.ts'
 import { coverAt, coverIdOf, coverPoolsOf, readOpening } from '../../onchain/pools/read.ts'
+import { checkSale } from '../../sale/check-sale.ts'
+import { findingError, findMeasurementRefusal, type Overrides } from '../../sale/findings.ts'
 import { decodeDocument } from '../../terms/offer-document.ts'
 import { findPayee } from './covers.ts'
 import { MONEY_DECIMALS } from './pays.ts'
@@ -85,12 +88,13 @@ export const listPeriods = (all: readonly Commitment[]): Window[] => [
 
 /**
  * The manager's calls once deposits have ended. `missed` has the periods that can no longer be committed.
- * @throws NexusError `sales-paused`, `sales-ended`
+ * @throws NexusError `sales-paused`, `sales-ended`, and the code of a finding that `allowUnmeasured` lifts
  */
 export async function planCommitting(
   network: Readable,
   pool: PoolDescription,
   commitments: readonly Commitment[],
+  overrides: Pick<Overrides, 'allowUnmeasured'>,
 ): Promise<{ calls: PlannedCall[]; assets: bigint; missed: Window[] }> {
   const lacking = await listUncommitted(network, commitments)
   const brake = await readBrake(network, 'pools')
@@ -98,6 +102,10 @@ export async function planCommitting(
   const isOnSale = ({ period }: Commitment) => pool.state === 'selling' && opensAt < period.from
   const due = lacking.filter(isOnSale)
   if (brake && due.length > 0) throw brakeError(brake)
+  for (const { coverId } of overrides.allowUnmeasured ? [] : due) {
+    const refusal = findMeasurementRefusal((await checkSale(network, { coverId, sumInsuredAssets: null })).findings)
+    if (refusal) throw findingError(refusal)
+  }
   const purchases = due.map(({ coverId, period, assets, payee }) => ({
     ...buyCall(network.manifest, coverId, assets, payee),
     label: `commit ${windowText(period)} to ${payee}`,

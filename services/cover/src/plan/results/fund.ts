@@ -17,7 +17,7 @@ import type { Measurement } from '../../onchain/pools/measurement.ts'
 import { planOpening } from '../../onchain/pools/open.ts'
 import { parsePool } from '../../onchain/pools/pool-file.ts'
 import { coverIdOf } from '../../onchain/pools/read.ts'
-import type { Finding } from '../../sale/findings.ts'
+import { type Finding, findingError, findMeasurementRefusal, type Overrides } from '../../sale/findings.ts'
 import { createFeedCatalogue } from '../../terms/complete-feed.ts'
 import { planCommitting, sumAssets, toAssets } from './commit.ts'
 import { listCovers } from './covers.ts'
@@ -42,9 +42,14 @@ export interface Funding {
 
 /**
  * Plans the step that is due. The pool follows from the plan and the funder, so a repetition does nothing twice.
- * @throws NexusError `bad-sites`, `too-late`, `insufficient-balance`, `sales-paused`, `sales-ended`, and those of `parsePool`
+ * @throws NexusError `bad-sites`, `too-late`, `insufficient-balance`, `sales-paused`, `sales-ended`, `not-measured`, and those of `parsePool`
  */
-export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: Catalogue): Promise<Funding> {
+export async function planFunding(
+  sender: Sender,
+  plan: ResultsPlan,
+  catalogue: Catalogue,
+  { allowUnmeasured }: Pick<Overrides, 'allowUnmeasured'>,
+): Promise<Funding> {
   const { network, account } = sender
   const sites = await checkSites(network, plan)
   const refusals = sites.flatMap(({ name, refusal }) => (refusal === null ? [] : `${name}: ${refusal}`))
@@ -55,7 +60,7 @@ export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: 
   })
   const parsed = await parsePool(network, definition, { catalogue: createFeedCatalogue(catalogue) })
   const { asset } = parsed
-  // The budget of a site without evidence returns to the funder, so a warning is enough. A late plan gets its own advice.
+  // A late plan gets its own advice, and each step below checks the measurement where it binds money.
   const overrides = { allowUnmeasured: true, allowLate: true }
   const { poolId, isOpen, calls, offers, findings } = await planOpening(network, parsed, overrides)
   if (findings.some(({ code }) => code === 'too-late'))
@@ -77,10 +82,12 @@ export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: 
     const lacking = sumAssets(covers) - (pool?.capitalAssets ?? 0n)
     const assets = lacking > 0n ? lacking : 0n
     if (brake && assets > 0n) throw brakeError(brake)
+    const refusal = assets > 0n && !allowUnmeasured && findMeasurementRefusal(findings)
+    if (refusal) throw findingError(refusal)
     const deposit = assets > 0n ? await planBudget(sender, poolId, asset, assets) : []
     return { ...known, step: 'deposit', calls: [...calls, ...deposit], assets, missed: [] }
   }
-  return { ...known, step: 'commit', ...(await planCommitting(network, pool, covers)) }
+  return { ...known, step: 'commit', ...(await planCommitting(network, pool, covers, { allowUnmeasured })) }
 }
 
 /** The pool may not be open yet, so the deposit cannot be simulated. */

@@ -2,11 +2,14 @@
 
 import { actionCall, defineAction } from '@nexus/actions/action'
 import { type Asset, findAsset, readBalance } from '@nexus/actions/asset'
+import { requireCaughtUp } from '@nexus/actions/caught-up'
 import { type ActionField, amountField, optionalField } from '@nexus/actions/fields'
 import { amountValue, refusal } from '@nexus/actions/message'
+import { requireRiskAccepted } from '@nexus/actions/risk'
 import { transferCall } from '@nexus/chain/token'
 import { isAddress } from 'viem'
 import type { GovernedNetwork, Rail } from '../../contracts.ts'
+import { againField } from '../../treasury/twins.ts'
 import { readLoggedProposals } from '../activity.ts'
 import { readBudget } from '../budget.ts'
 import { say } from '../messages.ts'
@@ -30,8 +33,9 @@ export const fund = defineAction({
     amount: amountField(say('amount'), async (chain, texts) =>
       readOwnAsset(chain, await resolveRail(chain, texts['rail']?.trim() || undefined)),
     ),
+    again: againField,
   },
-  async plan(context, { rail: reference, amount: assets }) {
+  async plan(context, { rail: reference, amount: assets, again }) {
     const { chain, account } = context
     const rail = await resolveRail(chain, reference)
     const { treasury } = rail
@@ -41,10 +45,13 @@ export const fund = defineAction({
     const values = { ...numberOf(rail), amount: amountValue(assets, asset), treasury: { account: treasury } }
     const call = actionCall(say('fundCall', values), transferCall(asset.address, treasury, assets))
     const checked = await checkCall(senderOf(context), call, call.sentence)
+    await requireCaughtUp(chain, account)
     const isRepeat = await hasJustGiven(chain, { token: asset.address, from: account, to: treasury, assets })
     return {
       calls: [checked],
-      warnings: isRepeat ? [say('fundedBefore', { amount: values.amount })] : [],
+      warnings: isRepeat
+        ? [requireRiskAccepted({ again }, 'already-funded', say('fundedBefore', { amount: values.amount }))]
+        : [],
       effects: { rail: rail.id, treasury, asset: asset.address, assets },
     }
   },

@@ -203,12 +203,16 @@ export function addPayouts(routes: Routes): void {
     '/payouts/:id/approve',
     ['approver'],
     async visit => {
-      const { store, settings, user, at, background, change } = visit
+      const { store, settings, user, at, sent, background, change } = visit
       const number = readNumber(visit.id)
       const deps = await connectPayouts(store, settings)
       requireNoEditor(store, number, user.name)
       await askLimits(visit, number)
-      await approvePayouts(deps, { number, by: user.name, at, hasLogin: true }, readSignatures(visit))
+      await approvePayouts(
+        deps,
+        { number, by: user.name, at, hasLogin: true, reversed: sent.fields.has('reversed') },
+        readSignatures(visit),
+      )
       change(`approved import ${number}`, () => startAutomatically(store, settings, number))
       await background.nudge()
       return { to: `/payouts/${number}`, done: `Import ${number} is approved.` }

@@ -14,12 +14,18 @@ interface SignatureOptions {
   label: string
   /** In place of the form for a pasted signature. */
   elsewhere?: Content | undefined
+  /** Further fields of both forms. */
+  fields?: Content
 }
 
-export const signatureForm = (forms: Forms, { action, requests, label, elsewhere }: SignatureOptions): Content => [
+export const signatureForm = (
+  forms: Forms,
+  { action, requests, label, elsewhere, fields = '' }: SignatureOptions,
+): Content => [
   forms.form(
     action,
     hidden('signatures', ''),
+    fields,
     actions(html`<button type="button" class="main" data-requests="${requests}">${label}</button>`),
     html`<p role="status"></p>`,
   ),
@@ -30,6 +36,7 @@ export const signatureForm = (forms: Forms, { action, requests, label, elsewhere
         action,
         html`<p>Sign ${link(`${requests}?file`, 'the message')} as typed data (EIP-712).</p>`,
         forms.field('signatures', 'Signature'),
+        fields,
         actions(button('Add the signature')),
       ),
   ),

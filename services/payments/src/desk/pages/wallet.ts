@@ -1,9 +1,12 @@
 /** The steps of a batch that need an officer's wallet. */
 
+import { messageText } from '@nexus/actions/message'
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
 import { encodeFunctionData, toHex } from 'viem'
+import { say } from '../../payouts/duties/messages.ts'
 import { listMessages, planOpening } from '../../payouts/messages.ts'
+import { warnsOfReversals } from '../../payouts/runs/warnings.ts'
 import { findOrderChanges, hasReplacedPayee, PAYEE_REPLACED } from '../../people/payees/changes.ts'
 import { bigintJson, eachOrder, listPending, requireBatch } from '../../store/batches.ts'
 import { importOf } from '../../store/ledger.ts'
@@ -39,6 +42,8 @@ export function walletForm(visit: Visit, number: number): Content {
       : undefined
   const changes = step === 'approve' ? findOrderChanges(visit.store, eachOrder(visit.store, number)) : []
   if (hasReplacedPayee(visit.store, changes)) return note(pageMessage(PAYEE_REPLACED))
+  const hasReversals = step === 'approve' && warnsOfReversals(requireBatch(visit.store, number).leftOwed)
+  const fields = hasReversals ? forms.checkbox('reversed', messageText(say('reversed'))) : ''
   return [
     when(changes.length, () => [
       note(
@@ -46,7 +51,7 @@ export function walletForm(visit: Visit, number: number): Content {
       ),
       changesTable(visit, changes),
     ]),
-    signatureForm(forms, { action: `${path}/${step}`, requests: `${path}/requests`, label, elsewhere }),
+    signatureForm(forms, { action: `${path}/${step}`, requests: `${path}/requests`, label, elsewhere, fields }),
   ]
 }
 

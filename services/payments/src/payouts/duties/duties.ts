@@ -91,7 +91,7 @@ async function findRests(context: DutyContext): Promise<Duty[]> {
   const officer = findOfficer(context)
   if (!officer) return []
   const { readRests } = await import('./rests.ts') // pages load the reader of lists only for officers
-  return (await readRests(context.chain, officer.officers)).map(({ currency, amount, people, cover }) => {
+  return (await readRests(toSender(context).network, officer.officers)).map(({ currency, amount, people, cover }) => {
     const unit = { symbol: currency, decimals: currencyDecimals(currency) }
     const values = { amount: amountValue(amount, unit), count: people }
     return toDuty(order, `${cover}:rest`, {

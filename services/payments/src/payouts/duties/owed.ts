@@ -28,7 +28,8 @@ export interface Unordered {
 export const isProvider = (manifest: Readable['manifest'], provider: Address, account: Address): boolean =>
   listAccounts(manifest, provider).some(one => isAddressEqual(one, account))
 
-const listAccounts = ({ officers, formerProviders = [] }: Readable['manifest'], provider: Address): Address[] =>
+/** The provider's account, and its earlier ones. */
+export const listAccounts = ({ officers, formerProviders = [] }: Readable['manifest'], provider: Address): Address[] =>
   officers && isAddressEqual(officers.provider, provider) ? [provider, ...formerProviders] : [provider]
 
 /** What the pools have paid to the holders for whom a provider bought. */
