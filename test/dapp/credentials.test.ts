@@ -138,7 +138,7 @@ describe('the pages of credentials and clauses (long)', () => {
     await open(`/cover/${coverIds[0]}`)
     await page.getByRole('button', { name: 'Technical details' }).click()
     await says(/The premium is 8.125% of the sum insured.*Enforced by CoverPools.buy/)
-    await says(/more than 0 days of its period are missing.*model.maxMissingDays: 0/)
+    await says(/if any day of its period is missing.*model.maxMissingDays: 0/)
     await says(/<b>It is free.<\/b>Added clause CoverPools.buy.*: 8.125%/)
     await isUsable()
   })

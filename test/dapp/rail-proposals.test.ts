@@ -434,4 +434,31 @@ describe('the pages on which a rail is run (long)', () => {
     await says(/Pay 7\snxUSD from the budget to Dyke Builders/)
     await isUsable()
   })
+
+  it('propose the same payment with the same words a month later, and refuse the rail’s own treasury as payee', async () => {
+    async function fillPayment(to: Address): Promise<void> {
+      await open('/proposal/1/new/spend')
+      await fill('Account that is paid', to)
+      await fill('Amount', '3')
+    }
+    const before = await world.balance(builder.address)
+    for (const _ of ['January', 'February']) {
+      await fillPayment(builder.address)
+      await pass('Pay 3 nxUSD from the budget to Dyke Builders.')
+      await world.clock.moveBy(30 * DAY)
+    }
+    expect((await world.balance(builder.address)) - before).to.equal(6_000_000n)
+
+    await fillPayment(treasury)
+    await preview()
+    await says('The payee is the rail’s own treasury')
+    await fill('Account that is paid', clerk.address)
+    await preview()
+    const id = await submit()
+    await world.clock.moveBy(30 * DAY)
+    await open(`/proposal/1/${id}`)
+    await says('Rejected. Nobody was paid by it, and nothing is due.')
+    await says('What it would have changed')
+    await isUsable()
+  })
 })

@@ -1,6 +1,7 @@
 import { expect } from 'chai'
 import { type Abi, encodeErrorResult, type Hex, parseAbi, toHex } from 'viem'
 import { listContractErrors } from '../../dapp/contract-errors.ts'
+import { raceErrors } from '../../dapp/src/wallet/refusals/races.ts'
 import { readMessages } from './support/messages.ts'
 
 // By its URL, because the types of the pages need a browser's.
@@ -37,6 +38,42 @@ describe("the reason of a contract's refusal", () => {
           expect(reason, `${name} in ${language}`).not.to.match(new RegExp(`[{}]|${name}|${NOON}`))
         }
     }
+  })
+
+  it('has words in each language for every error that two people who act at once can cause', async () => {
+    const names = new Set(errors.flatMap(item => (item.type === 'error' ? item.name : [])))
+    // A new error with such a name needs words too.
+    const byName = [...names].filter(name =>
+      /Already|Taken$|Used$|Nonce|_Nothing(?!Lost)|Wrong\w*Stat(e|us)$|_NotOpen$|_NotFree$|BudgetSpent/.test(name),
+    )
+    const others = [
+      ...['Nvm_NotReady', 'Nvm_EmergencyTooSoon', 'Pause_NotLonger', 'Lost_OtherUnderway', 'Commons_OverLimit'],
+      ...['Treasury_OverBudget', 'Rails_RecoveryOpen', 'TimelockUnexpectedOperationState', 'Citation_Disputed'],
+      ...['Evidence_NotDisputed', 'Hearings_NotWaiting', 'Panels_Drawn', 'Orders_Issued', 'Registry_CaseOpen'],
+      ...['Pools_SoldOut', 'Pools_Ended', 'Facilities_NoRoom', 'Rounds_Stale', 'Rounds_TooManyProjects'],
+    ]
+    expect(byName).to.have.length.above(60)
+    expect(
+      [...others, ...raceErrors].filter(name => !names.has(name)),
+      'no contract has them',
+    ).to.deep.equal([])
+    const without: string[] = []
+    for (const name of new Set([...byName, ...others, ...raceErrors])) {
+      const item = errors.find(one => one.type === 'error' && one.name === name)
+      const args = item?.type === 'error' ? item.inputs.map(() => `${NOON}`) : []
+      for (const language of ['en', 'es', 'fr', 'sw', 'ar']) {
+        const reason = await reasonOf({ name, args }, language)
+        if (reason.length < 30 || reason.includes(name)) without.push(`${name} in ${language}`)
+      }
+    }
+    expect(without).to.deep.equal([])
+  })
+
+  it('tells the second disputer of the first, and gives a decision the reason of its call', async () => {
+    const disputed = { name: 'Evidence_AlreadyDisputed', args: ['0x01'] }
+    expect(await reasonOf(disputed)).to.match(/^Somebody has already disputed this/)
+    const { data } = revert('Pause_NotLonger(uint256)', NOON)
+    expect(await reasonOf(revert('Nvm_CallFailed(uint256, bytes)', 0n, data))).to.match(/^This part is stopped already/)
   })
 
   it('gives its time and its amounts', async () => {

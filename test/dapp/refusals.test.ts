@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { DAY } from '@nexus/kit/time'
+import { voteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
 import { getRailProposal, openRail, proposeToRail } from '@nexus/lib/index'
 import { accounts } from '@nexus/practice/local/accounts'
 import { startLocalGasPayer } from '@nexus/practice/local/gas-payer'
@@ -213,6 +214,7 @@ describe('the reasons of refusals, and the ways to vote without a wallet in the 
     return {
       rail,
       url: `${url}/#/proposal/${rail}/${proposalId}`,
+      addYes: () => voteOnRailProposal(rpc.walletOf(investor), { manifest, rail, proposalId, support: 'for' }),
       readVotes: async () => (await getRailProposal(rpc.client, { manifest, rail, proposalId })).votes,
       end: () => chainClock(rpc.request).moveBy(example.voting.periodSeconds),
     }
@@ -251,6 +253,31 @@ describe('the reasons of refusals, and the ways to vote without a wallet in the 
     await page.goto(vote.url)
     await says('You voted no.')
     expect(await vote.readVotes()).to.include({ for: 0n, against: 10_000n })
+  })
+
+  it('tell a member with a passkey what needs a wallet, and stop asking a gas payer that will never pay', async () => {
+    const vote = await startVote(await makePasskeyAccount())
+    await page.goto(vote.url)
+    const refusal = { status: 422, json: { code: 'not-paid-for' }, headers: { 'access-control-allow-origin': '*' } }
+    await page.route('**/orders', route => route.fulfill(refusal))
+    await press('Yes')
+    await press(FINGER)
+    await says('Waiting will not help')
+    await page.getByRole('link', { name: 'I have a wallet' }).waitFor()
+    await page.unroute('**/orders')
+    await page.reload()
+    await says('You voted yes.')
+    await vote.addYes()
+    await vote.end()
+    await page.goto(`${url}/#/mine`)
+    await press('Start the delay')
+    await says('A passkey account cannot do this. It needs a wallet.', 'dialog[open]')
+    expect(await page.getByRole('button', { name: FINGER }).count()).to.equal(0)
+    await press('Close')
+
+    await page.goto(`${url}/#/stop`)
+    await press('Stop this')
+    await says('With a passkey, this step also needs somebody with a wallet.', 'dialog[open]')
   })
 
   it("say that voting has ended, if it ends during the review of a passkey's vote", async () => {

@@ -4,6 +4,7 @@ import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { type Address, erc20Abi, getAddress, type Hex, numberToHex } from 'viem'
 import { cases, startEndpoint } from '../services/lib/sending/cases.ts'
+import { eventually } from '../support/process.ts'
 import { barriers } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { market } from './support/market.ts'
@@ -101,6 +102,73 @@ describe('a transaction that a wallet was asked for', () => {
       .getByRole('status')
       .getByText(/2018, \d+:\d\d/)
       .waitFor() // the time of its block
+    await pools.clock.moveBy(2 * 3_600)
+    await page.reload()
+    const isForgotten = `!Object.keys(localStorage).some(key => key.startsWith('nexus.sent.'))`
+    await eventually('the receipt is dropped', async () => (await page.evaluate(isForgotten)) || undefined)
+    await page.getByLabel('Amount', { exact: true }).waitFor()
+    expect(await page.getByText('arrived in the pool').count()).to.equal(0)
+  })
+
+  it('has its amounts and its header whole on a phone with large text', async () => {
+    await page.setViewportSize({ width: 390, height: 800 })
+    await page.getByLabel('Amount').waitFor()
+    await page.evaluate(`document.documentElement.style.fontSize = '200%'`)
+    const broken = await page.evaluate(`(() => {
+      const [texts, found] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), []]
+      while (texts.nextNode())
+        for (const { index } of texts.currentNode.data.matchAll(/nxUSD/g)) {
+          const range = new Range()
+          range.setStart(texts.currentNode, index)
+          range.setEnd(texts.currentNode, index + 5)
+          if (range.getClientRects().length > 1) found.push(texts.currentNode.parentElement.parentElement.outerHTML)
+        }
+      return found
+    })()`)
+    expect(broken).to.deep.equal([])
+    const hint = `getComputedStyle(document.querySelector('#site-search'), '::placeholder').color`
+    expect(await page.evaluate(hint)).to.equal('rgba(0, 0, 0, 0)')
+  })
+
+  it('is one batch where the wallet takes batches, and says how many confirmations it needs', async () => {
+    await readReviews(page)
+    await deposit('40')
+    await says('Your wallet asks you to confirm 2 times')
+    await says('nxUSD: approve')
+    await says('CoverPools: deposit')
+    await page.keyboard.press('Escape')
+
+    const before = await place.balanceOf(depositor.address)
+    const batches: { calls: { to: Address; data: Hex }[] }[] = []
+    let status: object = { status: 100 }
+    wallet.intercept = async (method, [request]) => {
+      if (method === 'wallet_getCapabilities') return { [numberToHex(31_337)]: { atomic: { status: 'supported' } } }
+      if (method === 'wallet_sendCalls') return { id: `batch-${batches.push(request as never)}` } // as that method has it
+      return method === 'wallet_getCallsStatus' ? status : undefined
+    }
+    async function confirm(): Promise<void> {
+      await deposit('40')
+      await says('You confirm all of this once.')
+      await confirmReview(page)
+      await says('Sent. Waiting for the blockchain. You can close this page')
+    }
+    await confirm()
+    status = { status: 400 }
+    await says('You cancelled this in your wallet')
+    status = { status: 100 }
+    await confirm()
+    let transactionHash: Hex = '0x'
+    for (const call of batches[1]?.calls ?? []) {
+      transactionHash = await place.rpc.walletOf(depositor).sendTransaction(call)
+      await place.rpc.client.waitForTransactionReceipt({ hash: transactionHash })
+    }
+    status = { status: 200, receipts: [{ transactionHash }] }
+    await says('Your 40 nxUSD arrived in the pool.')
+    expect([batches.length, sent(), before - (await place.balanceOf(depositor.address))]).to.deep.equal([
+      2,
+      0,
+      40n * USD,
+    ])
   })
 
   it('is sent once, on the right chain, by a wallet that is locked, refuses, has no ether, and loses its answers', async () => {

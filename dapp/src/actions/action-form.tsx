@@ -11,6 +11,7 @@ import { Sending, type SendingProps } from '../wallet/sending.tsx'
 import type { ReviewTexts } from '../wallet/use-review.tsx'
 import { usePlanner } from './calls.ts'
 import { Control } from './controls.tsx'
+import { isUnpaid, needsWallet } from './passkey-use.ts'
 import { useSay } from './say.ts'
 
 /** Apart, because it needs the interface of the NVM. */
@@ -56,6 +57,8 @@ export function ActionForm({ action, given = {}, controls = {}, children, ...sen
       {children}
       <Sending
         verb={say(action.title)}
+        {...(needsWallet(action) && { only: 'wallets' })}
+        isUnpaid={isUnpaid(action)}
         {...sending}
         name={sendingName(action, given)}
         result={result}

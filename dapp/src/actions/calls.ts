@@ -81,6 +81,6 @@ export function usePlanner() {
     const check = () => checkAgain(planned.calls).catch(error => translate(error, true))
     const calls = (await toWalletCalls(account, planned)).map((call): WordedCall => ({ ...call, checkAgain: check }))
     const warnings: readonly Message[] = planned.warnings ?? []
-    return { calls, warning: warnings.map(say).join(' ') || null }
+    return { calls, effects: planned.effects, warning: warnings.map(say).join(' ') || null }
   }
 }

@@ -19,6 +19,9 @@ const PACK_CLAUSES = new Map(
     .map(([key, text]) => [text.replaceAll('{', '{model.'), key.replace(/\.text$/, '')]),
 )
 
+/** If such a parameter is 0, its clause is said without the number. */
+const ZERO_NAMES = /(^|\.)(maxMissingDays|premiumFeeBps|waitingSeconds)$/
+
 /** Each clause beside the rule that enforces it. Without `hasRules`, only the clauses. */
 export function Clauses({
   read: { data, error },
@@ -67,13 +70,17 @@ function Clause({ clause, hasRule }: { clause: ClauseDescription; hasRule: boole
   const byLastName = Object.fromEntries(shown.map(([name, value]) => [name.split('.').at(-1), value]))
   const key = clause.isCommon ? `clause.${clause.id}` : PACK_CLAUSES.get(clause.template)
   // A test checks that each common clause has these two texts.
-  const translate = (part: 'title' | 'text') => say(`${key}.${part}` as ClauseKey, byLastName)
+  const translate = (part: 'title' | 'text' | 'zero') => say(`${key}.${part}` as ClauseKey, byLastName)
+  const hasZero = clause.parameters.some(
+    ({ name, values }) => ZERO_NAMES.test(name) && values.length > 0 && values.every(({ value }) => `${value}` === '0'),
+  )
+  const text = hasZero && Object.hasOwn(english, `${key}.zero`) ? 'zero' : 'text'
   const fill = () => clause.template.replace(PLACEHOLDER, (all, name) => new Map(shown).get(name) ?? all)
   return (
     <li>
       <p className="clauses-text" dir="auto">
         <strong>{key ? translate('title') : clause.title}</strong>
-        {key ? translate('text') : fill()}
+        {key ? translate(text) : fill()}
       </p>
 
       {!hasRule && !clause.isCommon && (

@@ -10,6 +10,7 @@ import { useRailWords } from '../rail/words.ts'
 import { Loading } from '../ui/loading.tsx'
 import { Row, Rows } from '../ui/row.tsx'
 import { EffectNotes, EffectRows, EffectWarnings, TableRows } from './effects.tsx'
+import type { End } from './ending.tsx'
 import type { Power } from './power-warnings.tsx'
 import { Subjects } from './subjects.tsx'
 import './decision.css'
@@ -18,12 +19,14 @@ interface ChangesProps {
   calls: readonly DecodedCall[]
   money: readonly Transfer[]
   effects: CallEffects
+  /** Left out while it can still be carried out. */
+  end?: End | undefined
   /** More rows. */
   children?: ReactNode
 }
 
 /** The warnings first. Then a row for each call, and for each account that gains or loses. */
-export function Changes({ calls, money, effects, children }: ChangesProps) {
+export function Changes({ calls, money, effects, end, children }: ChangesProps) {
   const words = useRailWords()
   const title = titleOf(words, calls)
   const withoutWords = calls.filter(({ sentence }) => !sentence)
@@ -31,14 +34,14 @@ export function Changes({ calls, money, effects, children }: ChangesProps) {
   // The total of a table names its payer, so a row for each payee says the rest.
   const isListedAsMoney = effects.table !== undefined && money.length === calls.length
   return (
-    <div className="effects">
+    <div className={end && end !== 'executed' ? 'effects undone' : 'effects'}>
       <EffectWarnings effects={effects} />
-      <Warnings effects={effects} />
+      {!end && <Warnings effects={effects} />}
       <Rows>
         {others.map(sentence => (
           <Row key={sentence} icon={FileText} title={sentence} />
         ))}
-        <TableRows effects={effects} />
+        <TableRows effects={effects} end={end} />
         <CallRows calls={isListedAsMoney ? calls.filter(({ warning }) => warning) : calls} />
         <EffectRows effects={effects} money={money} />
         {children}

@@ -3,7 +3,7 @@ import type { Amount, CallEffects } from '@nexus/governance/effects/effect'
 import { type Statement, statementsOf, valuesOf } from '@nexus/governance/effects/text'
 import type { Transfer } from '@nexus/governance/money'
 import { Check, HandCoins, Info, UserPlus } from 'lucide'
-import { isAddressEqual } from 'viem'
+import { type Address, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
 import { Icon } from '../ui/icon.tsx'
@@ -12,7 +12,8 @@ import * as formats from '../words/formats.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
 import { type CallSentence, useSentenceNames } from './calls/names.ts'
 import { payerText, sentenceText } from './calls/text.ts'
-import { MoneyRow } from './money-row.tsx'
+import type { End } from './ending.tsx'
+import { isOwnAccount, MoneyRow } from './money-row.tsx'
 import type en from './words/en.json'
 
 type EffectMessages = typeof en
@@ -42,7 +43,8 @@ function useSentences(effects: CallEffects) {
   const { names } = useSuite().config
   const { warnings, changes } = statementsOf(effects)
   const withNames = useSentenceNames([...warnings, ...changes].flatMap(listNumbered))
-  function sentenceOf(statement: Statement): string {
+  const sentenceOf = (statement: Statement) => sentenceIn(statement, isAdmission(statement) ? 'member' : statement.kind)
+  function sentenceIn(statement: Statement, text: keyof EffectMessages): string {
     const named = listNumbered(statement).map(one => withNames(one))
     const [sentence] = named
     const values = valuesOf(statement, ({ assets, token }) => formats.amount(locale, assets, token))
@@ -58,10 +60,11 @@ function useSentences(effects: CallEffects) {
     if (statement.kind === 'consent') values['rail'] = sentence?.values['rail'] ?? statement.rail
     if (statement.kind === 'resting') values['seats'] = named.map(one => one.values['seat']).join(', ')
     if (statement.kind === 'safeguard') values['words'] = sentenceText(railWords, sentence) ?? statement.words
-    return say(isAdmission(statement) ? 'member' : statement.kind, values)
+    return say(text, values)
   }
   return {
     sentenceOf,
+    sentenceIn,
     warnings: [...changes.filter(isDangerous), ...warnings].map(sentenceOf),
     changes: changes.filter(
       change => !isDangerous(change) && !isTechnical(change, changes) && !effects.table?.some(note => note === change),
@@ -92,11 +95,12 @@ export function EffectWarnings({ effects }: { effects: CallEffects }) {
 }
 
 /** The total of a table of payees, and how it differs from the last one. These stand above its rows. */
-export function TableRows({ effects }: { effects: CallEffects }) {
-  const { sentenceOf } = useSentences(effects)
+export function TableRows({ effects, end }: { effects: CallEffects; end: End | undefined }) {
+  const { sentenceOf, sentenceIn } = useSentences(effects)
   return effects.table?.map(note => {
-    const sentence = sentenceOf(note)
     const isTotal = note.kind === 'table-total'
+    const sentence =
+      isTotal && end ? sentenceIn(note, end === 'executed' ? 'table-paid' : 'table-unpaid') : sentenceOf(note)
     return (
       <Row key={sentence} icon={isTotal ? HandCoins : Info} tone={isTotal ? 'accent' : 'neutral'} title={sentence} />
     )
@@ -117,6 +121,11 @@ export function EffectRows({ effects, money }: { effects: CallEffects; money: re
         isAddressEqual(transfer.to, one.account.address) &&
         amountText(transfer) === amountText(one.amount),
     )
+  /** A payee that is one of the accounts that votes pay from. */
+  const ownName = (address: Address) =>
+    effects.changes
+      .flatMap(one => (one.kind === 'payment' || one.kind === 'gain' ? one.account : []))
+      .find(party => isAddressEqual(party.address, address) && isOwnAccount(party))?.name ?? null
   function rowOf(one: Statement, key: number) {
     if ((one.kind !== 'payment' && one.kind !== 'gain' && one.kind !== 'loss') || isAdmission(one))
       return <Row key={key} icon={isAdmission(one) ? UserPlus : Info} tone="neutral" title={sentenceOf(one)} />
@@ -132,7 +141,7 @@ export function EffectRows({ effects, money }: { effects: CallEffects; money: re
           // biome-ignore lint/suspicious/noArrayIndexKey: two payments can be the same, and rows have no state
           key={n}
           kind={transfer.isAllowance ? 'allowance' : 'gain'}
-          party={{ address: transfer.to, name: null }}
+          party={{ address: transfer.to, name: ownName(transfer.to) }}
           amount={amountText(transfer)}
         />
       ))}

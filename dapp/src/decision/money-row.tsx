@@ -8,6 +8,8 @@ import { Who } from '../ui/who.tsx'
 
 const PARTIES = ['RailTreasury', 'RailTimelock', 'CommonsFund', 'Safe'] as const
 
+export const isOwnAccount = (party: Party): boolean => PARTIES.some(name => name === party.name)
+
 interface MoneyRowProps {
   party: Party
   /** Formatted, without a sign. */

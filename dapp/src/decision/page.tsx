@@ -1,5 +1,4 @@
 import { shownState } from '@nexus/governance/nvm/describe'
-import { isOpenDecision } from '@nexus/governance/nvm/effects'
 import type { DecisionEntry } from '@nexus/governance/nvm/history'
 import { say as sayOfNvm } from '@nexus/governance/nvm/messages'
 import { printable } from '@nexus/kit/printable'
@@ -15,6 +14,7 @@ import { Byline } from './byline.tsx'
 import { useNamedCalls } from './calls/names.ts'
 import { findReading } from './calls/reading.ts'
 import { Changes, Exact } from './changes.tsx'
+import { Ending, effectsTitle, endOf } from './ending.tsx'
 import { RationaleText } from './rationale.tsx'
 import { type Decision, type Outcome, readDecisionPage, readOutcome } from './read.ts'
 import { DecisionSteps } from './steps.tsx'
@@ -88,6 +88,7 @@ function DecisionView({ decision, history, ruling, query, changed }: ViewProps) 
   const { calls, titled = calls } = ruling
   const title = titleOf(words, useNamedCalls(titled))
   const aepId = findReading(calls)
+  const end = endOf(shownState(decision))
   const entryOf = (wanted: DecisionEntry['kind']) => history.data?.entries.find(({ kind }) => kind === wanted)
   const votes = history.data?.entries.flatMap(({ kind, ...entry }): CastVote | [] => {
     if (kind === 'withdrawn') return { ...entry, text: say('votes.withdrawn'), tone: 'neutral' }
@@ -121,6 +122,7 @@ function DecisionView({ decision, history, ruling, query, changed }: ViewProps) 
         </>
       }
     >
+      <Ending end={end} executedAt={entryOf('executed')?.at} calls={calls} />
       <DecisionSteps decision={decision} executedAt={entryOf('executed')?.at} />
       <Split
         aside={
@@ -132,11 +134,11 @@ function DecisionView({ decision, history, ruling, query, changed }: ViewProps) 
           />
         }
       >
-        <Card title={say(next?.kind === 'vote' ? 'decision.if-passes' : 'decision.effects')}>
-          <Changes calls={calls} money={money} effects={effects}>
+        <Card title={say(effectsTitle(end, next?.kind === 'vote'))}>
+          <Changes calls={calls} money={money} effects={effects} end={end}>
             {ruling.effects}
           </Changes>
-          {decision.isAssessmentMissing && (
+          {next && decision.isAssessmentMissing && (
             <div role="alert" className="warning">
               {say('decision.assessment-missing')}
             </div>
@@ -148,7 +150,7 @@ function DecisionView({ decision, history, ruling, query, changed }: ViewProps) 
         <Card title={say('decision.why')}>
           <Rationale decision={decision} />
         </Card>
-        {isOpenDecision(decision.state) && calls.some(({ sentence }) => sentence?.key === 'committee') && (
+        {next && calls.some(({ sentence }) => sentence?.key === 'committee') && (
           <Suspense>
             <ProposedCommittees decisionId={decision.decisionId} changed={changed} />
           </Suspense>

@@ -20,6 +20,7 @@ import * as formats from '../words/formats.ts'
 import { Byline } from './byline.tsx'
 import { useNamedCalls } from './calls/names.ts'
 import { Changes, Exact } from './changes.tsx'
+import { Ending, effectsTitle, endOf } from './ending.tsx'
 import { type Proposal, readProposalPage, readVoting } from './proposal-read.ts'
 import { ProposalTurnout } from './proposal-turnout.tsx'
 import { ProposalButtons, ProposalVote, useOwnBallot } from './proposal-vote.tsx'
@@ -110,6 +111,7 @@ function ProposalView({ proposal, again }: { proposal: Proposal; again(): void }
     .map(({ what, ...entry }) => ({ ...entry, text: render(what), tone: TONES[what.key] ?? 'neutral' }))
   const until = deadlines[0]?.at
   const isVoting = state === 'pending' || state === 'active'
+  const end = endOf(state)
   const sentences = [standing(words, proposal), ...obstacles(words, proposal)].filter(Boolean)
   return (
     <Page
@@ -129,6 +131,7 @@ function ProposalView({ proposal, again }: { proposal: Proposal; again(): void }
       }
       actions={<Share />}
     >
+      <Ending end={end} executedAt={timeOf('didExecute')} calls={calls} />
       <ProposalSteps proposal={proposal} proposedAt={proposedAt} executedAt={timeOf('didExecute')} />
       <Split
         aside={
@@ -156,8 +159,8 @@ function ProposalView({ proposal, again }: { proposal: Proposal; again(): void }
           </Card>
         }
       >
-        <Card title={say(isVoting ? 'decision.if-passes' : 'decision.effects')}>
-          <Changes calls={calls} money={money} effects={effects} />
+        <Card title={say(effectsTitle(end, isVoting))}>
+          <Changes calls={calls} money={money} effects={effects} end={end} />
           <ProposedFile railId={rail.id} description={untrusted.description} calls={calls} />
           <Exact calls={calls} cited={cited} effects={effects} />
         </Card>

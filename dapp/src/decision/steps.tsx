@@ -3,8 +3,8 @@ import { shownState } from '@nexus/governance/nvm/describe'
 import { expiryOf } from '@nexus/governance/rail/activity'
 import { useRailWords } from '../rail/words.ts'
 import { type ProgressStep, Steps } from '../ui/steps.tsx'
-import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
+import { delayText, ownDelay } from './delay.ts'
 import type { Proposal } from './proposal-read.ts'
 import type { Decision } from './read.ts'
 
@@ -28,10 +28,11 @@ function useTimes(now: number) {
 
 export function DecisionSteps({ decision, executedAt }: { decision: Decision; executedAt: number | undefined }) {
   const { say, locale } = useRailWords()
-  const { next, rule, openedAt, quorumAt, readyAt, now } = decision
+  const { next, openedAt, quorumAt, readyAt, now } = decision
   const { day, left } = useTimes(now)
   const state = shownState(decision)
-  const hasDelay = rule.delaySeconds > 0
+  const delay = ownDelay(decision)
+  const hasDelay = delay > 0
   const endedAt = quorumAt === null ? 'vote' : state === 'killed' && hasDelay ? 'wait' : 'execute'
   const reached = next?.kind ?? (state === 'executed' ? 'over' : endedAt)
   function step(stage: Stage, title: string, doneAt: number | null | undefined, planned?: string): ProgressStep {
@@ -49,7 +50,7 @@ export function DecisionSteps({ decision, executedAt }: { decision: Decision; ex
       steps={[
         step('proposed', say('step.proposed'), openedAt),
         step('vote', say('step.seats'), quorumAt),
-        hasDelay && step('wait', say('step.delay'), readyAt, exactDuration(locale, rule.delaySeconds)),
+        hasDelay && step('wait', say('step.delay'), readyAt, delayText(locale, delay)),
         step('execute', say('step.execute'), executedAt),
       ]}
     />

@@ -3,6 +3,7 @@ import { type ChoiceName, shortId } from '@nexus/governance/decision'
 import { canBeVetoed } from '@nexus/governance/decisions'
 import { needsCaution } from '@nexus/governance/effects/caution'
 import { executeAction, withdrawAction } from '@nexus/governance/nvm/ballot-actions'
+import { delayOf } from '@nexus/governance/nvm/constraints'
 import { say as sayOfNvm } from '@nexus/governance/nvm/messages'
 import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { choiceOf } from '@nexus/governance/nvm/standing'
@@ -14,8 +15,10 @@ import { Dock } from '../ui/dock.tsx'
 import { Card } from '../ui/layout.tsx'
 import { TimeLeft } from '../ui/time-left.tsx'
 import { useOwnAccount, useWalletState } from '../wallet/account.ts'
+import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
 import { ChoiceButtons, type Matter } from './ballot.tsx'
+import { delayText, ownDelay } from './delay.ts'
 import type { Decision } from './read.ts'
 import { Ballots } from './seats.tsx'
 import { SignedVote, useSignedVotes } from './signed-vote.tsx'
@@ -66,10 +69,14 @@ export function Voting({ decision, given, silence, voted }: VotingProps) {
   // Whatever ends a decision keeps its form, which still has its result to show and its reason to publish.
   const wasOpen = useRef(next !== null).current
   const isCautious = needsCaution(decision) || decision.isAssessmentMissing
+  const hasDissented = own === 'no' || own === 'veto'
+  const addedSeconds = ownDelay(decision) - rule.delaySeconds
+  const secondsOfNo = hasDissented ? 0 : delayOf(decision, 1) - delayOf(decision)
   const isPossible = (choice: ChoiceName) =>
     next !== null &&
     !(isSignedIn && choice === own) &&
-    (choice === 'yes' || choice === 'no' ? next.kind === 'vote' : choice !== 'veto' || next.vetoesToKill !== null)
+    // After the vote, a yes only matters in place of a dissent.
+    (choice === 'yes' ? next.kind === 'vote' || hasDissented : choice !== 'veto' || next.vetoesToKill !== null)
   const buttons = (...all: ChoiceName[]) => (
     <ChoiceButtons
       options={all.filter(isPossible)}
@@ -102,6 +109,14 @@ export function Voting({ decision, given, silence, voted }: VotingProps) {
             : say('tally.no-veto'),
         })}
       />
+      {next && addedSeconds > 0 && (
+        <p key={addedSeconds}>
+          {say('delay.longer', {
+            delay: delayText(locale, ownDelay(decision)),
+            added: exactDuration(locale, addedSeconds),
+          })}
+        </p>
+      )}
       {/* Seats change hands, so a past decision names its voters with their votes only. */}
       {next && <Ballots decision={decision} own={seat} />}
       {own && (
@@ -131,6 +146,12 @@ export function Voting({ decision, given, silence, voted }: VotingProps) {
             done={() => choose(null)}
           />
         </details>
+      )}
+      {next && chosen === 'no' && own !== 'no' && (
+        <p role="note">
+          {say('vote.no-stops-nothing')}{' '}
+          {secondsOfNo > 0 && say('vote.no-adds', { time: exactDuration(locale, secondsOfNo) })}
+        </p>
       )}
       {chosen && (
         <Vote

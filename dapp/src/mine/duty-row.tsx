@@ -15,6 +15,7 @@ import { indexTitle } from '../index/phrases.ts'
 import { Badge } from '../ui/badge.tsx'
 import { Row } from '../ui/row.tsx'
 import { TimeLeft } from '../ui/time-left.tsx'
+import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
 import { useMineWords } from './words.ts'
 
@@ -75,6 +76,9 @@ export function DutyRow({ duty, feeds, now, account, isOwn, isOpen, isFirst, cha
         </>
       )}
       <span key={silence}>{silence}</span>
+      {deadline !== null && (
+        <div key={deadline}>{words.say('duties.deadline', { time: formats.moment(words.locale, deadline) })}</div>
+      )}
     </>
   )
   return (

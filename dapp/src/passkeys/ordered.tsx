@@ -16,14 +16,20 @@ import { usePasskeyWords } from './words.ts'
 const OFFER_EVERY_MS = 15_000
 const TIMEOUT_MS = 15_000
 
+/** The gas payers that will never take an order, by that order. They are not asked again. */
+const refusers = new Map<Hex, readonly string[]>()
+
 /** Whether a gas payer says that it sends the order. Safe to repeat: the chain executes an order once. */
-async function offer(gasPayers: readonly string[], data: Hex): Promise<boolean> {
-  for (const url of gasPayers) {
+async function offer(gasPayers: readonly string[], data: Hex): Promise<'taken' | 'not-yet' | 'never'> {
+  const listWilling = () => gasPayers.filter(url => !refusers.get(data)?.includes(url))
+  for (const url of listWilling()) {
     const asked = { method: 'POST', body: data, signal: AbortSignal.timeout(TIMEOUT_MS) }
     const response = await fetch(`${url.replace(/\/+$/, '')}/orders`, asked).catch(() => null)
-    if (response?.status === 202) return true
+    if (response?.status === 202) return 'taken'
+    const said = await response?.json().catch(() => null)
+    if (said?.code === 'not-paid-for') refusers.set(data, [...(refusers.get(data) ?? []), url])
   }
-  return false
+  return listWilling().length > 0 ? 'not-yet' : 'never'
 }
 
 /** Why the chain refuses an order that it took when it was signed; null if it does not. */
@@ -55,7 +61,8 @@ function Waiting({ data }: { data: Hex }) {
   const { say, locale } = words
   const suite = useSuite()
   const gasPayers = suite.config.passkeys?.gasPayers ?? []
-  const { data: isTaken } = useRead(`order ${data}`, () => offer(gasPayers, data), OFFER_EVERY_MS)
+  const { data: answer } = useRead(`order ${data}`, () => offer(gasPayers, data), OFFER_EVERY_MS)
+  const isTaken = answer && answer === 'taken'
   const { data: reason } = useRead(
     `order's refusal ${data} ${isTaken} ${locale}`,
     async () => (isTaken === false ? explainOrder(suite, words, data) : null),
@@ -70,7 +77,9 @@ function Waiting({ data }: { data: Hex }) {
           {say('order.refused', { reason, time })}
         </p>
       ) : (
-        <p>{say(isTaken === false ? 'order.no-payer' : 'order.waits')}</p>
+        <p key={answer}>
+          {say(answer === 'never' ? 'order.not-paid' : isTaken === false ? 'order.no-payer' : 'order.waits')}
+        </p>
       )}
       <details open={isTaken === false && !reason}>
         <summary>{say('order.other-way')}</summary>

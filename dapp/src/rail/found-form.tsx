@@ -124,6 +124,7 @@ function TermsForm() {
       title={say('nvm.openRail')}
       about={`${say('nvm.openRail.about')} ${words.say('found.about')}`}
       listHref="#/decision/new"
+      hrefOf={id => `#/decision/${id}`}
       instead={budget.pending}
       read={read}
       review={(drafted, edit) => <OwnReview {...drafted} edit={edit} />}

@@ -1,10 +1,12 @@
 import type { DecodedCall } from '@nexus/governance/decode'
 import { withCarried } from '@nexus/governance/effects/from-arguments'
-import { actNames } from '@nexus/governance/nvm/act-names'
+import { actNames, isTable, mainCalls } from '@nexus/governance/nvm/act-names'
 import { changesSafeguard } from '@nexus/governance/sentences/safeguards'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { printable } from '@nexus/kit/printable'
 import { capitalize, isAmount, sentenceHead, sentenceText, valueText } from '../decision/calls/text.ts'
 import { summaryOf } from '../decision/summary.ts'
-import { short } from '../words/formats.ts'
+import { amount, short } from '../words/formats.ts'
 import type { RailMessages, useRailWords } from './words.ts'
 
 /** By contract and function. These texts load with the pages of rails, and not with the first page. */
@@ -50,8 +52,26 @@ export function isTitledBySentence(call: DecodedCall): boolean {
   return changesSafeguard(call) || !(titles[act] ?? actNames[act])
 }
 
+/** The total of a table, from the sentences of its payments: lists read no tokens. Null for one payee, or several tokens. */
+function tableTitle({ say, locale }: ReturnType<typeof useRailWords>, calls: readonly DecodedCall[]): string | null {
+  if (!isTable(calls)) return null
+  const rows = mainCalls(calls).map(({ sentence }) => {
+    const { to, assets, amount: text = assets } = sentence?.values ?? {}
+    const [, decimal = '', fraction = '', symbol = ''] = /^(\d+(?:\.(\d+))?) (.+)$/.exec(text ?? '') ?? []
+    return { to, decimal, decimals: fraction.length, symbol }
+  })
+  const count = new Set(rows.map(({ to }) => to)).size
+  const symbol = rows[0]?.symbol
+  if (count < 2 || !symbol || rows.some(row => row.symbol !== symbol)) return null
+  const decimals = Math.max(...rows.map(row => row.decimals))
+  const total = rows.reduce((sum, { decimal }) => sum + scaleDecimal(decimal, decimals), 0n)
+  return say('act.table', { amount: amount(locale, total, { symbol: printable(symbol), decimals }), count })
+}
+
 /** `summaryOf`, with the titles of a rail's actions. The calls that an endorsement brings along get none. */
 export function titlesOf(words: ReturnType<typeof useRailWords>, calls: readonly DecodedCall[]): string[] {
+  const table = tableTitle(words, calls)
+  if (table) return [table, ...fileTitles(words, calls)]
   const isEndorsement = calls.some(({ sentence }) => sentence?.key === 'endorse')
   const isBrought = ({ sentence }: DecodedCall) => sentence?.key === 'linkFeed' || sentence?.key === 'acceptPool'
   const main = calls.filter(call => !(isEndorsement && isBrought(call)))

@@ -9,7 +9,7 @@ import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { type Part, readStops } from './read.ts'
-import { Stop } from './stop.tsx'
+import { ProposedStop, Stop } from './stop.tsx'
 
 /** The parts that are stopped now and until when, and who can stop which. */
 export function StopPage() {
@@ -17,7 +17,7 @@ export function StopPage() {
   const { data, again, pending } = useLive('stops', readStops)
   if (!data) return pending
   const { parts, past } = data
-  const links = past.map(({ decisionId, target, contract, pausedUntil }) => {
+  const links = past.map(({ decisionId, target, contract, pausedUntil, state }) => {
     const name = parts.find(({ address }) => address === target)?.name
     return {
       href: `#/decision/${decisionId}`,
@@ -25,7 +25,9 @@ export function StopPage() {
       about:
         pausedUntil === FOR_EVER
           ? say('stop.no-end')
-          : say('stop.was-until', { until: formats.moment(locale, pausedUntil) }),
+          : say(state === 'paused' ? 'stop.is-until' : 'stop.was-until', {
+              until: formats.moment(locale, pausedUntil),
+            }),
     }
   })
   return (
@@ -44,7 +46,7 @@ export function StopPage() {
 
 function PartView({ part, changed }: { part: Part; changed: () => void }) {
   const { say, locale } = useRailWords()
-  const { name, pausedUntil } = part
+  const { name, pausedUntil, open } = part
   const hasNvm = useSuite().manifest.governance !== undefined
   const hasSales = name === 'pools' || name === 'facilities'
   return (
@@ -52,7 +54,7 @@ function PartView({ part, changed }: { part: Part; changed: () => void }) {
       title={say(`stop.${name}`)}
       side={
         pausedUntil === null ? (
-          <Badge tone="good">{say('stop.runs')}</Badge>
+          <Badge tone={open.length > 0 ? 'warm' : 'good'}>{say(open.length > 0 ? 'stop.asked' : 'stop.runs')}</Badge>
         ) : (
           <Badge tone="bad">
             {pausedUntil === FOR_EVER
@@ -62,6 +64,9 @@ function PartView({ part, changed }: { part: Part; changed: () => void }) {
         )
       }
     >
+      {open.map(stop => (
+        <ProposedStop key={stop.view.id} stop={stop} />
+      ))}
       {pausedUntil !== FOR_EVER && (
         <div className="actions">
           <Stop part={part} changed={changed} />

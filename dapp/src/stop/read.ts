@@ -1,5 +1,6 @@
 import { hasSystem } from '@nexus/chain/systems'
 import { type EmergencyView, readEmergencies } from '@nexus/governance/emergencies'
+import { type OpenStop, readOpenStops } from '@nexus/governance/nvm/open-stops'
 import { listStoppableParts, type StoppablePart } from '@nexus/governance/nvm/stops'
 import type { Suite } from '../chain/open.ts'
 
@@ -7,6 +8,8 @@ import type { Suite } from '../chain/open.ts'
 export interface Part extends Omit<StoppablePart, 'pausedUntil'> {
   /** Unix seconds; null while it runs. */
   pausedUntil: number | null
+  /** The stops that seats have proposed, and not carried out. */
+  open: readonly OpenStop[]
 }
 
 export interface Stops {
@@ -21,10 +24,12 @@ export async function readStops(suite: Suite): Promise<Stops> {
     suite.manifest.governance ? readEmergencies(suite) : [],
     suite.client.getBlock(),
   ])
-  return {
-    parts: parts
-      .filter(({ name }) => hasSystem(suite.manifest, 'covers') || (name !== 'pools' && name !== 'facilities'))
-      .map(part => ({ ...part, pausedUntil: part.pausedUntil > timestamp ? part.pausedUntil : null })),
-    past: past.toReversed(),
-  }
+  const shown = parts
+    .filter(({ name }) => hasSystem(suite.manifest, 'covers') || (name !== 'pools' && name !== 'facilities'))
+    .map(async part => ({
+      ...part,
+      pausedUntil: part.pausedUntil > timestamp ? part.pausedUntil : null,
+      open: await readOpenStops(suite, part.address),
+    }))
+  return { parts: await Promise.all(shown), past: past.toReversed() }
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { textKey } from './text-key.ts'
+import { withUnitBreak } from './unit-break.tsx'
 
 type Fact = readonly [name: string, value: ReactNode]
 
@@ -18,7 +19,7 @@ export const Facts = ({
           // biome-ignore lint/suspicious/noArrayIndexKey: names can repeat, and rows keep their order
           <div key={n}>
             <dt>{row[0]}</dt>
-            <dd key={textKey(row[1])}>{row[1]}</dd>
+            <dd key={textKey(row[1])}>{withUnitBreak(row[1])}</dd>
           </div>
         ),
     )}

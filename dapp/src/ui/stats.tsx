@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Tone } from './badge.tsx'
 import { textKey } from './text-key.ts'
+import { withUnitBreak } from './unit-break.tsx'
 
 export interface Stat {
   label: string
@@ -18,7 +19,8 @@ export const Stats = ({ items }: { items: readonly (Stat | false | null | undefi
           <div key={item.label} className={item.tone && `tone-${item.tone}`}>
             <dt>{item.label}</dt>
             <dd>
-              <strong key={textKey(item.value)}>{item.value}</strong> {item.hint && <small>{item.hint}</small>}
+              <strong key={textKey(item.value)}>{withUnitBreak(item.value)}</strong>{' '}
+              {item.hint && <small>{item.hint}</small>}
             </dd>
           </div>
         ),

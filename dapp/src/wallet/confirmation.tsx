@@ -2,8 +2,10 @@
 import type { Message } from '@nexus/actions/message'
 import type { Address } from 'viem'
 import { Said } from '../actions/said.tsx'
+import { useSuite } from '../chain/suite.tsx'
 import { type ProgressStep, Steps } from '../ui/steps.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { findContractName } from './contract-name.ts'
 import { Facts, FullAccount } from './facts.tsx'
 import type { CallSummary, Summary } from './summary.ts'
 import { useReviewWords } from './words.ts'
@@ -28,8 +30,10 @@ const accountsIn = ({ values }: Message): Address[] =>
   })
 
 /** A sentence shortens the address of an account with a name, so each of its accounts stands below it in full. */
-function Call({ call: { action, sentence, facts, details } }: { call: CallSummary }) {
+function Call({ call: { action, sentence, facts, details, to, functionName } }: { call: CallSummary }) {
   const { say } = useMoneyWords()
+  const { manifest } = useSuite()
+  const called = [to && findContractName(manifest, to), functionName].filter(Boolean).join('.')
   return (
     <li>
       {sentence ? <Said message={sentence} /> : <strong>{say(`confirm.${action}`)}</strong>}
@@ -41,7 +45,9 @@ function Call({ call: { action, sentence, facts, details } }: { call: CallSummar
       {facts.length > 0 && <Facts facts={facts} />}
       {details && (
         <details>
-          <summary>{say('confirm.details')}</summary>
+          <summary>
+            {called ? say('confirm.details-of', { call: `\u2066${called}\u2069` }) : say('confirm.details')}
+          </summary>
           <code translate="no">{details}</code>
         </details>
       )}

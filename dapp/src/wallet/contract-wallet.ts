@@ -120,13 +120,23 @@ async function readLogs({ base }: Suite, address: Address, topics: (Hex | Hex[] 
   return base.request({ method: 'eth_getLogs', params: [filter] })
 }
 
-/** Safe's app knows what became of a proposal off the chain. @returns null if it does not say */
-async function readCallsStatus({ provider }: Wallet, hash: Hex): Promise<number | null> {
+/** A wallet knows what became of a batch, and Safe's app of a proposal. @returns null if it does not say */
+function readCallsStatus({ provider }: Wallet, hash: Hex) {
   const ask = () => provider.request({ method: 'wallet_getCallsStatus', params: [hash] })
-  return withTimeout(ask, { timeout: STATUS_TIMEOUT_MS }).then(
-    ({ status }) => status,
-    () => null,
-  )
+  return withTimeout(ask, { timeout: STATUS_TIMEOUT_MS }).catch(() => null)
+}
+
+/** The state of a batch. Its wallet names the transaction, and the chain says how that ended. */
+export async function findBatch(suite: Suite, sent: Sent, call: SentCall, wallet?: Wallet): Promise<Outcome> {
+  const said = wallet && sent.hash ? await readCallsStatus(wallet, sent.hash) : null
+  const hash = said?.receipts?.at(-1)?.transactionHash
+  if (hash) {
+    const receipt = await suite.client.getTransactionReceipt({ hash })
+    return { kind: 'mined', receipt: findExecution(receipt, call.from, sent.hash) ?? receipt }
+  }
+  if (said?.status === CALLS_CANCELLED && call.safeNonce === undefined) return { kind: 'replaced' }
+  const outcome = await findContractCall(suite, sent, call, wallet)
+  return outcome.kind === 'waiting' && said ? { ...outcome, isKnown: true } : outcome
 }
 
 /** The state of a call that a contract wallet was asked for. @param wallet the one that is connected now */
@@ -162,7 +172,8 @@ export async function findContractCall(suite: Suite, sent: Sent, call: SentCall,
     return { kind: 'waiting', isKnown: true, sent: { ...sent, call: { ...call, checked: [...checked] } } }
 
   const position = findQueuePosition(manifest.chainId, call, sent.hash)
-  const status = wallet?.isSafeApp && sent.hash ? await readCallsStatus(wallet, sent.hash) : null
+  const said = wallet?.isSafeApp && sent.hash ? await readCallsStatus(wallet, sent.hash) : null
+  const status = said?.status ?? null
   // Only another execution can take a proposal's nonce, so Safe's word counts only beside one.
   const isReplaced =
     position === null ? status === CALLS_CANCELLED && executions.length > 0 : executions.length > position

@@ -33,6 +33,7 @@ async function ownPart(receipt: TransactionReceipt, { call, result, hash }: Sent
 /** The state of a transaction so far, under whatever hash. */
 export async function outcomeOf(suite: Suite, sent: Sent, wallet?: Wallet): Promise<Outcome> {
   if (sent.order) return (await import('../passkeys/outcome.ts')).outcomeOfOrder(suite, sent, sent.order)
+  if (sent.call?.isBatch) return (await import('./contract-wallet.ts')).findBatch(suite, sent, sent.call, wallet)
   const { client } = suite
   const receiptOf = (hash: Hex) => client.getTransactionReceipt({ hash }).catch(() => null)
   const receipt = sent.hash && (await receiptOf(sent.hash))

@@ -10,9 +10,11 @@ export interface Pending {
   /** Whether the chain or a Safe has it, so that it can still be executed. */
   isKnown: boolean
   isContract: boolean
+  /** Then `hash` is the wallet's own ID. */
+  isBatch: boolean
 }
 
-export function PendingStatus({ hash, isLast, isContract }: Pending) {
+export function PendingStatus({ hash, isLast, isContract, isBatch }: Pending) {
   const { say } = useMoneyWords()
   const { explorerUrl } = useSuite().config
   if (!hash) return null
@@ -20,7 +22,7 @@ export function PendingStatus({ hash, isLast, isContract }: Pending) {
   return (
     <p key={text}>
       {text}{' '}
-      {explorerUrl && !isContract && (
+      {explorerUrl && !isContract && !isBatch && (
         <a href={explorerUrl.replace('{tx}', hash)} rel="noreferrer">
           {say('send.explorer')}
         </a>

@@ -1,11 +1,13 @@
 import { Suspense } from 'react'
 import { type Address, stringify } from 'viem'
 import { useSay } from '../actions/say.ts'
+import { useSuite } from '../chain/suite.tsx'
 import { Review } from '../ui/review.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { Calls, useSteps } from './confirmation.tsx'
+import { findContractName } from './contract-name.ts'
 import { Facts } from './facts.tsx'
-import type { Summary } from './summary.ts'
+import type { CallSummary, Summary } from './summary.ts'
 import type { Question, ReviewingProps, Subject } from './use-review.tsx'
 import { useReviewWords } from './words.ts'
 
@@ -18,11 +20,18 @@ function useVerb(subject: Subject): string {
   return last && last.action !== 'other' ? money.say(`confirm.${last.action}`) : say('review.send')
 }
 
-const Contract = ({ address }: { address: Address }) => (
-  <p>
-    <code translate="no">{address}</code>
-  </p>
-)
+/** A contract by its name, with the functions that are called, and its whole address. */
+function Contract({ address, calls }: { address: Address; calls: readonly CallSummary[] }) {
+  const name = findContractName(useSuite().manifest, address)
+  const functions = [...new Set(calls.flatMap(call => (call.to === address && call.functionName) || []))].join(', ')
+  return (
+    <p translate="no">
+      <bdi>{[name, functions].filter(Boolean).join(': ')}</bdi>
+      <br />
+      <code>{address}</code>
+    </p>
+  )
+}
 
 function Contracts({ summary: { calls } }: { summary: Summary }) {
   const { say } = useReviewWords()
@@ -31,7 +40,7 @@ function Contracts({ summary: { calls } }: { summary: Summary }) {
     <>
       <p>{say('review.show-contracts', { count: contracts.length })}</p>
       {contracts.map(address => (
-        <Contract key={address} address={address} />
+        <Contract key={address} address={address} calls={calls} />
       ))}
     </>
   )
@@ -94,6 +103,7 @@ export function ReviewDialog({ question: { subject, isConfirmed, confirm, close 
       <Suspense>{page.preview}</Suspense>
       {isCalls ? (
         <div className="call-summary">
+          {subject.summary.calls.length > 1 && <p>{say('review.confirmations', { count: subject.confirmations })}</p>}
           <Calls summary={subject.summary} />
         </div>
       ) : (

@@ -116,7 +116,7 @@ export async function send({ provider }: Wallet, from: Address, call: Call): Pro
   return provider.request({ method: 'eth_sendTransaction', params: [transaction] })
 }
 
-/** Proposes calls to a Safe, which executes all of them or none (EIP-5792). @returns the hash of the proposal */
+/** Asks the wallet to execute all of the calls or none (EIP-5792). @returns its ID of the batch, which is no transaction's hash */
 export async function sendBatch(
   { manifest }: Suite,
   { provider }: Wallet,
@@ -126,7 +126,7 @@ export async function sendBatch(
   const calls = planned.map(call => ({ to: call.address, data: dataOf(call) }))
   const batch = { version: '2.0.0', chainId: numberToHex(manifest.chainId), from, calls, atomicRequired: true }
   const { id } = await provider.request({ method: 'wallet_sendCalls', params: [batch] })
-  return id as Hex // a Safe's ID of a batch is its hash
+  return id as Hex // it is kept in place of a hash, and a Safe's is one
 }
 
 const DOMAIN = [

@@ -29,6 +29,8 @@ export interface SendingProps extends SendingOptions, ReviewTexts {
   without?: ReactNode
   /** Offers only the reader's passkey account, or only the wallets of the browser. */
   only?: 'passkey' | 'wallets'
+  /** No gas payer is likely to pay for it. A passkey's owner is told so before she signs. */
+  isUnpaid?: boolean
   /** Of the passkey's button, where "Continue" could be misread. */
   label?: string
   /** Of the wallet's button, such as "Review your vote". Several wallets keep their names. */
@@ -63,10 +65,10 @@ export function Sending(props: SendingProps) {
   const hasWallet = wallets.some(({ info }) => info.uuid === state.signedInWith)
   const isPasskeyOffered = only !== 'wallets' && hasPasskeys(suite) && !hasWallet
   const isPasskeyFirst = isPasskeyOffered && (wallets.length === 0 || state.signedInWith === PASSKEY)
-  const sending = useSending(props)
-  const { stage, summary, problem, asked, review, start, reset, restart } = sending
-  useMarkInUse(props.name, stage.kind !== 'ready')
   const root = useRef<HTMLDivElement>(null)
+  const sending = useSending(props, () => Boolean(root.current?.closest('dialog')))
+  const { stage, summary, problem, progress, asked, review, start, reset, restart } = sending
+  useMarkInUse(props.name, stage.kind !== 'ready')
   const formKey = useFreshForm(root, sending)
   const form = useRef<HTMLFormElement>(null)
   const status = useRef<HTMLDivElement>(null)
@@ -146,6 +148,7 @@ export function Sending(props: SendingProps) {
           <small>{say('send.fee')}</small>
         </div>
       )}
+      {isChoosing && isPasskeyFirst && props.isUnpaid && <p role="note">{say('send.unpaid')}</p>}
       {isChoosing && isPasskeyOffered && (
         <PasskeyChoice
           purpose={only === 'passkey' ? 'own' : 'send'}
@@ -168,6 +171,9 @@ export function Sending(props: SendingProps) {
       <div role="status" ref={status} tabIndex={-1} className={outcome ? 'done' : ''}>
         {stage.kind === 'asking' && !summary && !review.question && !asked?.order && <p>{say('send.preparing')}</p>}
         {!review.question && asking}
+        {stage.kind === 'ready' && progress && progress.done > 0 && (
+          <p key={progress.done}>{say('send.progress', { ...progress })}</p>
+        )}
         {stage.kind === 'sent' && <PendingStatus {...stage} />}
         {stage.kind === 'ordered' && (
           <Suspense>

@@ -11,6 +11,8 @@ export interface Sent {
   hash: Hex | null
   /** Whether this was the last step, whose receipt tells the result. */
   isLast: boolean
+  /** Without this step, and with it. */
+  progress?: Record<'before' | 'after', Progress>
   /** Finds it under another hash. Earlier versions of the page did not keep it. */
   call?: SentCall
   order?: SentOrder
@@ -20,6 +22,12 @@ export interface Sent {
   result?: { account: Address; requestHash: Hex | null } | undefined
   /** A dialog has shown the result, and opens with an empty form the next time. */
   isSeen?: true
+}
+
+/** How far a list of calls has got. An approval is no step here, because it changes nothing by itself. */
+export interface Progress {
+  done: number
+  count: number
 }
 
 /** Whether the page has seen it succeed, and keeps it only to show that again. */
@@ -46,6 +54,8 @@ export interface SentCall {
   /** The call's bytes, which a contract wallet wraps in a transaction of another account. */
   data?: Hex
   isContract?: boolean
+  /** It is the last call of a batch, whose ID stands in place of the hash. */
+  isBatch?: boolean
   /** The nonce of a Safe at `notUntil`. */
   safeNonce?: number | undefined
   /** How far the events of a contract wallet were searched, and the transactions that turned out to be others. */

@@ -47,6 +47,7 @@ export interface CallSummary {
   details?: string
   /** The contract that the wallet names. Earlier versions of the pages did not keep it. */
   to?: Address
+  functionName?: string
 }
 
 export interface Summary {

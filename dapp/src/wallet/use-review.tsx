@@ -9,7 +9,14 @@ const Dialog = lazy(async () => ({ default: (await import('./review-dialog.tsx')
 
 export type Subject =
   /** The accounts in `doubtful` may be mistyped. */
-  | { kind: 'calls'; summary: Summary; warning: string | null; doubtful: readonly Address[]; isPasskey: boolean }
+  | {
+      kind: 'calls'
+      summary: Summary
+      warning: string | null
+      doubtful: readonly Address[]
+      isPasskey: boolean
+      confirmations: number
+    }
   | { kind: 'typed data'; account: Address; typedData: TypedData }
   | { kind: 'text'; account: Address; text: string }
   /** A signature by the passkey of a seat. The page's `preview` says what is signed. */

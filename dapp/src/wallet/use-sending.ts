@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { type Address, type Log, size, type TransactionReceipt } from 'viem'
+import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { messageOf } from '../ui/message.ts'
@@ -12,7 +13,7 @@ import type { Pending } from './pending.tsx'
 import { findPastRefusal, findRefusalAhead } from './refusals/find.ts'
 import { describeRefusal, Refused, refusalIn } from './refusals/refused.ts'
 import { type Call, connect, dataOf, findRefusal, mined, send, sendBatch, switchTo, type Wallet } from './send.ts'
-import { forget, isResult, remember, type Sent, type SentOrder, sentBefore } from './sent.ts'
+import { forget, isResult, type Progress, remember, type Sent, type SentOrder, sentBefore } from './sent.ts'
 import type { Summary } from './summary.ts'
 import { ReviewClosed, useReview } from './use-review.tsx'
 import type { WordedCall } from './worded-call.ts'
@@ -26,6 +27,10 @@ export interface SendingOptions {
   warning?(account: Address): string | null
   /** Whether the result of an earlier visit answers this one. If not, the form is shown. */
   isSameRequest?(logs: readonly Log[]): boolean
+  /** People send the same again on purpose, such as next month's wages, and the plan checks the chain for a repeat. So no earlier result is shown. */
+  isRepeatable?: boolean
+  /** Whether the chain now shows more to do for the same press. Then `plan` runs again, with a new review. */
+  hasMore?(account: Address, logs: readonly Log[]): Promise<boolean>
   /** Something has changed on the chain. */
   changed?(): void
   /** The last transaction has succeeded. */
@@ -44,21 +49,41 @@ const PREPARING: Stage = { kind: 'asking', step: 0, steps: 0 }
 /** Larger plans, such as several purchases for 500 members, would exceed the gas of one transaction. */
 const MAX_BATCH_BYTES = 24_000
 
-const stageOf = ({ hash, isLast, order, call }: Sent, isKnown: boolean): Stage =>
-  order ? { kind: 'ordered', order } : { kind: 'sent', hash, isLast, isKnown, isContract: call?.isContract === true }
+/** For so long a reload shows a receipt again, so that nobody pays twice. Afterwards the page shows only what the chain has. */
+const RECEIPT_SECONDS = 3_600n
 
-/** Whether a Safe gets these calls as one proposal. */
+const stageOf = ({ hash, isLast, order, call }: Sent, isKnown: boolean): Stage =>
+  order
+    ? { kind: 'ordered', order }
+    : { kind: 'sent', hash, isLast, isKnown, isContract: call?.isContract === true, isBatch: call?.isBatch === true }
+
+/** Whether a wallet that takes batches gets these calls as one. */
 export const fitsOneBatch = (calls: readonly Call[]): boolean =>
   calls.reduce((sum, call) => sum + size(dataOf(call)), 0) <= MAX_BATCH_BYTES &&
   calls.every(({ gas }) => gas === undefined)
 
-/** The calls of each request to the wallet. A Safe's owners sign an approval and its payment together. */
-function toSteps({ isSafeApp }: Wallet, calls: readonly Call[]): (readonly Call[])[] {
-  return isSafeApp && fitsOneBatch(calls) ? [calls] : calls.map(call => [call])
+/** The calls of each request to the wallet. */
+async function toSteps(suite: Suite, wallet: Wallet, account: Address, calls: readonly Call[]) {
+  const isBatch =
+    calls.length > 1 &&
+    fitsOneBatch(calls) &&
+    (wallet.isSafeApp || (await (await import('./batch.ts')).takesBatch(suite, wallet, account, calls)))
+  return isBatch ? [calls] : calls.map(call => [call])
 }
 
-/** Plans calls, freezes them, has them reviewed, has a wallet send each once, and finds them again after a reload. */
-export function useSending({ name, plan, warning, isSameRequest, changed, done }: SendingOptions) {
+const isApproval = ([first, second]: readonly Call[]): boolean => first?.functionName === 'approve' && !second
+
+function progressAt(steps: readonly (readonly Call[])[], n: number): Progress {
+  const count = (some: typeof steps) => some.filter(step => !isApproval(step)).length
+  return { done: count(steps.slice(0, n)), count: count(steps) }
+}
+
+/**
+ * Plans calls, freezes them, has them reviewed, has a wallet send each once, and finds them again after a reload.
+ * @param isInDialog a dialog keeps its result until somebody has opened it
+ */
+export function useSending(options: SendingOptions, isInDialog: () => boolean) {
+  const { name, plan, warning, isSameRequest, isRepeatable, hasMore, changed, done } = options
   const words = useMoneyWords()
   const { say } = words
   const suite = useSuite()
@@ -67,6 +92,9 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
   const [stage, setStage] = useState<Stage>({ kind: 'ready' })
   const [summary, setSummary] = useState<Summary>()
   const [problem, setProblem] = useState('')
+  const [progress, setProgress] = useState<Progress>()
+  /** Only the wallet that took a batch knows its ID. */
+  const sender = useRef<Wallet>(undefined)
   const isRunning = useRef(false)
   const isMounted = useRef(true)
   const logs = useRef<Log[]>([])
@@ -74,7 +102,7 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
   const seen = useRef(0)
   /** Only the last one that waits for a transaction goes on. */
   const turns = useRef(0)
-  const poll = (sent: Sent) => outcomeOf(suite, sent, getWalletState().connection?.wallet)
+  const poll = (sent: Sent) => outcomeOf(suite, sent, sender.current ?? getWalletState().connection?.wallet)
 
   /** Waits until it is mined, under whatever hash. @returns null if another transaction took its place, or the reader starts again */
   async function waitForReceipt(first: Sent): Promise<TransactionReceipt | null> {
@@ -112,6 +140,16 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     if (reason) setProblem(shown => (shown === say('send.failed') ? `${shown} ${reason}` : shown))
   }
 
+  /** Whether a receipt that the browser has led to is of an earlier errand, and no answer to this visit. */
+  async function isOfEarlierVisit(sent: Sent, { logs, blockNumber }: TransactionReceipt): Promise<boolean> {
+    if (isResult(sent) && (isRepeatable || isSameRequest?.(logs) === false)) return true
+    if (!isRepeatable && (!isResult(sent) || isInDialog())) return false
+    return Promise.all([suite.client.getBlock({ blockNumber }), suite.client.getBlock()]).then(
+      ([mined, newest]) => newest.timestamp - mined.timestamp > RECEIPT_SECONDS,
+      () => false, // a receipt too many harms less than a second payment
+    )
+  }
+
   /** Whether it succeeded; the result of the last step is shown. */
   async function follow(sent: Sent, isResumed = false): Promise<boolean> {
     const { isLast } = sent
@@ -121,10 +159,11 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     const receipt = await waitForReceipt(sent)
     if (!receipt) return false
     const isGood = receipt.status === 'success'
-    const isOutdated = isResult(sent) && isSameRequest?.(receipt.logs) === false
+    const isOutdated = isResumed && (await isOfEarlierVisit(sent, receipt))
     seen.current = Number(receipt.blockNumber)
     logs.current = isResumed ? receipt.logs : [...logs.current, ...receipt.logs]
     setProblem(isGood ? '' : say('send.failed'))
+    setProgress(isLast && isGood ? undefined : isGood ? sent.progress?.after : sent.progress?.before)
     if (!isGood) void addReason(sent, seen.current)
     if (isLast && isGood && !isOutdated) {
       const account = sent.result?.account ?? sent.summary?.account
@@ -169,12 +208,19 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
   }
 
   /** @returns whether the calls succeeded */
-  async function sendStep(wallet: Wallet, frozen: Summary, calls: readonly Call[], isLast: boolean): Promise<boolean> {
+  async function sendStep(
+    wallet: Wallet,
+    frozen: Summary,
+    calls: readonly Call[],
+    place: Pick<Sent, 'isLast' | 'progress'>,
+  ): Promise<boolean> {
     const { account } = frozen
     const [first, last] = [calls[0], calls.at(-1)]
     if (!first || !last) return false
     await requireAccepted(account, first)
-    const sent = { isLast, summary: frozen, call: await traceOf(suite, account, last, seen.current) }
+    const trace = await traceOf(suite, account, last, seen.current)
+    // A Safe App's batch has the hash of its proposal.
+    const sent = { ...place, summary: frozen, call: { ...trace, isBatch: calls.length > 1 && !wallet.isSafeApp } }
     if ((await connect(wallet)) !== account) throw new Impossible(say('send.other-account'))
     await switchTo(suite, wallet) // before each step: another page can have moved the wallet to its own chain
     // No wallet is asked once the confirmation has left the screen, or if another window was faster.
@@ -196,25 +242,38 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     throw error
   }
 
-  async function run(wallet: Wallet, typed: Typed): Promise<void> {
+  /** @returns the account, if its wallet has sent all */
+  async function run(wallet: Wallet, typed: Typed): Promise<Address | undefined> {
     const fields = [...document.querySelectorAll<HTMLInputElement>('input, textarea')].map(({ value }) => value)
     const [account, { describeCall }, { readDoubtfulAccounts }] = await Promise.all([
       connect(wallet),
       import('./describe.ts'),
       import('./unchecked.ts'),
     ])
-    if (!account) return setProblem(say('send.refused'))
+    if (!account) return void setProblem(say('send.refused'))
     const planned = await plan(account, typed, review.guard(wallet))
     // The bytes are fixed here. The review is decoded from them, and the wallet gets them.
     const calls = planned
       .filter(call => !(wallet.order && call.isOptional))
       .map(call => ({ ...call, data: dataOf(call) }))
-    const described = calls.map(async call => ({ ...(await describeCall(suite, call, words)), to: call.address }))
+    const described = calls.map(async call => ({
+      ...(await describeCall(suite, call, words)),
+      to: call.address,
+      functionName: call.functionName,
+    }))
     const frozen = { account, calls: await Promise.all(described) }
     const doubtful = await readDoubtfulAccounts(suite, fields, calls)
-    if (!isMounted.current) return
     const isPasskey = wallet.order !== undefined
-    await review.ask({ kind: 'calls', summary: frozen, warning: warning?.(account) ?? null, doubtful, isPasskey })
+    const all = isPasskey ? [calls] : await toSteps(suite, wallet, account, calls)
+    if (!isMounted.current) return
+    await review.ask({
+      kind: 'calls',
+      summary: frozen,
+      warning: warning?.(account) ?? null,
+      doubtful,
+      isPasskey,
+      confirmations: all.length,
+    })
     setSummary(frozen)
     if (resume()) return // another window was faster
     for (const check of new Set(calls.map(call => call.checkAgain))) await check?.().catch(sayNotSent)
@@ -224,7 +283,6 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
       remember(suite, name, sent)
       return void (await follow(sent))
     }
-    const all = toSteps(wallet, calls)
     const optional = all.filter((step, n) => n > 0 && step.every(call => call.isOptional))
     const steps = all.filter(step => !optional.includes(step))
     // Nobody should pay for an approval, or collect a Safe's signatures, for a payment that is refused already.
@@ -233,15 +291,17 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     if (refusal) throw new Refused(say('send.not-accepted'), refusal)
     for (const [n, step] of steps.entries()) {
       const isLast = n === steps.length - 1
+      const progress = { before: progressAt(steps, n), after: progressAt(steps, n + 1) }
       setStage({
         kind: 'asking',
         step: n + 1,
         steps: steps.length,
         isApproval: !isLast && step[0]?.functionName === 'approve',
       })
-      if (!(await sendStep(wallet, frozen, step, isLast))) return
+      if (!(await sendStep(wallet, frozen, step, { isLast, progress }))) return
     }
     for (const call of optional.flat()) await sendOptional(wallet, account, call)
+    return account
   }
 
   /** The result is shown already, and stays if this fails. */
@@ -275,11 +335,19 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     if (!typed) return
     isRunning.current = true
     logs.current = []
+    sender.current = wallet
     setAsked(wallet)
+    setProgress(undefined)
     setSummary(undefined)
     setStage(PREPARING)
     try {
-      await run(wallet, typed)
+      let account = await run(wallet, typed)
+      while (account && isMounted.current && (await hasMore?.(account, logs.current))) {
+        forget(suite, name)
+        setSummary(undefined)
+        setStage(PREPARING)
+        account = await run(wallet, typed)
+      }
     } catch (error) {
       if (!(error instanceof ReviewClosed)) setProblem(await explain(error))
       resume() // it may have been sent all the same
@@ -296,6 +364,7 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     turns.current++
     forget(suite, name)
     setProblem('')
+    setProgress(undefined)
     setStage({ kind: 'ready' })
     changed?.()
   }
@@ -316,5 +385,5 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     }
   }
 
-  return { stage, summary, problem, asked, review, start, reset, restart, markSeen }
+  return { stage, summary, problem, progress, asked, review, start, reset, restart, markSeen }
 }

@@ -458,7 +458,7 @@ export type NexusActions = {
       /** Pay it again */
       again?: boolean | undefined
     }>
-    /** A guardian stops it at once. A seat proposes it and votes yes, and a second one has to vote yes too. Only a guardian or the holder of a seat can do this. */
+    /** A guardian stops it at once. The first seat proposes it. The second votes for that stop, and carries it out. Only a guardian or the holder of a seat can do this. */
     pause: ActionMethod<{
       /** Part */
       part: 'pools' | 'facilities' | 'registry' | 'policies' | 'covers'

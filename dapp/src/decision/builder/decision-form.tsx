@@ -39,6 +39,7 @@ export function DecisionForm({ kind, action, instead, hasAssessment, children }:
       title={say(`nvm.${kind}`)}
       about={say(`nvm.${kind}.about`)}
       listHref="#/decision/new"
+      hrefOf={id => `#/decision/${id}`}
       instead={instead}
       read={async typed =>
         draftDecision(suite, await action(typed), typed('reason'), assessmentIn(typed('assessment')), isAgain(typed))

@@ -1,3 +1,4 @@
+import { NexusError } from '@nexus/kit/errors'
 import { isDiscussionUrl, withDiscussion, withTitle } from '@nexus/kit/published-text'
 import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import { refusalText } from '../../rail/propose/refusals.ts'
@@ -15,6 +16,8 @@ interface DraftFormProps<Draft> {
   about: string
   /** The list of actions. */
   listHref: string
+  /** The page of an earlier decision or proposal. */
+  hrefOf?(id: string): string
   /** Builds and simulates the proposal. Its `reason` begins with the title, and ends with the link to the discussion. @throws Impossible */
   read(typed: Typed): Promise<Draft>
   review(draft: Draft, edit: () => void): ReactNode
@@ -30,6 +33,7 @@ export function DraftForm<Draft>({
   title,
   about,
   listHref,
+  hrefOf,
   read,
   review,
   instead,
@@ -116,6 +120,11 @@ export function DraftForm<Draft>({
         {error !== null && (
           <div role="alert" className="warning">
             <p>{refusalText(words, error)}</p>
+            {hrefOf && error instanceof NexusError && error.code === 'repeated-payment' && (
+              <p>
+                <a href={hrefOf(`${error.details['repeats']}`)}>{say('refused.see-earlier')}</a>
+              </p>
+            )}
             {!(error instanceof Impossible) && (
               <details>
                 <summary>{say('builder.detail')}</summary>

@@ -60,6 +60,7 @@ export function Review({ draft, edit }: { draft: DecisionDraft; edit: () => void
       <Sending
         name={`decide.${draft.hash}`}
         only="wallets"
+        isRepeatable
         title={title}
         verb={say('confirm.verb')}
         preview={<Changes calls={calls} money={draft.money} effects={draft.effects} />}

@@ -25,7 +25,7 @@ export function payerText({ say }: Words, name: string): string {
 export function valueText(words: Words, { values }: Sentence, name: string): string {
   const { say, locale } = words
   const value = values[name] ?? ''
-  if (name === 'payer' || (name === 'to' && value === 'RailTimelock')) return payerText(words, value)
+  if (name === 'payer' || (name === 'to' && /^Rail(Timelock|Treasury)$/.test(value))) return payerText(words, value)
   const seconds = values[`${name}.seconds`]
   if (seconds) return exactDuration(locale, Number(seconds))
   if (/^\d{4}-[\d-]+T[\d:]+Z$/.test(value)) return formats.moment(locale, parseUtcSeconds(value))

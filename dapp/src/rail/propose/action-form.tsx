@@ -52,6 +52,7 @@ export function ActionForm({ rail, kind, action, instead, remedy, children }: Ac
       title={titles.say(`action.${kind}`)}
       about={say(chooseAbout(suite.manifest, kind))}
       listHref={`#/proposal/${rail.id}/new`}
+      hrefOf={id => `#/proposal/${rail.id}/${id}`}
       read={async typed => readDraft(suite, rail, await action(typed), typed('reason'), isAgain(typed))}
       review={(draft, edit) => <Confirmation rail={rail} draft={draft} edit={edit} />}
       instead={instead}

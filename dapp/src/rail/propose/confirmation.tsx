@@ -63,6 +63,7 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
       <Sending
         name={`propose.${rail.governor}.${proposalId}`}
         only="wallets"
+        isRepeatable
         title={title}
         verb={say('confirm.verb')}
         preview={<Changes calls={content.calls} money={money} effects={effects} />}

@@ -37,5 +37,6 @@ const TRANSLATED = [
 export function refusalText({ say }: ReturnType<typeof useProposeWords>, error: unknown): string {
   if (error instanceof Impossible) return error.message
   if (!(error instanceof NexusError) || error.exitCode === ExitCode.tryAgain) return say(failureKey(error))
+  if (error.code === 'pays-token' && error.details['isPayer']) return say('refused.pays-itself')
   return say(`refused.${TRANSLATED.find(code => code === error.code) ?? 'other'}`)
 }

@@ -9,25 +9,32 @@ const TIMEOUT_MS = 5_000
 const NO_ALLOWANCE = toFunctionSelector('ERC20InsufficientAllowance(address,uint256,uint256)')
 const TEXT_ERROR = toFunctionSelector('Error(string)')
 
+const toRequest = (call: Call) => ({ to: call.address, data: dataOf(call) })
+
 /**
  * Simulates calls that build on each other, such as an approval and its payment.
- * @returns null if all succeed, or if the endpoint has no `eth_simulateV1`
+ * @returns no results if the endpoint has no `eth_simulateV1`
  */
-export async function findRefusalAhead(
-  { base }: Suite,
-  from: Address,
-  planned: readonly Call[],
-): Promise<ContractRefusal | null> {
-  const calls = planned.map(call => ({ from, to: call.address, data: dataOf(call) }))
+export async function simulateAhead({ base }: Suite, from: Address, planned: readonly Call[]) {
+  const calls = planned.map(call => ({ from, ...toRequest(call) }))
   const simulate = () =>
     base.request({ method: 'eth_simulateV1', params: [{ blockStateCalls: [{ calls }] }, 'latest'] })
   const blocks = await withTimeout(simulate, { timeout: TIMEOUT_MS }).catch(() => null)
-  const results = blocks?.[0]?.calls ?? []
+  return blocks?.[0]?.calls ?? []
+}
+
+/** @returns null if all calls succeed in `simulateAhead` */
+export async function findRefusalAhead(
+  suite: Suite,
+  from: Address,
+  planned: readonly Call[],
+): Promise<ContractRefusal | null> {
+  const results = await simulateAhead(suite, from, planned)
   const failed = results.findIndex(({ status }) => status !== '0x1')
   const result = results[failed]
   const data: Hex = result?.error?.data ?? result?.returnData ?? '0x'
   // A failure without data may only be the simulation's own limit of gas.
-  return data === '0x' ? null : { data, call: calls[failed] }
+  return data === '0x' ? null : { data, call: planned.map(toRequest)[failed] }
 }
 
 /**

@@ -3,9 +3,10 @@
  * Amounts stand in a second text, `NAME.amounts`, which is left out if their token is unknown.
  */
 import type { Unit } from '@nexus/actions/asset'
-import { type Abi, decodeErrorResult } from 'viem'
+import { type Abi, decodeErrorResult, isHex } from 'viem'
 import { formatMessage, type Message } from '../../words/format-message.ts'
 import * as formats from '../../words/formats.ts'
+import { findRaceText } from './races.ts'
 import type { ContractRefusal } from './refused.ts'
 
 export interface DecodedError {
@@ -65,9 +66,14 @@ export async function writeReason(deps: ReasonDeps, refusal: ContractRefusal): P
     const text = `${Object.values(args)[0] ?? ''}`.replace(/\p{C}/gu, ' ').slice(0, MAX_QUOTE_LENGTH)
     return say('quoted', { text: isolate(text) })
   }
+  // A decision fails with the error of its call.
+  if (name === 'Nvm_CallFailed' && isHex(args['reason'])) return writeReason(deps, { data: args['reason'] })
   if (isLateVote(error)) return say('late-vote')
   const named = say('named', { name: isolate(name) })
-  if (!Object.hasOwn(texts, name)) return named
+  if (!Object.hasOwn(texts, name)) {
+    const shared = findRaceText(name)
+    return shared ? say(shared) : named
+  }
 
   const format = (keys: readonly string[], toText: (value: string) => string) =>
     Object.fromEntries(keys.flatMap(key => (/^\d+$/.test(`${args[key]}`) ? [[key, toText(`${args[key]}`)]] : [])))

@@ -58,3 +58,11 @@ export const mainCalls = (calls: readonly DecodedCall[]): DecodedCall[] =>
     .flatMap(call => (call.carries?.length ? call.carries : [call]))
     .filter(({ contract }) => contract !== 'EvidenceGuard' && contract !== 'EffectsGuard')
     .toSorted((a, b) => Number(changesSafeguard(b)) - Number(changesSafeguard(a)))
+
+/** Whether calls are several payments and nothing else, so that their total can stand for them. */
+export function isTable(calls: readonly DecodedCall[]): boolean {
+  const main = mainCalls(calls)
+  const isPayment = ({ contract, function: signature, value }: DecodedCall) =>
+    value === 0n && /^(Asset\.transfer|RailTreasury\.spend)\(/.test(`${contract?.split(':')[0]}.${signature}`)
+  return main.length > 1 && main.every(isPayment)
+}

@@ -13,7 +13,7 @@ import { readDecision, readWithdrawals } from '../decisions.ts'
 import { requireSeat, type SeatView } from '../seats.ts'
 import { safeTreasury } from '../treasury/safe.ts'
 import { againField, requireNotHeld } from '../treasury/twins.ts'
-import { describeAct } from './acts.ts'
+import { readAct } from './act-money.ts'
 import { nextStep } from './describe.ts'
 import { isOpenDecision } from './effects.ts'
 import { executionCall } from './execute.ts'
@@ -191,7 +191,7 @@ export const executeAction = defineAction({
           : refusal('would-revert', say('notReady'), details),
       )
     if (!input.again) await requireNotHeld(safeTreasury(chain), view)
-    const sentence = say('executeCall', { decision: view.id, act: describeAct(view.calls) })
+    const sentence = say('executeCall', { decision: view.id, act: await readAct(chain, view.calls) })
     return { calls: [actionCall(sentence, call)] }
   },
 })

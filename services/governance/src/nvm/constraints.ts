@@ -83,9 +83,9 @@ interface Timed extends Constraints {
   tally?: Partial<Record<'yes' | 'no' | 'veto', readonly number[]>>
 }
 
-/** With the dissent so far, as in the module. */
-function delayOf({ rule, tally }: Timed): number {
-  const dissents = (tally?.no?.length ?? 0) + (tally?.veto?.length ?? 0)
+/** A decision's own delay, with the dissent so far, as in the module. @param more dissents that are still to come */
+export function delayOf({ rule, tally }: Pick<Timed, 'rule' | 'tally'>, more = 0): number {
+  const dissents = (tally?.no?.length ?? 0) + (tally?.veto?.length ?? 0) + more
   return rule.delaySeconds + Math.min(dissents * rule.dissentSeconds, rule.mostDissentSeconds)
 }
 

@@ -7,7 +7,7 @@ import { assessmentIn, MISSING_ASSESSMENT } from '../assessment.ts'
 import { readMoney } from '../money.ts'
 import type { SeatView } from '../seats.ts'
 import { changeLines } from '../watch/lines.ts'
-import { withMoney } from './act-money.ts'
+import { describeTable, withMoney } from './act-money.ts'
 import { describeAct } from './acts.ts'
 import { executeAction, vetoAction, voteAction } from './ballot-actions.ts'
 import { readDecisionDescription } from './describe.ts'
@@ -46,10 +46,11 @@ async function findDecisionDuty(
 ): Promise<Duty | undefined> {
   const { id, proposal, next, readyAt } = decision
   const choice = choiceOf(decision, seat.seatId)
-  const named = { decision: id, act: describeAct(decision.calls) }
-  async function readHeadline(text: 'voteOn' | 'vetoOn' | 'executeOn') {
-    const money = await readItem(`the money in decision ${id}`, () => readMoney(chain, decision.calls))
-    return say(text, { act: withMoney(named.act, money ?? []) })
+  async function readTexts(text: 'voteOn' | 'vetoOn' | 'executeOn', task: 'voteTask' | 'vetoTask' | 'executeCall') {
+    const money = (await readItem(`the money in decision ${id}`, () => readMoney(chain, decision.calls))) ?? []
+    const table = describeTable(decision.calls, money)
+    const act = table ?? describeAct(decision.calls)
+    return { headline: say(text, { act: table ?? withMoney(act, money) }), task: say(task, { decision: id, act }) }
   }
   const facts = {
     page: `#/decision/${id}`,
@@ -59,28 +60,24 @@ async function findDecisionDuty(
   if (next.kind === 'vote') {
     if (choice !== undefined || !(await canAnswer(chain, decision, seat))) return undefined
     const ifSilent = say('voteSilent', { yes: next.yesNeeded })
-    const headline = await readHeadline('voteOn')
     return toDuty(vote, id, {
       ...facts,
-      headline,
-      task: say('voteTask', named),
+      ...(await readTexts('voteOn', 'voteTask')),
       ifSilent,
       consequence: ifSilent,
       deadline: next.endsAt,
     })
   }
   if (next.kind === 'execute' && (choice === 'yes' || next.vetoesToKill === null)) {
-    const task = say('executeCall', named)
-    const headline = await readHeadline('executeOn')
-    return toDuty(execute, id, { ...facts, headline, task, ifSilent: say('executeSilent'), deadline: next.endsAt })
+    const texts = await readTexts('executeOn', 'executeCall')
+    return toDuty(execute, id, { ...facts, ...texts, ifSilent: say('executeSilent'), deadline: next.endsAt })
   }
   if (next.vetoesToKill === null || choice === 'veto' || choice === 'recuse') return undefined
   if (!(await canAnswer(chain, decision, seat))) return undefined
   if (choice !== undefined && !(isAddressEqual(seat.owner, account) && (await canChangeVote(id)))) return undefined
   const deadline = readyAt ?? next.endsAt
   const ifSilent = say('vetoSilent', { at: { at: deadline }, vetoes: next.vetoesToKill })
-  const headline = await readHeadline('vetoOn')
-  return toDuty(veto, id, { ...facts, headline, task: say('vetoTask', named), ifSilent, deadline })
+  return toDuty(veto, id, { ...facts, ...(await readTexts('vetoOn', 'vetoTask')), ifSilent, deadline })
 }
 
 export async function findDecisionDuties(context: DutyContext, seat: SeatView, live: readonly LiveDecision[]) {

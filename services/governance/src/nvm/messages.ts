@@ -49,6 +49,7 @@ export const say = defineMessages('nvm', {
   repeatsPaid: 'Payments that {earlier} has made already: {count}. This would make them again.',
   paysToken:
     '{account} is the contract of a token, and no person’s account. Money that is paid to it is lost. Give the payee’s own account.',
+  paysItself: '{account} is the treasury that pays. Give the payee’s own account.',
   badDiscussion: 'The link to the discussion must begin with https:// and have no spaces.',
   openCall: 'Propose decision {decision} for seat {seat}: {act}.',
   openDone: 'It is proposed. The seats vote on it now.',
@@ -130,6 +131,7 @@ export const say = defineMessages('nvm', {
   'act.power': 'Change who holds a power',
   'act.seat': 'Give a seat to another institution',
   'act.money': 'Send money',
+  'act.table': 'Pay {amount} to {count} people',
   'act.other': 'Call {function} of {contract}',
   proposedDone: 'It is proposed, with your yes. The other seats find it among their duties.',
   done: 'Done.',
@@ -171,6 +173,8 @@ export const say = defineMessages('nvm', {
   hours: 'Hours',
   pauseWho: 'Only a guardian or the holder of a seat can do this.',
   pauseCall: 'Stop for {time}: {part}.',
+  stopWaits:
+    'Your seat has voted for the open stop {decision}. Ask the other seats to stop this too. Yes votes that it still needs: {yes}.',
   noPart: 'This network cannot stop this part: it is missing, or of an earlier release.',
   extendPause: 'Propose to extend the stop',
   extendPauseAbout:
@@ -296,7 +300,8 @@ export const say = defineMessages('nvm', {
   'part.policies': 'Covers that are measured once: sale and payment',
   'part.covers': 'Covers that are measured several times: sale and payment',
   pause: 'Stop this',
-  pauseAbout: 'A guardian stops it at once. A seat proposes it and votes yes, and a second one has to vote yes too.',
+  pauseAbout:
+    'A guardian stops it at once. The first seat proposes it. The second votes for that stop, and carries it out.',
   pauseNobody:
     'This account is neither a guardian nor a seat. Nothing was sent. Choose another account in your wallet.',
   'step.confirm': 'Extend an urgent suspension to 90 days',

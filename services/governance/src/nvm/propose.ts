@@ -20,7 +20,7 @@ import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
 import { asNvmReads, decodeCalls } from '../decode.ts'
 import { checkSafePayments } from '../treasury/safe.ts'
 import { againField } from '../treasury/twins.ts'
-import { describeAct } from './acts.ts'
+import { readAct } from './act-money.ts'
 import { parseJson, voteCall } from './ballot-actions.ts'
 import { signForSeat } from './holder.ts'
 import { say } from './messages.ts'
@@ -54,7 +54,7 @@ export async function planProposal(context: ActionContext, content: ProposalCont
   const rationale = encodeRationale(content, calls, await checkSafePayments(context, calls, content.again))
   const proposal: Proposal = { seatId, nonce, calls, ...rationale, citedAeps }
   const { id: decisionId } = decisionIdOf(moduleAt(chain), proposal, seatEpoch)
-  const act = describeAct(await decodeCalls(asNvmReads(chain), calls))
+  const act = await readAct(chain, await decodeCalls(asNvmReads(chain), calls))
   const signature = await signForSeat(seat, holder, openTypedData(moduleAt(chain), { decisionId, seatId, seatEpoch }))
   const sentence = say('openCall', { decision: decisionId, seat: seatId, act })
   const planned = [actionCall(sentence, openingCall(chain, proposal, signature))]

@@ -1,5 +1,5 @@
 /** The emergency stop: the parts that have one, its actions, and the duty that a stop which runs out gives the seats. */
-import { type ActionContext, actionCall, defineAction } from '@nexus/actions/action'
+import { type ActionContext, actionCall, defineAction, inOrder } from '@nexus/actions/action'
 import { type Duty, type DutyContext, type DutyKind, toDuty } from '@nexus/actions/duty'
 import { choiceField, numberField, reasonField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
@@ -11,7 +11,9 @@ import { type Address, encodeFunctionData } from 'viem'
 import { findBrake, findPauseCause, MAX_PAUSE_SECONDS, planBrake, toAdminCall } from '../brake.ts'
 import type { GovernedNetwork } from '../contracts.ts'
 import { readSeats } from '../seats.ts'
+import { voteAction } from './ballot-actions.ts'
 import { say } from './messages.ts'
+import { executeStopCall, findStopStep, type StopStep } from './open-stops.ts'
 import { seatsOf } from './own-seat.ts'
 import { defineProposal, planProposal } from './propose.ts'
 
@@ -54,6 +56,20 @@ const isAllowed = async ({ chain, account }: ActionContext, call: PlannedCall): 
 
 const fields = { part: choiceField(say('part'), parts), hours: numberField(say('hours'), 1, MAX_PAUSE_SECONDS / HOUR) }
 
+/** Votes for an open stop, and carries it out once it has its votes. @throws Refusal `already-voted` */
+async function planJoining(context: ActionContext, step: StopStep, reason: string) {
+  const { view, next, seconds } = step.stop
+  const { id: decisionId } = view
+  if (step.kind === 'wait')
+    throw refusal('already-voted', say('stopWaits', { decision: decisionId, yes: next.yesNeeded }), { decisionId })
+  const execution = executeStopCall(context.chain, step.stop)
+  const facts = { decisionId, effects: { decisionId, seconds } }
+  if (step.kind === 'execute') return { calls: [execution], ...facts }
+  const { calls, warnings } = await voteAction.plan(context, { decision: decisionId, choice: 'yes', reason })
+  const [voting, publishing] = [calls.filter(call => !call.isOptional), calls.filter(call => call.isOptional)]
+  return { calls: inOrder([...voting, ...(step.completes ? [execution] : []), ...publishing]), warnings, ...facts }
+}
+
 export const pauseAction = defineAction({
   name: 'nvm.pause',
   title: say('pause'),
@@ -70,6 +86,8 @@ export const pauseAction = defineAction({
     // The admin publishes its reason in the same transaction. A guardian can only pause.
     for (const call of name in brakes ? [await toAdminCall(chain, calls, reason), pause] : [pause])
       if (await isAllowed(context, call)) return { calls: [actionCall(sentence, call)] }
+    const step = await findStopStep(context, address)
+    if (step) return planJoining(context, step, reason)
     if (!chain.manifest.governance || seatsOf(await readSeats(chain), account).length === 0)
       throw refusal('no-seat', say('pauseNobody'))
     return planProposal(context, { calls, rationale: reason, votesYes: true })

@@ -3,9 +3,11 @@ import { requireCaughtUp } from '@nexus/actions/caught-up'
 import { refusal } from '@nexus/actions/message'
 import { RiskRefusal, riskField } from '@nexus/actions/risk'
 import { areCloseInTime, countRepeated, isHeldBy, listPayees, namePayments } from '@nexus/actions/twins'
+import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
 import { type Address, isAddressEqual, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
+import { functionCalled } from '../call-data.ts'
 import type { GovernedNetwork } from '../contracts.ts'
 import type { Warning } from '../effects/effect.ts'
 import { statementText } from '../effects/text.ts'
@@ -80,11 +82,13 @@ export async function readLateWarnings(openTreasury: () => Promise<Treasury>, id
   }
 }
 
-/** People paste a token's address in place of the payee's. @throws Refusal `pays-token` */
+/** People paste a token's or the treasury's address in place of the payee's. @throws Refusal `pays-token` */
 function requireNoTokenPayee({ manifest }: GovernedNetwork, calls: readonly Call[]): void {
   for (const call of calls)
     for (const account of listPayees([call]))
-      if ([call.to, ...Object.values(manifest.assets)].some(token => isAddressEqual(token, account)))
+      if (isAddressEqual(call.to, account) && functionCalled(railTreasuryAbi, call.data))
+        throw refusal('pays-token', say('paysItself', { account: { account } }), { account, isPayer: true })
+      else if ([call.to, ...Object.values(manifest.assets)].some(token => isAddressEqual(token, account)))
         throw refusal('pays-token', say('paysToken', { account: { account } }), { account })
 }
 

@@ -145,7 +145,11 @@ async function sentenceOf(
   const id = (name: string) => tokenIdText(arg<bigint>(name))
   const amount = async () => amountText(arg('assets'), (await readBudget(network, rail))?.asset ?? BASE_UNITS)
   const party = (account: Address) => (isAddressEqual(account, rail.timelock) ? 'the rail' : account)
-  const payee = () => (isAddressEqual(arg<Address>('to'), rail.timelock) ? 'RailTimelock' : arg('to'))
+  function payee(): string {
+    const to = arg<Address>('to')
+    if (isAddressEqual(to, rail.treasury)) return 'RailTreasury'
+    return isAddressEqual(to, rail.timelock) ? 'RailTimelock' : to
+  }
   const managerOf = async (pool: Hex) =>
     party(
       (await client.readContract({ ...coverPoolsOf(manifest), functionName: 'poolOf', args: [BigInt(pool)] })).manager,

@@ -5,7 +5,7 @@ import type { GovernedNetwork } from '../../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../../decode.ts'
 import { withCarried } from '../../effects/from-arguments.ts'
 import { readMoney } from '../../money.ts'
-import { withMoney } from '../../nvm/act-money.ts'
+import { describeTable, withMoney } from '../../nvm/act-money.ts'
 import { mainCalls } from '../../nvm/act-names.ts'
 import { describeAct } from '../../nvm/acts.ts'
 import { say as sayOfNvm } from '../../nvm/messages.ts'
@@ -91,5 +91,6 @@ export async function readSubject(network: GovernedNetwork, proposal: LoggedProp
 
 async function readCallsSubject(network: GovernedNetwork, proposal: LoggedProposal): Promise<Message> {
   const calls = await decodeWithRounds(network, proposal)
-  return withMoney(describeRailAct(calls), await readAllMoney(network, proposal.rail, calls))
+  const money = await readAllMoney(network, proposal.rail, calls)
+  return describeTable(calls, money) ?? withMoney(describeRailAct(calls), money)
 }
