@@ -84,6 +84,17 @@ describe('complaints on the web pages', () => {
     await backToLink()
   })
 
+  it('say that no cover has a mistyped number, and keep the words for the right one', async () => {
+    for (const mistyped of ['987654', '9'.repeat(78)]) {
+      await phone.goto(link.replace(/cover=\d+/, `cover=${mistyped}`))
+      await phone.getByRole('heading', { name: 'No cover has this number' }).waitFor()
+      await phone.getByRole('link', { name: 'Correct the number' }).click()
+      await phone.getByLabel('Number of your cover').waitFor()
+      expect(await phone.getByLabel('What happened?').inputValue()).to.equal(WORDS)
+    }
+    await backToLink()
+  })
+
   it('ask for no more than a complaint can win', async () => {
     await phone.getByRole('link', { name: 'Change it' }).click()
     const amount = phone.getByLabel('How much should you still get?')
@@ -167,7 +178,11 @@ describe('complaints on the web pages', () => {
     await office.getByText('760 nxUSD is ready and not sent yet').waitFor()
     expect([await balance(), await office.getByText(/was sent/).count()]).to.deep.equal([before, 0])
     await press(office, 'Continue with Test Wallet')
-    await office.getByText('The money was sent').waitFor()
+    await office.getByText('750 nxUSD was sent to the person who complained. The deposit of 10 nxUSD was').waitFor()
+    const history = (await office.locator('.timeline > li > strong').allInnerTexts()).join('\n')
+    expect(history)
+      .to.match(/paid 750\snxUSD/)
+      .and.to.match(/The deposit of 10\snxUSD went back/)
     expect((await balance()) - before).to.equal(760_000_000n)
   })
 

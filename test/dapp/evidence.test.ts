@@ -122,13 +122,19 @@ describe('measurements and operators on the web pages', () => {
   it('list what each operator signed, and what it refused to sign', async () => {
     const { feed, from, to } = session.run.outcome.aeps[0] as { feed: string; from: string; to: string }
     const [begins, ends] = [from, to].map(time => Date.parse(time) / 1_000)
-    session.run.packs.set(
-      'refusals',
-      Buffer.from(JSON.stringify({ refusals: [{ feedId: feed, from: begins, to: ends, value: '179' }] })),
-    )
+    const refusal = (value: string, check: string) => ({
+      feedId: feed,
+      from: begins,
+      to: ends,
+      value,
+      differences: [{ check }],
+    })
+    const refusals = [refusal('179', 'value'), refusal('179', 'value'), refusal('174', 'sequence')]
+    session.run.packs.set('refusals', Buffer.from(JSON.stringify({ refusals })))
     await open('/operators')
     await page.getByText('17.9 mm').waitFor()
     await page.getByText('for 1 January – 31 December 2012, refused by 1').waitFor()
+    expect(await page.getByText('refused by').count(), 'the true value had only a used sequence number').to.equal(1)
     session.run.packs.delete('refusals')
     await page.getByText('5 of 7 must sign.').waitFor()
     const [named = ''] = rain().signers

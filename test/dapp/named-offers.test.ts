@@ -79,5 +79,17 @@ describe('an offer with a name and a place', () => {
     const card = page.locator(`.card:has(a[href="#/cover/${coverId}"])`)
     await card.getByRole('link', { name: '<b>Long rains</b>, Kisumu, Kenya' }).waitFor()
     expect(await card.locator('.stats strong').allTextContents()).to.deep.equal(['200\u00a0nxUSD', '100\u00a0nxUSD'])
+
+    await page.goto(`${run.url}/#/cover/${coverId}`)
+    await page.getByText(/Refund for all holders\s*100\snxUSD/).waitFor()
+  })
+
+  it('has its name in a complaint that is not filed yet', async () => {
+    await page.goto(`${run.url}/#/complaint/new?cover=${BigInt(coverIdOf(poolId, 0))}&why=nothing&amount=5`)
+    await page.getByLabel('What happened?').fill('No money came')
+    await page.getByRole('button', { name: 'Continue', exact: true }).click()
+    await page.getByRole('link', { name: '<b>Long rains</b>, Kisumu, Kenya' }).waitFor()
+    await page.goto(page.url().replace(/cover=\d+/, `cover=${BigInt(coverIdOf(poolId, 1))}`))
+    await page.getByRole('heading', { name: 'No cover has this number' }).waitFor()
   })
 })

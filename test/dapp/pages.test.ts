@@ -247,6 +247,8 @@ describe('the web pages', () => {
       await open(`/payout/0x${'12'.repeat(32)}`)
       await page.getByRole('alert').waitFor()
       expect(await textOf('.problem')).to.contain('There is no payout with this code')
+      await page.goto(`${run.url}/#/claim/zzz`)
+      await page.getByText('There is nothing under this address. Check the link.').waitFor()
     })
   })
 })

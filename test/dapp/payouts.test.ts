@@ -65,6 +65,18 @@ describe('the page of a payout', () => {
       await open(`account/${session.run.outcome.policies[0]?.holder}`)
       await page.locator('.stats dd', { hasText: '142,000' }).getByRole('link').click()
       expect(await textOf('.payout h1')).to.match(/^142,000 nxUSD sent for account \S+ on 4 January 2013$/)
+      const part = await textOf('.own-part')
+      const [own = 0, all = 0, total = 0, result] = [...part.matchAll(/([\d,.]+) nxUSD/g)].map(([, digits = '']) =>
+        Number(digits.replaceAll(',', '')),
+      )
+      expect([(total * own) / all, result]).to.deep.equal([142_000, 142_000])
+      expect(part).not.to.include('differs')
+      const rule = await textOf('.measured > h2 + p')
+      expect(rule).to.match(/^The cover pays below 60 mm\. At [\d.]+ mm or less, it pays 100%\./)
+      const [from = 0, to = 0] = (/From ([\d.]+) mm to ([\d.]+) mm, .* 100% to 0%/.exec(rule) ?? [])
+        .slice(1)
+        .map(Number)
+      expect((own * (to - 17.4)) / (to - from)).to.be.closeTo(142_000, 0.01)
     })
 
     it('marks a payment that is one unit too high', async () => {

@@ -9,6 +9,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { DAY } from '@nexus/kit/time'
 import { createOffers } from '@nexus/lib/actions/create-offers'
 import { getCover } from '@nexus/lib/actions/get-cover'
+import { getPool } from '@nexus/lib/actions/get-pool'
 import { openFacility } from '@nexus/lib/actions/open-facility'
 import { openPool } from '@nexus/lib/actions/open-pool'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -192,8 +193,16 @@ describe('the pages of pools and their covers', () => {
     await press('Show it with Test Wallet')
     // 50,000.5 deposited, 5 of a cancelled cover, 100 of the price of the other, which paid 2,000; rounded down
     await says('48,105.50 nxUSD is ready')
+    await says(/Result of the season\s*.?-3\.79%/)
+    await says(/Left to collect\s*48,105\.50\snxUSD/)
+    expect(await page.getByText('Return and risk').count()).to.equal(0)
+    const before = await place.balanceOf(depositor.address)
     await press('Continue with Test Wallet')
     await says('48,105.50 nxUSD arrived in your account.')
+    await says('Depositors have collected 48,105.50 nxUSD')
+    const { outlook } = await getPool(pools.rpc.client, { manifest: pools.manifest, poolId: pool.poolId })
+    expect(outlook?.capital?.collectedAssets).to.equal((await place.balanceOf(depositor.address)) - before)
+    expect(Number(outlook?.capital?.leftAssets), 'what rounding leaves').to.be.within(0, 2)
   })
 
   it('add up open covers for the warning about bonds without reading an offer, unless the contract keeps no total', async () => {

@@ -30,6 +30,14 @@ describe('the rain of a season beside other years', () => {
     expect(new Set(ends.map(([at]) => at))).to.deep.equal(new Set([seconds('2015-05-31')]))
   })
 
+  it('counts all 40 other years of a long history', () => {
+    const days = Array.from({ length: 41 }, (_, n) => [1, 2, 3].map(day => `${1975 + n}-03-0${day},${n < 7 ? 1 : 9}`))
+    const long = parse(Buffer.from(['date,mm', ...days.flat()].join('\n')), { date: 'date', value: 'mm', unit: 'mm' })
+    const march = between('2015-03-01', '2015-03-04')
+    const found = seasonsOf({ ...given, dataset: long, season: march, measured: march, formula: paysBelow(100) })
+    expect([found?.others.length, found?.paid]).to.deep.equal([40, 7])
+  })
+
   it('counts the years whose rest would make the cover pay after this start, exactly at the trigger', () => {
     const measured = between('2015-03-01', '2015-04-21')
     const totals = years.map(year => rain('2015-03-01', '2015-04-21') + rain(`${year}-04-21`, `${year}-06-01`))

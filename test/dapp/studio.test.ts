@@ -94,6 +94,14 @@ describe('the studio', () => {
       expect(await amounts()).to.deep.equal(expected)
     })
 
+  it('says why the expected loss is not the mean of the past seasons', async () => {
+    const design = { name: 'Rain', season: '03-01..05-31', pays: 'trigger 400.5 mm, exit 101 mm', limit: '200 nxUSD' }
+    const { expectedLoss: mean } = await priceCover({ design, history: csv })
+    const text = `${await page.locator('.loss-basis').textContent()}`
+    expect(Number(/paid ([\d.]+)/.exec(text)?.[1])).to.be.closeTo(Number(mean.amount), 0.011)
+    expect(text).to.include('simulated')
+  })
+
   it('saves a workbook with the typed trigger and the shown premium', async () => {
     const [download] = await Promise.all([page.waitForEvent('download'), button('Save as an Excel workbook').click()])
     const { values, figure } = openWorkbook(await readFile(await download.path()))

@@ -1,7 +1,17 @@
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
+import { roundedTextOf } from '../../dapp/src/supervision/figures.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { type Session, startDemoSession } from './support/session.ts'
+
+describe('an amount in the supervisor’s headline', () => {
+  it('has the usual decimals of money', () => {
+    const texts = ['200600.126543', '200600', '0.000012'].map(value =>
+      roundedTextOf({ locale: 'en' }, { value, unit: 'nxUSD' }),
+    )
+    expect(texts).to.deep.equal(['200,600.13', '200,600', '0.000012'].map(number => `${number}\u00a0nxUSD`))
+  })
+})
 
 describe('the page for supervisors', () => {
   let session: Session

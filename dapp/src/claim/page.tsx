@@ -1,7 +1,8 @@
-import { claimText, readClaim } from '@nexus/cover/terms/distribution/list'
+import { type Claim, claimText, readClaim } from '@nexus/cover/terms/distribution/list'
 import { useState } from 'react'
 import { isAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { NotFoundPage } from '../help/not-found.tsx'
 import { hasWrongChecksum } from '../ui/checksum.ts'
 import { Lookup } from '../ui/form.tsx'
 import { Headline } from '../ui/headline.tsx'
@@ -17,8 +18,21 @@ import { useMoneyWords } from '../words/money/texts.ts'
 import { householdsIn, Pay, payName } from './pay.tsx'
 import { allClaims, type ClaimFile, claimFor, readClaimFile, readShare } from './read.ts'
 
+/** Null for a link that is mistyped or cut off. */
+function claimInLink(code: string): Claim | null {
+  try {
+    return readClaim(JSON.parse(fromLink(code)))
+  } catch {
+    return null // each of the three steps only reads the link's text
+  }
+}
+
 /** The share of one household, or the place to open a list. */
-export const ClaimPage = ({ code }: { code: string }) => (code ? <SharePage code={code} /> : <OpenList />)
+export function ClaimPage({ code }: { code: string }) {
+  if (!code) return <OpenList />
+  const claim = claimInLink(code)
+  return claim ? <SharePage code={code} claim={claim} /> : <NotFoundPage />
+}
 
 /** Opens a list of households, and finds the one that is meant. */
 function OpenList() {
@@ -67,16 +81,12 @@ function Households({ file }: { file: ClaimFile }) {
   )
 }
 
-function SharePage({ code }: { code: string }) {
+function SharePage({ code, claim }: { code: string; claim: Claim }) {
   const { say, locale } = useMoneyWords()
   const suite = useSuite()
-  async function read() {
-    const claim = readClaim(JSON.parse(fromLink(code)))
-    return { claim, ...(await readShare(suite, claim)) }
-  }
-  const { data, again, pending } = useLive(`claim ${code}`, read)
+  const { data, again, pending } = useLive(`claim ${code}`, () => readShare(suite, claim))
   if (!data) return pending
-  const { claim, account, asset, dueAssets, paidAssets, isOver, claimsEndAt } = data
+  const { account, asset, dueAssets, paidAssets, isOver, claimsEndAt } = data
   const [title, lead] =
     dueAssets > 0n
       ? [formats.about(locale, dueAssets, asset), say('claim.waits')]

@@ -2,7 +2,7 @@ import { type Asset, assetAt, baseUnitsText } from '@nexus/actions/asset'
 import type { FieldTexts } from '@nexus/actions/fields'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { findSold } from '@nexus/cover/legacy/sold'
-import { poolIdOf, tokenIdText, viewOfferPool } from '@nexus/cover/onchain/pools/read'
+import { coverIdsOf, isCoverId, poolIdOf, tokenIdText, viewOfferPool } from '@nexus/cover/onchain/pools/read'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { subjectKinds } from '@nexus/governance/grievance/case'
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
@@ -10,8 +10,9 @@ import { sellerOf } from '@nexus/governance/grievance/seller'
 import { deskTerms } from '@nexus/governance/grievance/terms'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { isNexusError } from '@nexus/lib/errors'
 import { readEvents } from '@nexus/runtime/events/read'
-import { type Address, type Hex, toHex } from 'viem'
+import { type Address, type Hex, maxUint256, toHex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isList } from '../cover/is-list.ts'
 import type { Draft } from './draft.ts'
@@ -47,13 +48,18 @@ export interface Parties {
 export async function readParties(suite: Suite, cover: string): Promise<Parties> {
   const { client } = suite
   const policyId = BigInt(cover)
+  const noCover = inputError('no-such-policy', `there is no cover ${cover}`)
+  if (policyId > maxUint256) throw noCover
   const sold = await findSold(suite, policyId)
-  if (!sold && suite.manifest.contracts?.['CoverPools']) {
+  if (!sold && suite.manifest.contracts?.['CoverPools'] && isCoverId(policyId)) {
     // many people hold such a cover; its pool answers for it
-    const { manager } = await viewOfferPool(suite, poolIdOf(tokenIdText(policyId)))
-    return { holder: null, isShared: false, seller: manager }
+    const coverId = tokenIdText(policyId)
+    const pool = await viewOfferPool(suite, poolIdOf(coverId)).catch(error => {
+      throw isNexusError(error, 'no-such-pool') ? noCover : error
+    })
+    if (coverIdsOf(pool).includes(coverId)) return { holder: null, isShared: false, seller: pool.manager }
   }
-  if (!sold) throw inputError('no-such-policy', `there is no cover ${cover}`)
+  if (!sold) throw noCover
   const book = { address: sold.book, abi: coverBookAbi } as const
   const [holder, seller] = await Promise.all([
     client.readContract({ ...book, functionName: 'ownerOf', args: [policyId] }).catch(() => null),

@@ -69,7 +69,7 @@ function Complaint({ complaint, given, changed }: ComplaintProps) {
         </p>
       </Card>
       <Panel complaint={complaint} />
-      <History entries={caseHistory(view, asset)} />
+      <History entries={caseHistory(view, asset, complaint.money?.transfers ?? [])} />
     </>
   )
   const share = <Share title={`${name}: ${title}`} url={urlOf(complaintLink(caseId, {}))} /> // without the words

@@ -1,6 +1,7 @@
 import { type Asset, assetAt } from '@nexus/actions/asset'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { type CaseView, caseTerms, viewCase } from '@nexus/governance/grievance/case'
+import { type CaseMoney, readCaseMoney } from '@nexus/governance/grievance/case-money'
 import { type Progress, progressOf } from '@nexus/governance/grievance/next'
 import { type Payments, paymentsTo } from '@nexus/governance/grievance/payments'
 import { type CaseProgress, readCaseProgress } from '@nexus/governance/grievance/progress'
@@ -22,6 +23,8 @@ export interface Complaint {
   awardedAssets: bigint
   /** Payments that complaints still owe the complainant; null until the complaint is closed. */
   payments: Payments | null
+  /** Where the money of this complaint is; null until it is closed. */
+  money: CaseMoney | null
   claimHash: Hex
   /** Null without an answer. */
   answerHash: Hex | null
@@ -40,6 +43,7 @@ export async function readComplaint(suite: Suite, id: string): Promise<Complaint
   const isClosed = view.state === 'closed'
   const { ruling, awardedAssets } = findAward(view)
   const last = (event: string) => view.timeline.findLast(one => one.event === event)?.args ?? {}
+  const payments = isClosed ? await paymentsTo(suite, view.complainant) : null
   return {
     view,
     ruling,
@@ -47,7 +51,8 @@ export async function readComplaint(suite: Suite, id: string): Promise<Complaint
     appealAssets: appealBondAssets,
     progress: isClosed ? { isLate: false, isReady: false } : await progressOf(suite, view),
     asset: await assetAt(suite, asset),
-    payments: isClosed ? await paymentsTo(suite, view.complainant) : null,
+    payments,
+    money: payments && (await readCaseMoney(suite, view, payments)),
     claimHash: last('CaseClaim')['claimHash'] as Hex, // every complaint has one
     answerHash: (last('CaseAnswered')['answerHash'] ?? null) as Hex | null,
   }

@@ -13,6 +13,25 @@ export function rulingText({ say, locale }: ComplaintWords, { ruling, awardedAss
   ].join(' ')
 }
 
+/** What a closed complaint has paid, and what is still due until when. Nothing is said to be sent before it was. */
+function listMoneyTexts({ say, locale }: ComplaintWords, { money, asset }: Complaint): string[] {
+  if (!money) return []
+  const { sentAssets, readyAssets, lapsedAssets, unpaid, deposit } = money
+  const of = (assets: bigint) => ({ amount: formats.amount(locale, assets, asset) })
+  const texts = [
+    sentAssets > 0n && say('money.sent', of(sentAssets)),
+    readyAssets > 0n && say('money.ready', of(readyAssets)),
+    unpaid &&
+      say(unpaid.reason === 'missed' ? 'money.missed' : 'money.due', {
+        ...of(unpaid.assets),
+        time: formats.moment(locale, unpaid.until),
+      }),
+    lapsedAssets > 0n && say('money.lapsed', of(lapsedAssets)),
+    deposit && say(`deposit.${deposit.state}`, of(deposit.assets)),
+  ]
+  return texts.flatMap(text => text || [])
+}
+
 /** Where a complaint stands, and who has to act until when. */
 export function standing(words: ComplaintWords, complaint: Complaint): { title: string; lead: string } {
   const { say, locale } = words
@@ -22,7 +41,8 @@ export function standing(words: ComplaintWords, complaint: Complaint): { title: 
   if (state === 'closed' || state === 'none') {
     const amount = formats.amount(locale, awardedAssets, asset)
     const title = say(`case.${outcome === 'none' ? 'unheard' : outcome}`, { amount, ruling })
-    return { title, lead: say(outcome === 'unheard' ? 'case.unheard-text' : 'case.over') }
+    const end = say(outcome === 'unheard' ? 'case.unheard-text' : 'case.over')
+    return { title, lead: [end, ...listMoneyTexts(words, complaint)].join(' ') }
   }
   const title = say(`case.${state}`, { ruling })
   if (progress.isLate || progress.isReady)

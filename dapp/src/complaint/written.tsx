@@ -1,3 +1,4 @@
+import { isNexusError } from '@nexus/lib/errors'
 import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Copy } from '../ui/copy.tsx'
@@ -7,6 +8,7 @@ import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
+import { CoverLink } from './cover-link.tsx'
 import { complaintLink, type Draft, linkOf, urlOf } from './draft.ts'
 import { type Desk, findComplaints, readParties } from './file.ts'
 import { FileIt } from './file-it.tsx'
@@ -34,6 +36,16 @@ export function Written({ draft, desk }: WrittenProps) {
   const parties = useRead(`parties of ${cover}`, () => readParties(suite, cover))
   const change = <a href={`${linkOf(draft)}&edit=1`}>{say('draft.change')}</a>
   if (error) return pending
+  if (isNexusError(parties.error, 'no-such-policy'))
+    return (
+      <section className="problem" role="alert">
+        <h1>{say('draft.no-cover')}</h1>
+        <p>{say('new.find-cover')}</p>
+        <a className="button main" href={linkOf({ ...draft, cover: '' })}>
+          {say('draft.other-cover')}
+        </a>
+      </section>
+    )
   if (parties.error)
     return (
       <>
@@ -54,12 +66,7 @@ export function Written({ draft, desk }: WrittenProps) {
       <Facts
         rows={[
           [say('case.asks'), amount],
-          [
-            say('case.about'),
-            <a key="cover" href={`#/cover/${cover}`}>
-              {say('case.about-cover', { cover: formats.short(cover) })}
-            </a>,
-          ],
+          [say('case.about'), <CoverLink key="cover" id={BigInt(cover)} />],
         ]}
       />
       <p>{change}</p>

@@ -57,11 +57,12 @@ function ObjectionFields({ feed, signed }: { feed: FeedSpec; signed: bigint }) {
 }
 
 /** Disputes a measurement for a bond, while it is not final. An operator can also hold its whole committee. */
-export function Dispute({ evidence: { feed, anchor }, report: { view, pack }, changed }: ReportProps) {
+export function Dispute({ evidence: { feed, anchor }, report: { view, pack, objection }, changed }: ReportProps) {
   const { say, locale } = useEvidenceWords()
   const account = useOwnAccount()
   const { aepId, cost, canBeDisputed, state } = view
   const isOperator = account !== null && pack.committee.some(operator => isAddressEqual(operator, account))
+  const isOwn = !!account && !!objection?.account && isAddressEqual(objection.account, account)
   return (
     <>
       <ActionButton
@@ -71,7 +72,17 @@ export function Dispute({ evidence: { feed, anchor }, report: { view, pack }, ch
         changed={changed}
         isOffered={canBeDisputed && cost !== null}
       >
-        {cost && <p>{say('object.cost', { amount: formats.amount(locale, cost.bondAssets, cost.asset) })}</p>}
+        {state === 'disputed' && !isOwn && (
+          <p role="status">
+            {/* The dispute is on this page, behind the dialog. */}
+            <a href={`#/evidence/${aepId}`} onClick={event => event.currentTarget.closest('dialog')?.close()}>
+              {say('object.already')}
+            </a>
+          </p>
+        )}
+        {cost && canBeDisputed && (
+          <p>{say('object.cost', { amount: formats.amount(locale, cost.bondAssets, cost.asset) })}</p>
+        )}
       </ActionButton>
       {isOperator && (
         <ActionButton

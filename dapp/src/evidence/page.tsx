@@ -10,6 +10,7 @@ import { Answer } from '../ui/headline.tsx'
 import { Card, Split } from '../ui/layout.tsx'
 import { Facts, Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
+import { Loading } from '../ui/loading.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { EvidenceChecks, usePack } from './checks.tsx'
@@ -31,6 +32,9 @@ import { useEvidenceWords } from './words.ts'
 
 /** Few packs are verdicts, and reading runs takes much code. */
 const Verdict = lazy(async () => ({ default: (await import('./verdict.tsx')).Verdict }))
+
+/** Few packs cost a bond. */
+const Slashing = lazy(async () => ({ default: (await import('../staking/slashing.tsx')).Slashing }))
 
 /**
  * Everything about one measurement: its value, who signed it, who objects, who rules, and the means to check it. It is drawn once the
@@ -68,6 +72,8 @@ function Measurement({ evidence, reporting, again }: MeasurementProps) {
   const [value, name] = evidence.isVerdict
     ? [say('verdict.title'), formats.period(locale, anchor.from, anchor.to)]
     : [readingValue(words, feed, anchor.value), feed ? indexName(words, feed) : say('feed.unknown')]
+  const bond = report?.stakes?.signerBond
+  const lost = bond && report.slashed.length > 0 && { ...bond, assets: bond.assets * BigInt(report.slashed.length) }
   const actions = (
     <>
       {report?.needsCommittee && manifest.governance && (
@@ -88,7 +94,8 @@ function Measurement({ evidence, reporting, again }: MeasurementProps) {
           : say(`state.${standing === 'none' || standing === 'anchored' ? 'open' : standing}`, {
               time: formats.moment(locale, finalAt),
             })}{' '}
-        {(anchor.flags & ReportFlag.provisional) !== 0 && say('provisional')}
+        {lost && `${say('state.slashed', { amount: formats.amount(locale, lost.assets, lost.asset) })} `}
+        {state !== 'void' && (anchor.flags & ReportFlag.provisional) !== 0 && say('provisional')}
       </p>
       <Split
         aside={
@@ -98,6 +105,13 @@ function Measurement({ evidence, reporting, again }: MeasurementProps) {
           </>
         }
       >
+        {report?.slashingReport && (
+          <Card title={say('slashed.title')}>
+            <Suspense fallback={<Loading />}>
+              <Slashing slashing={report.slashingReport} now={report.now} changed={changed} />
+            </Suspense>
+          </Card>
+        )}
         {report && <Sides evidence={evidence} report={report} />}
         {report?.stakes && <Stakes report={report} stakes={report.stakes} />}
         {!feed && manifest.payoutRuns && (

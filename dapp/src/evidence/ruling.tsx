@@ -7,7 +7,6 @@ import { Landmark } from 'lucide'
 import { lazy, Suspense } from 'react'
 import { ActionButton } from '../actions/action-form.tsx'
 import { useSay } from '../actions/say.ts'
-import { useSuite } from '../chain/suite.tsx'
 import { Card } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Row, Rows } from '../ui/row.tsx'
@@ -38,7 +37,9 @@ function useStandingText(report: Report): string {
     finding && say(`finding.${finding.state}`, { time: formats.moment(locale, finding.executableAt) }),
     hearing?.holdWarning && render(disputeSay('holdUsed')),
     standing.hasTimedOut && say('ruling.timed-out'),
-    isAtFault && say(slashed.length > 0 ? 'ruling.slashed' : 'ruling.at-fault'),
+    isAtFault &&
+      say(slashed.length > 0 ? 'ruling.slashed' : report.canBeAccused ? 'ruling.at-fault' : 'ruling.no-bond'),
+    standing.isOpen && view.decidedBy === 'panel' && report.lacksArbiters && say('ruling.no-arbiters'),
     !isAtFault && report.isSuspect && report.isLiable && !finding && say('ruling.suspect'),
     needsCommittee && say('ruling.closed'),
   ]
@@ -49,17 +50,12 @@ function useStandingText(report: Report): string {
 export function Ruling({ evidence, report, changed }: ReportProps) {
   const { say, locale } = useEvidenceWords()
   const render = useSay()
-  const { manifest } = useSuite()
   const account = useOwnAccount()
   const ruler = useLive(`rules ${account}`, async suite => account !== null && isRuler(suite, account, report.now))
   const text = useStandingText(report)
-  const { view, standing, decisions, stakes, isAtFault, slashed, canBeCollected } = report
+  const { view, standing, decisions, stakes, canBeAccused, canBeCollected, canBeHeard } = report
   const { aepId, hearing, holdAssets, cost } = view
   const given = { aepId }
-  const canBeHeard =
-    manifest.contracts?.['EvidenceHearings'] !== undefined &&
-    (report.isLiable || view.decidedBy === 'panel') &&
-    (!hearing || hearing.state === 'undecided' || hearing.finding?.wasOverruledWithAll === true)
   if (!stakes && !canBeHeard && !report.isSuspect) return null
   const awaitsRuler = standing.isOpen || hearing?.finding?.state === 'waiting'
   return (
@@ -91,7 +87,7 @@ export function Ruling({ evidence, report, changed }: ReportProps) {
               action={accuse}
               given={{ reading: aepId, proof: '' }}
               changed={changed}
-              isOffered={isAtFault && stakes.signerBond !== null && slashed.length === 0}
+              isOffered={canBeAccused}
             />
             <ActionButton action={collect} given={given} changed={changed} isOffered={canBeCollected} />
             <ActionButton action={hold} given={given} changed={changed} isOffered={holdAssets !== null && !ruler.data}>

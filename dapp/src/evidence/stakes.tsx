@@ -29,11 +29,16 @@ export function Stakes({ report, stakes }: { report: Report; stakes: StakesView 
   const largest = covers.toSorted((a, b) => Number(b.soldAssets - a.soldAssets)).slice(0, MAX_LISTED)
   const isLost = slashed.length > 0
   const count = isLost ? slashed.length : pack.signers.length
+  const isHeard = view.hearing?.state === 'drawing' || view.hearing?.state === 'sitting'
+  const isOver = view.state !== 'disputed' && !isHeard && !slashing && !report.canBeAccused
+  const outcome = view.bondOutcome?.kind ?? 'open'
+  // The contract forgets the disputer once it has paid the bond out.
+  const bondState = outcome === 'returned' && view.disputer === null ? 'sent' : outcome
   return (
-    <Card title={say('stakes.title')}>
+    <Card title={say(isOver ? 'stakes.past-title' : 'stakes.title')}>
       <Stats
         items={[
-          {
+          (!isOver || covers.length > 0) && {
             label: say('stakes.insured'),
             value: sums.join(' + ') || formats.number(locale, '0'),
             hint: say('stakes.covers', { count: covers.length }),
@@ -48,7 +53,7 @@ export function Stakes({ report, stakes }: { report: Report; stakes: StakesView 
             view.cost && {
               label: say('stakes.disputer'),
               value: money(disputerAssets, view.cost.asset),
-              hint: say(`stakes.bond-${view.bondOutcome?.kind ?? 'open'}`),
+              hint: say(`stakes.bond-${bondState}`),
             },
         ]}
       />

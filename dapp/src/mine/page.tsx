@@ -1,8 +1,10 @@
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { hasSystem } from '@nexus/chain/systems'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { OwnRails } from '../rail/own.tsx'
 import { OwnRounds } from '../round/own.tsx'
+import { Slashings } from '../staking/funds.tsx'
 import { OwnStake } from '../staking/own.tsx'
 import { Card, Page } from '../ui/layout.tsx'
 import { Who } from '../ui/who.tsx'
@@ -79,6 +81,7 @@ function Sections({ account }: { account: Address }) {
       <Duties account={account} invitation={hasSystem(manifest, 'covers') && <Invitation />} />
       {manifest.governance && <OwnSeat account={account} />}
       {hasSystem(manifest, 'oracle') && <OwnStake account={account} />}
+      {hasSystem(manifest, 'oracle') && hasEvidenceBonds(manifest) && <Slashings account={account} />}
       {hasSystem(manifest, 'rails') && (
         <>
           <OwnRails account={account} />

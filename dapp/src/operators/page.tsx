@@ -79,9 +79,9 @@ export function OperatorsPage() {
           </>
         )}
       </Card>
+      {figures && <Slashings lost={figures.slashedAssets} />}
       <BeyondBonds />
       {figures && <Accuse changed={again} />}
-      {figures && <Slashings lost={figures.slashedAssets} />}
       {feedFees && <Budgets />}
       <ControlCard />
       <Refusals />

@@ -20,21 +20,27 @@ interface Refused {
   from: number
   to: number
   value: string
+  /** What each failed check was about. */
+  differences: readonly { check: string }[]
 }
 
+const keyOf = ({ feedId, from, to, value }: Refused) => [feedId, from, to, value].join(' ')
+
+/** A relayer also refuses packs whose value it shares, such as one with a used sequence number. Those are left out. */
 async function refusalsOf(relayer: string): Promise<readonly Refused[]> {
   const response = await fetch(`${relayer.replace(/\/+$/, '')}/refusals`, { signal: AbortSignal.timeout(10_000) })
   const { refusals } = (await response.json()) as { refusals: readonly Refused[] }
-  return refusals.filter(({ value }) => /^-?\d+$/.test(value))
+  const ofValues = refusals.filter(
+    ({ value, differences }) => /^-?\d+$/.test(value) && differences.some(({ check }) => check === 'value'),
+  )
+  return [...new Map(ofValues.map(refused => [keyOf(refused), refused])).values()]
 }
 
 /** The newest values that operators did not sign, with how many refused each. An operator that does not answer says nothing. */
 async function readRefusals(suite: Suite) {
   const { config } = suite
   const answers = await Promise.all(config.relayers.map(relayer => refusalsOf(relayer).catch(() => [])))
-  const same = Object.values(
-    Object.groupBy(answers.flat(), ({ feedId, from, to, value }) => [feedId, from, to, value].join(' ')),
-  )
+  const same = Object.values(Object.groupBy(answers.flat(), keyOf))
   const read = same.map(async (refused = []) => {
     const [first] = refused
     if (!first) return []

@@ -1,3 +1,5 @@
+import { exitOf, partsOf } from '@nexus/cover/terms/trigger'
+import { min, WAD } from '@nexus/kit/bigint'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { StatedReading } from '@nexus/payout/reconstruct/stated-payout'
 import { lazy, Suspense } from 'react'
@@ -10,7 +12,7 @@ import { useMeasured } from '../statement/measured.ts'
 import { Card } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import * as formats from '../words/formats.ts'
-import { useWords } from '../words/words.tsx'
+import { useProofWords } from './words.ts'
 
 const Signers = lazy(async () => ({ default: (await import('../control/signers.tsx')).Signers }))
 
@@ -19,9 +21,25 @@ export type PayoutMeasurement = Pick<StatedReading, 'aepId' | 'anchor' | 'formul
   shareWad?: bigint
 }
 
+/** The exit, and the slope on which the reading lies. With them, a reader can work out the rate. */
+function describeRate(words: ReturnType<typeof useProofWords>, reading: PayoutMeasurement): string {
+  const { say, locale } = words
+  const { feed, formula, anchor, shareWad = WAD } = reading
+  const value = (x: bigint) => indexValue(words, feed, x)
+  const percent = (wad: bigint) => formats.percent(locale, min(WAD, (wad * shareWad) / WAD))
+  const exit = exitOf(formula)
+  const slopes = partsOf(formula).flatMap(({ from, to, first, last }) =>
+    first !== last && from !== undefined && to !== undefined && from < anchor.value && anchor.value < to
+      ? say('rate.slope', { from: value(from), to: value(to), first: percent(first), last: percent(last) })
+      : [],
+  )
+  const exits = exit ? [say(`rate.${exit.side}`, { value: value(exit.x), percent: percent(exit.payoutWad) })] : []
+  return [...exits, ...slopes].join(' ')
+}
+
 /** A reading that a payout rests on. @param eyebrow says which part of a basket it decides */
 export function Measurement({ reading, eyebrow }: { reading: PayoutMeasurement; eyebrow?: string | null }) {
-  const words = useWords()
+  const words = useProofWords()
   const { say, locale } = words
   const { aepId, feed, formula, anchor, signed, operators, shareWad } = reading
   const value = useMeasured(aepId, feed, anchor.value)
@@ -31,7 +49,9 @@ export function Measurement({ reading, eyebrow }: { reading: PayoutMeasurement; 
       <h2>
         {indexName(words, feed)} <strong>{indexValue(words, feed, value)}</strong>
       </h2>
-      <p>{triggerText(words, feed, triggerOf(formula))}</p>
+      <p>
+        {triggerText(words, feed, triggerOf(formula))} {describeRate(words, reading)}
+      </p>
       <Picture feed={feed} season={anchor} formula={formula} aepId={aepId} />
       <Scale feed={feed} formula={formula} value={value} shareWad={shareWad} isRecorded={value === anchor.value} />
       <Facts

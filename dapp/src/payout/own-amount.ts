@@ -9,6 +9,8 @@ import type { CoverPayout } from './transaction.ts'
 export interface OwnAmount {
   kind: 'sent' | 'ready' | 'received'
   assets: bigint
+  /** The account's sum insured now. */
+  insuredAssets: bigint
 }
 
 /** It never multiplies a balance by the rate: a cover that changed hands leaves its earlier payouts behind. Null: it gave her nothing. */
@@ -18,10 +20,11 @@ export async function readOwnAmount(
   account: Address,
 ): Promise<OwnAmount | null> {
   const sent = sumAssets(collected.filter(payment => isAddressEqual(payment.account, account)))
-  if (sent > 0n) return { kind: 'sent', assets: sent }
   const [holding] = await poolHoldings(suite, account, [coverId])
-  if (holding?.collectableAssets) return { kind: 'ready', assets: holding.collectableAssets }
-  if (!holding?.units) return null
+  const insuredAssets = holding?.units ?? 0n
+  if (sent > 0n) return { kind: 'sent', assets: sent, insuredAssets }
+  if (holding?.collectableAssets) return { kind: 'ready', assets: holding.collectableAssets, insuredAssets }
+  if (insuredAssets === 0n) return null
   const events = await readEvents(suite.client, {
     ...coverPoolsOf(suite.manifest),
     eventName: 'Collected',
@@ -29,5 +32,7 @@ export async function readOwnAmount(
     fromBlock: suite.chain.firstBlock,
     strict: true,
   })
-  return events.length > 0 ? { kind: 'received', assets: sumAssets(events.map(({ args }) => args)) } : null
+  return events.length > 0
+    ? { kind: 'received', assets: sumAssets(events.map(({ args }) => args)), insuredAssets }
+    : null
 }

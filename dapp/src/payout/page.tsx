@@ -105,6 +105,7 @@ function CoverPayoutView({
           <GroupNote address={payoutRuns} coverId={coverId} />
         </Suspense>
       )}
+      {own && <OwnPart payout={payout} own={own} />}
       <Figures payout={payout} />
       <Split aside={checks}>
         {readings.length === 0 && <Empty>{say('paid.no-reading')}</Empty>}
@@ -125,6 +126,22 @@ function CoverPayoutView({
         ))}
       </Split>
     </article>
+  )
+}
+
+/** The step from the total of all holders to one account's amount. */
+function OwnPart({ payout, own: { assets, insuredAssets } }: { payout: CoverPayout; own: OwnAmount }) {
+  const { say, locale } = useProofWords()
+  const { asset, sumInsuredAssets, payoutAssets, refundAssets } = payout
+  const totalAssets = payoutAssets + refundAssets
+  if (insuredAssets === 0n || totalAssets === 0n || insuredAssets > sumInsuredAssets) return null
+  const amount = (part: bigint) => formats.about(locale, part, asset)
+  const part = amount((totalAssets * insuredAssets) / sumInsuredAssets)
+  const values = { own: amount(insuredAssets), all: amount(sumInsuredAssets), total: amount(totalAssets), part }
+  return (
+    <p className="own-part">
+      {say('own.part', values)} {part !== amount(assets) && say('own.differs')}
+    </p>
   )
 }
 

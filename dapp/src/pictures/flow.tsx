@@ -22,13 +22,14 @@ export function Flow({ title, streams, asset }: { title: string; streams: readon
   const height = shown.length * ROW
   const full = Math.min(shown.length * FULL, ROW - 8)
   let top = (height - full) / 2
-  const bands = shown.map(({ kind, assets }, n) => {
+  const bands = shown.map(({ kind, name, assets }, n) => {
     const width = (Number(assets) / total) * full
     const [from, to] = [top, (n + 0.5) * ROW - width / 2]
     const thick = Math.max(width, 1)
     top += width
     return {
       kind,
+      name,
       d: `M4 ${from}C50 ${from} 50 ${to} 100 ${to}v${thick}C50 ${to + thick} 50 ${from + thick} 4 ${from + thick}z`,
     }
   })
@@ -36,14 +37,14 @@ export function Flow({ title, streams, asset }: { title: string; streams: readon
     <figure className="flow">
       <figcaption className="title">{title}</figcaption>
       <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none" aria-hidden="true">
-        {bands.map(({ kind, d }) => (
-          <path key={kind} className={kind} d={d} />
+        {bands.map(({ kind, name, d }) => (
+          <path key={`${kind} ${name}`} className={kind} d={d} />
         ))}
         <rect width="4" y={(height - full) / 2} height={full} />
       </svg>
       <ul>
         {shown.map(({ kind, name, assets }) => (
-          <li key={kind}>
+          <li key={`${kind} ${name}`}>
             <strong>{formats.about(locale, assets, asset)}</strong> {name}
           </li>
         ))}

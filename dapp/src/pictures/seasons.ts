@@ -3,7 +3,7 @@ import { type Formula, payoutAt } from '@nexus/kit/formula'
 import type { Dataset, ModelModule, Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 
-const MAX_YEARS = 30
+const YEAR = 365 * DAY
 /** Totals of several days can begin before a season. */
 const MARGIN_SECONDS = 45 * DAY
 
@@ -39,7 +39,7 @@ function moved({ from, to }: Window, years: number): Window {
   return { from: move(from), to: move(to) }
 }
 
-/** The rain of a season beside that of the nearest other years in the same data. The feed's own method computes all of them. */
+/** The rain of a season beside that of all other years in the same data. The feed's own method computes all of them. */
 export function seasonsOf({ feed, dataset, model, season, measured, formula }: Given): Seasons | null {
   const dated = dataset.observations.map(observation => ({ observation, at: secondsOf(observation.time) }))
   const isSum = feed.model === 'rain-sum'
@@ -68,7 +68,8 @@ export function seasonsOf({ feed, dataset, model, season, measured, formula }: G
   if (!now || now.line.length < 2) return null
   const isAfterStart = isSum && measured.from === season.from && measured.to < season.to
   const others: { scaled: bigint; line: Line }[] = []
-  for (let turn = 2; turn < 4 * MAX_YEARS && others.length < MAX_YEARS; turn++) {
+  const farthest = dated.reduce((max, { at }) => Math.max(max, Math.abs(at - season.from)), 0)
+  for (let turn = 2; turn < 2 * (farthest / YEAR + 2); turn++) {
     const years = turn % 2 === 0 ? -turn / 2 : (turn - 1) / 2 // a year before, a year after, two years before, …
     const window = moved(season, years)
     const whole = run(window)

@@ -79,6 +79,14 @@ function resultStat(words: Words, cover: CoverDescription): Stat | null {
   return { label: say('stat.measured'), value: readingValue(words, feed, reading.value), hint, tone: 'accent' }
 }
 
+/** The premiums that go back for missing evidence. The card of the season has the total payout. */
+function refundStat({ say, locale }: Words, { refundAssets, sumInsuredAssets, pool }: CoverDescription): Stat | null {
+  if (refundAssets === 0n) return null
+  const amount = (assets: bigint) => formats.about(locale, assets, pool.asset)
+  const hint = say('stat.of-insured', { amount: amount(sumInsuredAssets) })
+  return { label: say('stat.refunded'), value: amount(refundAssets), hint }
+}
+
 /** A cover of a pool: people buy it here, follow it, and collect what it pays. */
 export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
   const { data: cover, again, pending } = useLive(`pool cover ${id}`, suite => readCover(suite, id))
@@ -147,7 +155,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
       <Disputes cover={cover} />
       <Voided cover={cover} />
       {pool.readAt >= cover.windowStartsAt && <CoverSignal cover={cover} />}
-      {isClosed && <Stats items={[resultStat(words, cover), price, past]} />}
+      {isClosed && <Stats items={[resultStat(words, cover), refundStat(words, cover), price, past]} />}
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
       {suspension && <Suspended suspension={suspension} />}
@@ -278,7 +286,7 @@ function Held({ cover, holding, account, changed }: HeldProps) {
     <>
       {holding.units > 0n && (
         <p>
-          {say('mine.insured', {
+          {say(cover.status === 'open' ? 'mine.insured' : 'mine.was-insured', {
             amount: local?.text(holding.units) ?? formats.about(locale, holding.units, cover.pool.asset),
           })}
         </p>

@@ -1,7 +1,9 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { capitalIdsOf } from '@nexus/cover/onchain/pools/read'
+import { isSeasonOver } from '@nexus/cover/onchain/pools/realised-return'
 import type { PoolWithOffers } from '@nexus/cover/onchain/pools/returns'
+import type { CapitalReport } from '@nexus/cover/onchain/pools/season-report'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Paged } from '../lists/paged.tsx'
@@ -50,7 +52,9 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   const { data: found } = useBrake('pools')
   if (!first.data) return <EarlyFigures id={id}>{first.pending}</EarlyFigures>
   const { pool } = first.data
-  const { offers, whole } = all.data ?? first.data
+  const { offers, whole, result } = all.data ?? first.data
+  const { season, capital } = result ?? {}
+  const isOver = isSeasonOver(pool, offers)
   const changed = first.again
   const brake = pool.state === 'ended' ? null : found
   const amount = (assets: bigint) => formats.about(locale, assets, pool.asset)
@@ -92,7 +96,19 @@ export function OfferPoolPage({ id }: { id: Hex }) {
       <Stats
         items={[
           { label: say('stat.capital'), value: amount(pool.capitalAssets) },
-
+          ...(season?.returns ?? []).map(({ layer, returnWad }) => ({
+            label: say(pool.seniorAssets > 0n ? `result.${layer}` : 'result.all'),
+            value: formats.percent(locale, returnWad),
+            hint:
+              season &&
+              say('result.of', { payouts: amount(season.payoutAssets), premiums: amount(season.premiumAssets) }),
+            tone: returnWad < 0n ? ('bad' as const) : ('good' as const),
+          })),
+          capital && {
+            label: say('result.left'),
+            value: amount(capital.leftAssets),
+            hint: say('result.collected', { amount: amount(capital.collectedAssets) }),
+          },
           isFunding && { label: say('stat.deposits'), value: formats.moment(locale, pool.startsAt) },
           whole?.maturity && { label: say('stat.back'), value: formats.day(locale, whole.maturity.earliestAt) },
         ]}
@@ -100,9 +116,9 @@ export function OfferPoolPage({ id }: { id: Hex }) {
 
       <UnknownToken pool={pool} />
       {!pool.seller && <p role="note">{say('pool.no-seller')}</p>}
-      {pool.paysDuringDispute && <p role="note">{say('pool.disputes')}</p>}
+      {pool.paysDuringDispute && !isOver && <p role="note">{say('pool.disputes')}</p>}
       {whole && !hasForm && <BackingNote pool={pool} offers={offers} />}
-      <BeyondBonds />
+      {!isOver && <BeyondBonds />}
       <Split
         aside={
           <>
@@ -121,11 +137,11 @@ export function OfferPoolPage({ id }: { id: Hex }) {
       >
         {whole && !isFunding && (
           <Card>
-            <Money whole={whole} />
+            <Money whole={whole} capital={capital} />
           </Card>
         )}
         {pool.state === 'ended' && mine}
-        {whole ? <Returns whole={whole} /> : all.pending}
+        {whole ? !isOver && <Returns whole={whole} /> : all.pending}
         <Covers offers={offers} />
       </Split>
       {whole && takesDeposits && (
@@ -159,7 +175,13 @@ function Covers({ offers }: { offers: readonly OfferDescription[] }) {
 }
 
 /** Where the capital is now. */
-function Money({ whole: { pool, offers } }: { whole: PoolWithOffers }) {
+function Money({
+  whole: { pool, offers },
+  capital,
+}: {
+  whole: PoolWithOffers
+  capital: CapitalReport | null | undefined
+}) {
   const { say } = usePoolsWords()
   const money = useMoneyWords()
   const paid = offers.reduce((sum, offer) => sum + (offer.payoutAssets ?? 0n), 0n)
@@ -177,8 +199,9 @@ function Money({ whole: { pool, offers } }: { whole: PoolWithOffers }) {
         {
           kind: 'free',
           name: pool.state === 'ended' ? say('pool.depositors') : money.say('pool.free'),
-          assets: pool.freeAssets,
+          assets: capital?.leftAssets ?? pool.freeAssets,
         },
+        { kind: 'free', name: say('flow.collected'), assets: capital?.collectedAssets ?? 0n },
       ]}
     />
   )

@@ -3,10 +3,11 @@
 import { endBudget, fundBudget } from '@nexus/staking/fees/actions'
 import { listBudgets } from '@nexus/staking/fees/budgets'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
-import { claimLoss, divideBonds } from '@nexus/staking/operator-bonds/slashing-actions'
-import { isDivisionDue, listSlashings, type Slashing } from '@nexus/staking/operator-bonds/slashings'
-import { readBondTerms } from '@nexus/staking/operator-bonds/terms'
-import { Coins, Gavel } from 'lucide'
+import { claimLoss } from '@nexus/staking/operator-bonds/slashing-actions'
+import { isPartyOf, readSlashingReport } from '@nexus/staking/operator-bonds/slashing-report'
+import { listSlashedVersions } from '@nexus/staking/operator-bonds/slashings'
+import { Coins } from 'lucide'
+import type { Address } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
 import type { Suite } from '../chain/open.ts'
 import { Paged } from '../lists/paged.tsx'
@@ -16,68 +17,42 @@ import { Row, Rows } from '../ui/row.tsx'
 import { Who } from '../ui/who.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
+import { Slashing } from './slashing.tsx'
 import { useStakingWords } from './words.ts'
 
 async function readSlashings(suite: Suite) {
-  const [ledger, terms, block] = await Promise.all([
-    readBondLedger(suite),
-    readBondTerms(suite),
-    suite.client.getBlock(),
-  ])
-  return { slashings: await listSlashings(suite, ledger), terms, now: Number(block.timestamp) }
+  const [ledger, block] = await Promise.all([readBondLedger(suite), suite.client.getBlock()])
+  const reports = listSlashedVersions(suite, ledger).map(version => readSlashingReport(suite, ledger, version))
+  return { slashings: await Promise.all(reports), now: Number(block.timestamp) }
 }
 
-/** @param lost changes with the sum of lost bonds, so that a new slashing is read at once */
-export function Slashings({ lost }: { lost: bigint }) {
-  const { say, locale } = useStakingWords()
+interface SlashingsProps {
+  /** Changes with the sum of lost bonds, so that a new slashing is read at once. */
+  lost?: bigint
+  /** Only the slashings in which this account lost or got money. */
+  account?: Address
+}
+
+export function Slashings({ lost, account }: SlashingsProps) {
+  const { say } = useStakingWords()
   const { data, error, pending, again } = useLive(`slashings ${lost}`, readSlashings)
   if (!data) return error ? pending : null
-  const { slashings, terms, now } = data
+  const { now } = data
+  const slashings = data.slashings.filter(slashing => !account || isPartyOf(slashing, account))
   if (slashings.length === 0) return null
-  const amount = (assets: bigint) => formats.amount(locale, assets, terms.asset)
-  function standing({ parts, closesAt, dividesAt }: Slashing): string {
-    if (parts) {
-      const { coverAssets, poolAssets, commonsAssets } = parts
-      return say('slashing.divided', {
-        covers: amount(coverAssets),
-        pools: amount(poolAssets),
-        commons: amount(commonsAssets),
-      })
-    }
-    if (closesAt === null || dividesAt === null) return say('slashing.serving')
-    if (now < closesAt) return say('slashing.open', { time: formats.moment(locale, closesAt) })
-    return say('slashing.closed', { time: formats.moment(locale, dividesAt) })
-  }
+  const canBeClaimed = slashings.some(({ shares }) =>
+    shares.some(({ kind, isPaid }) => kind === 'undivided' || (kind === 'victims' && !isPaid)),
+  )
   return (
     <Card title={say('slashing.title')}>
-      <Rows>
-        {slashings.toReversed().map(slashing => {
-          const { version, lostBonds } = slashing
-          return (
-            <Row
-              key={version}
-              icon={Gavel}
-              tone="bad"
-              title={
-                <span key={lostBonds}>
-                  {say('slashing.lost', { version, amount: amount(BigInt(lostBonds) * terms.bondAssets) })}
-                </span>
-              }
-              detail={<span key={standing(slashing)}>{standing(slashing)}</span>}
-            >
-              <ActionButton
-                action={divideBonds}
-                given={{ committee: `${version}` }}
-                isOffered={isDivisionDue(slashing, now)}
-                changed={again}
-              />
-            </Row>
-          )
-        })}
-      </Rows>
-      <div className="actions">
-        <ActionButton action={claimLoss} changed={again} />
-      </div>
+      {slashings.toReversed().map(slashing => (
+        <Slashing key={slashing.version} slashing={slashing} now={now} changed={again} />
+      ))}
+      {!account && (
+        <div className="actions">
+          <ActionButton action={claimLoss} isOffered={canBeClaimed} changed={again} />
+        </div>
+      )}
     </Card>
   )
 }

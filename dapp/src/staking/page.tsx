@@ -10,6 +10,7 @@ import { Card, Empty, Page, Split } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Who } from '../ui/who.tsx'
 import { Accuse } from './accuse.tsx'
+import { Slashings } from './funds.tsx'
 import { ProposedCommittees, useProposed } from './proposed.tsx'
 import { type AccountStake, readStake } from './read.ts'
 import { Bonds, Disputes, Fees, StakeFigures } from './stake.tsx'
@@ -36,6 +37,7 @@ function StakePage({ address }: { address: Address }) {
       }
     >
       {stake ? <StakeFigures stake={stake} /> : <Empty>{say('none')}</Empty>}
+      {hasEvidenceBonds(manifest) && <Slashings account={address} />}
       <ProposedCommittees member={address} changed={again} />
       {stake && (
         <Split

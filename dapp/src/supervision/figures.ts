@@ -1,4 +1,5 @@
 /** Groups, names and writes the figures of the supervisor's report. */
+import { scaleDecimal } from '@nexus/kit/decimal'
 import { UNKNOWN } from '@nexus/payout/report/facts'
 import type { Figure } from '@nexus/payout/report/figures'
 import * as formats from '../words/formats.ts'
@@ -28,4 +29,11 @@ export function textOf({ say, locale }: SupervisionWords, value: string, { unit 
   const text = formats.number(locale, value)
   if (unit === 'days') return say('supervision.days', { value: text })
   return unit === '' ? text : `${text}\u00a0${unit}`
+}
+
+/** An amount with the usual decimals of money, for the headline. The figures below it stay exact. */
+export function roundedTextOf(words: SupervisionWords, figure: Figure): string {
+  const decimals = figure.value.split('.')[1]?.length ?? 0
+  if (decimals === 0) return textOf(words, figure.value, figure)
+  return formats.about(words.locale, scaleDecimal(figure.value, decimals), { symbol: figure.unit, decimals })
 }

@@ -8,7 +8,7 @@ import { Grid, Page } from '../ui/layout.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
-import { GROUPS, keyOf, nameOf, textOf } from './figures.ts'
+import { GROUPS, keyOf, nameOf, roundedTextOf, textOf } from './figures.ts'
 import { FigureGroup } from './group.tsx'
 import { LimitsCard, useLimits } from './limits.tsx'
 import { Rails } from './rails.tsx'
@@ -54,7 +54,7 @@ function Figures({ firstDay }: { firstDay: string }) {
   )
   if (!data) return <Pending error={error} retry={again} />
   const sumOf = (id: string) =>
-    data.figures.flatMap(figure => (figure.id === id ? textOf(words, figure.value, figure) : [])).join(' + ')
+    data.figures.flatMap(figure => (figure.id === id ? roundedTextOf(words, figure) : [])).join(' + ')
   const [held, loss] = [sumOf('held'), sumOf('largest loss')]
   const hasCovers = hasSystem(suite.manifest, 'covers')
   const answer = held

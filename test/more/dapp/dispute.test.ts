@@ -30,6 +30,7 @@ const newcomers = accounts.arbiters.slice(0, 3)
 const seat = (n: number) => seats[n] ?? expect.fail(`no seat ${n}`)
 /** Three bonds of 10,000, of which 50 each go to the accuser and 50 to the objector. She has paid 500. */
 const CHANGES = ['−30,000', '+29,700', '+150', '+150', '+500'].map(amount => `${amount}\u00a0nxUSD`)
+const LOSSES = Array(3).fill('−10,000')
 const seconds = (day: string) => Date.parse(day) / 1_000
 const history = ['date,rain (mm)']
   .concat(
@@ -169,6 +170,11 @@ describe('a lie in the browser', function () {
     const badge = main().locator(`${card} .card-head .badge`)
     return [await badge.textContent(), await badge.getAttribute('title')]
   }
+  async function slashingAmounts(): Promise<string[]> {
+    const amounts = main().locator('.slashing .row-side')
+    await shows(amounts)
+    return (await amounts.allInnerTexts()).map(text => text.replace(/\snxUSD/, ''))
+  }
   const menu = (name: string) => click(view.locator('header').getByRole('link', { name }))
 
   /** Only one device shows a page at a time: each would keep reading the chain. */
@@ -221,6 +227,11 @@ describe('a lie in the browser', function () {
     await follow(/100 mm/)
     await says('does not answer')
     expect(await main().textContent()).not.to.match(/Failed to fetch|level 3 of 4/)
+    expect(await main().getByRole('button', { name: 'Ask for a hearing' }).count(), 'without arbiters').to.equal(0)
+    const { page: late } = await site.newDevice(farmer)
+    await late.goto(page.url())
+    await late.getByRole('button', { name: 'Dispute this evidence' }).click()
+    await late.getByLabel('Why is it wrong?').fill('It rained')
     await press('Dispute this evidence')
     await says('You pay a bond of 500 nxUSD.')
     await says(/public for ever/)
@@ -228,6 +239,19 @@ describe('a lie in the browser', function () {
     await send('You disputed it.', 3)
     expect([await stateOf(lie), await site.balance(investor.address)]).to.deep.equal(['disputed', 0n])
     expect(await dutyKinds(site.operators[0]?.address ?? '0x')).to.deep.equal(['dispute.answer'])
+
+    const block = await site.rpc.client.getBlockNumber({ cacheTime: 0 })
+    await late
+      .locator('dialog[open]')
+      .getByRole('button', { name: /^Continue with/ })
+      .click()
+    await late.getByText('Somebody has already disputed this evidence').waitFor()
+    await late.getByRole('link', { name: 'See the dispute that is open already' }).waitFor()
+    await late.getByRole('link', { name: 'See the dispute that is open already' }).click()
+    await late.locator('.objection').waitFor()
+    expect(await late.locator('dialog[open]').count()).to.equal(0)
+    expect(await site.rpc.client.getBlockNumber({ cacheTime: 0 })).to.equal(block)
+    await late.close()
 
     const stranger = await browser.newPage({ viewport: { width: 390, height: 844 } })
     await stranger.goto(`${site.siteUrl}/#/`)
@@ -362,6 +386,9 @@ describe('a lie in the browser', function () {
     expect(await main().locator('.timeline > li', { hasText: 'A seat proposed' }).textContent()).to.include(
       SEAT_NAMES[0],
     )
+    await says('Its signers lost 30,000 nxUSD of bonds.')
+    await says('Not collected yet.')
+    expect(await slashingAmounts()).to.deep.equal([...LOSSES, '+150', '150', '29,700'])
     await inspectPage(page, 'dispute-slashed')
   })
 
@@ -422,7 +449,18 @@ describe('a lie in the browser', function () {
       5n * BOND + 29_700n * USD,
     )
     expect([await dutyKinds(investor.address), await dutyKinds(safe.address)]).to.deep.equal([[], []])
+    // The accuser's and her own balance above, and what the contract still holds
+    const shares = [...LOSSES, '+150', '+150', '29,700']
+    await shows(main().locator('.slashing .row', { hasText: /The objector’s reward.*Paid\./ }))
+    expect(await slashingAmounts(), 'under Mine').to.deep.equal(shares)
+    await page.goto(`${site.siteUrl}/#/evidence/${lie}`)
+    await says('The disputer got a reward of 150 nxUSD')
+    await says('It was returned')
+    await says('What was at stake')
+    expect(await slashingAmounts(), 'on the evidence').to.deep.equal(shares)
     await menu('Staking')
+    await says('Who measures')
+    expect(await slashingAmounts(), 'on Staking').to.deep.equal(shares)
     await click(view.getByRole('link', { name: 'Recent evidence' }))
     await says('Can be disputed')
     await inspectPage(page, 'readings')

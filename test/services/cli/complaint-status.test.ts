@@ -1,13 +1,21 @@
 import { writeFile } from 'node:fs/promises'
 import { messageText } from '@nexus/actions/message'
 import { viewCase } from '@nexus/governance/grievance/case'
+import { readCaseMoney } from '@nexus/governance/grievance/case-money'
+import { paymentsTo } from '@nexus/governance/grievance/payments'
 import { findAward } from '@nexus/governance/grievance/ruling'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { writeAction } from '@nexus/lib/actions/write-action'
 import { accounts } from '@nexus/practice/local/accounts'
 import { readOrThrow } from '@nexus/runtime/alerts/watcher'
 import { expect } from 'chai'
+import { erc20Abi } from 'viem'
+import { compileMessage } from '../../../dapp/messages.ts'
+import { readComplaint } from '../../../dapp/src/complaint/read.ts'
+import { standing } from '../../../dapp/src/complaint/standing.ts'
+import { formatMessage } from '../../../dapp/src/words/format-message.ts'
 import { findRulingDuties } from '../../../services/governance/src/commons/costly-rulings.ts'
+import { readMessages } from '../../dapp/support/messages.ts'
 import { startInbox } from '../../support/inbox.ts'
 import { type ComplaintWorld, startComplaints } from './complaint-world.ts'
 
@@ -52,6 +60,25 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
     const chain = { client: world.rpc.client, manifest: world.manifest }
     const context = { chain, account: governor.address, now: await world.clock.nowSeconds(), readItem: readOrThrow }
     return (await findRulingDuties(context)).map(({ kind, deadline, task }) => [kind, deadline, messageText(task)])
+  }
+
+  /** What the report says of a case's award, in nxUSD, and the amounts and transactions of its transfers. */
+  async function readMoney(caseId: bigint) {
+    const chain = { client: world.rpc.client, manifest: world.manifest }
+    const payments = await paymentsTo(chain, world.household.address)
+    const money = await readCaseMoney(chain, await viewCase(chain, caseId), payments)
+    const [sent, ready, unpaid] = [money.sentAssets, money.readyAssets, money.unpaid?.assets ?? 0n].map(
+      assets => Number(assets) / 1e6,
+    )
+    return { award: { sent, ready, unpaid, deposit: money.deposit?.state }, transfers: money.transfers }
+  }
+
+  /** The first lines of a complaint's page. */
+  async function readLead(caseId: string): Promise<string> {
+    const texts = readMessages('complaint/words', 'en')
+    const say = (key, values) => formatMessage('en', compileMessage(key, texts[key]), values)
+    const complaint = await readComplaint({ client: world.rpc.client, manifest: world.manifest }, caseId)
+    return standing({ say, locale: 'en' }, complaint).lead.replace(/\s/g, ' ')
   }
 
   before(async () => {
@@ -108,7 +135,10 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
     expect(await next('1'))
       .to.include('pays out 230 nxUSD now')
       .and.to.include('400 nxUSD is still due')
+    expect((await readMoney(1n)).award).to.deep.equal({ sent: 0, ready: 200, unpaid: 400, deposit: 'ready' })
+    const fromBlock = (await world.rpc.client.getBlockNumber({ cacheTime: 0 })) + 1n
     await does('collect', world.household.address)
+    expect(await next('1')).to.include('200 nxUSD was sent to the complainant. The bond of 10 nxUSD was returned.')
     const due = await refusedCollect()
     expect(due.code).to.equal('still-due')
     expect(due.message).to.include('400 nxUSD is still due: the commons has no money').and.to.include(until)
@@ -117,7 +147,25 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
     await world.act(governor, 'commons', 'fund', '500 nxUSD', '--origin', 'a gift')
     await does('collect', world.household.address)
     expect(await next('1')).to.include('350 nxUSD is still due: the commons has reached its limit')
+    const [first, second] = [await readMoney(1n), await readMoney(2n)]
+    expect(first.award).to.deep.equal({ sent: 250, ready: 0, unpaid: 350, deposit: 'sent' })
+    expect(second.award).to.deep.equal({ sent: 0, ready: 0, unpaid: 0, deposit: 'sent' })
+    const moved = await world.rpc.client.getContractEvents({
+      address: world.manifest.assets['nxUSD'],
+      abi: erc20Abi,
+      eventName: 'Transfer',
+      args: { to: world.household.address },
+      fromBlock,
+    })
+    const byTransaction = Map.groupBy([...first.transfers, ...second.transfers], ({ tx }) => tx)
+    expect(
+      [...byTransaction].map(([tx, parts]) => [tx, parts.reduce((sum, { assets }) => sum + assets, 0n)]),
+    ).to.have.deep.members(moved.map(({ transactionHash, args }) => [transactionHash, args.value]))
+    expect(await readLead('1')).to.match(
+      /^This is final. 250 nxUSD was sent .* 350 nxUSD is still due until \w+ \d+, 2018.* deposit of 10 nxUSD was returned.$/,
+    )
     await world.clock.moveBy(90 * DAY)
+    expect(await readLead('1')).to.match(/250 nxUSD was sent .* 350 nxUSD was never paid/)
     expect(await next('1'))
       .to.include('350 nxUSD was never paid')
       .and.not.to.include('complaint collect')

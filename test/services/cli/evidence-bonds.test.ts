@@ -17,7 +17,7 @@ import { coverPools } from '@nexus/practice/local/pools'
 import type { Cover } from '@nexus/practice/local/scenario'
 import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
-import { getAddress, type Hex, keccak256, stringToHex, toHex, zeroAddress, zeroHash } from 'viem'
+import { erc20Abi, getAddress, type Hex, keccak256, stringToHex, toHex, zeroAddress, zeroHash } from 'viem'
 import { checkBonds, checkCommittee } from '../../../deploy/doctor/evidence.ts'
 import { type Suite, suite as suiteOf } from '../../support/frozen/suite.ts'
 import { listStakingDuties } from '../../support/staking-duties.ts'
@@ -302,6 +302,36 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
     expect(await owed()).to.deep.equal([])
     const again = await claim()
     expect([again.status, again.error().code]).to.deep.equal([2, 'already-paid'])
+  })
+
+  it('is shown who got how much of the bonds, as the token has moved it', async () => {
+    const readShares = async () => {
+      const { slashed } = (await w.look('dispute', 'show', pack.aepId)).json()
+      expect([slashed.lostAssets, slashed.losses.length]).to.deep.equal([`${5n * BOND}`, 5])
+      return slashed.shares.map(({ kind, account, assets, isPaid }) => [kind, account, BigInt(assets), isPaid])
+    }
+    const before = await readShares()
+    await w.act(keeper, 'operator', 'divide', '1')
+    const transfers = await w.rpc.client.getContractEvents({
+      address: suite.asset,
+      abi: erc20Abi,
+      eventName: 'Transfer',
+      args: { from: bonds().address },
+      fromBlock: 0n,
+    })
+    // The keeper only took back a bond of its own.
+    const sent = transfers.filter(({ args }) => args.to !== keeper.address).map(({ args }) => args.value ?? 0n)
+    const commons = sent.at(-1) ?? 0n
+    const reward = sent.length === 4 ? (sent[0] ?? 0n) : expect.fail(`transfers: ${sent}`)
+    expect(sent.slice(1, 3)).to.deep.equal([COVER, OFFERED])
+    expect(reward + COVER + OFFERED + commons).to.equal(5n * BOND)
+    const paid = [
+      ['accuser', household.address, reward, true],
+      ['victims', null, COVER + OFFERED, true],
+    ]
+    expect(before).to.deep.equal([...paid, ['commons', null, commons, false]])
+    expect(await readShares()).to.deep.equal([...paid, ['commons', null, commons, true]])
+    expect(await w.read('dispute', 'show', pack.aepId)).to.match(/500 nxUSD paid to covers and pools/)
   })
 
   it('and honest operators leave with their bonds once the next committee is over or can be closed', async () => {

@@ -3,7 +3,7 @@ import { Card, Grid, Split } from '../../ui/layout.tsx'
 import { FileField, NumberField, TokenField } from '../parts/fields.tsx'
 import { Notes } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
-import { KeyFigures, PriceParts } from './figures.tsx'
+import { KeyFigures, LossBasis, PriceParts } from './figures.tsx'
 import { PhasesCard } from './phases.tsx'
 import { PlacesCard } from './places.tsx'
 import { SheetCard } from './sheet.tsx'
@@ -39,6 +39,7 @@ export function DesignStep(props: DesignProps) {
               {...priced}
               before={new Map(props.state.expiring?.quotes).get(priced.place ?? props.state.place.trim())}
             />
+            <LossBasis {...priced} />
           </div>
         )}
         <Split aside={<PriceCard {...props} />}>

@@ -57,6 +57,18 @@ export function KeyFigures({
   )
 }
 
+/** Why the expected loss is not the mean of the table of years. */
+export function LossBasis({ backtest: { technicalPrice }, burningCost, expectedLoss, currency }: Priced) {
+  const { say, locale } = useStudioWords()
+  if (!technicalPrice || burningCost === expectedLoss.amount) return null
+  const sentences = [
+    say('basis.mean', { amount: formats.money(locale, burningCost, currency) }),
+    technicalPrice.trends.length > 0 && say('basis.trend', { year: `${technicalPrice.year}` }),
+    say('basis.simulated'),
+  ]
+  return <p className="source loss-basis">{sentences.filter(Boolean).join(' ')}</p>
+}
+
 const LOADINGS = [
   ['uncertainty', 'price.uncertainty'],
   ['cost of capital', 'price.capital'],

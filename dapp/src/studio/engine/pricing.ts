@@ -48,6 +48,8 @@ export interface Priced extends PriceCoverReturnType {
   design: WrittenDesign
   /** Of each phase, also where the draft has none. */
   rules: Rule[]
+  /** The mean payout of the years as they were. */
+  burningCost: string
   /** The premium without the sponsor's part. */
   buyerPays: string
   wording: { language: string; paragraphs: string[] }
@@ -148,6 +150,7 @@ export function openHistory(history: HistoryFile) {
       ...priced,
       design,
       rules: rules[results.indexOf(shown)] ?? [],
+      burningCost: unscaleDecimal(burningCostAssets(report), priced.backtest.limit.decimals),
       buyerPays: unscaleDecimal(premium - subsidy, priced.backtest.limit.decimals),
       wording: report.design.sheet
         ? { language, paragraphs: sheetWording(report, language) }

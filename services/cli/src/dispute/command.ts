@@ -2,7 +2,7 @@ import { messageText } from '@nexus/actions/message'
 import { isFinal } from '@nexus/chain/states'
 import { readObjection } from '@nexus/governance/disputes/history'
 import { readSignedPayout } from '@nexus/governance/disputes/payouts'
-import { findSlashing } from '@nexus/governance/disputes/report'
+import { findSlashing, findSlashingReport } from '@nexus/governance/disputes/report'
 import { findHearingQuote } from '@nexus/governance/disputes/ruling'
 import { viewDispute } from '@nexus/governance/disputes/view'
 import type { Command } from 'commander'
@@ -14,7 +14,7 @@ import { hold, open } from './open.ts'
 import { disputedPackArgument, EXAMPLE_PACK } from './options.ts'
 import { rule } from './rule.ts'
 import { settle } from './settle.ts'
-import { slashingRows } from './slashing-text.ts'
+import { slashedRows, slashingRows } from './slashing-text.ts'
 import { withSubject } from './subject.ts'
 import { disputeRows, hearableRows, objectionRows, payoutRows } from './words.ts'
 
@@ -29,10 +29,12 @@ const show = query({
     const objection = dispute.wasDisputed ? await readObjection(network, aepId) : undefined
     const payout = dispute.state === 'disputed' ? await readSignedPayout(network, aepId) : undefined
     const slashing = await findSlashing(network, dispute)
+    const slashed = await findSlashingReport(network, aepId)
     return {
       ...(await withSubject(network, dispute)),
       ...(payout && { payout: messageText(payout) }),
       ...(slashing && { slashing }),
+      ...(slashed && { slashed }),
       ...(objection && { untrustedObjection: objection }),
       ...(quote && { hearable: { until: quote.possibleUntil } }),
     }
@@ -42,6 +44,7 @@ const show = query({
       ...disputeRows(dispute),
       ...payoutRows(dispute),
       ...slashingRows(dispute),
+      ...slashedRows(dispute),
       ...objectionRows(dispute),
       ...hearableRows(dispute),
     ]),

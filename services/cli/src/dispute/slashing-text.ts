@@ -1,7 +1,9 @@
-/** Says where the bonds go, if the signers of an evidence pack are slashed. */
+/** Says where the bonds go if the signers of an evidence pack are slashed, and where they went. */
 import { amountText } from '@nexus/actions/asset'
 import { backingText } from '@nexus/cover/onchain/pools/backing-text'
 import type { Slashing } from '@nexus/governance/disputes/report'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { SlashingReport, SlashingShare } from '@nexus/staking/operator-bonds/slashing-report'
 import type { Row } from '../shared/output.ts'
 
 const MAX_COVERS = 10
@@ -29,4 +31,28 @@ export function slashingRows({ slashing }: { slashing?: Slashing | undefined }):
     ],
   ]
   return all.filter(row => row !== false)
+}
+
+function shareText({ kind, account, isPaid }: SlashingShare, { closesAt }: SlashingReport): string {
+  const until = closesAt === null ? 'after the committee has ended' : formatUtcSeconds(closesAt)
+  const state = isPaid ? 'paid' : 'still due'
+  return {
+    accuser: `${state} to the accuser ${account}`,
+    disputer: `${state} to the disputer ${account}`,
+    victims: `${state} to covers and pools that reported a loss`,
+    commons: `${state} to the commons`,
+    undivided: `kept for losses that are reported until ${until}; the commons get what is left`,
+    rounding: 'left over from rounding',
+  }[kind]
+}
+
+export function slashedRows({ slashed }: { slashed?: SlashingReport | undefined }): Row[] {
+  if (!slashed) return []
+  const { version, asset, lostAssets, losses, shares } = slashed
+  const money = (assets: bigint) => amountText(assets, asset)
+  return [
+    ['slashed', `committee ${version} lost ${money(lostAssets)}`],
+    ...losses.map(({ operator, assets }): Row => ['  lost', `${money(assets)} of operator ${operator}`]),
+    ...shares.map((share): Row => ['  share', `${money(share.assets)} ${shareText(share, slashed)}`]),
+  ]
 }

@@ -10,7 +10,7 @@ const signed = (wad: bigint) => `${wad > 0n ? '+' : ''}${percent(wad)}`
 /** What depositors can expect, and what they got. */
 export function outlookRows(pool: GetPoolReturnType): Row[] {
   if (!pool.outlook) return []
-  const { underpriced, replay, losses, layers, backing, season } = pool.outlook
+  const { underpriced, replay, losses, layers, backing, season, capital } = pool.outlook
   const lines = underpriced.map((one): Row => ['WARNING', underpricingText(one)])
   if (replay) lines.push([replay.isLosing ? 'WARNING' : 'price test', statedReplayText(replay)])
   if (losses)
@@ -24,6 +24,11 @@ export function outlookRows(pool: GetPoolReturnType): Row[] {
       `${signed(expectedReturnWad)} on average over ${years.length} ${years.length === 1 ? 'year' : 'years'}; worst ${signed(worst.returnWad)} in ${worst.year}`,
     ])
   if (backing) lines.push(['listed', backingText(backing)])
+  if (capital)
+    lines.push([
+      'collected',
+      `${amountText(capital.collectedAssets, pool.asset)} by depositors; ${amountText(capital.leftAssets, pool.asset)} is left for them`,
+    ])
   if (!season) return lines
   const { lossRatioWad, payoutAssets, premiumAssets, openCovers } = season
   lines.push([

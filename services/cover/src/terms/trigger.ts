@@ -55,3 +55,21 @@ function addLevel(parts: Part[], paid: bigint, from: bigint, to?: bigint): void 
   } else if (to === undefined) delete before.to
   else before.to = to
 }
+
+/** The end of a formula's slope or steps, beyond which the payout no longer changes. */
+export interface Exit {
+  side: 'or-less' | 'or-more'
+  x: bigint
+  payoutWad: bigint
+}
+
+/** Null if the formula has a single step, whose trigger is its exit, or if it does not pay on exactly one side. */
+export function exitOf(formula: Formula): Exit | null {
+  const parts = partsOf(formula)
+  const [low, high] = [parts[0], parts.at(-1)]
+  if (parts.length < 3 || low?.to === undefined || high?.from === undefined) return null
+  if (low.first > 0n === high.last > 0n) return null
+  return low.first > 0n
+    ? { side: 'or-less', x: low.to, payoutWad: low.first }
+    : { side: 'or-more', x: high.from, payoutWad: high.last }
+}

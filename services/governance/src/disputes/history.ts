@@ -1,12 +1,15 @@
 /** Who objected to a pack and who ruled on it, when, and why. */
 
-import type { Message } from '@nexus/actions/message'
+import { assetAt } from '@nexus/actions/asset'
+import { amountValue, type Message } from '@nexus/actions/message'
 import type { Readable } from '@nexus/actions/reading'
 import { type HistoryEntry, hashReason, readReasons, withReasons } from '@nexus/actions/reasons'
+import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { hearingStateOf } from '@nexus/chain/states'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
+import { readBondTerms } from '@nexus/staking/operator-bonds/terms'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { governanceOf } from '../contracts.ts'
 import { hearingVotes } from '../grievance/hearing.ts'
@@ -21,7 +24,8 @@ export const rulingTitle = (kind: Ruling['kind']): Message =>
   say(kind === 'overruleAll' ? 'overrule' : kind === 'punishHold' ? 'liftHold' : kind)
 
 /** @param beside the events of its transaction */
-function toStep({ manifest }: Readable, event: DisputeEvent, beside: DisputeLog): Step | undefined {
+async function toStep(network: Readable, event: DisputeEvent, beside: DisputeLog): Promise<Step | undefined> {
+  const { client, manifest } = network
   const has = (...names: DisputeEvent['eventName'][]) => eventsNamed(beside, ...names).length > 0
   // Panels and proofs give a number in place of a reason's hash.
   const isAutomatic = has('HearingClosed', 'FindingExecuted', 'EvidenceProvedFalse')
@@ -67,13 +71,18 @@ function toStep({ manifest }: Readable, event: DisputeEvent, beside: DisputeLog)
     case 'BondSlashed':
       return { what: say('step.slashed'), account: event.args.operator }
     case 'BondReturned':
-    case 'BondForfeited':
+    case 'BondForfeited': {
+      const token = await client.readContract({ address: event.address, abi: disputeBondAbi, functionName: 'asset' })
+      const amount = amountValue(event.args.bondAssets, await assetAt(network, token))
       return {
-        what: say(event.eventName === 'BondReturned' ? 'step.returned' : 'step.forfeited'),
+        what: say(event.eventName === 'BondReturned' ? 'step.returned' : 'step.forfeited', { amount }),
         account: event.args.disputer,
       }
-    case 'DisputerRewarded':
-      return { what: say('step.rewarded'), account: event.args.disputer }
+    }
+    case 'DisputerRewarded': {
+      const amount = amountValue(event.args.assets, (await readBondTerms(network)).asset)
+      return { what: say('step.rewarded', { amount }), account: event.args.disputer }
+    }
     case 'HoldPlaced':
       return { what: say('step.held'), account: event.args.operator, reasonHash: event.args.reasonHash }
     case 'HoldDismissed':
@@ -131,7 +140,7 @@ export async function readPackHistory(
     log.map(async event => {
       const { blockNumber, transactionHash: tx } = event
       const beside = () => own.filter(({ transactionHash }) => transactionHash === tx)
-      const step = (await isRelevant(event)) && toStep(network, event, beside())
+      const step = (await isRelevant(event)) && (await toStep(network, event, beside()))
       return step ? [{ ...step, blockNumber, tx }] : []
     }),
   )

@@ -25,7 +25,8 @@ export async function refusing<T>(check: () => Promise<T>, others: Readonly<Reco
     return await withChainErrors(check)
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
-    const message = others[error.code] ?? messages[error.code]
+    const isDisputed = error.code === 'not-disputable' && error.details['state'] === 'disputed'
+    const message = isDisputed ? say('alreadyDisputed') : (others[error.code] ?? messages[error.code])
     if (!message) throw error
     const refusal = new Refusal(error.exitCode, error.code, message, error.details)
     // They name the state and the deadline, whereas those of a revert name only the contract's error.

@@ -7,14 +7,17 @@ import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader, SmallChainReader } from '@nexus/runtime/chain/reader'
 import { forecastSlashing, type SlashingForecast } from '@nexus/staking/operator-bonds/forecast'
-import { readAccusationReward, readBondTerms } from '@nexus/staking/operator-bonds/terms'
+import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
+import { readSlashingReport, type SlashingReport } from '@nexus/staking/operator-bonds/slashing-report'
+import { readBondTerms } from '@nexus/staking/operator-bonds/terms'
 import type { Address, Hex } from 'viem'
+import { shortageOfNetwork } from '../grievance/network-shortage.ts'
 import type { DecisionStep } from '../nvm/describe.ts'
 import { type BondClaims, forecastClaims } from './claims.ts'
 import { readEarlyPayoutAt } from './covers.ts'
 import { listRulingDecisions, type OpenRuling, readOpenRulings } from './decisions.ts'
 import { readPackHistory } from './history.ts'
-import { eventsNamed, readDisputeLog, readSignedPacks, type SignedPack } from './log.ts'
+import { type DisputeLog, eventsNamed, readDisputeLog, readSignedPacks, type SignedPack } from './log.ts'
 import { say } from './messages.ts'
 import { listPayoutsAtStake, type PayoutAtStake } from './payouts.ts'
 import {
@@ -70,6 +73,14 @@ export interface DisputeReport {
   isSuspect: boolean
   isAtFault: boolean
   slashed: Address[]
+  /** Who got the bonds that its committee has lost. Null unless a signer lost one for this pack, and for the bonds of an earlier release. */
+  slashingReport: SlashingReport | null
+  /** Its signers are at fault, and an accusation can still take their bonds. */
+  canBeAccused: boolean
+  /** A hearing can be opened, and the register has the arbiters for it. */
+  canBeHeard: boolean
+  /** Only the lack of arbiters stands in the way of a hearing. */
+  lacksArbiters: boolean
   /** Its committee is closed, and has no successor. */
   needsCommittee: boolean
   /** A bond or a reward of its dispute can be paid out. */
@@ -102,6 +113,22 @@ async function readSlashing(chain: ChainReader, pack: SignedPack, { cost }: Disp
     ...forecast,
     claims: forecast.shares && (await forecastClaims(chain, pack.aepId, forecast.shares.restAssets)),
   }
+}
+
+/** The `slashingReport` of a pack's report. @param log is read if it is left out */
+export async function findSlashingReport(
+  chain: ChainReader,
+  aepId: Hex,
+  log?: DisputeLog,
+): Promise<SlashingReport | null> {
+  if (!hasEvidenceBonds(chain.manifest)) return null
+  const lost = eventsNamed(log ?? (await readDisputeLog(chain)), 'BondSlashed').find(
+    ({ args }) => args.offence === aepId,
+  )
+  if (!lost) return null
+  const ledger = await readBondLedger(chain)
+  const version = ledger.bonds.find(bond => bond.committeeId === lost.args.committeeId && bond.version)?.version
+  return version === undefined ? null : readSlashingReport(chain, ledger, version)
 }
 
 /** The `slashing` of a pack's report. Most packs were never contested, and need no report. */
@@ -164,23 +191,28 @@ export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise
 
   const atFault = isAtFault(log, aepId)
   const isLiable = liability !== null && !atFault
-  const [history, stakes, open, delays, slashing] = await Promise.all([
+  const { hearing } = view
+  const isHearable =
+    chain.manifest.contracts?.['EvidenceHearings'] !== undefined &&
+    (isLiable || view.decidedBy === 'panel') &&
+    (!hearing || hearing.state === 'undecided' || hearing.finding?.wasOverruledWithAll === true)
+  const [history, stakes, open, delays, slashing, slashingReport, shortage] = await Promise.all([
     readPackHistory(chain, { log, pack, standing, decisions }),
     isContested ? readStakes() : null,
     readOpenRulings(chain, decisions),
     standing.isOpen ? readDelays(chain, aepId) : {},
     isLiable && (standing.isOpen || suspect) ? readSlashing(chain, pack, view) : null,
+    findSlashingReport(chain, aepId, log),
+    isHearable ? shortageOfNetwork(chain, 'appealPanelSize') : null,
   ])
   const timing = { ...standing, delays, now }
-  const count = (...names: ('BondReturned' | 'BondForfeited' | 'DisputerRewarded')[]) =>
+  const count = (...names: ('BondReturned' | 'BondForfeited' | 'DisputerRewarded' | 'EvidenceProvedFalse')[]) =>
     eventsNamed(log, ...names).filter(({ args }) => args.aepId === aepId).length
   const isBondDue = view.bondOutcome?.kind === 'returned' && count('BondReturned', 'BondForfeited') < bonds.length
   const isRewardDue =
     bonds.length > 0 &&
-    slashed.length > 0 &&
     count('DisputerRewarded') === 0 &&
-    hasEvidenceBonds(chain.manifest) &&
-    (await readAccusationReward(chain)) > 0n
+    slashingReport?.shares.some(({ kind, isPaid }) => kind === 'disputer' && !isPaid) === true
   const possible = open.filter(one => isPossible(one) && !missesDispute(one, timing))
   const ruling = standing.isOpen ? pickRuling(possible) : undefined
   const next = ruling && (await readNextStep(chain, ruling.id))
@@ -202,6 +234,10 @@ export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise
     isSuspect: suspect,
     isAtFault: atFault,
     slashed,
+    slashingReport,
+    canBeAccused: atFault && !!stakes?.signerBond && slashed.length === 0 && count('EvidenceProvedFalse') === 0,
+    canBeHeard: isHearable && shortage === null,
+    lacksArbiters: shortage !== null,
     needsCommittee: isContested && !!findClosing(log, pack.configVersion) && !hasSuccessor(log, pack.configVersion),
     canBeCollected: isBondDue || isRewardDue,
   }

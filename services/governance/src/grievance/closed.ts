@@ -5,6 +5,7 @@ import { zeroAddress } from 'viem'
 import { owedTo } from './accounts.ts'
 import { readUnheardAppeal } from './appeal.ts'
 import type { CaseStanding } from './case.ts'
+import { readCaseMoney } from './case-money.ts'
 import { grievanceContracts } from './contracts.ts'
 import { paymentsTo, unpaidText } from './payments.ts'
 
@@ -79,14 +80,25 @@ async function whyUnheard(chain: SmallChainReader, { caseId, instance }: Closed)
 }
 
 /** The ledger keeps one balance for all cases of an account, so the amount to collect is that of the account. */
-async function moneyText(chain: SmallChainReader, { caseId, complainant }: Closed): Promise<string> {
-  const { asset, bondAssets, commonsAssets, unpaid } = await paymentsTo(chain, complainant)
-  const token = await assetAt(chain, asset)
-  const ready = bondAssets + commonsAssets
-  const sentences = unpaid.filter(one => one.caseId === caseId).map(one => unpaidText(one, token))
+async function moneyText(chain: SmallChainReader, one: Closed): Promise<string> {
+  const { complainant } = one
+  const payments = await paymentsTo(chain, complainant)
+  const [token, { sentAssets, lapsedAssets, unpaid, deposit }] = await Promise.all([
+    assetAt(chain, payments.asset),
+    readCaseMoney(chain, one, payments),
+  ])
+  const ready = payments.bondAssets + payments.commonsAssets
+  const sentences = unpaid ? [unpaidText(unpaid, token)] : []
   if (ready > 0n)
     sentences.unshift(
       `\`nexus complaint collect ${complainant}\` pays out ${amountText(ready, token)} now, for all cases of the complainant.`,
     )
-  return sentences.join(' ') || 'Nothing is due any more, and nothing is left to collect.'
+  return [
+    sentAssets > 0n && `${amountText(sentAssets, token)} was sent to the complainant.`,
+    deposit?.state === 'sent' && `The bond of ${amountText(deposit.assets, token)} was returned.`,
+    lapsedAssets > 0n && `${amountText(lapsedAssets, token)} has lapsed, because nobody collected it in time.`,
+    sentences.join(' ') || 'Nothing is due any more, and nothing is left to collect.',
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

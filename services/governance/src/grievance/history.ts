@@ -5,6 +5,7 @@ import { amountValue, type Message } from '@nexus/actions/message'
 import type { HistoryEntry } from '@nexus/actions/reasons'
 import { type Address, isAddressEqual, zeroHash } from 'viem'
 import { type CaseView, outcomes } from './case.ts'
+import type { CaseTransfer } from './case-money.ts'
 import { say } from './messages.ts'
 import { unpackRuling } from './ruling.ts'
 
@@ -22,12 +23,15 @@ export function outcomeMessage(outcome: number): Message {
 
 export const closedMessage = (outcome: number): Message => say('eventClosed', { outcome: outcomeMessage(outcome) })
 
+const TRANSFER_TEXTS = { respondent: 'eventPaid', commons: 'eventCommonsPaid', deposit: 'eventRefunded' } as const
+
 /** Oldest first. It does not name the complainant's account. */
 export function caseHistory(
   { timeline, claimedAssets, complainant, respondent }: CaseView,
   token: Unit,
+  transfers: readonly CaseTransfer[],
 ): HistoryEntry[] {
-  return timeline.flatMap(({ at, tx = zeroHash, event, args }) => {
+  const events = timeline.flatMap(({ at, tx = zeroHash, event, args }) => {
     const ruling = () => ({ ruling: rulingMessage(Number(args['ruling']), claimedAssets, token) })
     const steps: Record<string, () => readonly [what: Message, by?: unknown]> = {
       CaseOpened: () => [say('filed'), args['filer']],
@@ -52,4 +56,11 @@ export function caseHistory(
     const account = by as Address | undefined // each of these arguments is an address
     return what ? { at, tx, what, account: account && !isAddressEqual(account, complainant) ? account : null } : []
   })
+  const payments = transfers.map(({ source, assets, at, tx }) => ({
+    at,
+    tx,
+    what: say(TRANSFER_TEXTS[source], { amount: amountValue(assets, token) }),
+    account: null,
+  }))
+  return [...events, ...payments].sort((a, b) => a.at - b.at)
 }

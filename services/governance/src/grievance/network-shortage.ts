@@ -4,10 +4,16 @@ import { grievanceContracts } from './contracts.ts'
 import type { Shortage } from './shortage.ts'
 import { deskTerms } from './terms.ts'
 
-/** @returns null if the register lists enough arbiters for a first panel */
-export async function shortageOfNetwork(chain: SmallChainReader): Promise<Shortage | null> {
+/**
+ * @param size the term with the panel's size. A hearing about evidence has the panel of an appeal
+ * @returns null if the register lists enough arbiters for the panel
+ */
+export async function shortageOfNetwork(
+  chain: SmallChainReader,
+  size: 'panelSize' | 'appealPanelSize' = 'panelSize',
+): Promise<Shortage | null> {
   const { register } = grievanceContracts(chain)
   const [{ terms }, head] = await Promise.all([deskTerms(chain), chain.client.getBlock()])
   const count = await chain.client.readContract({ ...register, functionName: 'countAt', args: [head.timestamp - 1n] })
-  return count < terms.panelSize ? { free: Number(count), needed: terms.panelSize } : null
+  return count < terms[size] ? { free: Number(count), needed: terms[size] } : null
 }

@@ -1,4 +1,4 @@
-import { triggerOf } from '@nexus/cover/terms/trigger'
+import { exitOf, triggerOf } from '@nexus/cover/terms/trigger'
 import { WAD } from '@nexus/kit/bigint'
 import { formula } from '@nexus/kit/formula'
 import { expect } from 'chai'
@@ -14,6 +14,30 @@ const sentence = (unit: string | null, ...knots: [number, bigint, bigint, bigint
     ),
     unit,
   )
+
+describe('the exit of a formula', () => {
+  const exit = (...knots: [bigint, bigint, bigint, bigint][]) =>
+    exitOf(
+      formula(
+        'down',
+        1,
+        knots.map(([x, below, at, above]) => ({ x, below, at, above })),
+      ),
+    )
+
+  it('is the end of a slope or of several steps, on the side that pays', () => {
+    expect(exit([10n, WAD, WAD, WAD], [60n, 0n, 0n, 0n])).to.deep.equal({ side: 'or-less', x: 10n, payoutWad: WAD })
+    expect(exit([10n, 0n, HALF, HALF], [60n, HALF, WAD, WAD])).to.deep.equal({
+      side: 'or-more',
+      x: 60n,
+      payoutWad: WAD,
+    })
+  })
+
+  it('does not exist for one step, or if both sides pay', () => {
+    expect([exit([60n, WAD, WAD, 0n]), exit([10n, WAD, 0n, 0n], [60n, 0n, 0n, WAD])]).to.deep.equal([null, null])
+  })
+})
 
 describe('the sentence about a trigger', () => {
   it('says a step in the unit of the index', () => {

@@ -123,6 +123,8 @@ describe('the duties about disputed evidence (long)', () => {
     expect(await refusal(stranger, open, { aepId })).to.equal('not-held')
 
     const end = (await act(disputer, open, { aepId, reason: 'It rained' })) + 4 * DAY
+    const second = await plan(outsider, open, { aepId }).catch(error => error)
+    expect([second.code, messageText(second.reason)]).to.match(/^not-disputable,Somebody has already disputed this/)
     const found = await Promise.all([admin, signer, disputer, outsider, stranger].map(who => deadlines(who, '')))
     expect(found).to.deep.equal([{ rule: end }, { answer: end }, { follow: end }, {}, {}])
     const [duty] = await dutiesOf(admin, aepId)
@@ -141,7 +143,8 @@ describe('the duties about disputed evidence (long)', () => {
     ])
     await act(stranger, collect, { aepId })
     expect(await dutiesOf(disputer, aepId)).to.deep.equal([])
-    const { history } = await readDisputeReport(chain(), aepId)
+    const { history, canBeHeard } = await readDisputeReport(chain(), aepId)
+    expect(canBeHeard, 'a network with arbiters').to.equal(true)
     expect(history.map(({ what, account, reason }) => [what.key.split('.').at(-1), account, reason])).to.deep.equal([
       ['signed', null, undefined],
       ['disputed', disputer.address, 'It rained'],

@@ -7,7 +7,7 @@ import { canListPools } from './listing.ts'
 import { findUnderpriced, type PoolLosses, poolLosses } from './losses.ts'
 import { readOpening } from './read.ts'
 import { type LayerReturns, replayYears, soldOutPortfolio } from './returns.ts'
-import { readSeasonReport, type SeasonReport } from './season-report.ts'
+import { type CapitalReport, readCapitalReport, readSeasonReport, type SeasonReport } from './season-report.ts'
 
 /** What an investor asks about a pool. `underpriced`, `replay`, `losses` and `layers` rest on the seller's figures. */
 export interface PoolOutlook {
@@ -22,6 +22,8 @@ export interface PoolOutlook {
   /** Whether operators' bonds can repay what false evidence costs its covers. `getPool` always sets it. */
   backing?: Backing
   season: SeasonReport | null
+  /** What depositors have collected, and what is left for them. Left out until the sales have ended. */
+  capital?: CapitalReport
 }
 
 export async function readOutlook(
@@ -31,7 +33,11 @@ export async function readOutlook(
 ): Promise<PoolOutlook> {
   const { terms } = await readOpening(network, pool.poolId)
   const whole = { pool, terms, offers }
-  const [backing, season] = await Promise.all([readBacking(network, pool, offers), readSeasonReport(network, whole)])
+  const [backing, season, capital] = await Promise.all([
+    readBacking(network, pool, offers),
+    readSeasonReport(network, whole),
+    readCapitalReport(network, pool),
+  ])
   return {
     underpriced: findUnderpriced(offers),
     replay: findWorstReplay(offers),
@@ -40,5 +46,6 @@ export async function readOutlook(
     isListed: canListPools(network.manifest) ? backing.listedAt !== null : null,
     backing,
     season,
+    ...(capital && { capital }),
   }
 }

@@ -1,9 +1,11 @@
 /** How a pool's season has turned out, from the chain alone. */
 
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
-import { WAD } from '@nexus/kit/bigint'
+import { sumAssets, WAD } from '@nexus/kit/bigint'
+import { readEvents } from '@nexus/runtime/events/read'
+import type { PoolDescription } from './describe-pool.ts'
 import { readCoverLedger } from './ledger.ts'
-import { coverPoolsOf } from './read.ts'
+import { capitalIdsOf, coverPoolsOf } from './read.ts'
 import { isSeasonOver } from './realised-return.ts'
 import type { PoolWithOffers } from './returns.ts'
 import { coverStatuses } from './settle.ts'
@@ -54,4 +56,25 @@ export async function readSeasonReport(
       .filter(layer => isOver && pool[`${layer}Assets`] > 0n)
       .map(layer => ({ layer, returnWad: (worth[layer] * WAD) / pool[`${layer}Assets`] - WAD })),
   }
+}
+
+/** The two parts of a pool's `freeAssets`. */
+export interface CapitalReport {
+  /** Depositors have collected this. */
+  collectedAssets: bigint
+  /** They can collect this now. */
+  leftAssets: bigint
+}
+
+/** Null until the sales have ended, since nobody can collect capital before. */
+export async function readCapitalReport(
+  { client, manifest }: Readable,
+  pool: PoolDescription,
+): Promise<CapitalReport | null> {
+  if (pool.state !== 'ended') return null
+  const range = { ...coverPoolsOf(manifest), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const id = Object.values(capitalIdsOf(pool.poolId)).map(BigInt)
+  const events = await withChainErrors(() => readEvents(client, { ...range, eventName: 'Collected', args: { id } }))
+  const collectedAssets = sumAssets(events.map(({ args }) => args))
+  return { collectedAssets, leftAssets: pool.freeAssets - collectedAssets }
 }

@@ -1,0 +1,107 @@
+/** Where the money of a closed case is: what was sent, what waits, and what is still due. Commands and pages render it. */
+
+import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
+import { sumAssets } from '@nexus/kit/bigint'
+import { tryAgainError } from '@nexus/kit/errors'
+import { blockTimes, type SmallChainReader } from '@nexus/runtime/chain/reader'
+import { readEvents } from '@nexus/runtime/events/read'
+import { type Address, type Hex, toHex } from 'viem'
+import { compensationIdOf } from '../commons/award.ts'
+import type { CaseStanding } from './case.ts'
+import { grievanceContracts } from './contracts.ts'
+import type { Payments, Unpaid } from './payments.ts'
+import { findAward } from './ruling.ts'
+
+/** The part of a transfer that belongs to the case. The ledger pays what all cases owe an account at once. */
+export interface CaseTransfer {
+  /** `respondent` and `commons` pay the complainant. The `deposit` goes back to the filer. */
+  source: 'respondent' | 'commons' | 'deposit'
+  assets: bigint
+  /** Unix seconds. */
+  at: number
+  tx: Hex
+}
+
+/** The award is `sentAssets`, `readyAssets`, `lapsedAssets` and `unpaid` together. */
+export interface CaseMoney {
+  sentAssets: bigint
+  /** Anyone can have it sent now. */
+  readyAssets: bigint
+  /** The commons set it aside, and nobody collected it in time. */
+  lapsedAssets: bigint
+  unpaid: Unpaid | null
+  /** Null if it was waived. */
+  deposit: { assets: bigint; state: 'sent' | 'ready' | 'lost' } | null
+  transfers: CaseTransfer[]
+}
+
+type ClosedCase = Pick<CaseStanding, 'caseId' | 'outcome' | 'complainant' | 'filer'>
+
+const sinceDeployment = ({ manifest }: SmallChainReader) =>
+  ({ fromBlock: BigInt(manifest.deployedAtBlock), strict: true }) as const
+
+/** The payments of the commons for a case, and what they set aside and can no longer pay. */
+async function readCommonsPart(chain: SmallChainReader, { caseId, complainant }: ClosedCase, asset: Address) {
+  const { client, manifest } = chain
+  const { orders } = grievanceContracts(chain)
+  const { awardedAssets } = await client.readContract({ ...orders, functionName: 'ordersOf', args: [caseId] })
+  if (!manifest.commons || awardedAssets === 0n) return { paid: [], lapsedAssets: 0n }
+  const fund = { address: manifest.commons, abi: commonsFundAbi } as const
+  const awardId = compensationIdOf(orders.address, toHex(caseId, { size: 32 }), asset, complainant)
+  const [paid, collectable] = await Promise.all([
+    readEvents(client, { ...fund, ...sinceDeployment(chain), eventName: 'AwardPaid', args: { awardId } }),
+    client.readContract({ ...fund, functionName: 'collectableAssets', args: [awardId] }),
+  ])
+  return { paid, lapsedAssets: awardedAssets - sumAssets(paid.map(({ args }) => args)) - collectable }
+}
+
+/** @param payments what `paymentsTo` gives for the complainant */
+export async function readCaseMoney(chain: SmallChainReader, one: ClosedCase, payments: Payments): Promise<CaseMoney> {
+  const { client } = chain
+  const { caseId, outcome, complainant, filer } = one
+  const { rail, ledger } = grievanceContracts(chain)
+  const ofCase = { ...rail, ...sinceDeployment(chain), args: { caseId } } as const
+  const [[closed], settled, [fixed], withdrawals, commons] = await Promise.all([
+    readEvents(client, { ...ofCase, eventName: 'CaseClosed' }),
+    readEvents(client, { ...ofCase, eventName: 'CaseSettled' }),
+    readEvents(client, { ...ofCase, eventName: 'CaseFixed' }),
+    readEvents(client, { ...ledger, ...sinceDeployment(chain), eventName: 'Withdrawn' }),
+    readCommonsPart(chain, one, payments.asset),
+  ])
+  if (!closed || !fixed)
+    throw tryAgainError('chain-unavailable', `the endpoint lacks events of the closed case ${caseId}: try again`)
+  const timeline = [...settled, closed].map(({ eventName, args }) => ({ event: eventName, args }))
+  const { awardedAssets } = findAward({ claimedAssets: 0n, timeline })
+
+  // The closing credits the ledger, and a withdrawal takes an account's whole balance.
+  const findWithdrawal = (owner: Address) =>
+    withdrawals.find(
+      ({ args, blockNumber, logIndex }) =>
+        args.owner === owner && (Number(blockNumber - closed.blockNumber) || logIndex - closed.logIndex) > 0,
+    )
+  const depositAssets = fixed.args.bondAssets
+  const refund = outcome === 'dismissed' ? undefined : findWithdrawal(filer)
+  const parts = [
+    { source: 'respondent', assets: awardedAssets - closed.args.dueAssets, log: findWithdrawal(complainant) } as const,
+    { source: 'deposit', assets: depositAssets, log: refund } as const,
+    ...commons.paid.map(log => ({ source: 'commons', assets: log.args.assets, log }) as const),
+  ]
+  const timeOf = blockTimes(chain)
+  const transfers: CaseTransfer[] = []
+  for (const { source, assets, log } of parts)
+    if (log && assets > 0n)
+      transfers.push({ source, assets, at: await timeOf(log.blockNumber), tx: log.transactionHash })
+
+  const sentAssets = sumAssets(transfers.filter(({ source }) => source !== 'deposit'))
+  const unpaid = payments.unpaid.find(part => part.caseId === caseId) ?? null
+  const { lapsedAssets } = commons
+  const state = outcome === 'dismissed' ? 'lost' : refund ? 'sent' : 'ready'
+  return {
+    sentAssets,
+    readyAssets: awardedAssets - sentAssets - lapsedAssets - (unpaid?.assets ?? 0n),
+    lapsedAssets,
+    unpaid,
+    deposit: depositAssets > 0n ? { assets: depositAssets, state } : null,
+    transfers,
+  }
+}
