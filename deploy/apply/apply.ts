@@ -47,6 +47,7 @@ import { planEndpoints, planNode, planServices, RESTART } from './steps/node.ts'
 import { planOfficers } from './steps/officers.ts'
 import { planPayments } from './steps/payments.ts'
 import { planProtections } from './steps/protections.ts'
+import { planRailFactory, planRailFactoryManifest, planRailFactoryRole } from './steps/rail-factory.ts'
 import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSafes } from './steps/safes.ts'
@@ -81,6 +82,9 @@ const networkSteps: readonly Step[] = [
   planOfficers,
   planAdmin,
   planGrownManifest,
+  planRailFactory,
+  planRailFactoryRole,
+  planRailFactoryManifest,
   planGrowthContracts,
   planGrowthRoles,
   planGrownManifest, // an admin that is a key has given the roles by now

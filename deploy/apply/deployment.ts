@@ -12,6 +12,7 @@ import type { DeployedNetwork } from '../network/network.ts'
 import type { Finding } from '../network/requirements.ts'
 import { readRules } from '../network/rules.ts'
 import { testToken } from '../network/test-token.ts'
+import { planRailSuccessor, type RailSuccessor } from '../upgrade/rail-factory.ts'
 import { listEverAdmins, listRecordedAdmins } from './admins.ts'
 import { type Folder, names } from './folder.ts'
 import { badNetwork } from './network-file.ts'
@@ -36,6 +37,8 @@ export interface Deployment extends DeployedNetwork {
   tokenWarning?: string | undefined
   bondAssets: bigint
   disputeAssets: bigint
+  /** The successor of an earlier release's rail factory, until it has its role. */
+  railSuccessor?: RailSuccessor
 }
 
 export const listFixed = ({ chain, token, admin, rules }: NetworkFile) => ({
@@ -101,6 +104,15 @@ export async function readDeployment(
   if (!isBegun && !contracts.isNew) throw missingManifest()
   requireFitChain(contracts.findings)
   return complete({ client: deps.client, manifest: contracts.manifest }, contracts)
+}
+
+/** @returns the deployment with the second rail factory once that has its role */
+export async function withRailSuccessor(deployment: Deployment): Promise<Deployment> {
+  const railSuccessor = deployment.contracts ? undefined : await planRailSuccessor(deployment)
+  if (!railSuccessor) return deployment
+  return railSuccessor.state === 'active'
+    ? { ...deployment, manifest: railSuccessor.manifest }
+    : { ...deployment, railSuccessor }
 }
 
 /** @throws NexusError `unfit-chain` */

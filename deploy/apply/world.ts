@@ -15,7 +15,7 @@ import type { DeployedNetwork } from '../network/network.ts'
 import type { Successor } from '../upgrade/successor.ts'
 import { readWork, type Work } from '../upgrade/work.ts'
 import { type Admins, findSafe, readAdmins } from './admins.ts'
-import { type Deployment, readDeployment } from './deployment.ts'
+import { type Deployment, readDeployment, withRailSuccessor } from './deployment.ts'
 import type { Folder } from './folder.ts'
 import { findOtherPoolsEnd } from './generations/file.ts'
 import { withSuccessor } from './generations/successor.ts'
@@ -97,7 +97,8 @@ export async function readWorld(
 ): Promise<World> {
   const payer = sender ?? (await guessPayer(deps, file, folder))
   const given = { file, fileName, folder }
-  const deployment = await withSuccessor(await withGrowth(await readDeployment(deps, given, payer), given), given)
+  const present = await withRailSuccessor(await readDeployment(deps, given, payer))
+  const deployment = await withSuccessor(await withGrowth(present, given), given)
   const usable = deployment.growth?.added.includes('oracle') ? withoutOracle(file) : file
   // A Safe's nonce is read before all that its calls rest on.
   const admins = await readAdmins({ file, folder }, deployment)

@@ -5,6 +5,7 @@ import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { coverQuoteTypedData } from '@nexus/cover/legacy/cover/quote'
 import { quoteTypedData } from '@nexus/cover/legacy/policy/quote'
@@ -127,14 +128,15 @@ export function clearSigningFiles(
   const made = [
     ['QuadraticRound', quadraticRoundAbi, funding?.factory, roundFactoryAbi, 'RoundOpened'],
     ['Distribution', distributionAbi, distributions, distributionFactoryAbi, 'DistributionOpened'],
-    ['RailGovernor', railGovernorAbi, rails?.factory, railFactoryAbi, 'RailOpened'],
-    ['RailMembership', railMembershipAbi, rails?.factory, railFactoryAbi, 'RailOpened'],
+    ['RailGovernor', railGovernorAbi, listRailFactories(rails), railFactoryAbi, 'RailOpened'],
+    ['RailMembership', railMembershipAbi, listRailFactories(rails), railFactoryAbi, 'RailOpened'],
   ] as const
   for (const [contract, abi, factory, factoryAbi, eventName] of made) {
     const event = (factoryAbi as Abi).find(item => item.type === 'event' && item.name === eventName)
-    if (!factory || event?.type !== 'event') continue
+    const deployments = [factory ?? []].flat().flatMap(address => at(address))
+    if (deployments.length === 0 || event?.type !== 'event') continue
     const deployEvent = signatureOf(event)
-    const context = { contract: { factory: { deployments: at(factory), deployEvent } } }
+    const context = { contract: { factory: { deployments, deployEvent } } }
     files.set(`calldata-${contract}.json`, fileOf(contract, context, formatsOf(contract, abi)))
   }
 

@@ -1,4 +1,5 @@
 import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
+import { zeroAddress } from 'viem'
 import { assignFunctions, type Core, coreModule } from './nexus.ts'
 
 /** The contracts that all rails share, and the factory that opens them. */
@@ -12,7 +13,7 @@ export function deployRails<Suite extends Core>(m: IgnitionModuleBuilder, suite:
   const timelock = m.contract('RailTimelock', [railBook, evidenceGuard, effectsGuard])
   const membership = m.contract('RailMembership')
   const treasury = m.contract('RailTreasury')
-  const railFactory = m.contract('RailFactory', [access, governor, timelock, membership, treasury])
+  const railFactory = m.contract('RailFactory', [access, governor, timelock, membership, treasury, zeroAddress])
   assignFunctions(m, access, competence, 'CompetenceCredentials')
   assignFunctions(m, access, railBook, 'RailBook')
   assignFunctions(m, access, railFactory, 'RailFactory')

@@ -60,6 +60,7 @@ export async function planContracts(client: DeployedNetwork['client'], options: 
   const { manifest, isOfRelease } = await begun(client, manifestFile, {
     written,
     settings,
+    withRailFactory: railFactory => settingsOf(written, deployer, asset, railFactory),
     attestations: attestations.address,
     isNew,
   })
@@ -123,6 +124,8 @@ export const unfinished = (file: string) => `${file}.unfinished`
 interface BegunOptions {
   written: WrittenParameters
   settings: Settings
+  /** Returns the settings with the rail factory of an earlier release. */
+  withRailFactory(address: Address): Settings
   attestations: Address
   isNew: boolean
 }
@@ -134,17 +137,20 @@ interface BegunOptions {
 async function begun(
   client: DeployedNetwork['client'],
   file: string,
-  { written, settings, attestations, isNew }: BegunOptions,
+  { written, settings, withRailFactory, attestations, isNew }: BegunOptions,
 ): Promise<{ manifest: Manifest; isOfRelease: boolean }> {
   const identity = await withChainErrors(() => identifyChain(client))
   // where the file of an earlier run is lost, events are looked for in all blocks
   const deployedAtBlock = isNew ? Number(await withChainErrors(() => client.getBlockNumber())) : 0
-  const manifest = createManifest(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
+  function planWith(railFactory?: Address) {
+    const used = railFactory ? withRailFactory(railFactory) : settings
+    const chain = { chainId: client.chain.id, ...identity, deployedAtBlock }
+    return { written, settings: used, manifest: createManifest(used, attestations, chain) }
+  }
+  const { manifest } = planWith()
   const earlier = [file, unfinished(file)].find(one => existsSync(one))
   if (!earlier) {
-    const recovered = isNew
-      ? null
-      : await recoverManifest(client as PublicClient, { file, written, settings, manifest })
+    const recovered = isNew ? null : await recoverManifest(client as PublicClient, file, planWith)
     return { manifest: recovered ?? manifest, isOfRelease: recovered !== null }
   }
   const known = readManifest(earlier)

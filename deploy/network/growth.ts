@@ -1,4 +1,5 @@
 /** Adds layers of contracts to a network. Nothing is replaced, and everyone with the same software and rules gets the same addresses. */
+
 import type { Asset } from '@nexus/actions/asset'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { addressAt, placed } from '@nexus/chain/contracts'
@@ -10,6 +11,7 @@ import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { type Address, decodeFunctionData, type Hex, type PublicClient, zeroAddress } from 'viem'
 import { suiteAddresses } from '../manifest.ts'
 import { systemsModule } from '../modules/network.ts'
+import { findNextRailFactory, type WithRailSuccessor } from '../upgrade/rail-factory.ts'
 import { chooseAttestations, withAttestations } from './attestations.ts'
 import type { DeployedNetwork } from './network.ts'
 import type { WrittenParameters } from './parameters.ts'
@@ -41,13 +43,16 @@ function mapAddresses(manifest: Manifest): Map<string, Address> {
  * @param recorded the grown manifest, if its contracts are deployed already
  */
 export async function planGrowth(
-  { client, manifest }: DeployedNetwork,
+  network: DeployedNetwork & WithRailSuccessor,
   written: WrittenParameters,
   asset: Asset,
-  recorded: Manifest = manifest,
+  recorded: Manifest = network.manifest,
 ): Promise<Growth> {
+  const { client, manifest } = network
   const { accessManager } = manifest
   const kept = new Map([...mapAddresses(recorded), ...mapAddresses(manifest)])
+  const railFactory = findNextRailFactory(network)
+  if (railFactory) kept.set('RailFactory', railFactory)
   const { parameters, options } = resolveParameters(written, zeroAddress, asset)
   const salt = sha256Hex(canonicalBytes({ accessManager }))
   const before = planOf(systemsModule(options, manifest.systems), parameters, salt, kept)

@@ -1,11 +1,15 @@
 /** Finds the contracts of a complete deployment whose manifest is lost, where they differ from those that would be deployed now. */
+
 import { parseStoredAmount } from '@nexus/actions/asset'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import type { Manifest } from '@nexus/chain/manifest'
+import { OPEN_RAIL } from '@nexus/governance/powers/signatures'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { readChain } from '@nexus/runtime/chain/chain'
 import { isDeployed, ownArtifact, placed } from '@nexus/runtime/chain/create2'
-import { type Address, decodeDeployData, type PublicClient } from 'viem'
+import { readEvents } from '@nexus/runtime/events/read'
+import { type Address, decodeDeployData, type PublicClient, toFunctionSelector } from 'viem'
 import { contractsThere } from './carry-out.ts'
 import type { WrittenParameters } from './parameters.ts'
 import { initCodeOf } from './plan.ts'
@@ -19,18 +23,42 @@ interface PlannedDeployment {
   manifest: Manifest
 }
 
+/** Finds the factory that was first given a role for opening rails. The code of earlier releases gave it another address. */
+async function findFirstRailFactory(client: PublicClient, accessManager: Address): Promise<Address | undefined> {
+  const assignments = await readEvents(client, {
+    address: accessManager,
+    abi: accessManagerAbi,
+    eventName: 'TargetFunctionRoleUpdated',
+    fromBlock: 0n,
+    strict: true,
+  })
+  const opening = toFunctionSelector(`function ${OPEN_RAIL}`)
+  return assignments.find(({ args }) => args.selector === opening)?.args.target
+}
+
 /**
- * @returns null if the plan itself describes the chain: its contracts are all there, or no contract has its roles yet
+ * @param planWith plans the deployment, with today's rail factory or with the given one
+ * @returns null if today's plan describes the chain: its contracts are all there, or no contract has its roles yet
  * @throws NexusError `manifest-missing` if the roles belong to contracts whose addresses this version cannot compute
  */
 export async function recoverManifest(
   client: PublicClient,
-  { file, ...planned }: PlannedDeployment & { file: string },
+  file: string,
+  planWith: (railFactory?: Address) => PlannedDeployment,
 ): Promise<Manifest | null> {
+  const today = planWith()
+  const { accessManager, contracts } = today.settings.plan
+  const present = await contractsThere(client, today.settings.plan)
+  if (present.size === contracts.length || !present.has(accessManager)) return null
+  const { rails } = today.manifest
+  const isFactoryMissing = rails && !present.has(rails.factory)
+  const railFactory = isFactoryMissing ? await readChain(() => findFirstRailFactory(client, accessManager)) : undefined
+  if (!railFactory && !(await readChain(() => isWired(client, today.settings.plan)))) return null
+
+  const planned = railFactory ? planWith(railFactory) : today
   const { plan } = planned.settings
-  const there = await contractsThere(client, plan)
-  if (there.size === plan.contracts.length || !there.has(plan.accessManager)) return null
-  if (!(await readChain(() => isWired(client, plan)))) return null
+  const there = railFactory ? await contractsThere(client, plan) : present
+  if (there.size === plan.contracts.length) return planned.manifest
   const recovered = planned.written.version === 1 ? withFrozenContracts(planned) : undefined
   const bonds = recovered?.operatorBonds
   const isRestThere = plan.contracts.every(({ name, address }) => name === 'OperatorBonds' || there.has(address))

@@ -112,14 +112,29 @@ export function resolveParameters(written: WrittenParameters, deployer: Address,
   return { parameters, options, token, challengeSeconds }
 }
 
-/** @param asset the token that the parameters name, as it describes itself; null for the test token */
-export function settingsOf(written: WrittenParameters, deployer: Address, asset: Asset | null): Settings {
+/**
+ * @param asset the token that the parameters name, as it describes itself; null for the test token
+ * @param railFactory that of an earlier release. The plan then has the addresses that follow from it, and cannot be deployed
+ */
+export function settingsOf(
+  written: WrittenParameters,
+  deployer: Address,
+  asset: Asset | null,
+  railFactory?: Address,
+): Settings {
   const { parameters, options, token, challengeSeconds } = resolveParameters(written, deployer, asset)
   const { blockTime } = written
   // Every parsed field counts, also `version` and the defaults: without one of them, a stored file would lead to other addresses.
   const salt = sha256Hex(canonicalBytes({ ...written, deployer }))
+  const planWith = (kept?: Map<string, Address>) =>
+    planOf(systemsModule(options, written.systems), parameters, salt, kept)
+  function planWithFactory(address: Address): Plan {
+    const plan = planWith(new Map([['RailFactory', address]]))
+    const factories = planWith().contracts.flatMap(one => (one.name === 'RailFactory' ? { ...one, address } : []))
+    return { ...plan, contracts: [...plan.contracts.filter(({ name }) => name !== 'RailGovernor'), ...factories] }
+  }
   return {
-    plan: planOf(systemsModule(options, written.systems), parameters, salt),
+    plan: railFactory ? planWithFactory(railFactory) : planWith(),
     salt,
     asset: token,
     assetAddress: asset?.address,

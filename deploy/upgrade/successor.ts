@@ -18,6 +18,7 @@ import type { WrittenParameters } from '../network/parameters.ts'
 import { listNeeded, type Plan, planOf } from '../network/plan.ts'
 import { resolveParameters } from '../network/settings.ts'
 import { listOutdated, listReplaced } from './outdated.ts'
+import { findNextRailFactory, type WithRailSuccessor } from './rail-factory.ts'
 
 export interface Successor {
   /** Only the new contracts. They have no power until `listActivationCalls` are made. */
@@ -25,7 +26,11 @@ export interface Successor {
   manifest: Manifest
 }
 
-export async function planSuccessor(network: Readable, written: WrittenParameters, asset: Asset): Promise<Successor> {
+export async function planSuccessor(
+  network: Readable & WithRailSuccessor,
+  written: WrittenParameters,
+  asset: Asset,
+): Promise<Successor> {
   const { manifest } = network
   const { accessManager } = manifest
   const replaced = listReplaced(await listOutdated(network))
@@ -34,6 +39,8 @@ export async function planSuccessor(network: Readable, written: WrittenParameter
     const address = addressAt(manifest, place)
     if (address && !replaced.has(name) && !isFrozen(name)) kept.set(name, address)
   }
+  const railFactory = findNextRailFactory(network)
+  if (railFactory) kept.set('RailFactory', railFactory)
   const { parameters, options } = resolveParameters(written, zeroAddress, asset)
   const { contracts } = planOf(
     systemsModule(options, manifest.systems),
@@ -58,6 +65,7 @@ export async function planSuccessor(network: Readable, written: WrittenParameter
     publicStores,
     governance,
     systems: manifest.systems,
+    rails: manifest.rails ?? suite.rails,
     pools: {},
     contracts: { ...saved, ...suite.contracts },
     funding: suite.funding && { ...suite.funding, attestations: manifest.funding?.attestations },

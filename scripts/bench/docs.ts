@@ -78,15 +78,33 @@ const HEADLINES = [
     'same call by OpenZeppelin Governor + Timelock, three votes with reason',
   ],
   [
-    'Vote in a rail',
+    'Cast the first yes in a rail',
     'rail: first vote',
     "OpenZeppelin's Governor, which has no late quorum and no competence",
     'rail: first vote, OpenZeppelin Governor and Timelock',
   ],
   [
-    'Donate in a funding round',
+    'Cast the yes that reaches the quorum',
+    'rail: vote that reaches the quorum',
+    'the same governor',
+    'rail: vote that reaches the quorum, OpenZeppelin Governor and Timelock',
+  ],
+  [
+    'Cast the first no',
+    'rail: first vote against',
+    'the same governor',
+    'rail: first vote against, OpenZeppelin Governor and Timelock',
+  ],
+  [
+    'Donate for the first time in a funding round, which registers the donor',
+    'funding: first contribution with the registration of the person',
+    'a donation strategy that matches off chain, and registers nobody',
+    'peer, plain donation strategy: first contribution',
+  ],
+  [
+    'Donate as a registered donor',
     'funding: first contribution',
-    'a donation strategy that matches off chain',
+    'the same strategy',
     'peer, plain donation strategy: first contribution',
   ],
   [
@@ -238,7 +256,7 @@ ${sections.join('\n\n')}
 A *peer* is another contract for a similar job, with which [the benchmarks](benchmarks.md#gas-beside-other-contracts) compare Nexus. Their sources are in [test/mocks/peers](../../test/mocks/peers).
 
 - Chainlink's \`OCR2Base\` has \`uniqueReports\` set, so it needs the same quorum as Nexus. It writes the same two slots as an anchor without history.
-- The Governor is the one that OpenZeppelin's wizard writes, with the same members and the same call. Its second vote reaches the quorum.
+- The Governor is the one that OpenZeppelin's wizard writes, with the same members and the same call. In both, the second vote reaches the quorum.
 - The Safe has no module and no guard.
 - [bench/slashing.ts](../../scripts/bench/slashing.ts) runs Symbiotic.
 

@@ -45,7 +45,8 @@ export const GAS_SECTIONS: readonly { title: string; keys: RegExp; method: strin
   {
     title: 'Rails',
     keys: /^rail:/,
-    method: 'A *rail* is a DAO for one place or sector. An *AEP* is an evidence pack, which a proposal can cite.',
+    method:
+      'A *rail* is a DAO for one place or sector. An *AEP* is an evidence pack, which a proposal can cite. The votes are those of a rail without weights for competence, before the last stretch in which a quorum extends the deadline. A vote in that stretch also reads the quorum, and a vote against reads the super quorum.',
   },
   {
     title: 'Funding rounds',

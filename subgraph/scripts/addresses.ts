@@ -16,7 +16,7 @@ export interface Deployment {
   commons?: string | undefined
   funding?: { factory: string; posts?: string | undefined } | undefined
   registries?: { component: string } | undefined
-  rails?: { factory: string; book: string; competence: string } | undefined
+  rails?: { factory: string; earlierFactories?: string[] | undefined; book: string; competence: string } | undefined
   governance?: { nvm: string; nvmGuard: string; actionClasses: string; constitution: string } | undefined
   grievance?:
     | {
@@ -114,5 +114,13 @@ export function withAddresses(manifestYaml: string, deployment: Deployment, netw
       })
     return true
   })
+  // The rails of a closed factory go on, and a data source has only one address.
+  const factory = sources.items.find(source => isMap(source) && source.get('name') === 'RailFactory')
+  for (const [n, address] of (deployment.rails?.earlierFactories ?? []).entries()) {
+    if (!isMap(factory)) throw new Error('a subgraph manifest has the data source RailFactory')
+    const open = factory.toJS(document)
+    const source = { ...open.source, address: address.toLowerCase() }
+    sources.add(document.createNode({ ...open, name: `ClosedRailFactory${n + 1}`, source }))
+  }
   return document.toString({ lineWidth: 0 })
 }

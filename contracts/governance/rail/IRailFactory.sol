@@ -24,7 +24,9 @@ struct RailTerms {
 /// membership. The first four are minimal clones. No part of a rail can be upgraded, and the factory has no power over
 /// it.
 /// @dev Restricted: only a ratified decision of the six institutions opens a rail. One transaction creates and
-/// initialises all clones.
+/// initialises all clones. A factory can succeed another on the same book. It then goes on from that one's numbers, and
+/// its views answer for the rails of both. The transaction that gives it its role must close the previous factory, or
+/// two rails could get one number.
 interface IRailFactory {
     event RailOpened(
         RailId indexed railId,
@@ -43,6 +45,7 @@ interface IRailFactory {
     error Rails_NoFounders();
     error Rails_WrongClock(address votes);
     error Rails_Unknown(RailId railId);
+    error Rails_OtherBook(IRailBook book, IRailBook previousBook);
 
     /// @notice Opens a rail that can spend nothing without the NVM's consent.
     function openRail(RailTerms calldata terms) external returns (RailId railId, address governor);
@@ -60,10 +63,14 @@ interface IRailFactory {
 
     function governorOf(RailId railId) external view returns (address);
 
-    /// @notice Whether a governor belongs to a rail that was opened here.
+    /// @notice Whether a governor belongs to a rail that was opened here, or by a previous factory.
     function isGovernor(address governor) external view returns (bool);
 
+    /// @notice Returns the number of the last rail, which counts those of previous factories.
     function railCount() external view returns (uint256);
+
+    /// @notice Returns the factory that this one succeeds, or the zero address.
+    function previous() external view returns (IRailFactory);
 
     function book() external view returns (IRailBook);
 

@@ -13,8 +13,8 @@ struct VotingTerms {
     uint48 lateQuorumExtension; // at most the period
     uint8 quorumPercent; // 1…100
     uint8 superQuorumPercent; // quorumPercent…100: with as many votes for it a proposal succeeds at once
-    uint256 proposalThreshold; // votes
-    address guardian; // may cancel any proposal; with none, a proposer may cancel its own at any time
+    uint256 proposalThreshold; // votes; the quorum counts in its place where that is lower
+    address guardian; // may cancel any proposal; a proposer may cancel its own only before the vote begins
 }
 
 /// @title Governor of a rail: what it adds to IGovernor
@@ -22,7 +22,8 @@ struct VotingTerms {
 /// and fractional votes. An account has the votes of the vote token (ERC-5805), by default the membership. Members also
 /// have the votes that their credentials gave them at the snapshot. These count for the result, but never for a quorum
 /// or super quorum. A proposal cites evidence in its first call (IEvidenceGuard) and declares its effects in its last
-/// (IEffectsGuard).
+/// (IEffectsGuard). Once the super quorum has passed a proposal, a vote with a part against is refused. Other votes are
+/// taken until it is queued, or until its deadline.
 /// @dev INV-RAIL-2: nothing is queued or executed while a cited pack is disputed, or ever after it is void; then anyone
 /// can `cancel`. Nothing is executed before all cited packs are final or upheld. A proposal that succeeded expires if
 /// nobody queues it within 60 days after its voting period, and a queued one 60 days after it could first be executed. A

@@ -19,6 +19,8 @@ import {RailArgs} from "./RailArgs.sol";
 contract RailFactory is IRailFactory, AccessManaged {
     /// @inheritdoc IRailFactory
     IRailBook public immutable book;
+    /// @inheritdoc IRailFactory
+    IRailFactory public immutable previous;
     address private immutable GOVERNOR;
     address private immutable TIMELOCK;
     address private immutable MEMBERSHIP;
@@ -32,18 +34,24 @@ contract RailFactory is IRailFactory, AccessManaged {
         address votes;
     }
 
-    mapping(RailId railId => address) public governorOf;
-    mapping(address governor => bool) public isGovernor;
-    uint256 public railCount;
+    mapping(RailId railId => address) private _governors;
+    mapping(address governor => bool) private _isOwnGovernor;
+    /// @dev Zero until this factory opens its first rail, because the previous one can open rails until it is closed.
+    uint256 private _lastRailId;
 
     constructor(
         address authority,
         address governor,
         address timelock,
         address membership,
-        address treasury
+        address treasury,
+        IRailFactory previous_
     ) AccessManaged(authority) {
         book = IRailGovernor(governor).book();
+        if (address(previous_) != address(0) && address(previous_.book()) != address(book)) {
+            revert Rails_OtherBook(book, previous_.book());
+        }
+        previous = previous_;
         GOVERNOR = governor;
         TIMELOCK = timelock;
         MEMBERSHIP = membership;
@@ -68,7 +76,7 @@ contract RailFactory is IRailFactory, AccessManaged {
     function railOf(
         RailId railId
     ) external view returns (address governor, address timelock, address membership, address treasury, address votes) {
-        governor = governorOf[railId];
+        governor = governorOf(railId);
         if (governor == address(0)) revert Rails_Unknown(railId);
         timelock = GovernorTimelockControlUpgradeable(payable(governor)).timelock();
         votes = address(GovernorVotesUpgradeable(payable(governor)).token());
@@ -85,6 +93,23 @@ contract RailFactory is IRailFactory, AccessManaged {
         return (GOVERNOR, TIMELOCK, MEMBERSHIP, TREASURY);
     }
 
+    /// @inheritdoc IRailFactory
+    function isGovernor(address governor) external view returns (bool) {
+        return _isOwnGovernor[governor] || (address(previous) != address(0) && previous.isGovernor(governor));
+    }
+
+    /// @inheritdoc IRailFactory
+    function governorOf(RailId railId) public view returns (address governor) {
+        governor = _governors[railId];
+        if (governor == address(0) && address(previous) != address(0)) return previous.governorOf(railId);
+    }
+
+    /// @inheritdoc IRailFactory
+    function railCount() public view returns (uint256 count) {
+        count = _lastRailId;
+        if (count == 0 && address(previous) != address(0)) return previous.railCount();
+    }
+
     function _open(RailTerms calldata terms, Budget memory budget) private returns (RailId railId, address governor) {
         uint256 nameLength = bytes(terms.name).length;
         if (nameLength == 0 || nameLength > 31) revert Rails_NameOutOfRange(nameLength);
@@ -92,9 +117,9 @@ contract RailFactory is IRailFactory, AccessManaged {
 
         Rail memory rail = _clone(terms);
         governor = rail.governor;
-        railId = RailId.wrap(++railCount);
-        governorOf[railId] = governor;
-        isGovernor[governor] = true;
+        railId = RailId.wrap(_lastRailId = railCount() + 1);
+        _governors[railId] = governor;
+        _isOwnGovernor[governor] = true;
         _announce(railId, rail, terms);
 
         IRailMembership(rail.membership).initialize(terms.founders, terms.reasonHash);

@@ -25,6 +25,7 @@ import {AccountSignature} from "../../safety/AccountSignature.sol";
 import {Extsload} from "./Extsload.sol";
 import {IEffectsGuard} from "./IEffectsGuard.sol";
 import {IEvidenceGuard} from "./IEvidenceGuard.sol";
+import {IProposalThreshold} from "./IProposalThreshold.sol";
 import {IQuorumRecovery} from "./IQuorumRecovery.sol";
 import {IRailBook} from "./IRailBook.sol";
 import {IRailGovernor, VotingTerms} from "./IRailGovernor.sol";
@@ -35,6 +36,7 @@ import {RailArgs} from "./RailArgs.sol";
 /// @dev To be cloned with RailArgs as immutable arguments.
 contract RailGovernor is
     IRailGovernor,
+    IProposalThreshold,
     GovernorSettingsUpgradeable,
     GovernorCountingFractionalUpgradeable,
     GovernorTimelockControlUpgradeable,
@@ -46,6 +48,7 @@ contract RailGovernor is
 {
     uint256 private constant EXECUTABLE_SECONDS = 60 days;
     uint256 private constant QUEUEABLE_SECONDS = 60 days;
+    uint8 private constant VOTE_TYPE_AGAINST = 0;
 
     struct Competence {
         // 16 + 16 bytes
@@ -80,8 +83,8 @@ contract RailGovernor is
         if (terms.guardian != address(0)) _setProposalGuardian(terms.guardian);
     }
 
-    /// @notice By whom the rules of OpenZeppelin's Governor allow; by anyone once a cited pack is void. The guardian cannot
-    /// cancel its own replacement.
+    /// @notice The proposer can cancel until the vote begins, the guardian until the execution, and anyone once a cited
+    /// pack is void. The guardian cannot cancel its own replacement.
     /// @inheritdoc IGovernor
     function cancel(
         address[] memory targets,
@@ -140,6 +143,11 @@ contract RailGovernor is
     function competenceCast(uint256 proposalId) external view returns (uint256 forVotes, uint256 forAndAbstainVotes) {
         Competence memory cast = _competenceCast[proposalId];
         return (cast.forVotes, cast.forAndAbstainVotes);
+    }
+
+    /// @inheritdoc IProposalThreshold
+    function configuredProposalThreshold() public view returns (uint256) {
+        return GovernorSettingsUpgradeable.proposalThreshold();
     }
 
     /// @inheritdoc IGovernor
@@ -204,6 +212,7 @@ contract RailGovernor is
     function supportsInterface(bytes4 interfaceId) public view override returns (bool) {
         return
             interfaceId == type(IRailGovernor).interfaceId ||
+            interfaceId == type(IProposalThreshold).interfaceId ||
             interfaceId == type(IERC6372).interfaceId ||
             super.supportsInterface(interfaceId);
     }
@@ -226,14 +235,17 @@ contract RailGovernor is
         return super.proposalVotes(proposalId);
     }
 
-    /// @inheritdoc GovernorSettingsUpgradeable
+    /// @notice Returns the votes that a proposer needs: the configured threshold, or the quorum if that is lower.
+    /// @dev INV-RAIL-16. The quorum is that of the second in which `propose` counts the proposer's votes. A quorum of
+    /// zero, as in the second of the opening, counts as one, so that no threshold lets in an account without votes.
     function proposalThreshold()
         public
         view
         override(GovernorUpgradeable, GovernorSettingsUpgradeable)
         returns (uint256)
     {
-        return super.proposalThreshold();
+        uint256 configured = configuredProposalThreshold();
+        return configured == 0 ? 0 : Math.min(configured, Math.max(quorum(block.timestamp - 1), 1));
     }
 
     /// @inheritdoc GovernorTimelockControlUpgradeable
@@ -291,7 +303,8 @@ contract RailGovernor is
         return super._cancel(targets, values, calldatas, descriptionHash);
     }
 
-    /// @dev INV-RAIL-14: each ballot answers a recovery, and a quorum cancels it.
+    /// @dev Replaces OpenZeppelin's, which reads the super quorum, the competence and the quorum more often than needed.
+    /// INV-RAIL-14: each ballot answers a recovery, and a quorum cancels it.
     function _castVote(
         uint256 proposalId,
         address account,
@@ -299,24 +312,46 @@ contract RailGovernor is
         string memory reason,
         bytes memory params
     ) internal override returns (uint256 weight) {
-        weight = super._castVote(proposalId, account, support, reason, params);
+        _requireOpenTo(proposalId, support, params);
+        // A vote extends the deadline only if it reaches the quorum in the last stretch. A reached quorum is never lost.
+        bool mayExtend =
+            block.timestamp + lateQuorumVoteExtension() > proposalDeadline(proposalId) && !_quorumReached(proposalId);
+        weight = _countWithCompetence(proposalId, account, support, params);
+        if (params.length == 0) emit VoteCast(account, proposalId, support, weight, reason);
+        else emit VoteCastWithParams(account, proposalId, support, weight, reason, params);
+        if (mayExtend) _tallyUpdated(proposalId);
         IQuorumRecovery recovery = IQuorumRecovery(address(book));
         if (recovery.noteBallot(account) && _quorumReached(proposalId)) recovery.noteQuorum();
     }
 
+    /// @dev INV-RAIL-15. Only votes against could undo what the super quorum has passed, so only they pay for reading it.
+    /// Other votes are taken until the deadline, or until the proposal is queued.
+    function _requireOpenTo(uint256 proposalId, uint8 support, bytes memory params) private view {
+        // The parameters of a split vote begin with its part against. Other votes have none.
+        bool isOpen =
+            support == VOTE_TYPE_AGAINST || (params.length != 0 && bytes16(params) != 0)
+                ? state(proposalId) == ProposalState.Active
+                : GovernorUpgradeable.state(proposalId) == ProposalState.Active && proposalEta(proposalId) == 0;
+        if (!isOpen) {
+            bytes32 expected = _encodeStateBitmap(ProposalState.Active);
+            revert GovernorUnexpectedProposalState(proposalId, state(proposalId), expected);
+        }
+    }
+
     /// @dev Remembers which part of a vote came from competence. A vote that is split has it in every part, in proportion and
     /// rounded up: so the part that counts for quorums is never more than the votes that were held.
-    function _countVote(
+    function _countWithCompetence(
         uint256 proposalId,
         address account,
         uint8 support,
-        uint256 totalWeight,
         bytes memory params
-    ) internal override(GovernorUpgradeable, GovernorCountingFractionalUpgradeable) returns (uint256) {
-        uint256 bonus = competenceVotes(account, proposalSnapshot(proposalId));
-        if (bonus == 0) return super._countVote(proposalId, account, support, totalWeight, params);
+    ) private returns (uint256) {
+        uint256 snapshot = proposalSnapshot(proposalId);
+        uint256 bonus = competenceVotes(account, snapshot);
+        uint256 totalWeight = token().getPastVotes(account, snapshot) + bonus;
+        if (bonus == 0) return _countVote(proposalId, account, support, totalWeight, params);
         (, uint256 forBefore, uint256 abstainBefore) = proposalVotes(proposalId);
-        uint256 used = super._countVote(proposalId, account, support, totalWeight, params);
+        uint256 used = _countVote(proposalId, account, support, totalWeight, params);
         (, uint256 forAfter, uint256 abstainAfter) = proposalVotes(proposalId);
         uint256 forPart = Math.ceilDiv((forAfter - forBefore) * bonus, totalWeight);
         _addCompetence(proposalId, forPart, Math.ceilDiv((abstainAfter - abstainBefore) * bonus, totalWeight));
@@ -439,11 +474,12 @@ contract RailGovernor is
         return super._executor();
     }
 
+    /// @dev INV-RAIL-15. Without a guardian, OpenZeppelin's extension would let a proposer cancel until the execution.
     function _validateCancel(
         uint256 proposalId,
         address caller
     ) internal view override(GovernorUpgradeable, GovernorProposalGuardianUpgradeable) returns (bool) {
-        return super._validateCancel(proposalId, caller);
+        return caller == proposalGuardian() || GovernorUpgradeable._validateCancel(proposalId, caller);
     }
 
     /// @dev A name in the clone's code instead of a copy in storage.

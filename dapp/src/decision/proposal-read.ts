@@ -1,4 +1,4 @@
-import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { readCancelRules } from '@nexus/actions/earlier-governor'
 import { type RailProposalDescription, readProposalDescription } from '@nexus/governance/rail/describe'
 import { readProposalHistory } from '@nexus/governance/rail/history'
 import { findProposal, findRail } from '@nexus/governance/rail/read'
@@ -20,12 +20,12 @@ export async function readProposalPage(suite: Suite, railId: string, id: string)
 /** Who has voted, and how far that is from the quorum. `turnout` is null until voting begins. */
 export async function readVoting(suite: Suite, proposal: Proposal) {
   const { rail, proposalId, votingStartsAt, votes } = proposal
-  const [history, turnout, guardian] = await Promise.all([
+  const [history, turnout, cancelRules] = await Promise.all([
     readProposalHistory(suite, proposal),
     votes.quorum === null ? null : readTurnout(suite, rail, proposalId, votingStartsAt),
-    suite.client.readContract({ address: rail.governor, abi: railGovernorAbi, functionName: 'proposalGuardian' }),
+    readCancelRules(suite, rail.governor),
   ])
-  return { ...history, turnout, guardian }
+  return { ...history, turnout, cancelRules }
 }
 
 export type Voting = Awaited<ReturnType<typeof readVoting>>

@@ -1,11 +1,12 @@
 /** The buttons of a rail's proposal. Each dialog stays when its button goes, so that it can show its result. */
 
+import { type CancelRules, canProposerCancelLate } from '@nexus/actions/earlier-governor'
 import { readVotingPower } from '@nexus/governance/rail/calls'
 import { cancel, execute, object, queue, vote } from '@nexus/governance/rail/declared/proposal-steps'
 import { isGuardianReplacement } from '@nexus/governance/rail/read'
 import { readDelegate } from '@nexus/governance/rail/roster'
 import { useEffect, useState } from 'react'
-import { type Address, zeroAddress } from 'viem'
+import type { Address } from 'viem'
 import { ActionButton, sendingName } from '../actions/action-form.tsx'
 import { useSuite } from '../chain/suite.tsx'
 import { useVotesText } from '../rail/members/use-votes.ts'
@@ -122,11 +123,11 @@ export function ProposalVote({ proposal, voting, isCautious, changed }: ButtonsP
 }
 
 /** As RailGovernor's `cancel` decides. */
-function mayCancel(proposal: Proposal, guardian: Address | undefined, account: Address | null): boolean {
+function mayCancel(proposal: Proposal, rules: CancelRules | undefined, account: Address | null): boolean {
   const { rail, state, proposer, cited } = proposal
   if (cited.some(evidence => evidence.state === 'void')) return true
-  if (account === guardian) return !isGuardianReplacement(rail, proposal)
-  return account === proposer && (state === 'pending' || guardian === zeroAddress)
+  if (account === rules?.guardian) return !isGuardianReplacement(rail, proposal)
+  return account === proposer && (state === 'pending' || (rules !== undefined && canProposerCancelLate(rules)))
 }
 
 export function ProposalButtons({ proposal, voting, changed }: ButtonsProps) {
@@ -142,7 +143,7 @@ export function ProposalButtons({ proposal, voting, changed }: ButtonsProps) {
       <ActionButton
         {...form}
         action={cancel}
-        isOffered={steps.includes('cancel') && mayCancel(proposal, voting?.guardian, account)}
+        isOffered={steps.includes('cancel') && mayCancel(proposal, voting?.cancelRules, account)}
       />
     </div>
   )

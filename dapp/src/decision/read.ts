@@ -1,4 +1,5 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { listRailFactories } from '@nexus/chain/generations'
 import { withCarried } from '@nexus/governance/effects/from-arguments'
 import { type DecisionDescription, readDecisionDescription } from '@nexus/governance/nvm/describe'
 import { readDecisionHistory } from '@nexus/governance/nvm/history'
@@ -40,7 +41,7 @@ export async function readOutcome(suite: Suite, decision: Decision) {
   if (!executed || !manifest.rails || !decision.calls.flatMap(withCarried).some(opensRail))
     return { entries, rails: [] }
   const opened = await readEvents(client, {
-    address: manifest.rails.factory,
+    address: listRailFactories(manifest.rails),
     abi: railFactoryAbi,
     eventName: 'RailOpened',
     fromBlock: chain.firstBlock,

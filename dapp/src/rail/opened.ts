@@ -1,4 +1,5 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { listRailFactories } from '@nexus/chain/generations'
 import { readEvents } from '@nexus/runtime/events/read'
 import { getAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -16,7 +17,7 @@ export async function readRails(suite: Suite) {
   if (indexed && indexed.rails.length < 1000)
     return indexed.rails.map(({ governor, name }) => ({ governor: getAddress(governor), name }))
   const opened = await readEvents(client, {
-    ...{ address: manifest.rails.factory, abi: railFactoryAbi, eventName: 'RailOpened' },
+    ...{ address: listRailFactories(manifest.rails), abi: railFactoryAbi, eventName: 'RailOpened' },
     ...{ fromBlock: chain.firstBlock, strict: true },
   } as const)
   return opened.map(({ args: { governor, name } }) => ({ governor, name }))

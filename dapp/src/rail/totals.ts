@@ -1,4 +1,5 @@
 /** The figures of the first page. It names its two events here, because the whole ABIs would make that page heavier. */
+import { listRailFactories } from '@nexus/chain/generations'
 import { readEvents } from '@nexus/runtime/events/read'
 import { zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -33,7 +34,7 @@ const transfer = {
 export async function readRailFigures({ client, chain, manifest }: Suite): Promise<{ rails: number; members: number }> {
   const since = { fromBlock: chain.firstBlock, strict: true } as const
   const opened = manifest.rails
-    ? await readEvents(client, { ...since, address: manifest.rails.factory, abi: [railOpened] })
+    ? await readEvents(client, { ...since, address: listRailFactories(manifest.rails), abi: [railOpened] })
     : []
   if (opened.length === 0) return { rails: 0, members: 0 }
   const address = opened.map(({ args }) => args.membership)

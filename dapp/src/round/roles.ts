@@ -1,5 +1,7 @@
 /** Who decides in a round, and whether the reader is among them. */
+
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { listRailFactories } from '@nexus/chain/generations'
 import { hasRoundPower } from '@nexus/funding/actions/powers'
 import { connect } from '@nexus/lib/connect'
 import { findOwnBodies } from '@nexus/lib/duties/round-area'
@@ -22,7 +24,7 @@ export async function findBody({ client, chain, manifest }: Suite, address: Addr
   if (safe && isAddressEqual(address, safe)) return { kind: 'nvm', address }
   if (!manifest.rails) return null
   const [opened] = await readEvents(client, {
-    address: manifest.rails.factory,
+    address: listRailFactories(manifest.rails),
     abi: railFactoryAbi,
     eventName: 'RailOpened',
     args: { timelock: address },

@@ -51,14 +51,14 @@ export async function withSuccessor(deployment: Growing, given: Given): Promise<
 function readRecorded({ manifest }: Deployment, { folder }: Given): Successor | undefined {
   const name = manifestNameOf(generationOf(manifest) + 1)
   if (!folder.has(name)) return undefined
-  const { accessManager, governance, systems, funding } = manifest
+  const { accessManager, governance, systems, funding, rails } = manifest
   const recorded = readManifest(folder.at(name))
   if (recorded.earlier?.at(-1)?.registry !== manifest.registry || recorded.genesis !== manifest.genesis)
     throw inputError('manifest-exists', `${name} is of another network: move it away`, { file: name })
   return {
     plan: { contracts: [], accessManager, calls: [] },
     manifest: withEarlier(
-      { ...recorded, governance, systems, funding: recorded.funding ?? funding },
+      { ...recorded, governance, systems, funding: recorded.funding ?? funding, rails: rails ?? recorded.rails },
       listGenerations(manifest),
     ),
   }

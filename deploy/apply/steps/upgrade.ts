@@ -9,6 +9,7 @@ import { encodeCall } from '@nexus/governance/call'
 import { listActivationCalls, listAdded } from '@nexus/governance/powers/successors'
 import { type Address, encodeFunctionData, type PublicClient, size } from 'viem'
 import { contractsThere } from '../../network/carry-out.ts'
+import type { PlannedContract } from '../../network/plan.ts'
 import { examineWeaknesses } from '../../network/weaknesses.ts'
 import { listOutdated, outdatedText } from '../../upgrade/outdated.ts'
 import { NOBODY } from '../deliver.ts'
@@ -21,7 +22,10 @@ import { listWorlds, type World } from '../world.ts'
 
 /** Code costs 200 a byte to store, and at most 40 to send. */
 const GAS_PER_BYTE = 240n
-const GAS_PER_CALL = 100_000n
+export const GAS_PER_CALL = 100_000n
+
+export const estimateDeployment = (contracts: readonly PlannedContract[]): bigint =>
+  contracts.reduce((sum, { data }) => sum + GAS_PER_CALL + GAS_PER_BYTE * BigInt(size(data)), 0n)
 
 export const planSuccessorContracts: Step = async world => {
   const { successor, folder, file, fileName } = world
@@ -35,7 +39,7 @@ export const planSuccessorContracts: Step = async world => {
   const deployment: Item = {
     kind: 'change',
     text: `deploy generation ${generation}, which has no power yet: ${missing.map(one => one.artifact).join(', ')}`,
-    gas: missing.reduce((sum, { data }) => sum + GAS_PER_CALL + GAS_PER_BYTE * BigInt(size(data)), 0n),
+    gas: estimateDeployment(missing),
     run: admin => deployPlan(admin, plan),
   }
   const name = manifestNameOf(generation)
@@ -62,8 +66,8 @@ export const planActivation: Step = async world => {
   return [...items, wait(check), wait('apply again once that is executed: the new committee is a second decision')]
 }
 
-/** A kill must not leave a generation with half of its roles. */
-function asOneCall(address: Address, calls: readonly PlannedCall[]): PlannedCall {
+/** A kill must not leave new contracts with half of their roles. */
+export function asOneCall(address: Address, calls: readonly PlannedCall[]): PlannedCall {
   const abi = accessManagerAbi
   const steps = calls
     .map(encodeCall)
@@ -85,7 +89,11 @@ const listAwaited = (world: World): Item[] =>
 /** What the newest contracts risk, and whether an upgrade would mend it. */
 export const planWeaknesses: Step = async world => {
   if (world.contracts) return []
-  const outdated = await listOutdated(world)
+  // A rail factory gets its successor without an upgrade, once the network opens rails.
+  const isMendedAlone = world.railSuccessor !== undefined || !hasSystem(world.manifest, 'rails')
+  const outdated = (await listOutdated(world)).filter(
+    ({ name, isReplaced }) => name !== 'RailFactory' || isReplaced || !isMendedAlone,
+  )
   const found = (await examineWeaknesses(world)).filter(({ verdict }) => verdict !== 'absent')
   for (const one of found) if (one.verdict === 'unread') throw one.error
   const { replaced, staying } = Object.groupBy(outdated, one => (one.isReplaced ? 'replaced' : 'staying'))

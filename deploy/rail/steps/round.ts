@@ -1,4 +1,5 @@
 /** The register, the round and the residents' credits. */
+
 import { amountText } from '@nexus/actions/asset'
 import { termsArgument } from '@nexus/funding/actions/powers'
 import { roundsOn } from '@nexus/funding/chain/network'
@@ -7,11 +8,12 @@ import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
 import { DEFAULT_WINDOW_DAYS } from '@nexus/funding/cocm/days'
 import { findMissingResults } from '@nexus/funding/cocm/deploy'
 import { ensureResults } from '@nexus/funding/cocm/ensure'
-import { checkPosting } from '@nexus/funding/cocm/terms'
+import { checkPosting, requireOtherGuardian } from '@nexus/funding/cocm/terms'
 import { isVotingOver, planCredits, readRoundRegister } from '@nexus/funding/residents/credits'
 import { openRegister } from '@nexus/funding/residents/open'
 import { readRegister } from '@nexus/funding/residents/register'
 import { findMotion, hasFailed, isUnderWay, motionKey } from '@nexus/governance/rail/file/proposals'
+import { NexusError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, maxUint160, toHex } from 'viem'
 import { planIgnoring } from '../../engine/files.ts'
@@ -119,7 +121,14 @@ async function planOpening(
   const dates = `applications until ${settings.applyUntil}${settings.isInNextYear ? ` of ${year + 1}` : ''}, ballots from ${settings.contributeFrom} to ${settings.contributeUntil}, payments from ${settings.reviewUntil} to ${settings.payoutUntil}`
   const rules = `${variant}${cocmText(terms, settings)}, at most ${terms.capBps / 100} % for a project, in parts of ${terms.milestoneBps.map(bps => bps / 100).join(' and ')} %, reviewed by ${reviewer ?? 'the members'}`
   const isDue = rail !== undefined && address === undefined
-  if (isDue && terms.posting) await checkPosting(network, terms.posting)
+  if (!rail && terms.posting && !settings.guard) requireOtherGuardian(terms.posting, world.terms.voting.guardian)
+  try {
+    if (isDue && terms.posting) await checkPosting(network, terms.posting)
+  } catch (error) {
+    // The members can mend this by a vote, and the rest of the file need not wait for that.
+    if (error instanceof NexusError && error.details['isGuardWeak']) return [warning(`round: ${error.message}`)]
+    throw error
+  }
   const missing = isDue ? await findMissingResults(network, terms) : undefined
   const motion: Motion = {
     kind: 'motion',

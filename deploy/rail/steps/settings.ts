@@ -1,4 +1,5 @@
 /** The settings that an open rail's contracts hold. */
+
 import { isDeepStrictEqual } from 'node:util'
 import { amountText } from '@nexus/actions/asset'
 import type { Call } from '@nexus/governance/call'
@@ -6,6 +7,7 @@ import { encodeCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { PREMIUM_FEE } from '@nexus/governance/rail/budget'
 import { type RailView, readContent } from '@nexus/governance/rail/read'
+import { readMaxSafeThreshold } from '@nexus/governance/rail/threshold'
 import { durationText } from '@nexus/kit/time'
 import { isAddressEqual, slice, zeroAddress } from 'viem'
 import { readPath } from '../../apply/overlay.ts'
@@ -18,6 +20,7 @@ import type { RailWorld } from '../world.ts'
 
 export const FEE = 'premiumFeePercent'
 const GUARDIAN = 'voting.guardian'
+const THRESHOLD = 'voting.proposalThreshold'
 
 /** Values are as people read them. */
 type Setting = [field: string, name: string, present: string, wanted: string, calls: Call[]]
@@ -53,6 +56,9 @@ function listSettings(world: RailWorld, rail: RailView): Setting[] {
     on: typeof onBook,
     setter: string,
   ): Setting => [field, name, show(present), show(wanted), on(setter, wanted)]
+  // In an earlier governor, the rail's own timelock stands for no guardian. A duty asks the members to name it.
+  const isStandIn = now.isEarlierGovernor && voting.guardian === zeroAddress && now.guardian !== zeroAddress
+  const guardian = isStandIn ? rail.timelock : voting.guardian
   const quorums = [
     setting(
       'voting.quorumPercent',
@@ -144,15 +150,15 @@ function listSettings(world: RailWorld, rail: RailView): Setting[] {
     ...(voting.votingPeriod > now.votingPeriodSeconds ? times.toReversed() : times),
     ...(voting.superQuorumPercent > now.superQuorumPercent ? quorums.toReversed() : quorums),
     setting(
-      'voting.proposalThreshold',
+      THRESHOLD,
       'votes that a proposer needs',
       String,
-      now.proposalThreshold,
+      now.configuredProposalThreshold,
       voting.proposalThreshold,
       onGovernor,
       'setProposalThreshold',
     ),
-    setting(GUARDIAN, 'guardian', accountText, now.guardian, voting.guardian, onGovernor, 'setProposalGuardian'),
+    setting(GUARDIAN, 'guardian', accountText, now.guardian, guardian, onGovernor, 'setProposalGuardian'),
   ]
 }
 
@@ -203,6 +209,13 @@ async function planSetting(
     return warning(
       `the members set the ${name} to ${present} by proposal ${last.number}, and apply does not undo that: correct ${field}, or propose ${wanted} by a single command`,
     )
+  if (field === THRESHOLD && rail.settings.isEarlierGovernor) {
+    const max = await readMaxSafeThreshold(world.network, rail)
+    if (world.terms.voting.proposalThreshold > max)
+      return warning(
+        `${field} is not proposed: with the governor of rail ${rail.id}, a threshold of ${wanted} could lock the treasury. Set it to at most ${max}`,
+      )
+  }
   const { track } = await readContent(world.network, rail, { calls, description: '' })
   return {
     kind: 'motion',

@@ -43,3 +43,7 @@ export const listGenerationsOf = (
 export const listRoundFactories = (manifest: Manifest): Manifest['registry'][] => [
   ...new Set(listGenerations(manifest).flatMap(({ funding }) => funding?.factory ?? [])),
 ]
+
+/** Lists the factories whose events announce a network's rails, oldest first. */
+export const listRailFactories = (rails: Manifest['rails']): Manifest['registry'][] =>
+  rails ? [...(rails.earlierFactories ?? []), rails.factory] : []

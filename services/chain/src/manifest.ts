@@ -26,7 +26,10 @@ const governanceSchema = z.strictObject({
 const registriesSchema = z.strictObject({ nip: address.optional(), component: address, charter: address.optional() })
 
 const railsSchema = z.strictObject({
+  /** It opens new rails. Its views answer for all rails, but its events only for its own: see `listRailFactories`. */
   factory: address,
+  /** The closed factories that it succeeds, oldest first. Their rails go on. */
+  earlierFactories: z.array(address).optional(),
   book: address,
   competence: address,
   evidenceGuard: address,

@@ -79,7 +79,7 @@ const nameOfCode = (manifest: Manifest, name: ContractName): ContractName =>
 
 /**
  * Everything that the manifest names, and what a rail consists of. Pools and assets go by `RiskPool:NAME` or `SeasonPool:NAME`, and
- * `Asset:SYMBOL`. A contract that has a successor goes by `NAME:generation-N`.
+ * `Asset:SYMBOL`. A contract that has a successor goes by `NAME:generation-N`, and a rail factory by `RailFactory:closed-N`.
  */
 export function contractsOf(manifest: Manifest, rail?: RailAddresses): Named[] {
   const all = contractsOfGeneration(manifest, rail)
@@ -95,6 +95,9 @@ function contractsOfGeneration(manifest: Manifest, rail?: RailAddresses): Named[
   return [
     ...(rail ? railContracts(rail) : []),
     ...placed.flatMap(([name, place]) => named(name, addressAt(manifest, place), abis[nameOfCode(manifest, name)])),
+    ...(manifest.rails?.earlierFactories ?? []).flatMap((address, n) =>
+      named(`RailFactory:closed-${n + 1}`, address, abis.RailFactory),
+    ),
     ...Object.entries(pools).flatMap(([name, address]) => poolContracts(name, address, seasonPools[name])),
     ...Object.entries(assets).flatMap(([symbol, address]) => named(`Asset:${symbol}`, address, abis.TestStablecoin)),
     ...named('Safe', governance?.safe, safeAbi),

@@ -135,6 +135,7 @@ async function deployRails(
     await ethers.deployContract('RailTimelock', [book, ...guards]),
     await ethers.deployContract('RailMembership'),
     await ethers.deployContract('RailTreasury'),
+    ethers.ZeroAddress,
   ])
 }
 

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { expect } from 'chai'
 import { getAddress } from 'viem'
 import { missing } from '../../releases/kept/results.ts'
+import { type CostedPlan, expectOnlyRailFactory } from '../../releases/programme/fees.ts'
 import { FAUCET, type Observer, observe, usd } from '../../releases/programme/observe.ts'
 import { openProgramme, type Programme } from '../../releases/programme/open.ts'
 import { BRIDGE } from '../../releases/programme/ports.ts'
@@ -40,15 +41,19 @@ describe('the programme that the fifth release left in mid-season', function () 
     const network = JSON.parse(programme.read('network.json'))
     network.payments.desk = false
     writeFileSync(path.join(programme.folder, 'network.json'), JSON.stringify(network))
-    const plan = await programme.run<{ waits: string[]; warnings: string[] }>('deploy plan', 'ADMIN')
-    expect(plan.waits.map(text => text.slice(0, 40))).to.deep.equal(['the seats decide to confirm the arbiters'])
+    const plan = await programme.run<{ waits: string[]; warnings: string[] } & CostedPlan>('deploy plan', 'ADMIN')
+    expect(plan.waits.map(text => text.slice(0, 40))).to.deep.equal([
+      'the seats decide to open new rails with ',
+      'seats add --manifest decisions/rails.man',
+      'the seats decide to confirm the arbiters',
+    ])
     expect(plan.warnings.join()).to.include(programme.expand('$ADMIN can revoke 8 arbiters, also as a removed issuer'))
     expect(plan.warnings.join()).to.match(/are not today's.*EvidenceHearings/)
     expect(plan).to.deep.nested.include({
       provider: programme.facts.ids['SELLER'],
       permanent: [],
-      'cost.feesWei': '0',
     })
+    await expectOnlyRailFactory(programme, plan)
   })
 
   it('lists who has each key', async () => {

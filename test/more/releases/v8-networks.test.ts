@@ -3,7 +3,7 @@ import path from 'node:path'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import { getAddress, parseAbi } from 'viem'
-import { expectNextPeriod, payProjects, useNetwork } from '../../releases/programme/networks.ts'
+import { applyNetwork, expectNextPeriod, payProjects, useNetwork } from '../../releases/programme/networks.ts'
 import { usd } from '../../releases/programme/observe.ts'
 import { nexus } from '../../support/nexus.ts'
 
@@ -12,6 +12,9 @@ describe("the eighth release's network of one COCM round, with a post", function
   const network = useNetwork('v8', 'round')
 
   it('pays each project its gifts and its cluster match', async () => {
+    // It has no rails, so an upgrade deploys nothing.
+    const { done } = await applyNetwork(network())
+    expect(done.join()).not.to.include('deploy')
     await network().run('clock 2027-04-08')
     // The matches were computed from the gifts by the formulas of standards/cocm.md, without any of our code.
     expect(await payProjects(network(), ['$WELLS', '$STORE', '$PUMPS'])).to.deep.equal([

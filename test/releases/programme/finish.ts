@@ -1,9 +1,11 @@
 /** Today's code takes over a release's book, runs and rail in mid-season. The tests continue each other; the deep ones run its node. */
+
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
 import { missing } from '../kept/results.ts'
 import { ordinalOf, releaseNamed } from '../releases.ts'
+import { type CostedPlan, expectOnlyRailFactory } from './fees.ts'
 import { FAUCET, type Observer, ORDER, observe, usd } from './observe.ts'
 import { openProgramme, type Programme } from './open.ts'
 import { WRONG_NUMBERS } from './payments.ts'
@@ -45,14 +47,14 @@ export function finishSeason(release: string, outdated: readonly string[]): void
   })
 
   it('finds that the chain is as the network file says', async () => {
-    const plan = await programme.run<{ warnings: string[] }>('deploy plan', 'ADMIN')
+    const plan = await programme.run<{ warnings: string[] } & CostedPlan>('deploy plan', 'ADMIN')
     const named = plan.warnings.join().match(new RegExp(`\\w+(?= \\(${ordinalOf(programme.release)} release\\))`, 'g'))
     expect(named ?? []).to.have.members(outdated)
     expect(plan).to.deep.nested.include({
       provider: programme.facts.ids['SELLER'],
       permanent: [],
-      'cost.feesWei': '0',
     })
+    await expectOnlyRailFactory(programme, plan)
   })
 
   it("applies the rail's file, which only collects the capital that backs no sold cover", async () => {

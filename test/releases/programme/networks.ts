@@ -1,5 +1,8 @@
 /** Today's code takes over a release's networks of one system each, which `alone.ts` recorded. */
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { version } from '@nexus/runtime/version'
 import { expect } from 'chai'
 import { erc20Abi, getAddress } from 'viem'
 import { releaseNamed } from '../releases.ts'
@@ -27,6 +30,13 @@ export function useNetwork(release: string, part: Part): () => Opened {
     expect(await network().run('deploy plan', 'ADMIN')).to.deep.nested.include({ permanent: [], 'cost.feesWei': '0' })
   })
   return network
+}
+
+/** Runs `deploy apply` as the admin. The site's pages count as current, because building them costs more than all else. */
+export function applyNetwork({ folder, read, run }: Opened) {
+  const lock = { ...JSON.parse(read('network.lock.json')), pages: version }
+  writeFileSync(path.join(folder, 'network.lock.json'), JSON.stringify(lock))
+  return run<{ done: string[]; left: { changes: string[]; waits: string[] } }>('deploy apply --yes', 'ADMIN')
 }
 
 /** Reads what a wallet, such as `$WELLS`, has beyond the dollars that the practice world gave it. */

@@ -1,9 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { isFrozen } from '@nexus/chain/contracts'
 import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
+import { SINGLETON_FACTORY } from '@nexus/chain/singleton-factory'
 import { readNetworkFile } from '@nexus/deploy/apply/network-file'
 import { toParameters } from '@nexus/deploy/apply/systems'
 import { createManifest } from '@nexus/deploy/manifest'
@@ -18,7 +20,15 @@ import { readJsonFile } from '@nexus/kit/read-file'
 import { identifyChain } from '@nexus/runtime/chain/identity'
 import type { SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
-import { type Chain, createPublicClient, type PublicClient, slice, type Transport } from 'viem'
+import {
+  type Address,
+  type Chain,
+  createPublicClient,
+  getContractAddress,
+  type PublicClient,
+  slice,
+  type Transport,
+} from 'viem'
 import { hardhat } from 'viem/chains'
 import { networkModule } from '../../support/frozen/modules.ts'
 import { account, chainId, deploySuite, openWorld, transportTo } from './world.ts'
@@ -67,7 +77,7 @@ describe('a stored network', () => {
         const { genesis, deployedAtBlock, funding } = manifest
         const attestations = funding?.attestations ?? expect.fail('the manifest has no EAS')
         const written = read()
-        const settings = settingsOf(written, DEPLOYER, null)
+        const settings = settingsOf(written, DEPLOYER, null, manifest.rails?.factory)
         const today = createManifest(settings, attestations, { chainId, genesis, deployedAtBlock })
         const planned = written.version === 1 ? withFrozenContracts({ written, settings, manifest: today }) : today
         const { checkpoint: _, publicStores: __, ...addresses } = manifest
@@ -79,10 +89,25 @@ describe('a stored network', () => {
 describe('a network that a release deployed with the frozen contracts (long)', () => {
   const parameters = presetParameters('testnet')
   const { salt } = settingsOf(parameters, DEPLOYER, null)
-  const released = withAttestations(
-    planOf(networkModule, resolveParameters(parameters, DEPLOYER, null).parameters, salt),
-    bundledAttestations(),
-  )
+  const released = withAttestations(planReleased(), bundledAttestations())
+
+  /** Puts that release's governor and rail factory in the place of today's. The file has the data that it deployed them with. */
+  function planReleased(): Plan {
+    const data = JSON.parse(`${brotliDecompressSync(readFileSync(stored('testnet', 'rail-contracts.json.br')))}`)
+    const planWith = (kept?: Map<string, Address>) =>
+      planOf(networkModule, resolveParameters(parameters, DEPLOYER, null).parameters, salt, kept)
+    const addressOf = (name: string) =>
+      getContractAddress({ opcode: 'CREATE2', from: SINGLETON_FACTORY, salt, bytecode: slice(data[name], 32) })
+    const kept = new Map(Object.keys(data).map(name => [name, addressOf(name)]))
+    const plan = planWith(kept)
+    const contracts = planWith().contracts.map(today => {
+      const { name } = today
+      const needs = today.needs.filter(one => plan.contracts.some(({ address }) => address === one))
+      const fromRelease = () => ({ ...today, address: addressOf(name), data: data[name], needs })
+      return kept.has(name) ? fromRelease() : (plan.contracts.find(one => one.name === name) ?? today)
+    })
+    return { ...plan, contracts }
+  }
   let chain: SimulatedChain
   let client: PublicClient<Transport, Chain>
   let manifest: Manifest

@@ -14,7 +14,7 @@ import {FieldId} from "../../../contracts/governance/rail/ICompetence.sol";
 import {EffectsGuard} from "../../../contracts/governance/rail/EffectsGuard.sol";
 import {EvidenceGuard} from "../../../contracts/governance/rail/EvidenceGuard.sol";
 import {Fee, FieldWeights, PageTerms} from "../../../contracts/governance/rail/IRailBook.sol";
-import {RailId, RailTerms} from "../../../contracts/governance/rail/IRailFactory.sol";
+import {IRailFactory, RailId, RailTerms} from "../../../contracts/governance/rail/IRailFactory.sol";
 import {VotingTerms} from "../../../contracts/governance/rail/IRailGovernor.sol";
 import {RailBook} from "../../../contracts/governance/rail/RailBook.sol";
 import {RailFactory} from "../../../contracts/governance/rail/RailFactory.sol";
@@ -98,13 +98,14 @@ contract RailInvariants is Test {
         assertEq(_proposals.broken(), "");
         bytes32[6] memory ofMembers = [bytes32("warp"), "admit", "remove", "delegate", "issue", "revoke"];
         for (uint256 i = 0; i < 6; ++i) assertGt(_members.calls(ofMembers[i]), 0, string(abi.encode(ofMembers[i])));
-        bytes32[12] memory ofProposals = [
+        bytes32[13] memory ofProposals = [
             bytes32("propose"),
             "vote",
             "queue",
             "execute",
             "execute high",
             "cancel",
+            "cancel late",
             "go around",
             "consent",
             "anchor",
@@ -112,7 +113,7 @@ contract RailInvariants is Test {
             "rule",
             "settle"
         ];
-        for (uint256 i = 0; i < 12; ++i) {
+        for (uint256 i = 0; i < 13; ++i) {
             assertGt(_proposals.calls(ofProposals[i]), 0, string(abi.encode(ofProposals[i])));
         }
         check_RAIL_1_theGovernorIsTheOnlyWayIntoTheTimelock();
@@ -134,6 +135,7 @@ contract RailInvariants is Test {
         check_RAIL_7_theBookHoldsWhatWasExecutedAndDeclared();
         check_RAIL_8_competenceNeverReachesAQuorum();
         check_RAIL_9_bondsAreHeldReturnedOrForfeited();
+        check_RAIL_15_noMemberUndoesAVote();
     }
 
     function check_RAIL_1_theGovernorIsTheOnlyWayIntoTheTimelock() internal view {
@@ -251,6 +253,10 @@ contract RailInvariants is Test {
         assertEq(_token.balanceOf(address(_proposals)), (100 - taken) * 500e6, "returned");
     }
 
+    function check_RAIL_15_noMemberUndoesAVote() internal view {
+        assertEq(_proposals.broken(), "");
+    }
+
     function _openRail(address authority) private {
         TestComponents components = new TestComponents();
         EvidenceGuard evidence = new EvidenceGuard(_registry);
@@ -261,7 +267,8 @@ contract RailInvariants is Test {
             Artifact.deploy("RailGovernor.sol:RailGovernor", abi.encode(_book, evidence, effects)),
             address(new RailTimelock(_book, evidence, effects)),
             address(new RailMembership()),
-            address(new RailTreasury())
+            address(new RailTreasury()),
+            IRailFactory(address(0))
         );
         bytes4[] memory selectors = new bytes4[](1);
         selectors[0] = factory.openRail.selector;

@@ -156,16 +156,19 @@ contract RailProposalsHandler is CommonBase, StdUtils {
         }
     }
 
-    /// @dev By a stranger: only the death of its evidence gives them that.
+    /// @dev By a stranger, or by the proposer once the vote has begun: only the death of its evidence gives them that.
     function cancel(uint256 seed) external {
         (bool some, Proposed storage p) = _some(seed);
         if (!some) return;
         bool void_ = AepId.unwrap(p.aepId) != 0 && registry.stateOf(p.aepId) == AnchorState.Void;
         (address[] memory t, uint256[] memory v, bytes[] memory c, bytes32 d) = _actionOf(p);
-        vm.prank(address(0xBAD));
+        bool isByProposer = (seed >> 9) % 2 == 0 && block.timestamp > governor.proposalSnapshot(p.id);
+        if (isByProposer) ++calls["cancel late"];
+        vm.prank(isByProposer ? address(0xF00) : address(0xBAD));
         try governor.cancel(t, v, c, d) {
             ++calls["cancel"];
-            if (!void_) broken = "canceled by a stranger";
+            if (!void_)
+                broken = isByProposer ? "canceled by its proposer after the vote began" : "canceled by a stranger";
             p.canceled = true;
         } catch {}
     }
@@ -299,7 +302,7 @@ contract RailProposalsHandler is CommonBase, StdUtils {
 
     function _vote(Proposed storage p, address voter, uint8 support) private {
         uint256 snapshot = governor.proposalSnapshot(p.id);
-        if (governor.state(p.id) != IGovernor.ProposalState.Active) return;
+        if (governor.state(p.id) != IGovernor.ProposalState.Active) return _voteAgainstLate(p, voter);
         if (governor.hasVoted(p.id, voter) || governor.getVotes(voter, snapshot) == 0) return;
         if (support > 2) support = 1; // mostly for it
         ++calls["vote"];
@@ -309,6 +312,14 @@ contract RailProposalsHandler is CommonBase, StdUtils {
         if (weight != held + members.competenceOf(voter, snapshot)) broken = "weight";
         if (support == 1) p.heldFor += held;
         if (support != 0) p.heldForOrAbstain += held;
+    }
+
+    /// @dev INV-RAIL-15
+    function _voteAgainstLate(Proposed storage p, address voter) private {
+        vm.prank(voter);
+        try governor.castVote(p.id, 0) {
+            broken = "a vote against was taken outside the vote";
+        } catch {}
     }
 
     /// @dev The fee's slot after execution; a lie is off by one.

@@ -1,4 +1,4 @@
 import type { DecodedCall } from '@nexus/governance/decode'
 
 export const opensRail = (call: DecodedCall): boolean =>
-  call.contract === 'RailFactory' && /^openRail(WithBudget)?\(/.test(`${call.function}`)
+  call.contract?.split(':')[0] === 'RailFactory' && /^openRail(WithBudget)?\(/.test(`${call.function}`)

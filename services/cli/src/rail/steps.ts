@@ -109,6 +109,6 @@ export const stepCommands = {
   execute: stepCommand('execute', 'Execute a queued proposal after its delay. Anyone can do this.'),
   cancel: stepCommand(
     'cancel',
-    'Cancel a proposal. Its proposer can do this, the guardian of the rail unless the proposal only replaces it, and anyone if evidence that it cites is void.',
+    'Cancel a proposal. Its proposer can do this before voting begins, the guardian of the rail unless the proposal only replaces it, and anyone if evidence that it cites is void.',
   ),
 }

@@ -1,4 +1,5 @@
 import { amountText } from '@nexus/actions/asset'
+import { canProposerCancelLate } from '@nexus/actions/earlier-governor'
 import type { Call } from '@nexus/governance/class-table'
 import type { Named } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
@@ -138,6 +139,12 @@ export function railText(
     ['quorum', `${settings.quorumPercent} %; a proposal passes early with ${settings.superQuorumPercent} %`],
     ['to propose', thresholdText(rail, settings.proposalThreshold)],
     ['guardian', settings.guardian === zeroAddress ? 'none' : settings.guardian],
+    ...listed(
+      'WARNING',
+      canProposerCancelLate(settings)
+        ? ['a proposer can cancel its proposal even after it has passed: `nexus duties` gives members the remedy']
+        : [],
+    ),
     ['charter hash', page.charterHash],
     ['pack level', `at least CL${page.leastLevel}`],
     ...listed(

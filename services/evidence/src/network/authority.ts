@@ -47,6 +47,7 @@ export function createAuthority(reader: BatchReader, registry: Hex, accessManage
   const answers = async (address: Hex, abi: Abi, functionName: string) =>
     (await reader.ask({ address, abi, functionName, args: [zeroHash] })).ok
   const isCompensation = (address: Hex) => isManaged(address, poolCompensationAbi, 'listPool')
+  const isRailFactory = (address: Hex) => isManaged(address, railFactoryAbi, 'openRail')
 
   const rules: Record<string, (address: Hex) => Promise<boolean>> = {
     disputeBond: async at => (await mayCall(at, 'dispute')) && answers(at, disputeBondAbi, 'disputerOf'),
@@ -55,7 +56,7 @@ export function createAuthority(reader: BatchReader, registry: Hex, accessManage
     components: async at => (await mayCall(at, 'capFeed')) && answers(at, componentRegistryAbi, 'modelOf'),
     fundingRounds: at => isManaged(at, roundFactoryAbi, 'openRound'),
     poolCompensation: isCompensation,
-    railFactory: at => isManaged(at, railFactoryAbi, 'openRail'),
+    railFactory: isRailFactory,
     railBook: at => isManaged(at, railBookAbi, 'consent'),
     nvm: isModuleOfAdmin,
   }
@@ -87,6 +88,8 @@ export function createAuthority(reader: BatchReader, registry: Hex, accessManage
     /** @returns undefined where the chain has no say about such a setting */
     async authorises(setting: string, value: Contracts): Promise<boolean | undefined> {
       if (typeof value === 'string') return rules[setting]?.(value)
+      if (setting === 'laterRailFactories' && Array.isArray(value))
+        return (await Promise.all(value.map(isRailFactory))).every(Boolean)
       return setting === 'grievance' && !Array.isArray(value) ? isGrievanceSuite(value) : undefined
     },
   }

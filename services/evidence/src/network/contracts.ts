@@ -30,8 +30,8 @@ export async function adoptContracts(
     if (setting === 'coverPools') return value === (await authority.findPools(manifest.contracts?.['PoolCompensation']))
     if (setting === 'poolCompensation' && inUse('coverPools') !== (await authority.findPools(listAddresses(value)[0])))
       return false
-    // While the chain authorises both, the host must not be the one who chooses.
-    if (old !== undefined && (await authority.authorises(setting, old))) return false
+    // While the chain authorises both, the host must not be the one who chooses. A list only grows, so nobody chooses there.
+    if (old !== undefined && !Array.isArray(old) && (await authority.authorises(setting, old))) return false
     return (await authority.authorises(setting, value)) === true
   }
 
@@ -54,7 +54,7 @@ export async function adoptContracts(
     if (Array.isArray(value)) {
       const configured = listAddresses(readSetting(chain, setting))
       const all = [...known, ...added]
-      const consented = all.filter(one => !configured.includes(one))
+      const consented = all.filter(one => !configured.includes(one) && !(isByChain && value.includes(one)))
       return adopt(setting, all, consented)
     }
     if (old !== undefined && !follower.replaceable.includes(setting))

@@ -267,6 +267,10 @@ export const say = defineMessages('round', {
     'The last post can become final as late as {time}. The reviewer then needs time to forfeit milestones. Let the payments end at least {days} days later, or give teller and guard fewer days.',
   tellerVotes: 'The teller is a rail, which needs time to vote. Its days to post must be at least {days}.',
   guardVotes: 'The guard is a rail, which needs time to vote. The days of its window must be at least {days}.',
+  tellerIsGuardian:
+    'The teller {account} is the guardian of the guarding rail, and could cancel the void of its own post. Name another teller or guard.',
+  guardUndone:
+    'In the guarding rail, a proposer can cancel a void that has passed. Its members must first name {timelock} as guardian, which is among their duties. Or name another guard.',
   railCannotAct: 'The contract {account} of a rail could never post or void. For the members, name {timelock}.',
   noCocm:
     'The rounds of this network are too old for the cluster match. Choose the plain match, or upgrade the network.',

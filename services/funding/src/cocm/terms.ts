@@ -1,5 +1,6 @@
 /** The terms of a new COCM round: its teller, its guard and their times. Every way to open one checks them here. */
 
+import { canProposerCancelLate, readCancelRules } from '@nexus/actions/earlier-governor'
 import { type Message, refusal } from '@nexus/actions/message'
 import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
@@ -7,6 +8,7 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { listRailFactories } from '@nexus/chain/generations'
 import { type Posting, placeTellerResults } from '@nexus/chain/teller-results'
 import { DAY } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -79,11 +81,25 @@ async function readConsentSeconds({ client, manifest }: Readable): Promise<numbe
   return voteSeconds + delaySeconds
 }
 
+const weakGuard = (reason: Message) => refusal('bad-terms', reason, { isGuardWeak: true })
+
+/** The guardian of a rail could cancel each proposal that voids its own post. @throws Refusal `bad-terms` */
+export function requireOtherGuardian({ teller }: Posting, guardian: Address): void {
+  if (isAddressEqual(teller, guardian)) throw weakGuard(say('tellerIsGuardian', { account: { account: teller } }))
+}
+
+/** A rail can guard a round only if the teller cannot undo its vote on a void. @throws Refusal `bad-terms` */
+async function requireBindingVotes(network: Readable, posting: Posting, governor: Address): Promise<void> {
+  const rules = await readCancelRules(network, governor)
+  requireOtherGuardian(posting, rules.guardian)
+  if (canProposerCancelLate(rules)) throw weakGuard(say('guardUndone', { timelock: { account: posting.guard } }))
+}
+
 async function checkRails(network: Readable, posting: Posting): Promise<void> {
   const { client, manifest } = network
   if (!manifest.rails) return
   const opened = await readEvents(client, {
-    address: manifest.rails.factory,
+    address: listRailFactories(manifest.rails),
     abi: railFactoryAbi,
     eventName: 'RailOpened',
     fromBlock: BigInt(manifest.deployedAtBlock),
@@ -95,6 +111,7 @@ async function checkRails(network: Readable, posting: Posting): Promise<void> {
       if ([governor, treasury, membership].some(one => isAddressEqual(one, account)))
         throw badTerms(say('railCannotAct', { account: { account }, timelock: { account: timelock } }))
       if (!isAddressEqual(timelock, account)) continue
+      if (role === 'guard') await requireBindingVotes(network, posting, governor)
       const [delay, period, wait] = await Promise.all([
         client.readContract({ address: governor, abi: railGovernorAbi, functionName: 'votingDelay' }),
         client.readContract({ address: governor, abi: railGovernorAbi, functionName: 'votingPeriod' }),

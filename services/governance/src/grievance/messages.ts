@@ -174,6 +174,8 @@ export const say = defineMessages('complaint', {
   panelWorks: 'Other arbiters still have time. Try again later.',
   otherVote: 'This is not the vote that this account sealed.',
   wrongSignature: 'One side has not signed this agreement. Ask for it again.',
+  unknownRail:
+    'This rail does not exist, or is too new for the contracts of complaints. File the complaint without a rail.',
   sameParty: 'Nobody can complain against themselves. Choose another account.',
   noRevision: 'This is no final revision of the evidence that had to be corrected.',
   badDate: 'Choose a date in the future, before {time}.',

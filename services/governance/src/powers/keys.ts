@@ -229,7 +229,7 @@ export const keys = {
     name: 'member of a rail',
     term: 'Admitted by the rail, until it resigns or is removed; or a holder of its vote token',
     worst:
-      "Propose, and cast its own and delegated votes. If those make a quorum and a majority, it can spend the rail's budget in every period",
+      "Propose, and cast its own and delegated votes. If those make a quorum and a majority, it can spend the rail's budget in every period. It can cancel its own proposal before the vote, and in a rail from before 0.5.0 that has no guardian, until the execution",
     functions: {
       RailGovernor:
         'castVote castVoteBySig castVoteWithReason castVoteWithReasonAndParams castVoteWithReasonAndParamsBySig propose withdrawBallot',

@@ -1,6 +1,8 @@
 /** The NVM's consent to a rail's proposal. */
+
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { listRailFactories } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, encodeFunctionData, type Hex } from 'viem'
@@ -53,7 +55,7 @@ export const addRailWords = (network: GovernedNetwork, calls: readonly DecodedCa
   Promise.all(
     calls.map(async call => {
       const [first, second] = call.args.map(({ value }) => value)
-      switch (`${call.contract}.${call.function?.split('(')[0]}`) {
+      switch (`${call.contract?.split(':')[0]}.${call.function?.split('(')[0]}`) {
         case 'RailFactory.openRail':
           return {
             ...call,
@@ -92,7 +94,7 @@ async function withProposal(
 /** The proposal that a consent names, or null if no rail has made it. */
 export async function findOperation(network: GovernedNetwork, timelock: Address, operationId: Hex) {
   const [opened] = await readEvents(network.client, {
-    address: railsOf(network.manifest).factory,
+    address: listRailFactories(railsOf(network.manifest)),
     abi: railFactoryAbi,
     eventName: 'RailOpened',
     args: { timelock },

@@ -3,7 +3,7 @@
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { listRoundFactories } from '@nexus/chain/generations'
+import { listRailFactories, listRoundFactories } from '@nexus/chain/generations'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readEvents } from '@nexus/runtime/events/read'
 import type { Address, Hex } from 'viem'
@@ -58,7 +58,7 @@ export async function readEndorsers(
   if (!pools || !manifest.rails) return []
   const book = { address: manifest.rails.book, abi: railBookAbi } as const
   const rails = await readEvents(client, {
-    address: manifest.rails.factory,
+    address: listRailFactories(manifest.rails),
     abi: railFactoryAbi,
     eventName: 'RailOpened',
     fromBlock: BigInt(manifest.deployedAtBlock),

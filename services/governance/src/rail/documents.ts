@@ -1,3 +1,4 @@
+import { canProposerCancelLate } from '@nexus/actions/earlier-governor'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -128,17 +129,32 @@ function contractsIn({ governor, timelock, membership, treasury, votes }: Rail) 
 
 const span = (seconds: number) => (seconds % 86_400 === 0 ? `${seconds / 86_400} d` : `${seconds / 3_600} h`)
 
-function governanceText({ name, settings, page, votes, membership }: RailView, consenter: string): string {
-  const { guardian, votingDelaySeconds, votingPeriodSeconds, lateQuorumSeconds, timelockDelaySeconds } = settings
+function thresholdBoundText({ votes, membership, settings }: RailView): string {
+  if (settings.isEarlierGovernor)
+    return 'That number stays if members leave: with fewer votes in the rail, nobody can propose.'
+  const configured = thresholdText({ votes, membership }, settings.configuredProposalThreshold)
+  return `That is ${configured} or the quorum, whichever is lower.`
+}
+
+function guardianText({ timelock, settings: { guardian } }: RailView): string {
+  if (guardian === zeroAddress) return 'none'
+  if (guardian === timelock) return "the rail's own timelock, which cancels only by another proposal"
+  return `${guardian}, who may cancel any proposal but its own replacement`
+}
+
+function governanceText(view: RailView, consenter: string): string {
+  const { name, settings, page, votes, membership } = view
+  const { votingDelaySeconds, votingPeriodSeconds, lateQuorumSeconds, timelockDelaySeconds } = settings
   return [
     `# How ${name} decides`,
     '',
     `- Votes: ${isAddressEqual(votes, membership) ? 'one member, one vote' : `the token ${votes}`}, and competence by the rail's own table.`,
-    `- A proposer needs ${thresholdText({ votes, membership }, settings.proposalThreshold)}. Voting begins ${span(votingDelaySeconds)} after the proposal and lasts ${span(votingPeriodSeconds)}; a late quorum adds ${span(lateQuorumSeconds)}.`,
+    `- A proposer needs ${thresholdText({ votes, membership }, settings.proposalThreshold)}. ${thresholdBoundText(view)} Voting begins ${span(votingDelaySeconds)} after the proposal and lasts ${span(votingPeriodSeconds)}; a late quorum adds ${span(lateQuorumSeconds)}.`,
     `- Quorum: ${settings.quorumPercent} %; with ${settings.superQuorumPercent} % in favour a proposal has succeeded at once.`,
     `- What has succeeded waits ${span(timelockDelaySeconds)} in the timelock. It is executed only once all evidence that it cites is final or upheld; if that is void, anyone may cancel it. If nobody queues or executes it for 60 days, it expires.`,
     `- What the rail does not decide alone needs the consent of the ${consenter}.`,
-    `- Guardian, who may cancel: ${guardian === zeroAddress ? 'nobody' : guardian}.`,
+    `- A proposer may cancel its own proposal ${canProposerCancelLate(settings) ? 'until it is executed, also after it has succeeded' : 'only before voting begins'}.`,
+    `- Guardian: ${guardianText(view)}.`,
     `- Fees: ${page.fees.map(({ kind, bps }) => `${kind} ${bps / 100} %`).join(', ') || 'none'}. Packs: of conformance level ${page.leastLevel} at least.`,
     `- Charter: ${page.charterHash}. Opened ${page.openedAt}.`,
     '',

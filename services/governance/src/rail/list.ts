@@ -1,7 +1,9 @@
 /** Lists rails and their proposals from events. */
+
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import { listRailFactories } from '@nexus/chain/generations'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, type Hex } from 'viem'
 import type { Call } from '../call.ts'
@@ -11,7 +13,7 @@ import type { Content } from './proposal.ts'
 export async function listRails({ client, manifest }: GovernedNetwork): Promise<Rail[]> {
   if (!manifest.rails) return []
   const opened = await readEvents(client, {
-    address: manifest.rails.factory,
+    address: listRailFactories(manifest.rails),
     abi: railFactoryAbi,
     eventName: 'RailOpened',
     strict: true,

@@ -52,7 +52,7 @@ export const say = defineMessages('rail', {
   cancel: 'Stop this proposal',
   cancelAbout: 'Cancel a proposal. This cannot be undone.',
   cancelWho:
-    'The guardian can, unless it only replaces the guardian. Its author can before voting begins, or at any time if there is no guardian. Anybody can if its evidence is void.',
+    'The guardian can, unless it only replaces the guardian. Its author can before voting begins, or at any time in an older rail without a guardian. Anybody can if its evidence is void.',
   cancelCall: 'Cancel this proposal of rail {rail}, permanently.',
   wrongState: 'The proposal is not at this step. Somebody else may have taken it.',
   notReady: 'Its delay lasts until {time}.',
@@ -190,6 +190,12 @@ export const say = defineMessages('rail', {
   guardSilent: 'If the members pass it, anybody can carry it out after its delay.',
   objectTask: 'The members of rail {rail} have voted to replace you as its guardian. You can object.',
   objectSilent: 'They replace you without the consent of the network’s governance.',
+  thresholdTask:
+    'Propose to lower the votes that a proposer needs in rail {rail}. Members can delegate to you for that.',
+  thresholdSilent: 'If too few votes are left, nobody can propose, and the treasury is locked permanently.',
+  guardianTask: 'Propose that rail {rail} becomes its own guardian. This gives no person a power.',
+  guardianSilent:
+    'The author of a proposal can cancel it even after it has passed, and the rail can guard no new COCM round.',
   presentTask: 'Rail {rail} is recovering its quorum. Answer that you are there.',
   requestedSilent:
     'If the network’s governance consents in time, you have 90 more days. Then the quorum leaves your votes out.',

@@ -1,9 +1,11 @@
+import { isEarlierGovernor } from '@nexus/actions/earlier-governor'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { listRailFactories } from '@nexus/chain/generations'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -35,10 +37,11 @@ export type { Created } from './list.ts'
 
 /** By its number, or by its governor's address. @throws NexusError `bad-rail`, `no-such-rail` */
 export async function findRail({ client, manifest }: GovernedNetwork, text: string): Promise<Rail> {
-  const factory = { address: railsOf(manifest).factory, abi: railFactoryAbi } as const
+  const rails = railsOf(manifest)
+  const factories = { address: listRailFactories(rails), abi: railFactoryAbi } as const
   const opened = (filter: { governor?: Address; railId?: bigint }) =>
     readEvents(client, {
-      ...{ ...factory, eventName: 'RailOpened', strict: true, args: filter },
+      ...{ ...factories, eventName: 'RailOpened', strict: true, args: filter },
       fromBlock: BigInt(manifest.deployedAtBlock),
     })
   const isNumber = /^[1-9]\d{0,9}$/.test(text)
@@ -46,7 +49,7 @@ export async function findRail({ client, manifest }: GovernedNetwork, text: stri
     throw inputError('bad-rail', `invalid rail "${text}": expected its number or the address of its governor`, { text })
   const [found] = await opened(isNumber ? { railId: BigInt(text) } : { governor: getAddress(text) })
   if (!found)
-    throw inputError('no-such-rail', `there is no rail ${text} on this chain`, { text, factory: factory.address })
+    throw inputError('no-such-rail', `there is no rail ${text} on this chain`, { text, factory: rails.factory })
   const { railId: id, governor, timelock, membership, treasury, votes, name } = found.args
   return { id, governor, timelock, membership, treasury, votes, name }
 }
@@ -104,13 +107,22 @@ export async function readRail({ client, manifest }: GovernedNetwork, rail: Rail
   const members = (await Promise.all(everMembers)).flat()
 
   const number = async (read: Promise<bigint | number>) => Number(await read)
+  const isEarlier = await isEarlierGovernor({ client }, governor)
   const settings = {
     votingDelaySeconds: await number(client.readContract({ ...onGovernor, functionName: 'votingDelay' })),
     votingPeriodSeconds: await number(client.readContract({ ...onGovernor, functionName: 'votingPeriod' })),
     lateQuorumSeconds: await number(client.readContract({ ...onGovernor, functionName: 'lateQuorumVoteExtension' })),
     quorumPercent: await number(client.readContract({ ...onGovernor, functionName: 'quorumNumerator' })),
     superQuorumPercent: await number(client.readContract({ ...onGovernor, functionName: 'superQuorumNumerator' })),
+    /** The votes that a proposer needs now. */
     proposalThreshold: await client.readContract({ ...onGovernor, functionName: 'proposalThreshold' }),
+    /** The threshold that the rail has set. The quorum counts in its place where that is lower, except in an earlier governor. */
+    configuredProposalThreshold: await client.readContract({
+      ...onGovernor,
+      functionName: isEarlier ? 'proposalThreshold' : 'configuredProposalThreshold',
+    }),
+    /** Whether the governor is from before 0.5.0. Without a guardian, its proposers can cancel until the execution. */
+    isEarlierGovernor: isEarlier,
     guardian: await client.readContract({ ...onGovernor, functionName: 'proposalGuardian' }),
     timelockDelaySeconds: await number(client.readContract({ ...onTimelock, functionName: 'getMinDelay' })),
     metadataURI: await client.readContract({ ...onTimelock, functionName: 'daoURI' }),

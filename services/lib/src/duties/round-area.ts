@@ -1,6 +1,8 @@
 /** Joins funding and governance: where a rail or the NVM reviews a round, its members or seats have the reviewer's duties. */
+
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import { listRailFactories } from '@nexus/chain/generations'
 import { createRoundArea } from '@nexus/funding/duties/area'
 import { seatsOf } from '@nexus/governance/nvm/own-seat'
 import { readSeats } from '@nexus/governance/seats'
@@ -14,7 +16,7 @@ const MAX_TOPICS = 100
 async function findOwnTimelocks({ client, manifest }: ChainReader, account: Address, reviewers: readonly Address[]) {
   if (!manifest.rails) return []
   const opened = await readEvents(client, {
-    address: manifest.rails.factory,
+    address: listRailFactories(manifest.rails),
     abi: railFactoryAbi,
     eventName: 'RailOpened',
     args: reviewers.length > MAX_TOPICS ? {} : { timelock: [...reviewers] },

@@ -59,6 +59,8 @@ export const keeperSchema = payingServiceSchema.extend({
     fundingRounds: address.optional(),
     /** With the RailFactory and the RailBook, the keeper queues and executes what rails have passed. */
     railFactory: address.optional(),
+    /** The successors of `railFactory`, which stays the network's first. */
+    laterRailFactories: z.array(address).optional(),
     railBook: address.optional(),
     /** The NexusValidationModule, whose passed decisions are executed. */
     nvm: address.optional(),

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import { listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { NewNetworkSettings } from '@nexus/evidence/network/settings'
 import { newFolder } from '@nexus/runtime/files/new-folder'
@@ -46,6 +47,7 @@ export async function createKeeper(options: NewKeeper): Promise<{ folder: string
 export function configurationOf({ rpcUrls, manifest, port, relayers, network }: Omit<NewKeeper, 'folder'>) {
   const { chainId, registry, termsStore, deployedAtBlock, contracts, pools, operatorBonds, grievance } = manifest
   const seasonPools = Object.keys(manifest.seasonPools ?? {}).flatMap(name => pools[name] ?? [])
+  const [railFactory, ...laterRailFactories] = listRailFactories(manifest.rails)
   return {
     account: { keystoreFile: 'keystore.json', passphraseFile: 'passphrase' },
     chain: {
@@ -62,7 +64,8 @@ export function configurationOf({ rpcUrls, manifest, port, relayers, network }: 
         register: grievance.register,
       },
       fundingRounds: manifest.funding?.factory,
-      railFactory: manifest.rails?.factory,
+      railFactory,
+      ...(laterRailFactories.length > 0 && { laterRailFactories }),
       railBook: manifest.rails?.book,
       nvm: manifest.governance?.nvm,
       // The first release has OperatorBonds, which pays no compensation.

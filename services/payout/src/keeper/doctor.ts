@@ -45,6 +45,7 @@ function contractsOf(chain: KeeperConfig['chain']): Record<string, Hex | undefin
     feedFees: chain.feedFees,
     disputeBond: chain.disputeBond,
     ...Object.fromEntries(Object.entries(chain.grievance ?? {}).map(([name, at]) => [`grievance.${name}`, at])),
+    ...Object.fromEntries((chain.laterRailFactories ?? []).map((at, n) => [`laterRailFactories.${n}`, at])),
     ...Object.fromEntries(seasonPools.map((at, n) => [`seasonPools.${n}`, at])),
     ...Object.fromEntries((chain.gateways ?? []).map((at, n) => [`gateways.${n}`, at])),
     ...Object.fromEntries(indexRounds.map((at, n) => [`indexRounds.${n}`, at])),

@@ -1,4 +1,4 @@
-import { listGenerations } from '@nexus/chain/generations'
+import { listGenerations, listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Address } from 'viem'
 
@@ -20,7 +20,7 @@ export const listReportContracts = (manifest: Manifest): Address[] =>
       one.payoutRuns,
       one.governance?.nvm,
       one.grievance?.rail,
-      one.rails?.factory,
+      ...listRailFactories(one.rails),
       one.rails?.book,
     ].flatMap(address => address ?? []),
   )

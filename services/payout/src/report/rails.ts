@@ -3,7 +3,7 @@
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { listGenerations } from '@nexus/chain/generations'
+import { listGenerations, listRailFactories } from '@nexus/chain/generations'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { blockTimes } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -124,12 +124,18 @@ function withMembers(rail: RailFact, rails: readonly RailFact[]): RailFact[] {
   return [...group]
 }
 
-/** Anybody can write into the book, so only rails of the factory count. */
+/** Anybody can write into the book, so only rails of the factories count. */
 export async function readRails({ client, manifest }: Chain, { last }: Blocks): Promise<RailFact[]> {
   if (!manifest.rails) return []
-  const { factory, book } = manifest.rails
+  const { book } = manifest.rails
+  const factories = listRailFactories(manifest.rails)
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number, strict: true } as const
-  const opened = await readEvents(client, { address: factory, abi: railFactoryAbi, eventName: 'RailOpened', ...range })
+  const opened = await readEvents(client, {
+    address: factories,
+    abi: railFactoryAbi,
+    eventName: 'RailOpened',
+    ...range,
+  })
   if (opened.length === 0) return []
   const pools = listGenerations(manifest).map(({ contracts }) => contracts?.['CoverPools'] ?? zeroAddress)
   const memberships = opened.map(({ args }) => args.membership)

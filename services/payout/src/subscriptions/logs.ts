@@ -1,9 +1,11 @@
 /** Keeps the chain's logs from which events are made. */
+
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { type Chain, readChain } from '@nexus/runtime/chain/chain'
 import type { Store } from '@nexus/runtime/database/sqlite'
@@ -76,7 +78,7 @@ export function watchLogs({ client }: Chain, store: Store, manifest: Manifest): 
     operatorBonds,
     contracts?.['CoverPools'],
     contracts?.['EarlierCoverPools'],
-    rails?.factory,
+    ...listRailFactories(rails),
     rails?.book,
   ].filter(one => one !== undefined)
   return {

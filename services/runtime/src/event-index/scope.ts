@@ -1,3 +1,4 @@
+import { listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { alternatives } from './format.ts'
 
@@ -27,7 +28,9 @@ export function scopeOf(manifest: Manifest): NetworkScope {
   return {
     fromBlock: Math.max(1, Math.min(...generations.map(({ deployedAtBlock }) => deployedAtBlock))),
     contracts: named.filter(address => !tokens.includes(address) && !attestations.includes(address)),
-    factories: addressesIn(generations.map(one => [one.rails?.factory, one.funding?.factory, one.distributions])),
+    factories: addressesIn(
+      generations.map(one => [listRailFactories(one.rails), one.funding?.factory, one.distributions]),
+    ),
     tokens,
     attestations,
   }

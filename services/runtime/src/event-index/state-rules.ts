@@ -1,10 +1,12 @@
 /** For some kinds of events, the state of their contract shows whether an index has left one out. */
+
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { ANCHOR_EVENT_FLAGS } from '@nexus/chain/states'
 import { type Abi, type Address, createClient, custom, type Hex, slice, toEventSelector, zeroAddress } from 'viem'
@@ -29,10 +31,10 @@ interface Rule {
   what: string
   abi: Abi
   events: readonly string[]
-  addressIn(manifest: Manifest): Address | undefined
+  addressIn(manifest: Manifest): Address | readonly Address[] | undefined
   /** The rule looks only at the subjects that a query names. */
   isBySubject?: true
-  isComplete(open: () => Promise<Contract>, subjects: readonly string[]): Promise<boolean>
+  isComplete(open: () => Promise<Contract>, subjects: readonly string[], manifest: Manifest): Promise<boolean>
 }
 
 const counted = (event: string, counter: string): Pick<Rule, 'events' | 'isComplete'> => ({
@@ -53,8 +55,18 @@ const RULES: readonly Rule[] = [
   {
     what: 'a rail',
     abi: railFactoryAbi,
-    addressIn: ({ rails }) => rails?.factory,
-    ...counted('RailOpened', 'railCount'),
+    addressIn: ({ rails }) => listRailFactories(rails),
+    events: ['RailOpened'],
+    async isComplete(open, _, { rails }) {
+      // A factory's count includes the rails of the one before it, which is closed.
+      const { address, readState, find } = await open()
+      const factories = listRailFactories(rails)
+      const counters = [address, factories[factories.indexOf(address) - 1]].filter(one => one !== undefined)
+      const [count = 0n, before = 0n] = await readState<bigint>(
+        counters.map((one): Call => ({ address: one, abi: railFactoryAbi, functionName: 'railCount', args: [] })),
+      )
+      return (await find(['RailOpened'])).length === Number(count - before)
+    },
   },
   {
     what: 'a round',
@@ -190,7 +202,7 @@ export function listStateChecks(
         async confirm() {
           const found: (readonly RpcEvent[])[] = []
           const openContract = () => open(address, abi, events => found.push(events))
-          return (await isComplete(openContract, subjects)) ? found.flat() : undefined
+          return (await isComplete(openContract, subjects, manifest)) ? found.flat() : undefined
         },
       }))
   })

@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import { recordGas } from '../../gas/ledger.ts'
+import { isInstrumented, recordGas } from '../../gas/ledger.ts'
 import {
   actionOf,
   anchor,
@@ -87,7 +87,7 @@ describe('Gas of rails', () => {
         await time.increaseTo((await governor.proposalSnapshot(id)) + 1n)
         gas.push(await used(governor.connect(ana).castVote(id, Vote.for)))
         gas.push(await used(governor.connect(ben).castVote(id, Vote.for)))
-        await governor.connect(cleo).castVote(id, Vote.against)
+        gas.push(await used(governor.connect(cleo).castVote(id, Vote.against)))
         await time.increaseTo((await governor.proposalDeadline(id)) + 1n)
         gas.push(await used(governor.queue(...action)))
         await time.increaseTo(await governor.proposalEta(id))
@@ -100,19 +100,32 @@ describe('Gas of rails', () => {
     const [ofPlain, ofRail, ofCited] = [await run('plain'), await run('rail'), await run('cited')]
     const steps: [string, bigint, bigint][] = [
       ['propose', 72_000n, 93_000n],
-      ['first vote', 135_000n, 135_000n],
-      ['second vote', 140_000n, 140_000n],
+      ['first vote', 112_000n, 112_000n],
+      ['vote that reaches the quorum', 93_000n, 93_000n],
+      ['first vote against', 135_000n, 135_000n],
       ['queue', 165_000n, 186_000n],
       ['execute', 117_000n, 137_000n],
     ]
     for (const [i, [step, most, mostCited]] of steps.entries()) {
       const [a, b, c] = [ofPlain[i] ?? 0n, ofRail[i] ?? 0n, ofCited[i] ?? 0n]
       rows.push([step, a, b, c])
+      if (step.includes('vote') && !step.includes('against') && !isInstrumented)
+        expect(Number(b) / Number(a), step).to.be.at.most(1.35)
       recordGas(`rail: ${step}, OpenZeppelin Governor and Timelock`, a)
       recordGas(`rail: ${step}`, b, most)
       recordGas(`rail: ${step}, citing an AEP`, c, mostCited)
     }
     console.log(rows.map(([s, a, b, c]) => `      ${s}: plain ${a}, rail ${b}, citing ${c}`).join('\n'))
+  })
+
+  it('proposes in a rail with a threshold, which reads the quorum', async () => {
+    const suite = await networkHelpers.loadFixture(deploySuite)
+    const terms = await termsOf()
+    terms.voting.proposalThreshold = 1n
+    const { governor } = await openRail(suite, terms)
+    const [targets, values, calldatas] = await actionOf([setFee(suite, 100)], 'fee')
+    const proposing = governor.connect((await people()).ana).propose(targets, values, calldatas, 'fee')
+    recordGas('rail: propose, with a threshold', await used(proposing), 115_000n)
   })
 
   it('of members and credentials', async () => {

@@ -32,6 +32,41 @@ describe('A rail’s own round', () => {
       .withArgs(0, 2, REASON)
   })
 
+  it('is opened through a second factory by the rails of both, whose numbers go on from the first', async () => {
+    const city = await freshCity()
+    const { rails } = city
+    const { authority, factory: first } = rails
+    const parts = Object.values(rails.implementations)
+    const factory = await ethers.deployContract('RailFactory', [authority, ...parts, first])
+    // The first one opens rails until it is closed.
+    const late = await openRail(rails, city.terms)
+    const opening = factory.interface.getFunction('openRail').selector
+    await authority.setTargetFunctionRole(factory, [opening], await authority.getTargetFunctionRole(first, opening))
+    await authority.setTargetClosed(first, true)
+    expect(await factory.railCount()).to.equal(2)
+    await expect(openRail(rails, city.terms)).to.be.revertedWithCustomError(first, 'AccessManagedUnauthorized')
+
+    const next = { ...rails, factory }
+    const own = await openRail(next, city.terms)
+    expect([own.railId, await factory.railCount(), await first.railCount()]).to.deep.equal([3n, 3n, 2n])
+    for (const [n, rail] of [city.rail, late, own].entries()) {
+      expect(await factory.governorOf(n + 1)).to.equal(rail.governor.target)
+      expect(await factory.isGovernor(rail.governor)).to.equal(true)
+      await decideAlone(rail, await openRoundCall({ ...city, rail, rails: next }, 0n))
+    }
+    // A proposal from before the succession names the first factory.
+    await decideAlone(city.rail, await openRoundCall(city, 0n))
+    expect(await city.rounds.roundCount()).to.equal(4)
+    expect(await factory.isGovernor(own.timelock)).to.equal(false)
+    await expect(factory.railOf(4)).to.be.revertedWithCustomError(factory, 'Rails_Unknown')
+
+    const { evidenceGuard, effectsGuard, competence } = rails
+    const stranger = await ethers.deployContract('RailGovernor', [competence, evidenceGuard, effectsGuard])
+    await expect(
+      ethers.deployContract('RailFactory', [authority, stranger, ...parts.slice(1), first]),
+    ).to.be.revertedWithCustomError(factory, 'Rails_OtherBook')
+  })
+
   it('is opened by nobody but a treasury of a factory that the AccessManager knows', async () => {
     const city = await freshCity()
     const { rail, rails, rounds } = city
@@ -47,7 +82,11 @@ describe('A rail’s own round', () => {
 
     // the same code, under a stranger's manager, in which it has a role
     const authority = await ethers.deployContract('AccessManager', [(await people()).admin])
-    const factory = await ethers.deployContract('RailFactory', [authority, ...Object.values(rails.implementations)])
+    const factory = await ethers.deployContract('RailFactory', [
+      authority,
+      ...Object.values(rails.implementations),
+      ethers.ZeroAddress,
+    ])
     await authority.setTargetFunctionRole(factory, [factory.interface.getFunction('openRail').selector], 2n ** 64n - 1n)
     const own = await openRail({ ...rails, factory }, city.terms)
     const neighbour = await openRail(rails, city.terms)

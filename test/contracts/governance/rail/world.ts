@@ -136,7 +136,14 @@ export async function deployRails(evidence: Evidence, components: BaseContract):
   const timelock = await ethers.deployContract('RailTimelock', [book, evidenceGuard, effectsGuard])
   const membership = await ethers.deployContract('RailMembership')
   const treasury = await ethers.deployContract('RailTreasury')
-  const factory = await ethers.deployContract('RailFactory', [authority, governor, timelock, membership, treasury])
+  const factory = await ethers.deployContract('RailFactory', [
+    authority,
+    governor,
+    timelock,
+    membership,
+    treasury,
+    ZeroAddress,
+  ])
   const stablecoin = await ethers.deployContract('TestStablecoin', ['Test Dollar', 'TUSD', 6])
   const bond = await ethers.deployContract('DisputeBond', [registry, stablecoin, BOND, commons])
 

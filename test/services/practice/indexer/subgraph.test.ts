@@ -123,6 +123,18 @@ describe('a subgraph manifest for a deployment', () => {
     ['TermsStore', deployment.termsStore.toLowerCase(), 17],
   ]
 
+  it('follows a closed rail factory with the handler of its successor', () => {
+    const rails = { factory: numbered(5), earlierFactories: [numbered(50)], book: numbered(6), competence: numbered(7) }
+    const { dataSources } = parse(withAddresses(manifestText, { ...governed, rails }, 'sepolia')) as SubgraphManifest
+    const [open, closed] = ['RailFactory', 'ClosedRailFactory1'].map(name => dataSources.find(one => one.name === name))
+    assert.equal(open?.source.address, numbered(5))
+    assert.deepEqual(closed, {
+      ...open,
+      name: 'ClosedRailFactory1',
+      source: { ...open?.source, address: numbered(50) },
+    })
+  })
+
   it('has the deployment’s addresses and first block, no frozen contract, and nothing else changed', () => {
     assert.deepEqual(sourcesOf(governed), [
       ...evidenceAndCover,

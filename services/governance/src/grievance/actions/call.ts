@@ -26,6 +26,7 @@ const explanations: readonly (readonly [RegExp, (args: readonly string[]) => Mes
   [/^(Hearings_TooEarly|Panels_CommitsRun)$/, () => say('panelWorks')],
   [/^(Panels_WrongReveal|Hearings_NotCommitted)$/, () => say('otherVote')],
   [/^Grievance_WrongSignature$/, () => say('wrongSignature')],
+  [/^Desk_UnknownRail$/, () => say('unknownRail')],
   [/^Desk_SameParty$/, () => say('sameParty')],
   [/^Arbiters_NotQualified$/, () => say('onlyAccredited')],
   [/^Arbiters_NotJoined$/, () => say('onlyArbiters')],

@@ -28,7 +28,10 @@ export type RailAction =
   | { kind: 'nameEnvoy'; railId: bigint; envoy: Address | null }
   | { kind: 'voteInRail'; railId: bigint; proposalId: bigint; support: 'for' | 'against' | 'abstain' }
   | { kind: 'admit' | 'remove'; accounts: readonly Address[] }
-  /** Null leaves the rail without one. It needs the NVM's consent, unless a present guardian does not object. */
+  /**
+   * Null leaves the rail without one, or names its own timelock if its governor is from before 0.5.0. It needs the NVM's consent,
+   * unless a present guardian does not object.
+   */
   | { kind: 'setGuardian'; guardian: Address | null }
   | { kind: 'setFee'; bps: number }
   | { kind: 'enable' | 'disable'; componentIds: readonly Hex[] }

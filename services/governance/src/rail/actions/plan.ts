@@ -1,5 +1,6 @@
 /** Turns a ready-made proposal into its calls. */
 
+import { isEarlierGovernor } from '@nexus/actions/earlier-governor'
 import { type Sender, simulateCall } from '@nexus/actions/send-calls'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
@@ -123,7 +124,8 @@ export async function planAction(network: Network, rail: Rail, action: RailActio
     case 'remove':
       return planMembers(network, rail, action, reasonHash)
     case 'setGuardian': {
-      const args = [action.guardian ?? zeroAddress] as const
+      const nobody = !action.guardian && (await isEarlierGovernor(network, rail.governor)) ? rail.timelock : zeroAddress
+      const args = [action.guardian ?? nobody] as const
       const data = encodeFunctionData({ abi: railGovernorAbi, functionName: 'setProposalGuardian', args })
       return [{ to: rail.governor, value: 0n, data }]
     }

@@ -1,4 +1,5 @@
 /** The duties of the members of rails, of their delegates and envoys, of guardians, and of the managers of plans. */
+
 import { type Duty, type DutyArea, type DutyContext, toDuty } from '@nexus/actions/duty'
 import { amountValue } from '@nexus/actions/message'
 import type { Rail } from '../../contracts.ts'
@@ -14,6 +15,7 @@ import { findDebtors, planListedFetching } from '../owed.ts'
 import { isVoter, type Part, readParts } from '../parts.ts'
 import { hasVoteToken } from '../roster.ts'
 import { findFailureDuties } from './failures.ts'
+import { findGovernorDuties } from './governor.ts'
 import { kinds } from './kinds.ts'
 import { findDepartureDuties, findRequestDuties } from './members.ts'
 import { findPayeeDuties } from './payees.ts'
@@ -59,6 +61,7 @@ async function findMemberDuties(context: DutyContext): Promise<Duty[]> {
   const delegating = railsWhere(({ rail, isMember }) => isMember && !hasVoteToken(rail))
   return joined([
     ...ofProposals,
+    readItem('the governors of rails', () => findGovernorDuties(context, railsWhere(isVoter), proposals)),
     readItem('the failed proposals', () => joined(proposals.map(one => findFailureDuties(context, one, proposals)))),
     readItem('the recoveries of rails', () => findRecoveryDuties(context, parts)),
     readItem('the requests to join', () => findRequestDuties(context, proposing, memberships, proposals)),

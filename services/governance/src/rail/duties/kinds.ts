@@ -40,6 +40,8 @@ export const kinds = {
   /** Only apply knows what the file still needs. */
   failed: { ...onPage('failed', propose), command: 'rail apply' },
   payees: { ...onPage('payees', propose), role: 'clerk', command: 'rail apply' } satisfies DutyKind,
+  lowerThreshold: kind('lowerThreshold', propose),
+  nameGuardian: kind('nameGuardian', propose),
   present: kind('present', confirmPresence),
   complete: kind('complete', completeRecovery),
   admit: onPage('admit', admit),

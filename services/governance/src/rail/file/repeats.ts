@@ -28,7 +28,7 @@ export function listRepeated(all: readonly NumberedProposal[], proposal: Numbere
 }
 
 export const repeatText = (proposal: NumberedProposal, first: NumberedProposal): string =>
-  `proposal ${proposal.number} repeats proposal ${first.number}, and could pay twice: vote against it, or let ${proposal.proposer} cancel it`
+  `proposal ${proposal.number} repeats proposal ${first.number}, and could pay twice: vote against it, or let ${proposal.proposer} cancel it before its vote begins`
 
 /** A stranger's proposal holds up none until it has passed. @throws NexusError `repeated-proposal` */
 export async function requireNoRepeat(network: GovernedNetwork, rail: Rail, proposalId: bigint): Promise<void> {

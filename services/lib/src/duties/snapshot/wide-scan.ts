@@ -1,5 +1,7 @@
 /** Where an endpoint limits ranges, each scan takes many requests. One scan of all the network's contracts is then the cheapest. */
+
 import { addressAt, placed } from '@nexus/chain/contracts'
+import { listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { askForLogs, type Blocks } from '@nexus/runtime/events/logs'
 import { isTooFast } from '@nexus/runtime/rpc/failures'
@@ -43,9 +45,12 @@ async function listClones(client: Client, factory: Address | undefined): Promise
 /** With its rails and rounds, and without the contracts that hold documents: those are most of the bytes. */
 export async function listOwnContracts(client: Client, manifest: Manifest): Promise<string[]> {
   const { rails, funding, termsStore, contracts } = manifest
-  const clones = await Promise.all([rails?.factory, funding?.factory].map(factory => listClones(client, factory)))
+  const railFactories = listRailFactories(rails)
+  const clones = await Promise.all([...railFactories, funding?.factory].map(factory => listClones(client, factory)))
   const others = [termsStore, contracts?.['CoverProducts'], funding?.attestations]
   const own = placed.flatMap(([, place]) => addressAt(manifest, place) ?? []).filter(one => !others.includes(one))
   const gate = contracts?.['AttestationGate'] ? [contracts['AttestationGate']] : []
-  return [...new Set([...own, ...gate, ...clones.flat()].map(address => address.toLowerCase()))].sort()
+  return [
+    ...new Set([...own, ...railFactories, ...gate, ...clones.flat()].map(address => address.toLowerCase())),
+  ].sort()
 }

@@ -179,8 +179,9 @@ export function createJobs(deps: JobsDeps) {
       }),
     )
   }
-  const { railFactory, railBook, nvm } = config.chain
-  if (railFactory && railBook) jobs.push(...createRailJobs(railFactory, railBook, tasks, queue))
+  const { railFactory, laterRailFactories = [], railBook, nvm } = config.chain
+  if (railFactory && railBook)
+    jobs.push(...createRailJobs([railFactory, ...laterRailFactories], railBook, tasks, queue))
   if (nvm) jobs.push(createDecisionsJob(nvm, queue))
   // Before the division of bonds, which ends the time for rewards and reports.
   if (disputeBond || bonds) jobs.push(createDisputeBondsJob(config.chain.registry, bonds))

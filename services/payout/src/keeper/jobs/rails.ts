@@ -49,11 +49,12 @@ const governorEvents = eventsOf(
 
 /** Queues and executes the proposals that rails have passed, and completes the recoveries of their quorums. */
 export function createRailJobs(
-  factory: Hex,
+  factories: readonly [Hex, ...Hex[]],
   book: Hex,
   tasks: Pick<Tasks, 'ids' | 'values'>,
   queue: Votes['queue'],
 ): Job[] {
+  const [factory] = factories
   const governors = sourceOf(GOVERNORS, factory, governorEvents, log => {
     const governor = lower(log.address)
     const id = `${governor} ${log.args.proposalId}`
@@ -71,6 +72,9 @@ export function createRailJobs(
     ...sourceOf('rail-factory', factory, eventsOf(railFactoryAbi, 'RailOpened'), ({ args }) => [
       { kind: RAIL, id: lower(args.governor), value: lower(args.timelock) },
     ]),
+    // A further factory changes the name, so that its past is read.
+    name: `rail-factory ${factories.join(' ')}`,
+    addresses: () => factories,
     // Its only event is RailOpened.
     announces: (log: EventLog) => ({
       source: governors.name,

@@ -17,6 +17,10 @@ export const deadlines: Deadlines = {
   },
   'RailBook.open': RECORDS,
   'RailFactory._clone': { harmless: 'It checks that the vote token counts time in seconds.' },
+  'RailGovernor._castVote': { duties: ['rail.vote'] },
+  'RailGovernor.proposalThreshold': {
+    harmless: 'It reads the quorum of the last second. No time ends a right to propose.',
+  },
   // OpenZeppelin's Governor begins and ends each vote by this clock. Its timelock ends the delay in which the guardian can cancel.
   'RailGovernor.clock': { duties: ['rail.read', 'rail.vote', 'rail.removal', 'rail.guard'] },
   'RailGovernor.state': { duties: ['rail.queue', 'rail.wait', 'rail.execute'] },
