@@ -104,7 +104,6 @@ describe("the eighth release's rail without a guardian, with an open proposal", 
   })
 
   it('gets a second factory by `deploy apply`, and keeps its generation', async () => {
-    const { run } = town()
     const apply = () => applyNetwork(town())
     const before = connect().manifest
     expect((await apply()).left.waits.join()).to.include('decisions/rails.json')
