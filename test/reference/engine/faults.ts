@@ -6,7 +6,7 @@ import { expect } from 'chai'
 import { parseGwei } from 'viem'
 import { FINALITY_BLOCKS } from '../../support/miner.ts'
 import { allowAlarms } from './alarms.ts'
-import { HOUR_MS } from './calendar.ts'
+import { HOUR_MS, MINUTE_MS } from './calendar.ts'
 import { breakFirstEndpoint } from './endpoint-faults.ts'
 import { readStatus } from './network.ts'
 import { backUp, cutPower, endOutage, LATE_WORK, listNodePids } from './outages.ts'
@@ -80,7 +80,10 @@ const shortFaults: Record<(typeof SHORT_FAULTS)[number], ShortFault> = {
       }
       execFileSync('prlimit', ['--version'])
       limit('0')
-      return () => limit('unlimited')
+      return async () => {
+        limit('unlimited')
+        await skip(world, 11 * MINUTE_MS) // a store is tried again within ten minutes, and the calendar may then skip days
+      }
     },
   },
   'wrong-clock': {
