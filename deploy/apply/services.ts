@@ -177,7 +177,9 @@ export function describeNode(world: World) {
   }))
   const payments = describePayments(world, operators, from(root))
   payments.push(...describeGasPayer(world))
-  payments.push(...describeDesk(world, [...relayers, ...observatories, keeper, ...payments]))
+  payments.push(
+    ...describeDesk(world, [...relayers, ...observatories, keeper, ...payments], { locate: from(root), root }),
+  )
   for (const name of payments.flatMap(one => listStartFiles(folder, one)))
     if (!isInside(folder.at(names.node), name)) outside.add(name)
 

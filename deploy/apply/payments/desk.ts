@@ -1,15 +1,17 @@
 /** The desk that an insurer's node runs beside its bridge. */
+import path from 'node:path'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import { desk } from '@nexus/payments/desk/role'
 import { deskSchema } from '@nexus/payments/desk/settings'
-import { readSettings } from '@nexus/runtime/backup/named-files'
+import { namedFiles, readSettings } from '@nexus/runtime/backup/named-files'
 import { localUrl } from '@nexus/runtime/http/listen-address'
 import { NODE_FILE } from '@nexus/runtime/service/config'
 import { portOffsets } from '../addresses.ts'
 import type { Given } from '../deployment.ts'
 import { names } from '../folder.ts'
-import { readPath } from '../overlay.ts'
+import { mergeSettings, readPath, type Settings } from '../overlay.ts'
 import { listOwnOperators } from '../schema.ts'
-import { configName, createService, getCommand, readPresent, type Service } from '../service.ts'
+import { configName, getCommand, readPresent, type Service } from '../service.ts'
 import { BRIDGE } from './services.ts'
 
 export const DESK = { name: names.desk, role: 'desk' } as const
@@ -35,8 +37,34 @@ export function whyNoDesk(place: Place): string | null {
 
 export const hasDesk = (place: Place): boolean => wantsDesk(place) && whyNoDesk(place) === null
 
+/** How the desk reaches what the network file names. */
+interface Paths {
+  /** Gives the desk's path of a file, which must exist. */
+  locate(name: string): string
+  /** The way from the desk's folder to the network's. */
+  root: string
+}
+
+/**
+ * Gives `settings.desk` with the paths that the desk needs. They start at the network's folder, as all others of its file do.
+ * Files of earlier releases start them at the desk's folder, and such a path keeps its meaning.
+ */
+function locateSettings({ file, folder }: Place, { locate, root }: Paths): Settings {
+  const settings = mergeSettings(file.settings[DESK.name])
+  const present = readPresent(folder, DESK)
+  for (const named of namedFiles(settings, desk.files, folder.at(names.node, DESK.name))) {
+    const keys = named.setting.split('.')
+    const name = `${named.parent[keys.at(-1) ?? '']}`
+    if (named.rule.kind === 'shared' || path.isAbsolute(name) || folder.has(named.file)) continue
+    if (!folder.has(name) && (name.startsWith('../') || readPath(present, keys) === name)) continue
+    // The desk makes a vault that does not exist yet.
+    named.set(/vault$/i.test(keys.at(-2) ?? '') && keys[0] === 'payouts' ? path.posix.join(root, name) : locate(name))
+  }
+  return settings
+}
+
 /** @param others the node's other services. A file of an earlier release may have given one the desk's usual port */
-export function describeDesk(place: Place, others: readonly Service[]): Service[] {
+export function describeDesk(place: Place, others: readonly Service[], paths: Paths): Service[] {
   if (!hasDesk(place)) return []
   const { file } = place
   const taken = new Set([
@@ -46,7 +74,8 @@ export function describeDesk(place: Place, others: readonly Service[]): Service[
   let port = file.port + portOffsets.desk
   while (taken.has(port)) port++
   const account = { keystoreFile: operatorFiles.keystore, passphraseFile: operatorFiles.passphrase }
-  return [createService(file, DESK, { listen: { port }, payouts: { bridge: `../${configName(BRIDGE)}`, account } })]
+  const own = { listen: { port }, payouts: { bridge: `../${configName(BRIDGE)}`, account } }
+  return [{ ...DESK, settings: mergeSettings(own, locateSettings(place, paths)) }]
 }
 
 export function findDeskUrl(place: Place): string | undefined {

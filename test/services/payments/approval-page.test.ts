@@ -61,7 +61,7 @@ describe('the page on which people approve payments', () => {
     expect(headers['content-security-policy']).to.contain("default-src 'none'")
     expect(body).to.contain('April: 2 people, 20.50 KES').and.contain('+254712345099').and.contain('&lt;b&gt;Ann')
     expect(body).to.contain('another number than +254712345002 in import 1')
-    expect(body, 'only changed numbers show in full').to.contain('+254…5001').and.not.contain('712345001')
+    expect(body, 'a number that has not changed').to.contain('+254712345001')
     expect((await get(`/people/${number}`, cookie)).body).to.match(/^3,Ben,.*254712345099,10.50,another number/m)
 
     expect((await post(`/approve/${number}`, cookie)).statusCode, 'a form of another page').to.equal(401)

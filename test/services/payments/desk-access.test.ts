@@ -15,7 +15,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
   'officer approver auditor administrator': 'GET /, GET /team, POST /team/:id/confirm, GET /rules',
   'officer approver auditor': `GET /imports/:id, GET /imports/:id/approve, GET /people/:id, GET /imports/:id/send, GET /imports/:id/follow,
     POST /imports/:id/follow, GET /payments/:id, GET /payees/:id, GET /decisions, GET /imports/:id/report, GET /imports/:id/report-file,
-    GET /payouts, GET /payouts/:id, GET /payouts/:id/left-out, GET /register, POST /register,
+    GET /payouts, GET /payouts/:id, GET /payouts/:id/left-out, GET /failed-payouts, GET /register, POST /register,
     GET /policies, GET /farmers, POST /farmers, GET /farmers/:id, GET /complaints, GET /complaints/:id,
     GET /months, GET /months/:id, GET /months/:id/file, GET /schedules/:id`,
   'approver auditor administrator': 'GET /log, GET /log.csv',

@@ -1,17 +1,20 @@
 import { createHash } from 'node:crypto'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { approvePayments, getBalances, importPayments, rejectPayments, sendPayments } from '@nexus/lib/payments'
 import { readSettings } from '@nexus/payments/desk/settings'
+import { createVaultKey } from '@nexus/payments/people/vault/vault'
 import { approversMigration } from '@nexus/payments/store/approvers'
 import { hear } from '@nexus/payments/store/heard'
 import { countStates, importOf, migrations, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
+import { linkBook } from '@nexus/payments/store/place'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { openStore, type Store } from '@nexus/runtime/database/sqlite'
 import { Encrypter } from 'age-encryption'
 import { expect } from 'chai'
+import { zeroHash } from 'viem'
 import { startPostgres } from '../../support/postgres.ts'
 import { serveSanctions } from '../../support/sandbox/sanctions.ts'
 import { openDesk, type TestBrowser, type TestDesk } from './desk-world.ts'
@@ -74,6 +77,53 @@ describe('payments at the desk (long)', () => {
     expect(statusCode, body).to.equal(200)
   }
   const paidPhones = () => pawaPay.wallet.entries.filter(({ cents }) => cents < 0).map(({ phone }) => phone.slice(-2))
+
+  it("pays through its own bridge's provider without settings, unless the book is in a database", async () => {
+    const [one, two] = [`0x${'1'.repeat(40)}`, `0x${'2'.repeat(40)}`]
+    const vault = { folder: file('payees'), keyFile: file('payees.key') }
+    createVaultKey(vault.keyFile)
+    mkdirSync(vault.folder)
+    const write = (name: string, json: object) => writeFileSync(file(name), JSON.stringify(json))
+    const contracts = { accessManager: one, registry: one, termsStore: one }
+    write('manifest.json', { chainId: 1, genesis: zeroHash, deployedAtBlock: 0, pools: {}, assets: {}, ...contracts })
+    write('bridge.json', {
+      account: { keystoreFile: 'key.json', passphraseFile: 'passphrase' },
+      chain: { chainId: 1, rpcUrls: [pawaPay.url], fiatOrders: one, registry: one },
+      listen: { port: 0 },
+      databaseFile: 'bridge.db',
+      payments: { template: 'pawapay', connection: 'pawapay.json', folder: 'files' },
+      vault,
+      purpose: 'Cover',
+      accepts: [{ asset: one, decimals: 6, rate: '129' }],
+      members: [pawaPay.url],
+      premiums: {
+        ...{ manifest: 'manifest.json', tokenFile: 'token', offers: [], initiator: one, approver: two },
+        sms: { gateway: 'gateway.json', seller: 'Shamba', ask: '0800' },
+      },
+    })
+    function read(providers?: object) {
+      write('own.json', { providers, payouts: { bridge: 'bridge.json', asset: 'USDC' } })
+      return readSettings(file('own.json'), {}, () => expect.fail('the chain was asked'))
+    }
+    const names = (providers: object) => read(providers).providers.map(({ name }) => name)
+    expect(names({ bank: { template: 'bank.json' } })).to.deep.equal(['bank', 'pawapay'])
+    expect(names({ Phones: { template: 'pawapay', connection: 'pawapay.json' } })).to.deep.equal(['Phones'])
+
+    const settings = read()
+    linkBook(vault, 'postgresql://books.example/book')
+    expect(settings.providers.map(({ connection }) => connection)).to.deep.equal([undefined])
+    linkBook(vault, file('book'))
+    await desk.server.close()
+    desk = openDesk(ledger, { ...settings, payouts: undefined, readProgramme: undefined })
+    officer = await desk.logIn('Olive', 'officer')
+    approver = await desk.logIn('Peter', 'approver')
+    await desk.background.run()
+    expect(desk.background.lastContact('pawapay'), 'before the first list').to.equal(undefined)
+    await approved(TWO, 'pawapay')
+    await officer.post('/imports/1/send')
+    await desk.background.run()
+    expect([countStates(ledger, 1), paidPhones()]).to.deep.equal([{ paid: 2 }, ['21', '22']])
+  })
 
   it('pays on approval, if that is set', async () => {
     await desk.server.close()
@@ -212,6 +262,7 @@ describe('payments at the desk (long)', () => {
     expect((await officer.get('/imports/1/follow')).body)
       .to.contain('has not taken all of these payments yet')
       .and.contain('cannot be reached')
+      .and.not.contain('ECONN')
   })
 
   it("pays by a bank's files, and seals a list that another desk can import", async () => {

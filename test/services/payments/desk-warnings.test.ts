@@ -1,3 +1,6 @@
+import { pageMessage } from '@nexus/payments/desk/messages'
+import { noteChainTime } from '@nexus/payments/store/calendar'
+import { hear } from '@nexus/payments/store/heard'
 import { countStates, importOf, openLedger, paymentsOf } from '@nexus/payments/store/ledger'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { expect } from 'chai'
@@ -88,6 +91,51 @@ describe('what the desk tells officers and approvers', () => {
         .to.contain('phone typed by the officer')
         .and.not.contain('345023')
     expect(ledger.all("SELECT import FROM desk_imports WHERE changes LIKE '%345023%'")).to.deep.equal([])
+  })
+
+  it('shows the approver whole numbers, which can end alike, and an auditor none', async () => {
+    await upload('May', 'id,name,phone,amount\nH1,Ann,0722100140,10\nH2,Ben,0711000140,10')
+    await officer.post('/lists/1/submit')
+    const auditor = await desk.logIn('Aud', 'auditor')
+    for (const url of ['/imports/1/approve', '/people/1']) {
+      expect((await approver.get(url)).body).to.match(/Ann.*254722100140.*Ben.*254711000140/s)
+      expect((await auditor.get(url)).body).not.to.match(/100140|000140/)
+    }
+  })
+
+  it('takes another amount for a payment that was refused for its amount, and retries no other', async () => {
+    await sendFirst()
+    const [ann, ben] = paymentsOf(ledger, 1)
+    hear(ledger, ann?.id ?? '', { said: 'refused', reason: 'AMOUNT_TOO_LARGE', source: 'a reply' })
+    hear(ledger, ben?.id ?? '', { said: 'refused', reason: 'RECIPIENT_NOT_FOUND', source: 'a reply' })
+    expect((await officer.get('/imports/1/refused')).body)
+      .to.contain('does not take this amount')
+      .and.contain('name="cell.2.amount" value="4500"')
+      .and.not.contain('cell.3.amount')
+    await officer.post('/imports/1/refused', { 'cell.2.amount': '450', 'cell.3.amount': '21' })
+    await officer.post('/lists/1/submit')
+    expect(paymentsOf(ledger, 2).map(({ amount, replaces }) => [amount, replaces])).to.deep.equal([['45000', ann?.id]])
+  })
+
+  it("dates a list by a development chain's calendar, as it was at the import", async () => {
+    noteChainTime(ledger, Date.parse('2031-06-15T12:00:00Z') / 1_000, desk.clock.ms)
+    await sendFirst()
+    noteChainTime(ledger, Date.parse('2031-09-01T12:00:00Z') / 1_000, desk.clock.ms)
+    expect(words(await officer.get('/'))).to.contain('1, 2031-06-15')
+    expect(words(await officer.get('/imports/1/follow'))).to.contain('by Olive on 2031-06-15')
+  })
+
+  it("has words for a network's failures", () => {
+    const messages = [
+      'GET https://api.example.org/v2/payouts/1?a=b: getaddrinfo ENOTFOUND api.example.org',
+      'part-1.csv: POST http://127.0.0.1:81/v2/payouts: connect ECONNREFUSED 127.0.0.1:81',
+      'the chain did not answer: ECONNREFUSED',
+    ]
+    expect(messages.map(pageMessage)).to.deep.equal([
+      'There is no connection to api.example.org.',
+      'Part-1.csv: there is no connection to 127.0.0.1:81.',
+      'The chain did not answer: no connection.',
+    ])
   })
 
   it('approves no import whose list has changed since, and tells the officer of a rejection', async () => {

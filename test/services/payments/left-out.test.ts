@@ -19,7 +19,7 @@ import { recordLimits, toLimits } from '../../../services/payments/src/policies/
 import { eachOrder, listPending } from '../../../services/payments/src/store/batches.ts'
 import { hear } from '../../../services/payments/src/store/heard.ts'
 import { paymentsOf } from '../../../services/payments/src/store/ledger.ts'
-import { addOrder } from '../../../services/payments/src/store/orders.ts'
+import { addOrder, applyEvent } from '../../../services/payments/src/store/orders.ts'
 import type { Word } from '../../../services/payments/src/store/verdict.ts'
 import { readStatedLimits } from '../../../services/payments/src/transfers/limits.ts'
 import { openDesk, type TestBrowser } from './desk-world.ts'
@@ -218,5 +218,70 @@ describe('people whom a run leaves out (long)', () => {
     expect(await download()).to.contain('dan,dan Moraa,500.00')
     erasePayouts(w.store, 'dan')
     expect(await download()).not.to.contain('dan')
+  })
+})
+
+/** The first phase of maize owes Ann 1,830.33 KES. The provider pays from 10. */
+describe('payouts that fail (long)', () => {
+  let w: Awaited<ReturnType<typeof startRunOrders>>
+  let desk: ReturnType<typeof openDesk>
+  before(async () => {
+    w = await startRunOrders(['cy,Cy Kiptoo,0712345022'])
+    const readProgramme = () => ({ template: w.terms.template, premiums: { ...w.terms, offers: [] } }) as never // all that these pages read
+    desk = openDesk(w.store, { ...w.settings, readProgramme })
+  })
+  after(async () => {
+    await desk.server.close()
+    await w.stop()
+    expect(desk.errors).to.deep.equal([])
+  })
+
+  it('are under To do, lead to their correction, and say why a remainder waits', async () => {
+    await w.addBuyer('ann', '+254712345030')
+    await w.rates.fix({ cover: w.maize, rate: '129' }, w.terms.asset)
+    await w.sellInGroup('ann', w.maize, 5_491, '129')
+    recordLimits(w.store, w.terms.provider, { minAmount: 1_000n, maxAmount: undefined })
+    const [officer, approver] = [await desk.logIn('Olive', 'officer'), await desk.logIn('Peter', 'approver')]
+    const page = async (path: string) => (await officer.get(path)).body
+    /** @returns the amount of her line, in cents */
+    async function order(failure?: string, beforeVerdict = async (_number: number) => {}) {
+      const { body } = await officer.post('/payouts')
+      const number = listPending(w.store, 'imported')[0] ?? expect.fail(body)
+      await w.useWallet(officer, number, 'sign')
+      await w.useWallet(approver, number, 'approve')
+      await desk.background.run()
+      const [{ line = expect.fail(), ...known } = expect.fail()] = eachOrder(w.store, number)
+      const paymentId = paymentsOf(w.store, number)[0]?.id ?? ''
+      if (failure) {
+        addOrder(w.store, { ...known, paymentId, line, since: 0 })
+        for (const source of ['a report', 'the next'])
+          hear(w.store, paymentId, { said: 'refused', reason: failure, source })
+      }
+      await beforeVerdict(number)
+      await w.pay(failure && 'ann')
+      if (failure) applyEvent(w.store, 'OrderReturned', known.orderId, 0)
+      await desk.background.run()
+      return known.order.amount
+    }
+
+    await w.measure(w.maize, '0', 0)
+    await order('RECIPIENT_NOT_FOUND', async number => {
+      expect(await page('/')).to.contain(
+        'href="/failed-payouts">1 failed payout: the number has no wallet at this phone company',
+      )
+      expect(await page(`/imports/${number}/follow`))
+        .to.contain('href="/failed-payouts">Correct 1 refused')
+        .and.contain('The number has no wallet')
+      const failed = await page('/failed-payouts')
+      expect(failed).to.match(/ann Moraa.*has no wallet.*New number.*1,830.33 KES/s)
+      await officer.post(/action="(\/payees\/\w+\/number)"/.exec(failed)?.[1] ?? '', { phone: '0712345040' })
+      expect(await page('/')).not.to.contain('failed payout')
+      expect(await page('/failed-payouts')).to.contain('She has a new payee. Order it again once it is back')
+    })
+    expect(await order('INVALID_AMOUNT')).to.equal(183_033n)
+    expect(await page('/')).to.contain('1 failed payout: the phone company does not take this amount')
+    expect(await order()).to.equal(183_000n)
+    expect(await page('/failed-payouts')).to.contain('No failed payout waits')
+    expect((await officer.post('/payouts')).body).to.contain('Whole units leave 0.33 KES unpaid')
   })
 })

@@ -76,6 +76,25 @@ describe('payees in a book that others can write', () => {
     expect(await b.pay()).to.deep.equal(['31', '32'])
   })
 
+  it('warns of no number that the approver has declined, and calls an heir an heir', async () => {
+    b = await openPayees(w, 10)
+    await b.edit('number', { phone: '0712345031' })
+    const { path } = await b.readRequest(b.approver, '/payee-changes')
+    await b.approver.post(`${path}/decline`, { payee: b.newest().payee })
+    const review = async () => (await b.approver.get(`/payouts/${await b.prepare()}`)).body
+    expect(await review()).not.to.match(/another number|old number|345031/)
+    await b.edit('death', DEATH, '2')
+    await b.edit('heir', HEIR, '2')
+    await b.sign()
+    expect(await review())
+      .to.contain('heir of Ben Kiptoo')
+      .and.contain('1 payment to an heir')
+      .and.not.match(/another number|old number/)
+    await b.edit('number', { phone: '0712345041' })
+    await b.sign()
+    expect(await review()).to.contain('another number than +254712345021 before')
+  })
+
   it('pays nobody who replaces her first entry and its log, although both officers order it (INV-PAYEE-1)', async () => {
     b = await openPayees(w, 10)
     const first = b.newest().payee
@@ -346,7 +365,7 @@ describe('payees in a book that others can write', () => {
     const page = `/payments/${id}`
     for (const said of ['refused', 'settled'] as const) hear(b.store, id, { said, source: said })
     watchPayments({ store: b.store, account: w.terms.provider, isCash: true }, Date.now())
-    expect((await b.officer.get('/decisions')).body).to.contain(page)
+    expect((await b.officer.get('/decisions')).body).to.match(new RegExp(`${page}"><bdi>(Ann Moraa|Ben Kiptoo)`))
     const verdict = async () => {
       await b.guard().beginPass()
       return verdictOf(heardOf(b.store, id))

@@ -5,6 +5,7 @@ import { currencyCode } from '../formats/orders/order.ts'
 import { orderParts } from '../policies/local-currency/account-orders.ts'
 import { orderValue } from '../policies/local-currency/day-rate.ts'
 import { findOrderRate } from '../policies/local-currency/offer-rates.ts'
+import { toBookTime } from '../store/batches.ts'
 import { toDay, toMonth } from '../store/calendar.ts'
 import { heardOf } from '../store/heard.ts'
 import type { Payment } from '../store/ledger.ts'
@@ -110,6 +111,7 @@ export async function postLists(deps: AccountsDeps, connection: string, firstMon
   )
   type Row = Pick<Payment, 'id' | 'row' | 'amount' | 'state'>
   for (const { number, sentAt } of lists) {
+    const sentDay = toBookTime(store, number, sentAt).slice(0, 10)
     const read = (last?: Row) =>
       store.all<Row>(
         `SELECT id, row, amount, state FROM payments WHERE import = ? AND row > ? ORDER BY row LIMIT ${PAGE}`,
@@ -117,7 +119,7 @@ export async function postLists(deps: AccountsDeps, connection: string, firstMon
         last?.row ?? -1,
       )
     const toFact = ({ id, amount, state }: Row): Fact => {
-      const days = findDays(deps, id, state, sentAt.slice(0, 10))
+      const days = findDays(deps, id, state, sentDay)
       if (!days) return [`list ${id}`, []]
       const paid: Posting = {
         kind: 'list',

@@ -10,7 +10,9 @@ import { findOrdered } from '../payouts/prepare.ts'
 import { textPayouts } from '../payouts/texts.ts'
 import type { ListResult } from '../policies/sell-list.ts'
 import { findBatch } from '../store/batches.ts'
+import { handoversIn } from '../store/handovers.ts'
 import type { WithLedger } from '../store/shared-ledger.ts'
+import { connectionName } from '../transfers/connections/connection.ts'
 import { textPaid } from '../transfers/paid-texts.ts'
 import { syncPayments } from '../transfers/sync.ts'
 import { readDeskImport } from './imports.ts'
@@ -67,13 +69,14 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
     return "an unexpected error: see the server's log"
   }
 
-  async function sync(store: Store, { name, connection }: Provider): Promise<void> {
+  async function sync(store: Store, { name, connection, isOfBridge }: Provider): Promise<void> {
     if (!connection) return
     const released = store.all<{ number: number }>(
       `SELECT number FROM imports JOIN desk_imports ON import = number
        WHERE route = 'connection' AND provider = ? AND sentAt IS NULL AND isReplaced = 0 AND erasedAt IS NULL ORDER BY number`,
       name,
     )
+    if (isOfBridge && released.length === 0 && handoversIn(store, connectionName(connection)).length === 0) return
     const problems = new Set<string>()
     let balance: Balance | null = null
     let isUnclear = false
@@ -128,7 +131,7 @@ export function createBackground({ withLedger, now, settings, onError }: Deps) {
   const round = async (): Promise<void> =>
     withLedger(async store => {
       discardOldLists(store, now())
-      for (const provider of settings.providers) await sync(store, provider)
+      for (const provider of settings.providers) await sync(store, provider).catch(onError)
       if (settings.payouts) await followChain(store)
       if (settings.sms) await sendTexts(store, settings.sms)
     })

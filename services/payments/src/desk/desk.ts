@@ -6,6 +6,7 @@ import { readStylesheet } from './layout.ts'
 import { addApproval } from './pages/approval.ts'
 import { addCash } from './pages/cash.ts'
 import { addComplaints } from './pages/complaints.ts'
+import { addFailedPayouts } from './pages/failed-payouts.ts'
 import { addFarmers } from './pages/farmer.ts'
 import { addFollow } from './pages/follow.ts'
 import { addHome } from './pages/home.ts'
@@ -56,6 +57,7 @@ const PAGES = [
   addApproval,
   addSanctions,
   addPayouts,
+  addFailedPayouts,
   addRegister,
   addFarmers,
   addComplaints,

@@ -6,7 +6,8 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Column } from '../people/lists/columns.ts'
 import { findBatch } from '../store/batches.ts'
 import { personal } from '../store/encryption/personal.ts'
-import { importOf, type PaymentState } from '../store/ledger.ts'
+import { doubtedPayments } from '../store/holds.ts'
+import { importOf, type Payment, type PaymentState } from '../store/ledger.ts'
 import type { Wording } from '../transfers/paid-texts.ts'
 import type { Provider, Settings } from './settings.ts'
 import { isSameName } from './team.ts'
@@ -89,7 +90,7 @@ export function findProvider(store: Store, { providers }: Settings, number: numb
   const { provider } = readDeskImport(store, number)
   if (provider !== '') return providers.find(({ name }) => name === provider)
   const { template } = importOf(store, number)
-  const same = providers.filter(one => canonicalJson(one.template) === template)
+  const same = providers.filter(one => !one.isOfBridge && canonicalJson(one.template) === template)
   return same.length === 1 ? same[0] : undefined
 }
 
@@ -137,8 +138,18 @@ export interface Sum {
 }
 export type Sums = Record<PaymentState | 'all', Sum>
 
+/** SQL: a payment's state on the desk. As in a farmer's statement, a payout in lasting doubt does not count as paid. */
+export const shownState = (at: string): string =>
+  `CASE WHEN state = 'paid' AND id IN (${doubtedPayments(Date.parse(at))}) THEN 'unknown' ELSE state END`
+
+/** Gives a payment the state that the desk shows. */
+export const asShown = (store: Store, payment: Payment, at: string): Payment => ({
+  ...payment,
+  ...store.get<Pick<Payment, 'state'>>(`SELECT ${shownState(at)} AS state FROM payments WHERE id = ?`, payment.id),
+})
+
 /** Exact, and without loading the payments. */
-export function sumImport(store: Store, number: number): Sums {
+export function sumImport(store: Store, number: number, at: string): Sums {
   const none = () => ({ people: 0, units: 0n })
   const sums: Sums = {
     all: none(),
@@ -150,7 +161,8 @@ export function sumImport(store: Store, number: number): Sums {
     unknown: none(),
   }
   const groups = store.all<{ state: PaymentState; amount: string; count: number }>(
-    'SELECT state, amount, count(*) AS count FROM payments WHERE import = ? GROUP BY state, amount',
+    `SELECT state, amount, count(*) AS count FROM (SELECT ${shownState(at)} AS state, amount FROM payments WHERE import = ?) AS shown
+     GROUP BY state, amount`,
     number,
   )
   for (const { state, amount, count } of groups)

@@ -1,7 +1,14 @@
+import { describeFailure } from '../transfers/connections/failure.ts'
 import { capital } from './parts.ts'
+
+/** How the system words a network's failure, such as `connect ECONNREFUSED 10.0.0.1:443`. */
+const NO_CONNECTION =
+  /(?:(?:connect|read|write|getaddrinfo) )?\bE(?:CONN[A-Z]+|NOTFOUND|AI_AGAIN|TIMEDOUT|HOSTUNREACH|NETUNREACH|PIPE)\b(?: [\w.:-]+[.:]\w+)?|socket hang up/g
 
 /** Errors of the ledger advise commands and flags. The page has its own way for each. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [NO_CONNECTION, 'no connection'],
+  [/\b(?:GET|HEAD|POST|PUT) https?:\/\/([^/\s]+)\S*: no connection/g, 'there is no connection to $1'],
   [/: (see )?`?nexus pay (show|send|approve)\b[^.]*$/, ''],
   [/: give the name with --by$/, ''],
   [/choose the list's (country and )?currency \(--[^)]*\)/, "choose a provider with the list's $1currency"],
@@ -40,3 +47,6 @@ export const pageWords = (message: string): string =>
 
 /** The same as a sentence. */
 export const pageMessage = (message: string): string => pageWords(message).replace(/(?<![.?!])$/, '.')
+
+/** Why a payment failed, with words for a provider's code. */
+export const reasonWords = (reason: string): string => pageWords(describeFailure(reason))

@@ -56,15 +56,24 @@ export const table = <T>(label: string, columns: readonly Column<T>[], rows: rea
 
 export const PAGE_ROWS = 25
 
+/** Sends the form around it to another address. In place of a link, it loses nothing that was typed. */
+export const submitTo = (href: string, label: string, isCurrent = false): Markup =>
+  html`<button formaction="${href}"${isCurrent ? html` aria-current="page"` : nothing}>${label}</button>`
+
 /** Which rows of a long table a request asks for, and the links to the others. */
-export function paginate(path: string, query: URLSearchParams, rows: number) {
+export function paginate(
+  path: string,
+  query: URLSearchParams,
+  rows: number,
+  control: (href: string, label: string) => Markup = linkButton,
+) {
   const last = Math.max(1, Math.ceil(rows / PAGE_ROWS))
   const page = Math.min(last, Math.max(1, Math.floor(Number(query.get('page'))) || 1))
   const offset = (page - 1) * PAGE_ROWS
   const to = (other: number, label: string) => {
     const changed = new URLSearchParams(query)
     changed.set('page', `${other}`)
-    return other < 1 || other > last ? nothing : linkButton(`${path}?${changed}`, label)
+    return other < 1 || other > last ? nothing : control(`${path}?${changed}`, label)
   }
   const shown = `${(offset + 1).toLocaleString('en')}–${Math.min(rows, offset + PAGE_ROWS).toLocaleString('en')} of ${rows.toLocaleString('en')}`
   const links =
@@ -79,5 +88,9 @@ export interface Tab {
   label: string
   isCurrent: boolean
 }
+/** Tabs inside a form, which they send. */
+export const formTabs = (label: string, all: readonly Tab[]): Markup =>
+  html`<nav class="tabs" aria-label="${label}">${all.map(one => submitTo(one.href, one.label, one.isCurrent))}</nav>`
+
 export const tabs = (label: string, all: readonly Tab[]): Markup =>
   html`<nav class="tabs" aria-label="${label}">${all.map(one => html`<a href="${one.href}"${one.isCurrent ? html` aria-current="page"` : nothing}>${one.label}</a>`)}</nav>`

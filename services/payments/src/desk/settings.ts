@@ -8,9 +8,10 @@ import type { Address } from 'viem'
 import { z } from 'zod'
 import { readJson, readTemplate, type Template } from '../formats/template.ts'
 import { chooseTemplate } from '../transfers/choose-template.ts'
-import { type Connection, readConnection } from '../transfers/connections/connection.ts'
+import { type Connection, connectionName, readConnection } from '../transfers/connections/connection.ts'
 import { connectionKind, providerKind } from '../transfers/connections/provider-kind.ts'
 import type { Wording } from '../transfers/paid-texts.ts'
+import { openBridgeProvider } from './bridge-provider.ts'
 import { type OpenNetwork, type PayoutSettings, payoutsSchema, readPayoutSettings } from './payout-settings.ts'
 import { createProgrammeReader, type Programme } from './programme-settings.ts'
 
@@ -49,6 +50,8 @@ export interface Provider {
   template: Template
   /** Without one, officers download the provider's file and upload its replies. */
   connection: Connection | undefined
+  /** The desk has it from its bridge, and uses it only for the lists that officers upload for it. */
+  isOfBridge?: true
 }
 
 /** What only the person who starts the server can set: where money and personal data may go. */
@@ -75,6 +78,18 @@ export const defaultSettings = (): Settings => ({
   sms: undefined,
   syncSeconds: 60,
 })
+
+/** A provider that the settings name takes the place of the bridge's, if it has its name or its account. */
+function withBridgeProvider(named: Provider[], readProgramme: () => Programme, screening?: string): Provider[] {
+  const own = openBridgeProvider(readProgramme)
+  if (screening !== undefined) own.template = { screening, ...own.template }
+  const account = connectionName(readProgramme().connection)
+  const isNamed = named.some(
+    ({ name, connection }) =>
+      name.toLowerCase() === own.name.toLowerCase() || (connection && connectionName(connection) === account),
+  )
+  return isNamed ? named : [...named, own]
+}
 
 /** Reads all files that it names, so that a mistake shows at the start. @throws NexusError `bad-config` */
 export function readSettings(file: string, env: NodeJS.ProcessEnv, openNetwork?: OpenNetwork): Settings {
@@ -121,9 +136,13 @@ export function readSettings(file: string, env: NodeJS.ProcessEnv, openNetwork?:
       `${file}: "payouts" needs a connection to the chain: start it with \`nexus pay serve\``,
       { file },
     )
+  const readProgramme = payouts.bridge === undefined ? undefined : createProgrammeReader(at(payouts.bridge))
   return {
     ...settings,
+    providers: readProgramme
+      ? withBridgeProvider(settings.providers, readProgramme, screening && at(screening))
+      : settings.providers,
     payouts: readPayoutSettings(payouts, { file, providers: settings.providers, openNetwork }),
-    readProgramme: payouts.bridge === undefined ? undefined : createProgrammeReader(at(payouts.bridge)),
+    readProgramme,
   }
 }

@@ -13,6 +13,7 @@ import { eachPayee, type RegisteredPayee } from '../people/register/payees.ts'
 import { ROUNDING_ASSETS, sumOf } from '../policies/local-currency/amounts.ts'
 import { type Claim, type PastOrder, RATE_ALTERED } from '../policies/local-currency/claims.ts'
 import { findLimits } from '../policies/local-currency/minimum.ts'
+import { isRoundedUp } from '../policies/local-currency/price-claim.ts'
 import { findRoundUpAmount } from '../policies/local-currency/rate-rule.ts'
 import { spend } from '../policies/local-currency/spend.ts'
 import type { DraftOrder } from '../store/batches.ts'
@@ -139,7 +140,7 @@ export async function readOwedPayouts(
   const step = wholeUnits ? 10n ** BigInt(currencyDecimals(currency)) : 1n
   const { minAmount } = findLimits(store, provider, template)
   const roundUpAmount = findRoundUpAmount(store, provider)
-  const isTooSmall = ({ amount, isLast }: Claim) => amount < minAmount && !(isLast && roundUpAmount > 0n)
+  const isTooSmall = (claim: Claim) => claim.amount < minAmount && !isRoundedUp(claim, roundUpAmount)
   const sums = new Map<Hex, OwedSum>()
   /** For each person who has funds without an order. */
   const returned = new Map<Hex, PastOrder[]>()
@@ -148,7 +149,7 @@ export async function readOwedPayouts(
     for (const order of orders) spend(funds, order, roundUpAmount)
     const assets = before - sumOf(orders, 'assets')
     const own = funds.claims.filter(({ rate }) => rate.currency === currency)
-    const due = own.filter(({ amount }) => amount >= step)
+    const due = own.filter(claim => claim.amount >= step || isRoundedUp(claim, roundUpAmount))
     const dayAssets = assets - sumOf(own, 'assets')
     const isRounding = orders.some(order => dayAssets * order.amount < step * order.assets)
     if (due.length === 0 && (dayAssets <= dustAssets(asset) || isRounding)) return

@@ -92,7 +92,8 @@ export async function preparePayouts(
         drafted.refusedBefore > 0
           ? `: ${drafted.refusedBefore} were refused before. Correct their numbers, or try the same ones again`
           : ''
-      throw inputError('nobody-to-pay', [`nobody can get an order now${why}`, ...(drafted.leftOwed ?? [])].join('. '))
+      const reasons = [...(drafted.leftOwed ?? []), ...(drafted.rounding ? [drafted.rounding] : [])]
+      throw inputError('nobody-to-pay', [`nobody can get an order now${why}`, ...reasons].join('. '))
     }
     for (const number of listPending(store, 'imported')) dropBatch(store, number)
     const number = recordBatch(store, vault, {

@@ -7,17 +7,11 @@ import type { AccountClaims, PastOrder } from '../policies/local-currency/claims
 import { heardOf } from '../store/heard.ts'
 import { orderOf } from '../store/orders.ts'
 import { stateOf, verdictOf, type Word } from '../store/verdict.ts'
-import { explainFailure } from '../transfers/connections/failure.ts'
+import { explainFailure, refusalCause } from '../transfers/connections/failure.ts'
 import type { FailureCause } from '../transfers/connections/failure-causes.ts'
 
 /** These say nothing against her number. */
-const PASSING: readonly FailureCause[] = ['bad-amount', 'out-of-funds', 'wallet-limit', 'network-down']
-/** The same in the codes of ISO 20022. */
-const BANK_CAUSES: ReadonlyMap<string, FailureCause> = new Map([
-  ['AM02', 'bad-amount'],
-  ['AM04', 'out-of-funds'],
-  ['AB08', 'network-down'],
-])
+export const PASSING: readonly FailureCause[] = ['bad-amount', 'out-of-funds', 'wallet-limit', 'network-down']
 /** After any other word, money has moved or people had to decide. */
 const PLAIN_WORDS: readonly Word[] = ['unknown', 'declined', 'accepted', 'file refused', 'refused']
 
@@ -32,10 +26,8 @@ function findDefiniteReason(book: Store | undefined, { orderId, isAbandoned }: P
   return isDefinite ? heard.find(({ said }) => said === 'refused' || said === 'file refused')?.reason : undefined
 }
 
-export function findRefusalCause(book: Store | undefined, past: PastOrder): FailureCause {
-  const reason = findDefiniteReason(book, past) ?? ''
-  return BANK_CAUSES.get(reason) ?? explainFailure(reason).cause
-}
+export const findRefusalCause = (book: Store | undefined, past: PastOrder): FailureCause =>
+  refusalCause(findDefiniteReason(book, past) ?? '')
 
 /** The returned payments from some funds whose money no later one has taken up. */
 export function listLastReturned({ claims, dayAssets }: AccountClaims, earlier: readonly PastOrder[]): PastOrder[] {

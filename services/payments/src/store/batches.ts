@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import type { Hex } from 'viem'
 import type { Order, Recipient } from '../formats/orders/order.ts'
+import { findImportClock } from './calendar.ts'
 
 /** `payout_orders` has only what the chain shows anyone. It outlives an erased payout, which the chain would otherwise bring back. */
 export const payoutsMigration = `
@@ -69,7 +70,7 @@ export function requireBatch(store: Store, number: number): Batch {
 
 /** A time of an import, by the book's calendar. */
 export function toBookTime(store: Store, number: number, at: string): string {
-  const aheadMs = findBatch(store, number)?.aheadMs
+  const aheadMs = findBatch(store, number)?.aheadMs ?? findImportClock(store, number)
   return aheadMs ? new Date(Date.parse(at) + aheadMs).toISOString() : at
 }
 

@@ -4,6 +4,10 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 
 export const calendarMigration = 'CREATE TABLE book_clock (id INTEGER PRIMARY KEY, offsetMs INTEGER NOT NULL) STRICT'
 
+/** How far the calendar was ahead of the machine's when a list was imported. A real chain's book has no row. */
+export const importClocksMigration =
+  'CREATE TABLE import_clocks (import INTEGER PRIMARY KEY, aheadMs INTEGER NOT NULL) STRICT'
+
 const MAX_DRIFT_MS = 60_000
 
 /** For the dates of business. Timers stay on the machine's clock. */
@@ -22,6 +26,14 @@ export function noteChainTime(store: Store, headSeconds: number, machineMs = Dat
     Math.round(headSeconds * 1_000 - machineMs),
   )
 }
+
+export function noteImportClock(store: Store, number: number): void {
+  const aheadMs = bookNowMs(store, 0)
+  if (aheadMs !== 0) store.run('INSERT OR IGNORE INTO import_clocks (import, aheadMs) VALUES (?, ?)', number, aheadMs)
+}
+
+export const findImportClock = (store: Store, number: number): number | undefined =>
+  store.get<{ aheadMs: number }>('SELECT aheadMs FROM import_clocks WHERE import = ?', number)?.aheadMs
 
 /** @throws NexusError `no-such-month` */
 export function requireMonth(text: string): string {

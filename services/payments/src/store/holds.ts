@@ -80,6 +80,11 @@ export function findDoubt(store: Store, orderId: Hex, nowMs: number): Doubt | un
   return unknown && unknown.since <= unknownSince(store, nowMs) ? { reason: 'unknown', isLasting: true } : undefined
 }
 
+/** SQL: the payments of the held orders whose doubt is lasting. */
+export const doubtedPayments = (nowMs: number): string =>
+  `SELECT payment_id FROM held_orders JOIN fiat_orders USING (order_id)
+   WHERE held_orders.reason = 'contradictory' OR held_orders.reason = 'denied' AND fiat_orders.state = 'sent' AND since_ms <= ${nowMs - DENIED_MS}`
+
 /** The payment of each held order that her statement does not count as paid. */
 export const listLastingDoubts = (store: Store, nowMs: number): Map<Hex, string> =>
   new Map(

@@ -14,6 +14,7 @@ import { compareWithRegister, type Differences, differencesText } from '../peopl
 import { carryHits } from '../people/sanctions/earlier-hits.ts'
 import { requireOwnDrafts } from '../store/agent-drafts.ts'
 import { refuseBatch } from '../store/batches.ts'
+import { noteImportClock } from '../store/calendar.ts'
 import { personal } from '../store/encryption/personal.ts'
 import { eachPayment, type ImportRow, importOf } from '../store/ledger.ts'
 import { keepHeld } from '../store/owed/held.ts'
@@ -186,6 +187,7 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     ...[purpose, file, layout, template.currency, by, at, request.isAgent ? by : null],
   )
   const { number } = store.get<{ number: number }>('SELECT max(number) AS number FROM imports') ?? { number: 0 }
+  noteImportClock(store, number)
   for (let first = 0; first < planned.length; first += ROWS_AT_ONCE) {
     const rows = planned
       .slice(first, first + ROWS_AT_ONCE)

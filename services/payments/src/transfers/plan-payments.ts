@@ -7,6 +7,7 @@ import { isOtherName, isScoped, memberId, OWN_IDS, readScope, STRANGER } from '.
 import { eachPayment, type ImportRow, type Payment } from '../store/ledger.ts'
 import type { HeldRow } from '../store/owed/held.ts'
 import { countRest, findParts, type PartPayment } from '../store/owed/parts.ts'
+import { refusalCause } from './connections/failure.ts'
 
 type Earlier = Pick<Payment, 'id' | 'import' | 'row' | 'person' | 'destination' | 'bank' | 'amount' | 'state'>
 const COLUMNS = 'id, import, row, person, destination, bank, amount, state'
@@ -64,7 +65,7 @@ export function planPayments(
   const { byPerson, byTarget } = indexPeople(people)
   /** By a person's place: what differs from the payment that stands, or '' if nothing does. */
   const changes = new Array<string | undefined>(people.length)
-  const refusals = new Map<number, { id: string; isSameNumber: boolean }>()
+  const refusals = new Map<number, { id: string; isUncorrected: boolean }>()
   /** By a number's place: a payment to it under another ID. */
   const taken = new Map<number, string>()
   /** The IDs that have left the list, and whether a payment to each stands. */
@@ -109,7 +110,10 @@ export function planPayments(
       else if (leftToEscrow.has(payment.id))
         changes[place] = 'this voucher was left to the escrow: pay it with `nexus fiat`'
       else if (isRefused)
-        refusals.set(place, { id: payment.id, isSameNumber: targetKey(person.to, person.bank) === target })
+        refusals.set(place, {
+          id: payment.id,
+          isUncorrected: targetKey(person.to, person.bank) === target && !correctsAmount(store, payment, person),
+        })
       else changes[place] ??= describeChange(payment, currency, person, template.currency)
     }
   plan.held = plan.held.filter(({ person }) => !unlisted.has(personKey(person)))
@@ -144,7 +148,7 @@ export function planPayments(
       const problem =
         'another spelling of an ID that has a payment and has left the list: correct the ID, or list both people'
       plan.problems.push({ row, kind: 'duplicate', column: 'person', problem })
-    } else if (refused?.isSameNumber && !retry) {
+    } else if (refused?.isUncorrected && !retry) {
       plan.known++
       plan.stillOwed.refused++
     } else {
@@ -154,6 +158,12 @@ export function planPayments(
   }
   return plan
 }
+
+/** Whether a payment was refused for its amount, and the list now has another. */
+const correctsAmount = (store: Store, { id, amount }: Earlier, listed: Person): boolean =>
+  BigInt(amount) !== listed.amount &&
+  refusalCause(store.get<Pick<Payment, 'reason'>>('SELECT reason FROM payments WHERE id = ?', id)?.reason ?? '') ===
+    'bad-amount'
 
 const isWaiting = ({ completions }: PartPayment, imports: readonly ImportRow[]): boolean =>
   completions.some(one => one.state === 'imported' && imports.some(({ number }) => number === one.import))

@@ -43,6 +43,7 @@ export function findRepeats(store: Store, number: number, at: string): Repeat[] 
     let people = 0
     for (const payment of eachPayment(store, other.number, { columns }))
       if (payment.state !== 'refused' && own.has(paymentKey(payment))) people++
-    return people === 0 ? [] : [{ other, people }]
+    const sentAt = other.sentAt && toBookTime(store, other.number, other.sentAt)
+    return people === 0 ? [] : [{ other: { ...other, sentAt }, people }]
   })
 }

@@ -43,8 +43,8 @@ function renderText({ to, text, at }: Text): Markup {
 export function renderPhones(file: string, query: URLSearchParams): string {
   const search = query.get('q')?.trim() ?? ''
   const phrase = search.toLowerCase()
-  // People type a number with spaces, and with a 0 in place of its country.
-  const digits = /^\+?[\d ]+$/.test(search) ? search.replace(/\D/g, '').replace(/^0(?=\d{6})/, '') : ''
+  // People type a number with spaces, dashes or brackets, and with a 0 in place of its country.
+  const digits = /^\+?[\d ()-]+$/.test(search) ? search.replace(/\D/g, '').replace(/^0(?=\d{6})/, '') : ''
   const found = readTexts(file).filter(
     ({ to, text }) => text.toLowerCase().includes(phrase) || (digits !== '' && to.includes(digits)),
   )

@@ -243,6 +243,14 @@ describe('selling on the desk', () => {
       .and.not.include('--release-row')
   })
 
+  it('saves what is typed under Problems when the officer looks at Prices', async () => {
+    const { body } = await upload([...ROWS, '3,Cara,07120,East,1000', '4,Dan,07121,East,1000'])
+    const tab = /<button formaction="([^"]*)">Prices/.exec(body)?.[1] ?? expect.fail(body)
+    expect((await post(tab, { 'was.4.phone': '07120', 'cell.4.phone': '0712000350' })).body)
+      .to.include('aria-current="page">Prices (3)')
+      .and.include('Problems (1)')
+  })
+
   it('holds a row with a remark until the officer releases it', async () => {
     const preview = await upload([`${HEADER},Comments`, `${ROWS[1]},`, `${ROWS[2]},moves in <June>`])
     expect(preview.body)

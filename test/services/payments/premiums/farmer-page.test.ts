@@ -23,7 +23,12 @@ describe("a farmer's page", () => {
     world.publishRate()
     world.enrol(1, 'Annette Wanjala', { person: 'valley::6' }).buy(1_000)
     world.enrol(2, 'Ann <b>Otieno', { person: 'HH-2' })
-    world.refuse(3, 'Chebet Koech', 'no-offer')
+    world.refuse(
+      3,
+      'Chebet Koech',
+      'no-offer',
+      'no offer is for this place. If another column has it, add --column place=HEADER',
+    )
     const farmer = world.enrol(6, NAME, { nationalId: '23456789', language: 'sw' }).buy(5_000)
     policy = farmer.policy
     world.moveTo('2027-04-20', { payoutWad: (WAD * 4n) / 10n, outcome: 'payout' })
@@ -84,9 +89,10 @@ describe("a farmer's page", () => {
     ])
       expect(plain(page)).to.include(part)
     expect(page.body).to.include(`/schedules/${policy}`).and.include('<title>Farmer')
-    expect(plain(await officer.post('/farmers', { q: 'chebet' }))).to.include(
-      'You are NOT insured: no cover is on sale',
-    )
+    expect(plain(await officer.post('/farmers', { q: 'chebet' })))
+      .to.include('You are NOT insured: no cover is on sale')
+      .and.include('choose other columns')
+      .and.not.include('--column')
     expect((await officer.post('/farmers', { q: 'ann' })).body)
       .to.include('Otieno')
       .and.not.include('<b>')

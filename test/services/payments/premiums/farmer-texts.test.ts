@@ -5,6 +5,7 @@ import { systemClock } from '@nexus/runtime/service/clock'
 import { expect } from 'chai'
 import { sumOfferMoney } from '../../../../services/payments/src/desk/season.ts'
 import { dateText } from '../../../../services/payments/src/formats/sms/dates.ts'
+import { createVoice } from '../../../../services/payments/src/formats/sms/phrases.ts'
 import { type PromisedOrder, reviewPromised } from '../../../../services/payments/src/payouts/review/promised.ts'
 import { nameHeir, recordDeath } from '../../../../services/payments/src/people/payees/deaths.ts'
 import { appendVersion } from '../../../../services/payments/src/people/payees/log.ts'
@@ -16,7 +17,11 @@ import { toAssetsUp } from '../../../../services/payments/src/policies/local-cur
 import { recordLimits } from '../../../../services/payments/src/policies/local-currency/minimum.ts'
 import { listOfferRates } from '../../../../services/payments/src/policies/local-currency/offer-rates.ts'
 import { saveOffer } from '../../../../services/payments/src/policies/offers/records.ts'
+import { getPolicy } from '../../../../services/payments/src/policies/policies.ts'
 import { adoptOrderOutbox, openOrderOutbox } from '../../../../services/payments/src/policies/sms/order-outbox.ts'
+import { readStatement } from '../../../../services/payments/src/policies/statement/from-book.ts'
+import { policyStatement } from '../../../../services/payments/src/policies/statement/statement.ts'
+import { statementRows } from '../../../../services/payments/src/policies/statement/words.ts'
 import { bookNowMs } from '../../../../services/payments/src/store/calendar.ts'
 import { hear } from '../../../../services/payments/src/store/heard.ts'
 import { holdOrders, releaseOrders } from '../../../../services/payments/src/store/holds.ts'
@@ -104,6 +109,45 @@ describe('what a farmer is told', () => {
       expect(await world.dial(2, '2')).to.include(sentence)
       farmer.step({ state: 'covered' })
       expect(await only()).to.include('Maize is insured')
+    })
+
+    it('names her new sum if she pays again while she waits for her batch', async () => {
+      const waits = { state: 'paid', paidAmount: cents(50), dueMs: null, closesMs: Date.parse('2027-02-02') } as const
+      const farmer = world.enrol(2, 'Baraka').ask(1_000).step(waits)
+      expect(await only()).not.to.include('Sum insured')
+      farmer.ask(2_000).step(waits)
+      expect((await world.texts()).join(' ')).to.match(/not insured yet.*Sum insured: 2,000 KES/)
+    })
+
+    it('marks a newer reading that is not final, on the desk and in her statement', async () => {
+      const { policy } = world.enrol(1, 'Akinyi').buy(5_000)
+      const officer = await world.desk.logIn('Olive', 'officer')
+      async function show(isFinal: boolean, percent: bigint) {
+        const phase = offerPhase(60)
+        const reading = { ...(phase.reading ?? expect.fail()), isFinal }
+        world.moveTo('2027-04-10', { payoutWad: (WAD * percent) / 100n, phases: [{ ...phase, reading }] })
+        const { statement } = readStatement(world, getPolicy(world.store, policy) ?? expect.fail())
+        const notes = statementRows(createVoice('en'), statement ?? expect.fail())[1]?.notes
+        return `${(await officer.get('/')).body.replace(/(<[^>]*>|\s)+/g, ' ')} ${notes}`
+      }
+      expect(await show(false, 20n))
+        .to.include('60 mm would pay 40 % not final yet 20 % settled so far')
+        .and.include('The result is not final yet')
+      expect(await show(true, 20n)).to.include('60 mm 20 % settled so far')
+      expect(await show(true, 40n))
+        .to.include('60 mm pays 40 %')
+        .and.not.include('not final')
+    })
+
+    it('does not deny on her receipt a payment that only the chain has yet to confirm', () => {
+      const statement = policyStatement({
+        ...{ currency: 'KES', sumAmount: cents(5_000), sumAssets: 40_000_000n, offer: offerRecord(DROUGHT) },
+        rate: { rate: '125', currency: 'KES', decimals: 6 },
+        payments: [{ state: 'pending', amount: cents(2_000), assets: 16_000_000n }],
+      })
+      const [paid, owed] = statementRows(createVoice('en'), statement).slice(-2)
+      expect(paid).to.include({ name: 'Paid and confirmed', amount: '0 KES' })
+      expect(`${owed?.notes}`).to.include('2,000 KES is on its way, or has reached you already')
     })
 
     it('tells her once of a cancellation after a missed PIN', async () => {
@@ -307,7 +351,11 @@ describe('what a farmer is told', () => {
       await world.texts()
       const clerk = await world.desk.logIn('Olive', 'officer')
       const page = async () => (await clerk.get(`/farmers/${farmer.policy}`)).body.replace(/(<[^>]*>|\s)+/g, ' ')
+      store.run('UPDATE imports SET approvedAt = importedAt, sentAt = importedAt')
+      const follow = async () =>
+        (await clerk.get('/imports/1/follow?state=unknown')).body.replace(/(<[^>]*>|\s)+/g, ' ')
       holdOrders(store, [orderId], 'denied', Date.now())
+      expect(await follow()).to.match(/Paid 1 .* Unknown 0 /)
       expect(await page()).to.match(/Read out 2,000 KES was paid.* Paid 2,000 KES Still owed 0 KES/)
       expect(await world.texts()).to.deep.equal([])
       releaseOrders(store, [orderId])
@@ -315,6 +363,7 @@ describe('what a farmer is told', () => {
         holdOrders(store, [orderId], 'denied', Date.now() - 3_600_000)
         expect(await only()).to.match(/^2,000 KES was sent to you, and we are checking.* This corrects our earlier/)
         expect(await page()).to.match(/Read out 2,000 KES was sent.* Paid 0 KES .*Still owed 2,000 KES/)
+        expect(await follow()).to.match(/Paid 0 .* Unknown 1 .* unknown/)
         holdOrders(store, [orderId], 'silent', Date.now())
         expect(await world.texts()).to.deep.equal([])
         expect(await world.dial(1, '2')).to.match(/^2,000 KES was sent to you, and we are checking/)

@@ -204,11 +204,11 @@ export function openFarmers(databaseUrl?: string, sold = KENYA) {
     return farmer
   }
 
-  function refuse(member: number, name: string, reason: Application['reason']): void {
+  function refuse(member: number, name: string, reason: Application['reason'], problem = ''): void {
     saveApplication(store, {
       ...{ id: `A${member}`, person: `hill::${member}`, name, phone: phoneOf(member), reason, status: 'refused' },
       ...{ nationalId: '', network: '', language: '', cooperative: 'hill', place: '', cover: '', sumAmount: 0n },
-      ...{ currency: 'KES', problem: '', payer: '', consent: '', officer: '', atMs: Date.parse(`${today}T12:00:00Z`) },
+      ...{ currency: 'KES', problem, payer: '', consent: '', officer: '', atMs: Date.parse(`${today}T12:00:00Z`) },
     })
   }
 

@@ -6,6 +6,7 @@ import { exposureText } from '../../../../services/payments/src/policies/local-c
 import type { OfferRate } from '../../../../services/payments/src/policies/local-currency/offer-rates.ts'
 import { priceClaim } from '../../../../services/payments/src/policies/local-currency/price-claim.ts'
 import { isPayable } from '../../../../services/payments/src/policies/local-currency/rate-rule.ts'
+import { spend } from '../../../../services/payments/src/policies/local-currency/spend.ts'
 import { quote } from '../../../../services/payments/src/policies/premiums/price.ts'
 import { openLedger } from '../../../../services/payments/src/store/ledger.ts'
 import type { ChainOrder } from '../../../../services/payments/src/store/onchain/chain.ts'
@@ -67,6 +68,23 @@ describe('orders at a published rate', () => {
       }
       expect(paid, `season ${n}`).to.equal(((sumAmount * parts) / 210n / step) * step)
     }
+    store.close()
+  })
+
+  it("round up to the provider's minimum the cents that whole units have left, once her cover has ended", () => {
+    const blank = orderOf(1, word(1), { currency: currencyHex('KES'), sendBy: 0, answerBy: 86_399 })
+    const rate = { rate: '125', currency: 'KES', decimals: 6, reference: 1, asset: blank.asset } as OfferRate // all that is read
+    const paid = { orderId: word(1), order: { ...blank, amount: 183_000n, assets: 14_640_000n } }
+    const claimAt = (hasEnded: boolean) => toClaim(rate, 14_643_200n, 183_040n, [{ ...paid, state: 'paid' }], hasEnded)
+    const terms = { provider: blank.provider, step: 100n, roundUpAmount: 1_000n }
+    expect(priceClaim(claimAt(false), terms)).to.include({ amount: 0n, roundedAmount: 40n })
+    const { amount, assets } = priceClaim(claimAt(true), terms)
+    expect([amount, assets]).to.deep.equal([1_000n, 3_200n])
+    const last = { orderId: word(2), order: { ...blank, amount, assets } }
+    expect(spend({ claims: [claimAt(true)], dayAssets: 0n, isAltered: false }, last.order, 1_000n)).to.equal(null)
+    const store = openLedger(null)
+    addOrder(store, { ...paid, paymentId: 'N1', since: 0 })
+    expect(isPayable(store, last, rate, [], 1_000n)).to.equal(true)
     store.close()
   })
 

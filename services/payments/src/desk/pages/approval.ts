@@ -4,7 +4,7 @@ import { isWarning, type Listed, listingTable, overviewOf, type View } from '../
 import { reviewImport } from '../../payouts/review/review.ts'
 import { wordOf } from '../../people/lists/columns.ts'
 import { listDeadRows } from '../../people/payees/dead-orders.ts'
-import { listChangedPayees } from '../../people/register/payees.ts'
+import { listEarlierNumbers } from '../../people/register/payees.ts'
 import { isOnlyAgents, refuseDraft } from '../../store/agent-drafts.ts'
 import { rateText } from '../../store/rates.ts'
 import { approveImport, rejectImport, rejectionReason } from '../../transfers/approval.ts'
@@ -53,13 +53,12 @@ function viewFor({ store, settings, user }: Visit, { number, desk, isOnChain, ap
     typed.set(row, [...(typed.get(row) ?? []), `${wordOf(column)} typed by the officer${values}`])
   }
   for (const row of listDeadRows(store, number)) typed.set(row, ['has died'])
-  const payees =
-    isOnChain && approvedAt === null && settings.payouts ? listChangedPayees(store, settings.payouts.openVault()) : []
+  const vault = isOnChain && approvedAt === null ? settings.payouts?.openVault() : undefined
   return {
     typed,
-    showsChangedNumbers: isFull,
+    showsNumbers: isFull,
     masksIds: !isFull,
-    earlierNumbers: new Map(payees.map(one => [one.person, one.earlierNumber])),
+    earlierNumbers: vault && listEarlierNumbers(store, vault),
   }
 }
 
@@ -110,7 +109,7 @@ function omittedCard(visit: Visit, { desk }: OpenImport): Content {
 function warnings(
   { store }: Visit,
   one: OpenImport,
-  { otherPayees, otherAmounts }: ReturnType<typeof overviewOf>,
+  { otherPayees, otherAmounts, heirs = 0 }: ReturnType<typeof overviewOf>,
 ): Content {
   const { agent, importedBy, desk } = one
   const rows = [...new Set(desk.changes.cells.map(({ row }) => row))].sort((a, b) => a - b)
@@ -123,10 +122,9 @@ function warnings(
   return [
     when(agent, () => note(agentNote)),
     when(otherPayees, () =>
-      note(
-        `${people(otherPayees)} with another number or name than before: ask them, on the old number. For an heir, check the proof.`,
-      ),
+      note(`${people(otherPayees)} with another number or name than before: ask them, on the old number.`),
     ),
+    when(heirs, () => note(`${count(heirs, 'payment')} to an heir: check the proof.`)),
     when(retries, () => note(`${count(retries, 'payment')} in place of a refused one.`)),
     when(otherAmounts, () => note(`${people(otherAmounts)} with another amount than before.`)),
     when(desk.changes.leftOut, () => note(`${count(desk.changes.leftOut, 'row')} of the file left out, and not paid.`)),

@@ -14,6 +14,7 @@ import {
   signDecision,
 } from '../../payouts/payout-decisions.ts'
 import { decisionTypedData, RESULT_WORDS } from '../../people/payees/decision-message.ts'
+import type { Payment } from '../../store/ledger.ts'
 import { signingChain } from '../../store/onchain/signature.ts'
 import { type KnownOrder, orderOfPayment } from '../../store/orders.ts'
 import { button } from '../forms.ts'
@@ -37,6 +38,7 @@ import { connectPayouts } from '../payouts.ts'
 import type { Handler, Routes, Visit } from '../routes.ts'
 import type { TaskSource } from '../tasks.ts'
 import { date } from './farmer-parts.ts'
+import { payeeName } from './import-frame.ts'
 import { readSignatures, signatureForm, typedDataRequests } from './signature.ts'
 
 const OFFICERS = ['officer', 'approver'] as const
@@ -57,15 +59,26 @@ export const decisionTasks: TaskSource = visit => {
   }))
 }
 
+function nameOf({ store }: Visit, id: string): Content {
+  const payment = store.get<Payment>('SELECT * FROM payments WHERE id = ?', id)
+  return payment?.person ? payeeName(payment) : 'No name on record'
+}
+
 function decisionsPage(visit: Visit): Page {
   const orders = listUndecided(visit.store, Date.parse(visit.at))
   const title = 'Unclear payouts'
   if (orders.length === 0) return { title, content: quiet('Nothing waits for a decision.') }
+  visit.log('saw', 'saw the unclear payouts')
   const { offset, links } = paginate('/decisions', visit.query, orders.length)
   const rows = table<KnownOrder>(
     'Payouts',
     [
-      { title: 'Payment', kind: 'lead', cell: ({ paymentId }) => link(`/payments/${paymentId}`, paymentId) },
+      {
+        title: 'Name',
+        kind: 'lead',
+        cell: ({ paymentId }) => link(`/payments/${paymentId}`, nameOf(visit, paymentId)),
+      },
+      { title: 'Payment', kind: 'wide', cell: ({ paymentId }) => html`<code>${paymentId}</code>` },
       { title: 'Amount', cell: ({ order }) => moneyText(order.amount, currencyCode(order.currency)) },
       { title: 'Deadline', cell: ({ state, order }) => when(state === 'sent', () => date(order.answerBy * 1_000)) },
       { title: 'Waits for', kind: 'side', cell: known => `the ${waitsFor(visit, known)}` },

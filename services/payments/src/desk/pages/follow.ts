@@ -3,13 +3,14 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { moneyText } from '../../formats/currency.ts'
 import { maskId, plainText } from '../../formats/same-person.ts'
 import { paysCash } from '../../formats/template.ts'
+import { listFailedPayouts } from '../../payouts/failed.ts'
 import { contradictionsIn } from '../../store/heard.ts'
 import { eachPayment, type Payment } from '../../store/ledger.ts'
 import { REFUSAL_WAIT } from '../escrow.ts'
 import { button } from '../forms.ts'
-import { countStillRefused, findProvider, hasUntakenFiles } from '../imports.ts'
+import { asShown, countStillRefused, findProvider, hasUntakenFiles, shownState } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
-import { pageMessage, pageWords } from '../messages.ts'
+import { pageMessage, reasonWords } from '../messages.ts'
 import {
   actions,
   type Content,
@@ -29,17 +30,20 @@ import {
   text,
   when,
 } from '../parts.ts'
+import { openPeople } from '../programme.ts'
 import type { Routes, Visit } from '../routes.ts'
 import type { Provider } from '../settings.ts'
+import { FAILED_PATH } from './failed-payouts.ts'
 import { type OpenImport, openImport, payeeName, payeeNumber, SENT_STATES, STATES, stateBadge } from './import-frame.ts'
 
 const MAX_NOTES = 5
 
 /** What went wrong in the last contact with a provider. */
 export function contactNotes({ background }: Visit, { name }: Provider): Content {
-  const { problems = [], isUnclear = false } = background.lastContact(name) ?? {}
+  const { problems: said = [], isUnclear = false } = background.lastContact(name) ?? {}
+  const problems = [...new Set(said.map(pageMessage))]
   const notes = [
-    problems.slice(0, MAX_NOTES).map(problem => note(text(pageMessage(problem)))),
+    problems.slice(0, MAX_NOTES).map(problem => note(text(problem))),
     when(problems.length > MAX_NOTES, () => quiet(`And ${count(problems.length - MAX_NOTES, 'more problem')}.`)),
   ]
   return [
@@ -86,24 +90,24 @@ export const paymentsTable = ({ money }: OpenImport, payments: readonly Payment[
       { title: 'Name', kind: 'lead', cell: one => link(`/payments/${one.id}`, payeeName(one)) },
       { title: 'Number', cell: payeeNumber },
       { title: 'State', cell: ({ state }) => stateBadge(state) },
-      { title: 'Reason', kind: 'wide', cell: ({ reason }) => when(reason, () => text(maskId(pageWords(reason)))) },
+      { title: 'Reason', kind: 'wide', cell: ({ reason }) => when(reason, () => text(maskId(reasonWords(reason)))) },
       { title: 'Amount', kind: 'side', cell: ({ amount }) => money(BigInt(amount)) },
     ],
     payments,
   )
 
 /** Names are encrypted, so SQL cannot search them. */
-function search({ store }: Visit, { number }: OpenImport, words: string): Payment[] {
+function search({ store, at }: Visit, { number }: OpenImport, words: string): Payment[] {
   const wanted = plainText(words)
   const digits = words.replace(/[\s+]/g, '').replace(/^0+/, '')
   const matches = ({ id, person, name, destination }: Payment) =>
     [id, person, name].some(one => plainText(one).includes(wanted)) ||
     (digits.length > 3 && destination.endsWith(digits))
-  return [...eachPayment(store, number).filter(matches).take(PAGE_ROWS)]
+  return [...eachPayment(store, number).filter(matches).take(PAGE_ROWS)].map(one => asShown(store, one, at))
 }
 
 function paymentsCard(visit: Visit, one: OpenImport): Content {
-  const { store, query, sent, forms } = visit
+  const { store, query, sent, forms, at } = visit
   const path = `${one.path}/follow`
   // A form that is posted keeps names out of addresses, and so out of logs.
   const finder = forms.form(
@@ -119,8 +123,8 @@ function paymentsCard(visit: Visit, one: OpenImport): Content {
   const state = SENT_STATES.find(name => name === query.get('state'))
   const { offset, links } = paginate(path, query, one.sums[state ?? 'all'].people)
   const payments = store.all<Payment>(
-    `SELECT * FROM payments WHERE import = ? AND ? IN ('', state)
-     ORDER BY CASE state WHEN 'unknown' THEN 0 WHEN 'refused' THEN 1 WHEN 'sent' THEN 2 ELSE 3 END, row LIMIT ? OFFSET ?`,
+    `SELECT * FROM payments WHERE import = ? AND ? IN ('', ${shownState(at)})
+     ORDER BY CASE ${shownState(at)} WHEN 'unknown' THEN 0 WHEN 'refused' THEN 1 WHEN 'sent' THEN 2 ELSE 3 END, row LIMIT ? OFFSET ?`,
     one.number,
     state ?? '',
     PAGE_ROWS,
@@ -134,10 +138,19 @@ function paymentsCard(visit: Visit, one: OpenImport): Content {
   return card('Payments', [
     finder,
     tabs('States', [{ href: path, label: 'All', isCurrent: !state }, ...filters]),
-    paymentsTable(one, payments),
+    paymentsTable(
+      one,
+      payments.map(payment => asShown(store, payment, at)),
+    ),
     links,
   ])
 }
+
+/** An order that never reached the chain has nothing to correct, and is only prepared again. */
+const correctionPath = (visit: Visit, { number }: OpenImport): string =>
+  visit.settings.payouts && listFailedPayouts(visit.store, openPeople(visit)).some(one => one.import === number)
+    ? FAILED_PATH
+    : '/payouts'
 
 function followPage(visit: Visit): Page {
   const { store, settings, forms, log } = visit
@@ -177,7 +190,7 @@ function followPage(visit: Visit): Page {
       actions(
         when(refused, () =>
           linkButton(
-            one.isOnChain ? '/payouts' : `${path}/refused`,
+            one.isOnChain ? correctionPath(visit, one) : `${path}/refused`,
             `Correct ${refused.toLocaleString('en')} refused`,
             true,
           ),

@@ -61,10 +61,14 @@ const linkList = (all: readonly { href: string; title: string; side: string }[])
   html`<ul class="list">${all.map(({ href, title, side }) => html`<li><a href="${href}"><strong>${text(title)}</strong> <span>${text(side)}</span></a></li>`)}</ul>`
 
 function officerCards({ store, settings }: Visit): Content {
+  // An insurer also uploads lists of members, under Sell.
+  const upload = settings.readProgramme
+    ? linkButton('/lists/new', 'Pay a list')
+    : linkButton('/lists/new', 'Upload a list', true)
   const lists = openLists(store).map(({ number, purpose, file, changedAt }) => ({
     href: `/lists/${number}`,
     title: purpose,
-    side: `${file}, ${day(changedAt)}`,
+    side: `${file}, ${bookDay(store, Date.parse(changedAt))}`,
   }))
   const rejected = store
     .all<ImportRow>(
@@ -76,7 +80,7 @@ function officerCards({ store, settings }: Visit): Content {
       side: `${one.refusedBy}: ${rejectionReason(store, one.number)}`,
     }))
   return [
-    when(settings.providers.length, () => actions(linkButton('/lists/new', 'Upload a list', true))),
+    when(settings.providers.length, () => actions(upload)),
     when(rejected.length, () => card('Rejected: change and submit again', linkList(rejected), 'bad')),
     when(lists.length, () => card('Not submitted yet', linkList(lists))),
   ]
@@ -127,7 +131,7 @@ async function homePage(visit: Visit): Promise<Outcome> {
   const { offset, links } = paginate('/', query, total)
   const imports = store
     .all<ImportRow>(`SELECT * ${SHOWN} ORDER BY number DESC LIMIT ? OFFSET ?`, PAGE_ROWS, offset)
-    .map(one => ({ ...one, sums: sumImport(store, one.number) }))
+    .map(one => ({ ...one, sums: sumImport(store, one.number, at) }))
   const all = table(
     'Imports',
     [

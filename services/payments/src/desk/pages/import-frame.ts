@@ -67,9 +67,9 @@ function reachedStep({ approvedAt, sentAt }: ImportRow, sums: Sums): DeskStage {
 export const importPath = ({ number, approvedAt, sentAt }: ImportRow): string =>
   `/imports/${number}/${approvedAt === null ? 'approve' : sentAt === null ? 'send' : 'follow'}`
 
-export function openImport({ store, id, user }: Visit, number = readNumber(id)) {
+export function openImport({ store, id, user, at: now }: Visit, number = readNumber(id)) {
   const found = importOf(store, number)
-  const sums = sumImport(store, number)
+  const sums = sumImport(store, number, now)
   const desk = readDeskImport(store, number)
   const path = `/imports/${number}`
   const isOfficer = user.role === 'officer'

@@ -8,8 +8,9 @@ import { type Heard, heardOf } from '../../store/heard.ts'
 import type { Payment } from '../../store/ledger.ts'
 import { orderOfPayment } from '../../store/orders.ts'
 import { button, choiceButton, hidden } from '../forms.ts'
+import { asShown } from '../imports.ts'
 import { type Page, READERS } from '../layout.ts'
-import { pageMessage, pageWords } from '../messages.ts'
+import { pageMessage, reasonWords } from '../messages.ts'
 import { actions, type Content, capital, card, day, facts, folded, link, quiet, table, text, when } from '../parts.ts'
 import { agree, dropProposal, findProposal, proposalKey, propose, RESULTS } from '../proposals.ts'
 import type { Routes, Visit } from '../routes.ts'
@@ -59,7 +60,7 @@ function decisionCard(visit: Visit, { id, part, state }: Payment): Content {
 
 function paymentPage(visit: Visit): Page {
   const payment = openPayment(visit)
-  const { id, name, person, state, reason, amount, replaces } = payment
+  const { id, name, person, reason, amount, replaces } = payment
   const one = openImport(visit, payment.import)
   visit.log('saw', `saw payment ${id}`)
   const heard = heardOf(visit.store, id).filter(
@@ -73,7 +74,7 @@ function paymentPage(visit: Visit): Page {
         title: 'Details',
         kind: 'wide',
         cell: answer => [
-          maskedFor(visit, pageWords(answer.reason)),
+          maskedFor(visit, reasonWords(answer.reason)),
           answer.reason && answer.receipt && ', ',
           text(answer.receipt),
         ],
@@ -88,8 +89,8 @@ function paymentPage(visit: Visit): Page {
     isNarrow: true,
     content: [
       facts(
-        ['State', stateBadge(state)],
-        reason !== '' && ['Reason', maskedFor(visit, pageWords(reason))],
+        ['State', stateBadge(asShown(visit.store, payment, visit.at).state)],
+        reason !== '' && ['Reason', maskedFor(visit, reasonWords(reason))],
         ['Amount', one.money(BigInt(amount))],
         ['Number', payeeNumber(payment)],
         ['ID', maskedFor(visit, person)],

@@ -22,6 +22,7 @@ import {
   actions,
   type Content,
   card,
+  link,
   linkButton,
   note,
   PAGE_ROWS,
@@ -35,6 +36,7 @@ import {
 import { connectPayouts } from '../payouts.ts'
 import { describeFailure, type Routes, readNumber, type Visit } from '../routes.ts'
 import { approvalPage } from './approval.ts'
+import { FAILED_PATH } from './failed-payouts.ts'
 import { maskedFor, payeeName } from './import-frame.ts'
 import { leftOutTable } from './left-out.ts'
 import { readSignatures } from './signature.ts'
@@ -97,7 +99,10 @@ async function payoutsPage(visit: Visit): Promise<Page> {
   const ordered = findOrdered(store, 'sent', found.blockedBatches)
   const owed = found.owed.filter(({ id }) => !ordered.has(id)).sort((a, b) => Number(!whyHeld(a)) - Number(!whyHeld(b)))
   const refusals = refusalsText(store)
-  const notes = [problemNotes(visit), when(refusals.length, () => note(refusals))]
+  const notes = [
+    problemNotes(visit),
+    when(refusals.length, () => note([refusals, ' ', link(FAILED_PATH, 'Correct them meanwhile')])),
+  ]
   if (owed.length === 0) return { title, content: [notes, quiet('Nobody waits for an order.')] }
   const { asset, template } = found.terms
   const reference = findReference(store, { asset }, template.currency, at)

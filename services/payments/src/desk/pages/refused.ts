@@ -1,14 +1,17 @@
 /** Refused payments are corrected in their list, and go through approval again. */
 
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { html } from '@nexus/kit/markup'
-import { columnsOf } from '../../people/lists/columns.ts'
+import { currencyDecimals } from '../../formats/currency.ts'
+import { type Column, columnsOf } from '../../people/lists/columns.ts'
 import type { Payment } from '../../store/ledger.ts'
+import { refusalCause } from '../../transfers/connections/failure.ts'
 import { button } from '../forms.ts'
 import { countStillRefused, STILL_REFUSED } from '../imports.ts'
 import type { Page } from '../layout.ts'
 import { readList } from '../lists.ts'
-import { pageWords } from '../messages.ts'
+import { reasonWords } from '../messages.ts'
 import { actions, card, linkButton, PAGE_ROWS, paginate, quiet, table, text } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
 import { openImport, payeeName } from './import-frame.ts'
@@ -35,14 +38,20 @@ function refusedPage(visit: Visit): Page {
   const { offset, links } = paginate(`${one.path}/refused`, query, total)
   const column = columnsOf(one.layout).includes('phone') ? 'phone' : 'account'
   const { corrections } = readList(store, one.desk.list ?? 0).answers
-  const current = ({ row, destination }: Payment) =>
-    corrections.find(cell => cell.row === row && cell.column === column)?.value ?? destination
+  const input = (row: number, field: Column, paid: string) =>
+    cellInput(row, field, corrections.find(cell => cell.row === row && cell.column === field)?.value ?? paid)
+  // A reason in the provider's own words can be about the amount too.
+  const amountCell = ({ row, amount, reason }: Payment) =>
+    ['bad-amount', 'unknown'].includes(refusalCause(reason))
+      ? input(row, 'amount', trimDecimal(unscaleDecimal(BigInt(amount), currencyDecimals(one.currency))))
+      : one.money(BigInt(amount))
   const rows = table<Payment>(
     'Refused payments',
     [
       { title: 'Person', kind: 'lead', cell: payment => html`${payeeName(payment)} <small>Row ${payment.row}</small>` },
-      { title: 'Reason', kind: 'wide', cell: ({ reason }) => text(pageWords(reason)) },
-      { title: 'Number', kind: 'wide', cell: payment => cellInput(payment.row, column, current(payment)) },
+      { title: 'Reason', kind: 'wide', cell: ({ reason }) => text(reasonWords(reason)) },
+      { title: 'Number', kind: 'wide', cell: ({ row, destination }) => input(row, column, destination) },
+      { title: 'Amount', kind: 'wide', cell: amountCell },
     ],
     store.all<Payment>(
       `SELECT * FROM payments WHERE import = ? AND ${STILL_REFUSED} ORDER BY row LIMIT ? OFFSET ?`,
@@ -53,7 +62,7 @@ function refusedPage(visit: Visit): Page {
   )
   return one.page(
     'Follow',
-    card('Correct the numbers', [
+    card('Correct the payments', [
       quiet('The new payments need an approver again.'),
       forms.form(
         `${one.path}/refused`,
@@ -76,7 +85,7 @@ export function addRefused(routes: Routes): void {
       const corrections = readCorrections(visit.sent)
       const retry = visit.sent.fields.has('retry')
       if (corrections.length === 0 && !retry)
-        throw inputError('no-change', 'correct a number, or choose to try the same ones again')
+        throw inputError('no-change', 'correct a number or an amount, or choose to try the same ones again')
       const what =
         corrections.length === 0 ? 'retried the refused' : `corrected ${rowsText(corrections.map(({ row }) => row))}`
       return applyChange(visit, list, what, { corrections, retry })

@@ -154,7 +154,9 @@ export function addSaleList(routes: Routes): void {
   )
   post('cells', (visit, list) => {
     const typed = readCellChanges(visit.sent, list)
-    return typed ? applyChange(visit, list, typed.what, typed.changes) : { to: `/sell/${list.number}` }
+    if (typed) applyChange(visit, list, typed.what, typed.changes)
+    // The tabs and the pager send the form too, and name the rows to show next.
+    return { to: `/sell/${list.number}${visit.query.size > 0 ? `?${visit.query}` : ''}` }
   })
   post('row', (visit, list) => {
     const { buyers, refused } = requireRows(visit, list)

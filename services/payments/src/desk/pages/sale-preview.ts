@@ -18,14 +18,15 @@ import {
   card,
   count,
   figures,
+  formTabs,
   link,
   note,
   PAGE_ROWS,
   paginate,
   people,
   quiet,
+  submitTo,
   table,
-  tabs,
   text,
   when,
 } from '../parts.ts'
@@ -133,7 +134,7 @@ export function salePreview(visit: Visit, list: MemberList, read: SaleList, resu
   const priced = [...changes, ...rows.filter(({ action }) => action === 'unchanged')]
   const showsPrices = problems.length === 0 || query.get('show') === 'prices'
   const all = showsPrices ? priced : problems
-  const { offset, links } = paginate(path, query, all.length)
+  const { offset, links } = paginate(`${path}/cells`, query, all.length, submitTo)
   const shown = all.slice(offset, offset + PAGE_ROWS)
   const label = changes.length > 0 ? `Sell to ${people(changes.length)}` : 'Keep these rows for the clerks'
   const effect = payer
@@ -162,9 +163,9 @@ export function salePreview(visit: Visit, list: MemberList, read: SaleList, resu
       hidden('seen', listVersion(list)),
       card(count(rows.length, 'row'), [
         when(problems.length, () =>
-          tabs('Rows', [
-            { href: `${path}?show=problems`, label: `Problems (${problems.length})`, isCurrent: !showsPrices },
-            { href: `${path}?show=prices`, label: `Prices (${priced.length})`, isCurrent: showsPrices },
+          formTabs('Rows', [
+            { href: `${path}/cells?show=problems`, label: `Problems (${problems.length})`, isCurrent: !showsPrices },
+            { href: `${path}/cells?show=prices`, label: `Prices (${priced.length})`, isCurrent: showsPrices },
           ]),
         ),
         showsPrices

@@ -19,8 +19,24 @@ const lastDay = (endsAt: number): string => toDay(endsAt * 1_000 - 1)
 /** Rounded down to a hundredth. */
 const percentText = (wad: bigint): string => `${Number(wad / 10n ** 14n) / 100} %`
 
-function phaseState(offer: OfferRecord, { startsAt, endsAt, reading }: OfferPhase, paidWad: bigint, now: number) {
-  if (paidWad > 0n) return badge(`pays ${percentText(paidWad)}`, 'good')
+/** The phase shows its newest reading, and an earlier one may have settled what is paid. */
+function paidState(
+  { outcome, payoutWad, maxPayoutWad }: OfferRecord,
+  { reading }: OfferPhase,
+  paidWad: bigint,
+): Content {
+  const paid = percentText(paidWad)
+  if (!reading || outcome !== 'open') return badge(`pays ${paid}`, 'good')
+  const isBehind = reading.payoutWad > paidWad && percentText(reading.payoutWad) !== paid && payoutWad < maxPayoutWad
+  const settled = badge(isBehind ? `${paid} settled so far` : `pays ${paid}`, 'good')
+  if (reading.isFinal) return settled
+  const mark = reading.isDisputed ? badge('disputed', 'bad') : badge('not final yet', 'warm')
+  return isBehind ? html`would pay ${percentText(reading.payoutWad)} ${mark} ${settled}` : html`${settled} ${mark}`
+}
+
+function phaseState(offer: OfferRecord, phase: OfferPhase, paidWad: bigint, now: number): Content {
+  const { startsAt, endsAt, reading } = phase
+  if (paidWad > 0n) return paidState(offer, phase, paidWad)
   if (reading?.isDisputed) return badge('disputed', 'bad')
   if (offer.outcome !== 'open') return badge(reading ? 'pays nothing' : 'never measured')
   if (reading?.isFinal) return reading.payoutWad > 0n ? badge('final', 'warm') : badge('pays nothing')

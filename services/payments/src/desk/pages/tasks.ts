@@ -6,6 +6,7 @@ import type { Visit } from '../routes.ts'
 import type { Task, TaskSource } from '../tasks.ts'
 import { complaintTasks } from './complaints.ts'
 import { decisionTasks } from './decision.ts'
+import { failedTasks } from './failed-payouts.ts'
 import { monthTasks } from './months.ts'
 import { payeeTasks } from './payee-changes.ts'
 import { policyTasks } from './policies.ts'
@@ -15,6 +16,7 @@ const TASKS: readonly TaskSource[] = [
   // In the order of a season.
   sellTasks,
   policyTasks,
+  failedTasks,
   payeeTasks,
   decisionTasks,
   complaintTasks,

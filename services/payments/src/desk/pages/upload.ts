@@ -5,13 +5,16 @@ import { findParts } from '../../store/owed/parts.ts'
 import { button } from '../forms.ts'
 import type { Page } from '../layout.ts'
 import { addList, listPurposes, requireProvider, settleList } from '../lists.ts'
-import { actions, folded, when } from '../parts.ts'
+import { actions, folded, note, when } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
 
 const MAX_SUGGESTIONS = 20
+const NO_PROVIDER =
+  'This desk has no provider for lists. Ask whoever runs it to add one to "providers" in its settings.'
 
 function uploadPage({ store, forms, settings, query }: Visit): Page {
   const providers = settings.providers.map(({ name, template }) => [name, `${name} (${template.currency})`] as const)
+  if (providers.length === 0) return { title: 'Upload a list', content: note(NO_PROVIDER), isNarrow: true }
   return {
     title: 'Upload a list',
     stepper: { current: 'List', reached: 'List', links: {} },

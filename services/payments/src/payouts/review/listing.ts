@@ -5,8 +5,9 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { currencyDecimals, moneyText } from '../../formats/currency.ts'
 import { countNames, type NameResult } from '../../formats/name-check.ts'
 import { maskAccount, maskId, personKey, plainText, targetKey } from '../../formats/same-person.ts'
+import { readDeadEntries } from '../../people/payees/deaths.ts'
 import { readNewest } from '../../people/register/entries.ts'
-import { isOtherName as isOtherPerson } from '../../people/register/identity.ts'
+import { insuredName, isOtherName as isOtherPerson, knownName } from '../../people/register/identity.ts'
 import { eachOrder, findBatch } from '../../store/batches.ts'
 import { eachPayment, type ImportRow, importOf, nameBook, type Payment } from '../../store/ledger.ts'
 import { findUnusual } from './unusual.ts'
@@ -15,7 +16,7 @@ import { findUnusual } from './unusual.ts'
 export interface Listed {
   row: number
   name: string
-  /** With its first and last characters, to compare it with a list on paper. */
+  /** Whole if the view says so, and otherwise with its first and last characters. */
   to: string
   amount: string
   /** The change since the last payment to this person, or empty. */
@@ -27,12 +28,13 @@ export interface View {
   masksIds?: boolean
   /** By row: what an officer typed in place of the file's cells. */
   typed: ReadonlyMap<number, readonly string[]>
-  /** Whether a number that changed is shown in full: the change can be in the hidden digits. */
-  showsChangedNumbers: boolean
+  /** Whether numbers are shown in full. Two can differ in their hidden digits alone. */
+  showsNumbers: boolean
   /** By person: the number that the register had before, for those who were never paid. */
-  earlierNumbers?: ReadonlyMap<string, string | undefined> | undefined
+  earlierNumbers?: ReadonlyMap<string, string> | undefined
 }
 
+const HEIR = 'heir of'
 const UNUSUAL = 'unusual amount'
 const TYPED_URGENCY = Number.MAX_VALUE / 2
 
@@ -81,6 +83,23 @@ function compare(
   return { change: changes.map(change => `${change} in import ${number}`).join('; '), urgency }
 }
 
+/** Finds the insured whose heir a payout goes to. */
+function insuredFinder(store: Store): (payment: Payment) => string | undefined {
+  const keyOf = (person: string, name: string, to: string) => JSON.stringify([person, name, to])
+  const insured = new Map(
+    readDeadEntries(store).flatMap(entries =>
+      entries
+        .filter(({ isHeir }) => isHeir)
+        .map(heir => [keyOf(heir.person, knownName(heir), heir.to), insuredName(entries) || 'the insured'] as const),
+    ),
+  )
+  return ({ person, name, destination }) =>
+    insured.size > 0 ? insured.get(keyOf(person, name, destination)) : undefined
+}
+
+/** Cash has no number to compare. */
+const showNumber = (to: string, isFull: boolean): string => (isFull && !/^cash/i.test(to) ? to : maskAccount(to))
+
 const showId = (person: string, view: View | undefined): string => (view?.masksIds ? maskId(person) : person)
 
 /** The payments of an import beside what was approved before. A new number can be a correction, or somebody else's. */
@@ -94,7 +113,8 @@ export function* listImport(
   const { currency, approvedAt } = importOf(store, number)
   // Orders take their numbers from the register.
   const accounts = approvedAt === null && !findBatch(store, number) ? readNewest(store) : undefined
-  const isFull = view?.showsChangedNumbers === true
+  const findInsured = findBatch(store, number) && insuredFinder(store)
+  const isFull = view?.showsNumbers === true
   const promised = findPromisedRows(store, number)
   const unusual = findUnusual(store, number).amounts
   for (const payment of eachPayment(store, number, { columns })) {
@@ -108,24 +128,31 @@ export function* listImport(
       change = `another number than ${isFull ? registered : maskAccount(registered)} before`
       urgency = Number.MAX_VALUE
     }
+    const insured = findInsured?.(payment)
+    if (insured) {
+      change = [`${HEIR} ${insured}`, ...change.split('; ').filter(part => hasOtherAmount({ change: part }))].join('; ')
+      urgency = Number.MAX_VALUE
+    }
     // A person's own last amount says more than those of the others.
     if (unusual.has(amount) && !hasOtherAmount({ change })) {
       change = change ? `${change}; ${UNUSUAL}` : UNUSUAL
       urgency = Math.max(urgency, TYPED_URGENCY / 2)
     }
-    const to = isFull && change.startsWith('another number') ? destination : maskAccount(destination)
+    const to = showNumber(destination, isFull)
     const rank = view?.typed.has(row) ? Math.max(urgency, TYPED_URGENCY) : urgency
     yield { row, name: name || showId(person, view), to, amount, change, payment, urgency: rank }
   }
 }
 
-export const isWarning = ({ change }: Listed): boolean => change.startsWith('another') || change.endsWith(UNUSUAL)
+const isHeir = ({ change }: Pick<Listed, 'change'>): boolean => change.startsWith(HEIR)
+export const isWarning = ({ change }: Listed): boolean =>
+  change.startsWith('another') || change.endsWith(UNUSUAL) || isHeir({ change })
 export const hasOtherAmount = ({ change }: Pick<Listed, 'change'>): boolean => change.includes('another amount')
 export const hasOtherPayee = ({ change }: Pick<Listed, 'change'>): boolean => /another (number|name)/.test(change)
 
 /**
  * The list for the second person: payments with a changed number, amount or name come first, because they need it most.
- * `warnings` counts them; `otherPayees` and `otherAmounts` count each kind.
+ * `warnings` counts them; `otherPayees`, `otherAmounts` and `heirs` count each kind.
  * @param offset how many to skip, for a later page
  */
 export function overviewOf(store: Store, number: number, maxShown: number, offset = 0, view?: View) {
@@ -134,7 +161,7 @@ export function overviewOf(store: Store, number: number, maxShown: number, offse
   let first: { one: Listed; urgency: number }[] = []
   const trim = () => first.sort((a, b) => b.urgency - a.urgency).slice(0, end)
   const results: (NameResult | undefined)[] = []
-  let [total, people, warnings, otherPayees, otherAmounts] = [0n, 0, 0, 0, 0]
+  let [total, people, warnings, otherPayees, otherAmounts, heirs] = [0n, 0, 0, 0, 0, 0]
   for (const { payment, urgency, ...one } of listImport(
     store,
     number,
@@ -147,13 +174,24 @@ export function overviewOf(store: Store, number: number, maxShown: number, offse
     if (isWarning(one)) warnings++
     if (hasOtherPayee(one)) otherPayees++
     if (hasOtherAmount(one)) otherAmounts++
+    if (isHeir(one)) heirs++
     if (first.push({ one, urgency }) > 2 * end) first = trim()
   }
   const list = trim()
     .slice(offset)
     .map(({ one }) => one)
   const { currency } = importOf(store, number)
-  return { people, total, currency, names: countNames(results), list, warnings, otherPayees, otherAmounts }
+  return {
+    people,
+    total,
+    currency,
+    names: countNames(results),
+    list,
+    warnings,
+    otherPayees,
+    otherAmounts,
+    ...(heirs > 0 && { heirs }),
+  }
 }
 
 /** How many people an import pays, and how much in all. */

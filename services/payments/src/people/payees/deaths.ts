@@ -73,13 +73,16 @@ export function deathHoldFinder(store: Store, vault: Keys) {
       : null
 }
 
+/** The entries of each dead person, with those of her heirs. It needs no vault. */
+export const readDeadEntries = (store: Store): KeptEntry[][] =>
+  store
+    .all<{ person: string }>('SELECT DISTINCT person FROM payees WHERE personKey IN (SELECT personKey FROM deaths)')
+    .map(({ person }) => readEntries(store, person))
+
 /** Finds the book's dead in a list of payments, by ID and number. It needs no vault. */
 export function deceasedFinder(store: Store): (listed: { person: string; to: string }) => boolean {
   const keyOf = ({ person, to }: { person: string; to: string }) => `${to} ${plainId(person)}`
-  const dead = store.all<{ person: string }>(
-    'SELECT DISTINCT person FROM payees WHERE personKey IN (SELECT personKey FROM deaths)',
-  )
-  const keys = new Set(dead.flatMap(({ person }) => ownEntries(readEntries(store, person)).map(keyOf)))
+  const keys = new Set(readDeadEntries(store).flatMap(entries => ownEntries(entries).map(keyOf)))
   return listed => keys.size > 0 && keys.has(keyOf(listed))
 }
 

@@ -21,8 +21,6 @@ export interface RegisteredPayee {
   id: Hex
   payee: Hex
   to: string
-  /** The number that she had before, if any. */
-  earlierNumber: string | undefined
   liveVoucher: Hex | undefined
   /** She has bought a cover in local money. */
   isBuyer: boolean
@@ -67,13 +65,28 @@ export const listRecipientKeys = (store: Store, vault: Vault): Hex[] =>
         .map(row => row.personKey)
     : [...new Set(vault.all().map(({ person }) => vault.recipientKey(person)))]
 
-/** Those who have had another name or number. */
-export function listChangedPayees(store: Store, vault: Vault): RegisteredPayee[] {
-  if (!holdsVault(store, vault) || !vault.entriesWithKeys) return listPayees(store, vault)
+function readChangedEntries(store: Store, vault: Vault): KeptEntry[] {
+  if (!holdsVault(store, vault) || !vault.entriesWithKeys) return vault.all()
   const rows = store.all<{ personKey: Hex }>(
     "SELECT personKey FROM payees WHERE personKey > '' GROUP BY personKey HAVING count(*) > 1",
   )
-  return describePayees(store, vault, vault.entriesWithKeys(rows.map(row => row.personKey)), '')
+  return vault.entriesWithKeys(rows.map(row => row.personKey))
+}
+
+/** By person: the number that she had before her present one. Where a bridge keeps a log of her payees, a number that it lacks was never hers. */
+export function listEarlierNumbers(store: Store, vault: Vault): Map<string, string> {
+  const numbers = new Map<string, string>()
+  for (const [person, entries] of Map.groupBy(readChangedEntries(store, vault), entry => entry.person)) {
+    const others = entries.filter(({ to }) => to !== entries.at(-1)?.to)
+    if (others.length === 0) continue
+    const log = store.all<{ payee: Hex }>(
+      'SELECT payee FROM payee_changes WHERE personKey = ?',
+      vault.recipientKey(person),
+    )
+    const earlier = others.findLast(({ payee }) => log.length === 0 || log.some(version => version.payee === payee))
+    if (earlier) numbers.set(person, earlier.to)
+  }
+  return numbers
 }
 
 const PEOPLE_A_TURN = 500
@@ -163,7 +176,6 @@ function describePayees(
         id: vault.recipientKey(person),
         payee,
         to,
-        earlierNumber: entries.findLast(entry => entry.to !== to)?.to,
         liveVoucher: vouchers.get(person)?.payee,
         isBuyer: saleRate !== undefined,
         held: reasons.find(Boolean) || null,

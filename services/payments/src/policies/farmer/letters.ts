@@ -88,8 +88,15 @@ export const manualPinLetter = (writer: Writer, policy: Policy, sale: Sale, prom
 export function waitingLetter(writer: Writer, policy: Policy): Letter | null {
   const { ask } = writer.sms
   const standing = readStanding(writer, policy, writer.nowMs)
+  // She has paid more than once before her first cover is bought, and only the sum tells her what for.
+  const last = policy.status === 'pending' ? policySales(writer.store, policy.number).slice(1).at(-1) : undefined
+  const ordered = last && { ...policy, sumAmount: last.totalAmount ?? last.sumAmount }
   return write(writer, policy, (voice, from) =>
-    withQuestions(voice, ask, [`${from}:`, ...standingSentences(voice, standing, ask)]),
+    withQuestions(voice, ask, [
+      `${from}:`,
+      ...standingSentences(voice, standing, ask),
+      ordered ? sumSentence(voice, ordered) : '',
+    ]),
   )
 }
 

@@ -22,6 +22,10 @@ export interface Priced extends Exchanged {
   restAmount: bigint
 }
 
+/** Whether a claim is paid as the provider's minimum. That holds also for less than the provider's smallest step. */
+export const isRoundedUp = ({ isLast = false, amount, assets }: Claim, roundUpAmount: bigint): boolean =>
+  isLast && assets > 0n && amount > 0n && amount < roundUpAmount
+
 /**
  * INV-RATE-2: the order for a claim. The contract takes no order without tokens, so one base unit stays in her account while anything stays owed. The order of the
  * rest spends it, and the chain then refuses a second one.
@@ -44,7 +48,7 @@ export function priceClaim(claim: Claim, terms: ClaimTerms): Priced {
   const amount = wanted - (wanted % step)
   const free = claim.amount - amount < step ? claim.assets : claim.assets - 1n
   const assets = min(free, isShort && wanted === today ? free : toAssetsUp(amount, rate))
-  if (amount > 0n && assets > 0n && amount < roundUpAmount && claim.isLast && wanted === claim.amount)
+  if (isRoundedUp(claim, roundUpAmount) && wanted === claim.amount)
     return { amount: roundUpAmount, assets: claim.assets, roundedAmount: 0n, restAmount: 0n }
   if (amount > 0n && assets > 0n)
     return { amount, assets, roundedAmount: wanted - amount, restAmount: claim.amount - wanted }

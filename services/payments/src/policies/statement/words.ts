@@ -1,7 +1,7 @@
 /** A statement in her language: as sentences for a phone, and as rows for a page or a terminal. It also runs in browsers. */
 
 import type { SmsLanguage } from '@nexus/kit/sms-languages'
-import type { Voice } from '../../formats/sms/phrases.ts'
+import type { Phrase, Voice } from '../../formats/sms/phrases.ts'
 import { factSentences, periodText } from '../farmer/sentence.ts'
 import type { OfferPhase, PhaseTerms } from '../offers/records.ts'
 import { MAX_PHONE_STEPS, type OwnSum, ruleText } from './rule.ts'
@@ -44,8 +44,10 @@ export const phaseAmounts = (voice: Voice, { lines, rate, currency }: Statement)
     return amount === null || rate === null ? [] : `${periodText(voice, phase)}: ${voice.money(amount, currency)}.`
   })
 
-export const sumSentence = ({ say, money }: Voice, { rate, sumAmount, currency }: Statement): string =>
-  rate === null ? '' : `${say('sumInsured')}: ${money(sumAmount, currency)}.`
+export const sumSentence = (
+  { say, money }: Voice,
+  { rate, sumAmount, currency }: Pick<Statement, 'rate' | 'sumAmount' | 'currency'>,
+): string => (rate === null ? '' : `${say('sumInsured')}: ${money(sumAmount, currency)}.`)
 
 /** A field is empty where it does not apply, or is not known yet. */
 export type LineWords = Record<'name' | 'index' | 'rule' | 'amount', string>
@@ -80,7 +82,7 @@ function lineRow(voice: Voice, statement: Statement, line: StatementLine): State
   const notes = [
     line.isUnmeasured ? voice.say('neverMeasured') : index && voice.say('measured', { value: index }),
     rule && `${rule.charAt(0).toUpperCase()}${rule.slice(1)}.`,
-    amount ? '' : voice.say('notFinal'),
+    amount && line.phase?.reading?.isFinal !== false ? '' : voice.say('notFinal'),
   ]
   return { name, amount, notes: notes.filter(Boolean) }
 }
@@ -88,17 +90,23 @@ function lineRow(voice: Voice, statement: Statement, line: StatementLine): State
 /** @param ask the number that she can call. A public statement has none, and gives no advice */
 export function statementRows(voice: Voice, statement: Statement, ask = ''): StatementRow[] {
   const { currency, owed } = statement
-  const total = (name: 'sumInsured' | 'dueSoFar' | 'paid' | 'stillOwed', amount: bigint, notes: string[] = []) => ({
+  const total = (name: Phrase, amount: bigint, notes: string[] = []) => ({
     name: voice.say(name),
     amount: voice.money(amount, currency),
     notes,
   })
-  const why = owed.flatMap(fact => factSentences(voice, fact, { name: '', currency }, ask))
+  // The chain confirms a payment days after her text has called it paid.
+  const sent = ask === '' ? owed.find(({ kind }) => kind === 'under-way') : undefined
+  const why = owed.flatMap(fact =>
+    fact === sent && typeof fact.amount === 'bigint'
+      ? voice.say('awaitsConfirmation', { money: voice.money(fact.amount, currency) })
+      : factSentences(voice, fact, { name: '', currency }, ask),
+  )
   return [
     total('sumInsured', statement.sumAmount),
     ...statement.lines.map(line => lineRow(voice, statement, line)),
     total('dueSoFar', statement.dueAmount),
-    total('paid', statement.paidAmount),
+    total(sent ? 'paidAndConfirmed' : 'paid', statement.paidAmount),
     total('stillOwed', statement.owedAmount, why),
   ]
 }

@@ -1,4 +1,4 @@
-import { calendarMigration } from '../calendar.ts'
+import { calendarMigration, importClocksMigration } from '../calendar.ts'
 import { accountsMigration } from './accounts.ts'
 import { sharedBookMigration } from './book.ts'
 import { farmerTextsMigration, orderNewsMigration, searchMigration } from './farmer.ts'
@@ -37,4 +37,5 @@ export const bookMigrations: readonly string[] = [
   leftOutMigration,
   verificationMigration,
   rowChangesMigration,
+  importClocksMigration,
 ]

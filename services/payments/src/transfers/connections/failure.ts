@@ -25,6 +25,16 @@ export function explainFailure(reason: string): Failure {
   return { cause, code, problem, remedy }
 }
 
+/** The causes that have a code in ISO 20022. */
+const BANK_CAUSES: ReadonlyMap<string, FailureCause> = new Map([
+  ['AM02', 'bad-amount'],
+  ['AM04', 'out-of-funds'],
+  ['AB08', 'network-down'],
+])
+
+/** Why a provider or a bank refused a payment. */
+export const refusalCause = (reason: string): FailureCause => BANK_CAUSES.get(reason) ?? explainFailure(reason).cause
+
 /** For officers: `the phone company is offline: try again later (CODE)`. A reason in words stays as it is. */
 export function describeFailure(reason: string): string {
   const { code, problem, remedy } = explainFailure(reason)

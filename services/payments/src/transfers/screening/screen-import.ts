@@ -6,6 +6,7 @@ import { carryHits, findEarlierHits } from '../../people/sanctions/earlier-hits.
 import { keepCheck, lastCheck, unclearedHits } from '../../people/sanctions/records.ts'
 import { type Standing, screenEach, standingOf } from '../../people/sanctions/screen.ts'
 import { notScreened, openScreening } from '../../people/sanctions/screening.ts'
+import { noteImportClock } from '../../store/calendar.ts'
 import { eachPayment, importOf, type Payment } from '../../store/ledger.ts'
 import { holdBack } from '../send.ts'
 import { listHits } from './hits.ts'
@@ -152,6 +153,7 @@ function moveOut(store: Store, number: number, payments: readonly Payment[]): nu
     .join(', ')
   store.run(`INSERT INTO imports (${columns}) SELECT ${columns} FROM imports WHERE number = ?`, number)
   const copy = Number(store.get<{ last: number }>('SELECT max(number) AS last FROM imports')?.last)
+  noteImportClock(store, copy)
   for (const { id } of left) store.run('UPDATE payments SET import = ? WHERE id = ?', copy, id)
   return copy
 }
