@@ -236,6 +236,7 @@ describe('the NVM on an existing Safe (long)', () => {
   it('refuses classes that two owners wrote before the network was deployed, also without an archive node', () =>
     undoing(async () => {
       const owned = await createOwnedSafe(wiring, SIX)
+      const createdAt = await wiring.client.getBlockNumber({ cacheTime: 0 })
       const [copy, real] = [await openNetworkFolder(chain), await openNetworkFolder(chain)]
       try {
         // The owners learn the network's addresses from its file, on a copy of the chain.
@@ -252,6 +253,7 @@ describe('the NVM on an existing Safe (long)', () => {
         const early = place(file)
         await mined(wiring, 'classes', { to: SINGLETON_FACTORY, data: early.data })
         await owned.execute(call(early.actionClasses, actionClassesAbi, 'setClasses', token, ['0xa9059cbb'], 2))
+        const writtenAt = await wiring.client.getBlockNumber({ cacheTime: 0 })
         await chain.request('hardhat_mine', '0x5')
 
         await real.apply()
@@ -265,13 +267,33 @@ describe('the NVM on an existing Safe (long)', () => {
         expect(await handOver(), 'the remedy').to.include('has 1 of 2 approvals')
 
         // Endpoints without old state refuse it, or answer as if no contract had existed.
-        for (const getCode of [() => Promise.reject(new Error('missing trie node')), async () => undefined]) {
-          const client = { getCode, getContractEvents: wiring.client.getContractEvents }
-          const check = (placed: typeof early) =>
-            failure(requireYoungerThanNetwork({ client, manifest: real.read('manifest.json') }, placed, false))
-          expect(await check(early)).to.include("the NVM's classes were deployed before the network")
-          expect(await check(place(fresh))).to.equal('it succeeded')
+        const { getContractEvents, readContract } = wiring.client
+        const check = (placed: typeof early, endpoint: object) => {
+          const client = { getCode: async () => undefined, getContractEvents, readContract, ...endpoint }
+          return failure(requireYoungerThanNetwork({ client, manifest: real.read('manifest.json') }, placed, false))
         }
+        const keeping = (first: bigint, answer: 'refusal' | 'nothing') => ({
+          async getContractEvents(query) {
+            if (answer === 'refusal' && query.fromBlock < first) throw new Error('history has been pruned')
+            return (await getContractEvents(query)).filter(({ blockNumber }) => blockNumber >= first)
+          },
+        })
+        const beforeSetups = {
+          getContractEvents: async query =>
+            (await getContractEvents(query)).filter(({ eventName }) => eventName !== 'SafeSetup'),
+        }
+        for (const endpoint of [
+          {},
+          { getCode: () => Promise.reject(new Error('missing trie node')) },
+          keeping(createdAt, 'refusal'),
+          keeping(createdAt, 'nothing'),
+          beforeSetups,
+        ]) {
+          expect(await check(early, endpoint)).to.include("the NVM's classes were deployed before the network")
+          expect(await check(place(fresh), endpoint)).to.equal('it succeeded')
+        }
+        for (const answer of ['refusal', 'nothing'] as const)
+          expect(await check(early, keeping(writtenAt + 1n, answer))).to.include('use another endpoint')
       } finally {
         for (const one of [copy, real]) one.remove()
       }

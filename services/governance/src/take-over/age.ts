@@ -11,9 +11,10 @@ import { readEvents } from '@nexus/runtime/events/read'
 import type { Abi, Address } from 'viem'
 import type { GovernedNetwork } from '../contracts.ts'
 import type { Established } from '../establish.ts'
+import { findSafeStart } from './safe-start.ts'
 import { START_AFRESH } from './tampering.ts'
 
-type Client = Pick<GovernedNetwork['client'], 'getCode' | 'getContractEvents'>
+type Client = Pick<GovernedNetwork['client'], 'getCode' | 'getContractEvents' | 'readContract'>
 
 interface Part {
   name: string
@@ -31,15 +32,19 @@ async function askState(client: Client, parts: readonly Part[], blockNumber: big
   return hasState ? existed : undefined
 }
 
-/** This needs no old state, but reads the whole chain. It misses only a contract that nobody wrote, which equals a new one. */
-const askEvents = (client: Client, parts: readonly Part[], toBlock: bigint): Promise<boolean[]> =>
-  Promise.all(
-    parts.map(
-      async ({ address, abi }) => (await readEvents(client, { address, abi, fromBlock: 1n, toBlock })).length > 0,
-    ),
+/**
+ * Only the Safe can write these contracts, so the search begins where its history does. It misses only a contract that nobody wrote,
+ * which equals a new one. It needs no old state.
+ */
+async function askEvents(client: Client, safe: Address, parts: readonly Part[], toBlock: bigint): Promise<boolean[]> {
+  const fromBlock = await findSafeStart(client, safe, toBlock)
+  if (fromBlock > toBlock) return []
+  return Promise.all(
+    parts.map(async ({ address, abi }) => (await readEvents(client, { address, abi, fromBlock, toBlock })).length > 0),
   )
+}
 
-/** @param isInstalled whether the NVM guards the Safe already @throws NexusError `altered-nvm` */
+/** @param isInstalled whether the NVM guards the Safe already @throws NexusError `altered-nvm`, `events-missing` */
 export async function requireYoungerThanNetwork(
   { client, manifest }: { client: Client; manifest: Pick<GovernedNetwork['manifest'], 'deployedAtBlock'> },
   { safe, nvm, actionClasses, constitution }: Pick<Established, 'safe' | 'nvm' | 'actionClasses' | 'constitution'>,
@@ -53,7 +58,7 @@ export async function requireYoungerThanNetwork(
     { name: 'conditions', address: constitution, abi: constitutionAbi },
     { name: 'seats', address: nvm, abi: nexusValidationModuleAbi },
   ]
-  const existed = (await askState(client, parts, block)) ?? (await askEvents(client, parts, block))
+  const existed = (await askState(client, parts, block)) ?? (await askEvents(client, safe, parts, block))
   const altered = parts.filter((_, n) => existed[n]).map(({ name }) => name)
   if (altered.length === 0) return
   throw verificationError(
