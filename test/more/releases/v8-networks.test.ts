@@ -59,14 +59,18 @@ describe("the eighth release's FeedAggregator on an own API, with signed periods
     await run('clock 2027-01-18T12:00:00Z --wait')
     expect(await readAnswer()).to.equal(197_0000_0000n)
     const { latest, version, warning } = await run('feed show --address $FEED')
-    expect([version, warning, latest.value]).to.deep.equal([3, null, '197.00000000'])
+    expect([version, latest.value]).to.deep.equal([3, '197.00000000'])
+    expect(warning).to.match(
+      /^a reader that counts .* a period twice.*`nexus feed open 0x\w+ --max-age-days [\d.]+ --min-eql \d`/,
+    )
     expect(latest.aepId).to.match(/^0x/)
   })
 
   it('is not named by the doctor, because operators sign only its periods', async () => {
     const { stdout } = await nexus(['doctor', '--json'], { cwd: network().folder, env: network().env })
     const findings = JSON.parse(stdout).findings.filter(({ check }) => check === 'feeds')
-    expect(findings.map(({ state }) => state)).to.deep.equal(['good'])
+    expect(findings.map(({ state }) => state)).to.deep.equal(['good', 'good'])
+    expect(findings[0].found).to.include('only the periods of its feed')
   })
 
   it("gives its period to the contract of `feed open`, and stays when the file gains a feed with today's contract", async () => {

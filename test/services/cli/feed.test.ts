@@ -1,14 +1,19 @@
 import { once } from 'node:events'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { createServer as createHttpServer } from 'node:http'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
-import { writeManifest } from '@nexus/chain/manifest'
+import { readManifest, writeManifest } from '@nexus/chain/manifest'
 import { readKey, startBridge } from '@nexus/edge-bridge/bridge'
 import { bridgeSchema, readBridgeConfig } from '@nexus/edge-bridge/config'
 import { writeBridge } from '@nexus/edge-bridge/setup'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { listStatedFeeds } from '@nexus/evidence/scope/feeds/stated'
+import { scopeOf } from '@nexus/evidence/scope/scope'
+import { signStatement, statementPath } from '@nexus/evidence/scope/statement'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { feedIdOf, feedSpecBytes } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -42,11 +47,33 @@ describe('nexus feed', () => {
     return { status, stdout, stderr, json: () => JSON.parse(stdout), error: () => JSON.parse(stderr) }
   }
   const open = (...args: string[]) =>
-    nexus('open', '--window', '6d', ...args, '--max-age-days', '30', '--min-eql', '1', '--key-env', 'THE_KEY', '--json')
+    nexus(
+      'open',
+      '--window',
+      '6d',
+      '--any-start',
+      ...args,
+      '--max-age-days',
+      '30',
+      '--min-eql',
+      '1',
+      '--key-env',
+      'THE_KEY',
+      '--json',
+    )
   const show = async (address: string, ...more: string[]) => {
     const run = await nexus('show', '--address', address, ...more)
     expect(run.status, run.stderr).to.equal(0)
     return run
+  }
+
+  /** Without contracts, the doctor gets no settings of a keeper. */
+  async function examine(...indexRounds: string[]) {
+    await writeFile(file('keeper.json'), JSON.stringify({ chain: { indexRounds } }))
+    const on = ['--rpc', world.url, '--manifest', file('manifest.json')]
+    const settings = indexRounds.length > 0 ? ['--keeper', file('keeper.json')] : []
+    const { stdout } = await runNexus(['doctor', ...on, ...settings, '--json'])
+    return JSON.parse(stdout).findings.filter(({ check }) => check === 'feeds')
   }
 
   before(async () => {
@@ -93,7 +120,7 @@ describe('nexus feed', () => {
     expect(effects).to.deep.include({ decimals: 1, maxAgeSeconds: 30 * DAY, minEql: 1, acceptsProvisional: false })
     expect(effects).to.include({ minWindowSeconds: 6 * DAY, maxWindowSeconds: 6 * DAY })
     expect((await show(address)).stdout)
-      .to.include('window     6 days')
+      .to.include('window     6 days, whenever it starts')
       .and.include('latest     none: there is no evidence of this feed yet')
 
     const { aepId } = await world.anchor({ window: first })
@@ -176,20 +203,17 @@ describe('nexus feed', () => {
     const args = [world.registry, toHex(feedSpecBytes(rainFeed())), 30 * DAY, 1, true, 'Rain']
     const hash = await world.rpc.walletOf(keeper).deployContract({ ...ownArtifact('IndexRounds'), args })
     const older = getAddress((await world.rpc.client.waitForTransactionReceipt({ hash })).contractAddress)
-    async function examine(...indexRounds: string[]) {
-      await writeFile(file('keeper.json'), JSON.stringify({ chain: { indexRounds } }))
-      const on = ['--rpc', world.url, '--manifest', file('manifest.json')]
-      const { stdout } = await runNexus(['doctor', ...on, '--keeper', file('keeper.json'), '--json'])
-      return JSON.parse(stdout).findings.filter(({ check }) => check === 'feeds')
-    }
-    const [named, unread, ...rest] = await examine(older, world.asset)
-    expect([named.state, unread.state, rest]).to.deep.equal(['warning', 'unknown', []])
+    const [named, unread, others, ...rest] = await examine(older, world.asset)
+    expect([named.state, unread.state, others.state, rest]).to.deep.equal(['warning', 'unknown', 'good', []])
+    expect(others.found).to.match(/does not list were left out.*nexus feed show --address/)
     expect(named.found).to.include(`${older} answers with a window of any length`)
-    expect((await show(older)).stdout).to.match(/warning +the feed contract/)
+    expect((await show(older)).stdout).to.match(
+      /warning +the feed contract.* can get a period twice.*`nexus feed open /,
+    )
 
     const [, command] = /`nexus feed (.*)`/.exec(named.remedy)
     const opened = await nexus(
-      ...command.replace('LENGTH', 'month').split(' '),
+      ...command.replace('LENGTH', '30d').split(' '),
       '--key-env',
       'THE_KEY',
       '--yes',
@@ -203,9 +227,65 @@ describe('nexus feed', () => {
       minEql: 1,
       acceptsProvisional: true,
     })
-    expect(effects).to.include({ minWindowSeconds: 28 * DAY, maxWindowSeconds: 31 * DAY })
-    expect((await examine(address)).map(({ state }) => state)).to.deep.equal(['good'])
+    expect(effects).to.include({ minWindowSeconds: 30 * DAY, maxWindowSeconds: 30 * DAY })
+    const [replaced] = await examine(address)
+    expect(replaced.state).to.equal('good')
+    expect(replaced.found).to.include('any window of 30 days, whenever it starts')
     expect((await show(address, '--json')).json().whyNone).to.include('has a window of another length')
+  })
+
+  it('has the doctor say that it checks no contract without the settings of a keeper', async () => {
+    const [only, ...rest] = await examine()
+    expect([only.state, rest]).to.deep.equal(['good', []])
+    expect(only.found).to.match(/were left out.*--keeper FILE.*nexus feed show --address/)
+  })
+
+  it('takes a feed as repeating only if enough operators say so to block a quorum', async () => {
+    const manifest = readManifest(file('manifest.json'))
+    const feedId = feedIdOf(rainFeed())
+    const operators = accounts.operators.map(({ address }) => address.toLowerCase() as Hex) // three of four sign
+    const statements = new Map<string, Uint8Array>()
+    const store = createHttpServer(({ url }, response) =>
+      response.writeHead(statements.has(url) ? 200 : 404).end(statements.get(url)),
+    ).listen(0, '127.0.0.1')
+    await once(store, 'listening')
+    async function state(n: number, period: string) {
+      const repeat = { feedId, period, firstDay: '2012-03-01' }
+      const scope = { ...scopeOf({ sources: {}, chain: {} }, loadCatalogue()), repeats: [repeat, repeat] }
+      const statedAt = Math.floor(Date.now() / 1_000)
+      const about = { chainId: CHAIN_ID, registry: manifest.registry, operator: operators[n], hasObservatory: true }
+      const signed = await signStatement({ ...about, statedAt, scope }, accounts.operators[n].privateKey)
+      statements.set(`/${statementPath(operators[n])}`, signed)
+    }
+    const args = [world.registry, toHex(feedSpecBytes(rainFeed())), 28 * DAY, 31 * DAY, 35 * DAY, 1, false, 'Rain']
+    const hash = await world.rpc.walletOf(keeper).deployContract({ ...ownArtifact('FeedAggregator'), args })
+    const monthly = getAddress((await world.rpc.client.waitForTransactionReceipt({ hash })).contractAddress)
+    const valid = [file('rain.json'), '--max-age-days', '99', '--min-eql', '1', '--key-env', 'THE_KEY', '--json']
+    const plan = (...more: string[]) => nexus('open', ...valid, '--dry-run', ...more)
+    try {
+      writeManifest(file('manifest.json'), { ...manifest, publicStores: [`http://127.0.0.1:${store.address().port}`] })
+      await state(0, 'month')
+      expect((await plan('--window', '90d', '--any-start')).json().effects).to.include({ maxWindowSeconds: 90 * DAY })
+      const [warned] = await examine(monthly)
+      expect(warned.state).to.equal('warning')
+      expect(warned.found).to.include('any window of 28 days to 31 days')
+
+      await state(1, 'month')
+      await state(2, 'day')
+      expect((await plan()).json().effects).to.include({ minWindowSeconds: 28 * DAY, maxWindowSeconds: 31 * DAY })
+      expect((await plan('--window', '90d', '--any-start')).error().code).to.equal('other-window')
+      expect((await examine(monthly))[0].found).to.include('answers for only the periods of its feed')
+    } finally {
+      writeManifest(file('manifest.json'), manifest)
+      store.close()
+    }
+
+    const periodsByOwner = async (own: string[]) => {
+      const files = { feeds: [{ feedId, period: 'day' }], accounts: own }
+      return (await listStatedFeeds({ client: world.rpc.client, manifest }, files))[0].periods
+    }
+    expect(await periodsByOwner([operators[0], keeper.address.toLowerCase()])).to.deep.equal([])
+    expect(await periodsByOwner(operators.slice(0, 2))).to.deep.equal(['day'])
   })
 
   it('says what is wrong before anything is sent', async () => {
@@ -221,6 +301,10 @@ describe('nexus feed', () => {
     expect(await refused(...valid))
       .to.include('how long is the window')
       .and.include('Add --window')
+    expect(await refused(...valid, '--window', 'day')).to.match(/anybody can sell.*network file.*add --any-start/)
+    expect(await refused(...valid, '--window', 'month', '--any-start'))
+      .to.match(/28 days to 31 days.*network file.*one length/)
+      .and.not.include('--any-start')
     for (const window of ['90', '0d', '3d-2d', '1d-2d-3d', '1d-', 'year'])
       expect(await refused(...valid, '--window', window)).to.include(`invalid --window "${window}"`)
     await writeFile(file('bad.json'), JSON.stringify({ ...rainFeed(), decimals: 'one' }))

@@ -30,8 +30,11 @@ const args = {
 const options = {
   window: optional(
     'length',
-    `answer only with evidence whose window is this long: ${WINDOW_FORMS} (default: the period in which operators measure the feed)`,
+    `answer only with evidence whose window is this long: ${WINDOW_FORMS} (default: the period in which operators measure the feed). A feed that does not repeat takes only one length`,
     parseWindow,
+  ),
+  anyStart: flag(
+    "on a feed that does not repeat, accept that the answer can be for a window with any start, such as that of a stranger's cover",
   ),
   maxAgeDays: required(
     'days',
@@ -48,7 +51,7 @@ type OpenInput = Input<typeof args> & Input<typeof options> & Pick<NetworkOption
 export const open = transaction({
   description:
     "Deploy a contract that gives the latest final value of a feed, and earlier ones, through Chainlink's AggregatorV3Interface. Anyone can do this.",
-  example: 'rain.json --window month --max-age-days 35',
+  example: 'rain.json --max-age-days 35',
   args,
   options,
   needsKey: true,
@@ -74,7 +77,7 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
 
   requireReachable(spec, minEql)
   const stated = (await readStatedFeeds(network, input.manifest)).find(one => one.feedId === feedId)
-  const limits = chooseWindow(input.window, stated?.periods)
+  const limits = chooseWindow(input, stated?.periods)
   const { minWindowSeconds, maxWindowSeconds } = limits
 
   const { account, sending } = deps
@@ -112,6 +115,10 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
     ],
     ['answers', `final evidence of quality level ${minEql} or better${provisional ? ', also provisional ones' : ''}`],
     ['window', `${describeWindowLimits(limits)}. It ignores evidence of another length`],
+    [
+      'start',
+      stated?.periods.length ? "operators sign only the feed's periods" : "any, also that of a stranger's cover",
+    ],
     ['max age', `${maxAgeSeconds / DAY} days after the end of the measured window`],
     ...doubts,
   ])

@@ -1,5 +1,5 @@
 import { type Round, readFeedContract } from '@nexus/cover/onchain/feed-contract'
-import { describeAnyWindow } from '@nexus/cover/onchain/feeds/any-window'
+import { describeCountingDown, describeOtherLengths, isRepeating } from '@nexus/cover/onchain/feeds/weaknesses'
 import { describeTolerance, TOLERANCE_MEANING } from '@nexus/evidence/scope/feeds/tolerance'
 import { describeWindowLimits } from '@nexus/evidence/scope/feeds/window-limits'
 import { inputError } from '@nexus/kit/errors'
@@ -43,12 +43,14 @@ async function readFeedDocument(
   const tolerances = stated.find(({ feedId }) => feedId === feed.feedId)?.tolerances
   // Each operator has agreed to its own. They differ until all have taken a change.
   const tolerance = tolerances?.map(one => describeTolerance(one, feed.unit)).join(', or for some operators ') ?? null
-  const anyWindow = describeAnyWindow(feed, stated)
+  // One replacement mends both.
+  const weaknesses = [describeOtherLengths, describeCountingDown].flatMap(describe => describe(feed, stated) ?? [])
   const earlier = recorded.filter(({ roundId }) => roundId !== feed.latest?.roundId)
   return {
     document: {
       ...feed,
-      warning: anyWindow && `${anyWindow.risk}. ${anyWindow.remedy}`,
+      repeats: isRepeating(feed, stated),
+      warning: weaknesses[0] ? `${weaknesses.map(({ risk }) => risk).join('. Also, ')}. ${weaknesses[0].remedy}` : null,
       tolerance,
       recordedRounds: recordedCount,
       earlier: earlier.slice(0, maxRounds),
@@ -73,7 +75,11 @@ function feedText({ document, earlierCount }: Awaited<ReturnType<typeof readFeed
   lines.push(...listed('earlier', earlier.length === 0 ? ['none recorded'] : earlier.map(roundText)))
   if (earlierCount > earlier.length)
     lines.push(['', `and ${earlierCount - earlier.length} more: add --rounds ${earlierCount}`])
-  lines.push(['window', document.windowLimits ? describeWindowLimits(document.windowLimits) : 'any length'])
+  const length = document.windowLimits ? describeWindowLimits(document.windowLimits) : 'any length'
+  lines.push([
+    'window',
+    document.repeats ? `${length}; operators sign only the feed's periods` : `${length}, whenever it starts`,
+  ])
   lines.push(['max age', `${maxAgeSeconds / DAY} days after the end of the measured window`])
   lines.push([
     'tolerance',

@@ -1,4 +1,5 @@
-/** The option `--window` of `nexus feed open`. */
+/** The options `--window` and `--any-start` of `nexus feed open`. */
+import { USE_REPEATING_FEED } from '@nexus/cover/onchain/feeds/weaknesses'
 import type { StatedFeed } from '@nexus/evidence/scope/feeds/stated'
 import { describeWindowLimits, type WindowLimits, windowLimitsOf } from '@nexus/evidence/scope/feeds/window-limits'
 import { periodSchema } from '@nexus/evidence/scope/repeats'
@@ -22,18 +23,39 @@ export function parseWindow(text: string, name: string): WindowLimits {
   throw inputError('usage', `invalid ${name} "${text}": expected ${WINDOW_FORMS}`, { text })
 }
 
-/** @param periods in which the feed is stated to be measured @throws NexusError `no-window`, `other-window` */
-export function chooseWindow(given: WindowLimits | undefined, periods: StatedFeed['periods'] = []): WindowLimits {
+/** Anybody can sell a cover on a feed that does not repeat, and so choose a window. The contract checks only its length. */
+function requireCoversHarmless(given: WindowLimits, anyStart: boolean): void {
+  const cause = `too few operators state that this feed repeats, so anybody can sell a cover of ${describeWindowLimits(given)} on it, from any start, and the contract would answer with that cover's value. ${USE_REPEATING_FEED}`
+  // Totals of different lengths are different quantities, so no reader can take whichever comes.
+  if (given.minWindowSeconds !== given.maxWindowSeconds)
+    throw inputError('window-range', `${cause}. Or give --window one length, such as 30d`, { ...given })
+  if (!anyStart)
+    throw inputError(
+      'any-start',
+      `${cause}. If your contract checks startedAt, or takes such a window whenever it starts, add --any-start`,
+      { ...given, risk: 'anyStart' },
+    )
+}
+
+/**
+ * @param periods the only ones for which a quorum signs the feed
+ * @throws NexusError `no-window`, `other-window`, `window-range`, `any-start`
+ */
+export function chooseWindow(
+  { window: given, anyStart }: { window?: WindowLimits | undefined; anyStart?: boolean | undefined },
+  periods: StatedFeed['periods'] = [],
+): WindowLimits {
   const period = periods.length === 1 ? periods[0] : undefined
   if (!period) {
+    if (given && periods.length === 0) requireCoversHarmless(given, anyStart === true)
     if (given) return given
     const why =
       periods.length === 0
-        ? 'no network file or operator states a period for this feed'
+        ? 'too few operators state a period for this feed'
         : `operators state different periods for this feed: ${periods.join(', ')}`
     throw inputError(
       'no-window',
-      `how long is the window of each value that your contract expects? It cannot be looked up, because ${why}. Add --window with ${WINDOW_FORMS}`,
+      `how long is the window of each value that your contract expects? It cannot be looked up, because ${why}. Add --window with its length, such as day, 90d or 6h`,
       { periods },
     )
   }
