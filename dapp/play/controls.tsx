@@ -4,17 +4,22 @@ import {
   type Move,
   type PlayView,
   type Role,
-  roles,
+  type SeasonRole,
   type Stage,
+  samples,
+  seasonRoles,
   turns,
 } from '../../services/practice/src/local/play/protocol.ts'
 import { Icon } from '../src/ui/icon.tsx'
 import * as formats from '../src/words/formats.ts'
 import { ask } from './client.ts'
+import { JobButtons, JobText } from './job.tsx'
 import { openSample } from './sample.ts'
 import { useSeason } from './use-season.ts'
-import { signInAs } from './wallet.ts'
+import { isPlayingJobs, signInAs } from './wallet.ts'
 import { usePlayWords } from './words.ts'
+
+const HISTORY_FIELD = 'main input[type=file][name=history]'
 
 const isTurn = (stage: Stage): stage is keyof typeof turns => stage in turns
 /** The button that showed the roles is gone, so the keyboard goes on among them. */
@@ -24,20 +29,39 @@ export function Controls({ role }: { role: Role | undefined }) {
   const { say, locale } = usePlayWords()
   const { view, stage, setView, isOffline, isActing, failure, act } = useSeason()
   const [isChoosing, setChoosing] = useState(false)
-  const choose = (next: Role) =>
-    act(async () => signInAs(next, (await ask<PlayView>('role', { role: next })).pages[next]))
+  const choose = (next: SeasonRole) =>
+    act(async () => signInAs(next, (await ask<PlayView>('role', { role: next })).pages[next], false))
+  const chooseForJob = (next: Role, page: string) =>
+    act(async () => {
+      await ask('role', { role: next })
+      signInAs(next, page, true)
+    })
+  const job = (isPlayingJobs() && view?.job) || null
+  const player = seasonRoles.find(one => one === role)
+  // The roles of a job have no task in a season.
+  const needsRole = !role || (!player && view !== undefined && !job && !view.activity)
   const takeTurn = () => view && isTurn(view.stage) && choose(turns[view.stage])
   const make = (move: Move) => act(async () => setView(await ask<PlayView>('move', { move })))
   const problems = isOffline ? [say('offline')] : [...(failure ? [failure] : []), ...(view?.problems ?? [])]
   return (
-    <aside className="play no-print" aria-label={say('title')} data-stage={stage}>
-      {!role || isChoosing ? (
+    <aside className="play no-print" aria-label={say('title')} data-stage={stage} data-step={job?.step}>
+      {!role || needsRole || isChoosing ? (
         <>
           <Text>
             <strong>{say('title')}.</strong> {say('intro')}
           </Text>
           <div className="play-buttons play-roles">
-            {roles.map(one => (
+            {view?.job !== null && (
+              <button
+                type="button"
+                className="main"
+                disabled={isActing || !view}
+                onClick={() => view?.job && chooseForJob(view.job.role, view.job.page)}
+              >
+                {say('job.start')}
+              </button>
+            )}
+            {seasonRoles.map(one => (
               <button
                 key={one}
                 ref={one === role ? focus : undefined}
@@ -62,11 +86,22 @@ export function Controls({ role }: { role: Role | undefined }) {
               <p className="play-date">{say('date', { date: formats.utcDay(locale, view.now) })}</p>
             </div>
             <Text>
-              <Situation view={view} player={role} />
+              {view.activity ? (
+                say(`doing.${view.activity}`)
+              ) : job ? (
+                <JobText job={job} />
+              ) : (
+                player && <Situation view={view} player={player} />
+              )}
             </Text>
             <div className="play-buttons">
-              {role === 'insurer' && view.stage === 'selling' && !view.activity && (
-                <button type="button" className="main" onClick={() => act(openSample)}>
+              {job && <JobButtons {...{ job, isActing, make, act }} player={role} choose={chooseForJob} />}
+              {!job && role === 'insurer' && view.stage === 'selling' && !view.activity && (
+                <button
+                  type="button"
+                  className="main"
+                  onClick={() => act(() => openSample(samples.rain, HISTORY_FIELD))}
+                >
                   {say('sample')}
                 </button>
               )}
@@ -75,11 +110,12 @@ export function Controls({ role }: { role: Role | undefined }) {
                   {say(`turn.${view.stage}`)}
                 </button>
               )}
-              {view.moves.map(move => (
-                <button key={move} type="button" disabled={isActing} onClick={() => make(move)}>
-                  {say(`move.${move}`)}
-                </button>
-              ))}
+              {!job &&
+                view.moves.map(move => (
+                  <button key={move} type="button" disabled={isActing} onClick={() => make(move)}>
+                    {say(`move.${move}`)}
+                  </button>
+                ))}
               {view.activity && <progress aria-label={say(`doing.${view.activity}`)} />}
             </div>
           </>
@@ -107,10 +143,10 @@ function Text({ children }: { children: ReactNode }) {
 }
 
 /** What has happened, with links to the pages that show it. */
-function Situation({ view, player }: { view: PlayView; player: Role }) {
+function Situation({ view, player }: { view: PlayView; player: SeasonRole }) {
   const { say, locale } = usePlayWords()
-  const { stage, activity, reading, slashingId, pages } = view
-  if (activity) return say(`doing.${activity}`)
+  const { stage, reading, slashingId, pages } = view
+  if (stage === 'selling' && view.endedTasks.includes(player)) return say('stage.ended')
   if (stage === 'selling')
     return (
       <>

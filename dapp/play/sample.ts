@@ -1,15 +1,14 @@
-import { DATASET } from '../../services/practice/src/local/play/protocol.ts'
-
-const NAME = `${DATASET}.csv`
-
-/** Chooses the sample in the studio's field for a data file, as a person would. On any other page, it downloads the file. */
-export async function openSample(): Promise<void> {
-  const input = document.querySelector<HTMLInputElement>('main input[type=file][name=history]')
-  if (!input) return Object.assign(document.createElement('a'), { href: `play/${NAME}`, download: NAME }).click()
-  const response = await fetch(`play/${NAME}`)
-  if (!response.ok) throw new Error(`${NAME}: HTTP ${response.status}`)
+/**
+ * Chooses a sample in a page's field for a file, as a person would. If the page has no such field, it downloads the file.
+ * @param field a CSS selector; without it, the file is always downloaded
+ */
+export async function openSample(name: string, field?: string): Promise<void> {
+  const input = field && document.querySelector<HTMLInputElement>(field)
+  if (!input) return Object.assign(document.createElement('a'), { href: `play/${name}`, download: name }).click()
+  const response = await fetch(`play/${name}`)
+  if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`)
   const chosen = new DataTransfer()
-  chosen.items.add(new File([await response.blob()], NAME, { type: 'text/csv' }))
+  chosen.items.add(new File([await response.blob()], name, { type: 'text/csv' }))
   input.files = chosen.files
   input.dispatchEvent(new Event('change', { bubbles: true }))
 }

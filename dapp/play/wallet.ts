@@ -4,14 +4,18 @@ import { storage } from '../src/ui/storage.ts'
 import { ask } from './client.ts'
 
 const ROLE_KEY = 'nexus.demo-role'
+const JOBS_KEY = 'nexus.demo-jobs'
 /** As in src/wallet/account.ts. */
 const SIGNED_IN_KEY = 'nexus.signed-in'
 const WALLET_ID = 'localhost.nexus-demo'
 
 export const chosenRole = (): Role | undefined => roles.find(role => role === storage.get(ROLE_KEY))
 
+export const isPlayingJobs = (): boolean => storage.get(JOBS_KEY) === 'true'
+
 /** Loads the pages anew, so that nothing of the last role stays on them. */
-export function signInAs(role: Role, page: string): void {
+export function signInAs(role: Role, page: string, isForJob: boolean): void {
+  storage.set(JOBS_KEY, `${isForJob}`)
   storage.set(ROLE_KEY, role)
   storage.set(SIGNED_IN_KEY, WALLET_ID)
   history.pushState(null, '', page)

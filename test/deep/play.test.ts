@@ -14,6 +14,7 @@ import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { testToken } from '@nexus/practice/local/faucet'
 import { type RunLayout, runLayout } from '@nexus/practice/local/layout'
 import { extras, honestOperators, players } from '@nexus/practice/local/play/cast'
+import { complainant, ring, voters } from '@nexus/practice/local/play/community'
 import { type PlayDeps, playDeps, readSeason } from '@nexus/practice/local/play/season'
 import { rainFile } from '@nexus/practice/local/play/weather'
 import type { Endpoints } from '@nexus/practice/local/stay-up'
@@ -22,6 +23,7 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import type { Address } from 'viem'
 import { barriers, isTooWide } from '../dapp/support/barriers.ts'
 import { launchChromium } from '../dapp/support/chromium.ts'
+import { confirmReview } from '../dapp/support/review.ts'
 import { desktop, phone } from '../dapp/support/screens.ts'
 import { nexus, type Serving, serve } from '../e2e/support/nexus.ts'
 import { eventually } from '../support/process.ts'
@@ -333,7 +335,7 @@ describe('the demo, played without a wallet', function () {
     await inspect('operator')
   })
 
-  describe('next year, when operators lie', () => {
+  describe('next year, which ends with a lie', () => {
     let farmersBalance: number
     let liars: Address[]
 
@@ -343,16 +345,142 @@ describe('the demo, played without a wallet', function () {
       return (await deps.client.readContract({ ...registry, functionName: 'configuration', args: [version] }))[0]
     }
 
-    it('the player disputes the reading, rules, and takes the bonds', async () => {
+    const bar = () => page.locator('.play')
+    async function reachesStep(step: string): Promise<void> {
+      await page.locator(`.play[data-step=${step}], .play [role=alert]`).first().waitFor()
+      expect(await bar().getByRole('alert').allInnerTexts()).to.deep.equal([])
+    }
+    async function goOn(button: string, step: string): Promise<void> {
+      await bar().getByRole('button', { name: button }).click()
+      await reachesStep(step)
+    }
+    const openJobsPage = () => bar().getByRole('link', { name: /^Job / }).click()
+    /** Looks at the page on a phone too. */
+    async function inspectJob(name: string): Promise<void> {
+      await page.setViewportSize({ width: 390, height: 844 })
+      await inspect(`${name}-phone`)
+      await page.setViewportSize(desktop.viewport)
+      await inspect(name)
+    }
+
+    it('the season opens', () => move('Next season', 'selling'))
+
+    it('of the five jobs, a seat pays a table from the Safe, to which she has added', async () => {
+      const safe = { address: deps.manifest.governance?.safe ?? '0x' }
+      await visit()
+      await bar().getByRole('button', { name: 'Five jobs', disabled: false }).waitFor()
+      await inspectJob('jobs')
+      await takeTurn('Five jobs')
+      const held = await balanceOf(safe)
+      await page.goto(`${up.document.web}/#/packs`)
+      await page.getByText('valley-rain@1.0.0').waitFor()
+      await page.goto(`${up.document.web}/#/decisions/treasury`)
+      await press('Add money')
+      await type('Amount', '25')
+      await sendDialog()
+      expect(await balanceOf(safe)).to.equal(held + 25)
+      await inspectJob('treasury')
+
+      await openJobsPage()
+      await page.getByLabel('Table of payees').waitFor({ state: 'attached' })
+      await press('Open the sample file')
+      await page.getByText(/Payments: 10\. In all: 3,125/).waitFor()
+      await type('Why do you propose this?', 'Grants for the groups')
+      await inspectJob('job-table')
+      await press('See what it does')
+      await press(/with Demo Wallet/)
+      await reachesStep('vote')
+      const before = await Promise.all(voters.map(({ account }) => balanceOf(account)))
+      await goOn('Let the other seats vote', 'execute')
+      await openJobsPage()
+      await press('Carry it out')
+      await sendDialog()
+      await reachesStep('paid')
+      const after = await Promise.all(voters.map(({ account }) => balanceOf(account)))
+      expect(after.map((balance, n) => balance - before[n])).to.deep.equal(voters.map((_, n) => 200 + 25 * n))
+      expect(await balanceOf(safe)).to.equal(held + 25 - 3_125)
+    })
+
+    it('of the five jobs, a project applies, and the reviewer accepts it', async () => {
+      await goOn('Next job', 'apply')
+      await takeTurn('Continue as: Project')
+      await press('Apply with a project')
+      await type('Your project', 'A footbridge\nIt reaches the school in the rains.')
+      await sendDialog()
+      await reachesStep('review')
+      await takeTurn('Continue as: Reviewer')
+      await press(/^Accept$/)
+      await type('Your reason', 'The school asked for it')
+      await sendDialog()
+      await reachesStep('accepted')
+      await inspectJob('job-accepted')
+    })
+
+    it('of the five jobs, the reviewer removes a ring, which the keeper refunds', async () => {
+      await goOn('Next job', 'ring')
+      await openJobsPage()
+      const card = page.locator('.projects li', { hasText: 'A borehole' })
+      await card.getByText(/80\snxUSD from 8 people/).waitFor()
+      const [download] = await Promise.all([page.waitForEvent('download'), press('Save the marked table')])
+      await page.getByText('For those who run the round', { exact: true }).click()
+      await inspectJob('job-ring')
+      await press('Remove donors')
+      await page.getByLabel('Or a table of many donors').setInputFiles(await download.path())
+      await page.getByText('To take out: 8.').waitFor()
+      await page
+        .locator('dialog[open]')
+        .getByRole('button', { name: /with Demo Wallet/ })
+        .click()
+      await confirmReview(page) // it says when the refunds are due
+      await page.getByText('The steps that were due are done').waitFor()
+      await page.keyboard.press('Escape')
+      await reachesStep('struck')
+      await goOn('Let that time pass', 'refunded')
+      expect(await Promise.all(ring.map(({ account }) => balanceOf(account)))).to.deep.equal(ring.map(() => 10))
+      await card.getByText(/from 0 people/).waitFor()
+    })
+
+    it('of the five jobs, an arbiter reads both sides, and her vote decides the award', async () => {
+      await goOn('Next job', 'seal')
+      await takeTurn('Continue as: Arbiter')
+      for (const words of ['The gauge stands 40 km away', 'It measured normal rain'])
+        await page.getByText(words).waitFor()
+      await inspectJob('job-arbiter')
+      await press(/^Decide$/)
+      await page.getByLabel(/gets 600/).check()
+      await page.getByLabel('Your reasons.').fill('The distance was not said plainly')
+      await sendDialog()
+      await reachesStep('sealed')
+      await goOn('Let them vote', 'reveal')
+      await page.locator('main').getByRole('button', { name: 'Open your vote' }).click()
+      await sendDialog()
+      await reachesStep('ruled')
+      const before = await balanceOf(complainant.account)
+      await goOn('Let the time for appeals pass', 'closed')
+      // The award, and the bond of the complaint.
+      await eventually('the award', async () => (await balanceOf(complainant.account)) - before === 610 || undefined)
+      await goOn('Next job', 'lie')
+      await playAs('Resident')
+      await bar().getByText('This role’s task has ended').waitFor()
+    })
+
+    it('of the five jobs, an operator with money disputes the reading before her relayer', async () => {
       liars = (await readCommittee()).filter(one => !honestOperators.some(({ address }) => address === one))
-      await move('Next season', 'selling')
       farmersBalance = await insureMaize()
-      await move('Dry, and operators lie', 'lied')
+      await visit()
+      await takeTurn('Five jobs')
+      await move('Let the season pass', 'lied')
+      expect(await fetch(`${up.document.relayers[5]}/health`).catch(() => 'off')).to.equal('off')
       await takeTurn('Dispute it, as operator')
+      const before = await balanceOf(players.operator)
       await press('Dispute this evidence')
       await type('Why is it wrong?', 'My own copy of the gauge has 290 mm')
       await sendDialog()
       await reaches('disputed')
+      expect(before - (await balanceOf(players.operator))).to.equal(500)
+    })
+
+    it('the player rules, and takes the bonds', async () => {
       await inspect('disputed')
       await giveRuling(/^Void and slash$/)
       await move('Let the other seats vote', 'guilty')

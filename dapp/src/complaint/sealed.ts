@@ -1,5 +1,7 @@
 import { saltedHash } from '@nexus/governance/grievance/settlement'
-import { bytesToHex, concat, type Hex, hexToBytes, stringToBytes } from 'viem'
+import { bytesToHex, type Hex } from 'viem'
+
+export { packSealed } from '@nexus/governance/grievance/sealed-link'
 
 /** Words of which only the salted hash is on the chain. The words themselves are in the links that people send each other. */
 export interface Sealed {
@@ -16,10 +18,6 @@ export const seal = (text: string): Sealed => ({
 
 /** Their hash, which is on chain. */
 export const hashOf = ({ text, salt }: Sealed): Hex => saltedHash(text, salt)
-
-/** For a link: letters, digits, `-` and `_` only, which every messenger keeps together. */
-export const packSealed = ({ text, salt }: Sealed): string =>
-  Buffer.from(concat([hexToBytes(salt), stringToBytes(text)])).toString('base64url')
 
 /** Null for anything that `packSealed` did not write. */
 export function unpackSealed(packed: string | null): Sealed | null {

@@ -1,3 +1,4 @@
+import { fundSafe } from '@nexus/governance/treasury/fund'
 import {
   listTokens,
   readSafeStatement,
@@ -6,6 +7,7 @@ import {
 } from '@nexus/governance/treasury/statement'
 import { connect } from '@nexus/lib/connect'
 import { useState } from 'react'
+import { ActionButton } from '../../actions/action-form.tsx'
 import type { Suite } from '../../chain/open.ts'
 import { useSuite } from '../../chain/suite.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
@@ -32,7 +34,7 @@ export function TreasuryTab() {
   const forms = useProposeWords()
   const suite = useSuite()
   const [limit, setLimit] = useState(PAGE_SIZE)
-  const { data, pending } = useLive(`statement of the Safe ${limit}`, one => readStatement(one, limit))
+  const { data, pending, again } = useLive(`statement of the Safe ${limit}`, one => readStatement(one, limit))
   if (!data) return pending
   function voteOf({ assets, decisionId }: SafeMovement) {
     if (decisionId) return <a href={`#/decision/${decisionId}`}>{say('decision')}</a>
@@ -62,6 +64,7 @@ export function TreasuryTab() {
                 {forms.say('nvm.payTable')}
               </a>
             </p>
+            <ActionButton action={fundSafe} isSameRequest={() => false} changed={again} />
           </Card>
         }
       >

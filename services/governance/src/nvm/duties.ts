@@ -6,6 +6,7 @@ import { commonsKinds, findCommonsDuties } from '../commons/duties.ts'
 import { commentOnNip, submitNip, withdrawNip } from '../nips/actions.ts'
 import { componentKindsOfDuty, findComponentDuties } from '../registry/duties.ts'
 import { readSeats } from '../seats.ts'
+import { fundSafe } from '../treasury/fund.ts'
 import { arbitersKind, findArbiterDuties, revokeArbiterAction } from './arbiters.ts'
 import { relayAction, withdrawAction } from './ballot-actions.ts'
 import { consentKinds, findConsentDuties } from './consents.ts'
@@ -69,6 +70,7 @@ export const nvmDuties: DutyArea = {
   kinds,
   actions: [
     ...new Set(kinds.map(({ action }) => action)),
+    fundSafe,
     relayAction,
     revokeArbiterAction,
     withdrawAction,

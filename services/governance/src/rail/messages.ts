@@ -125,6 +125,8 @@ export const say = defineMessages('rail', {
   fundAbout: 'Give money to the treasury of a rail. It buys no vote, and you cannot take it back.',
   amount: 'Amount',
   fundCall: 'Give {amount} to the treasury of rail {rail}: {treasury}.',
+  fundSafeAbout: 'Give money to the Safe of the seats. Only their decisions can spend it, and you cannot take it back.',
+  fundSafeCall: 'Give {amount} to the Safe of the seats: {treasury}.',
   fundedBefore: 'This account has given {amount} to this treasury a short while ago. This gives it once more.',
   funded: 'The money arrived in the treasury.',
   lacksMoney: 'The account has only {balance}.',

@@ -39,7 +39,7 @@ export const people: readonly Person[] = [
   { name: 'UNDERWRITER', account: accounts.underwriter, may: 'opens pools, and publishes what they insure' },
   { name: 'INVESTOR', account: accounts.depositors[0], may: 'puts money into pools' },
   ...numbered('SEAT', accounts.seats, 'votes for one of the six seats', 0),
-  ...numbered('ARBITER', allArbiters, 'decides complaints'),
+  ...numbered('ARBITER', allArbiters, 'decides complaints, once accredited and listed'),
   ...numbered('OPERATOR', accounts.operators, 'signs evidence'),
   { name: 'OFFICER', account: accounts.officer, may: 'signs payments to people by bank or phone' },
   { name: 'MANAGER', account: accounts.manager, may: 'approves these payments' },

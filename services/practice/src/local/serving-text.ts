@@ -46,7 +46,7 @@ export function servingText(endpoints: Endpoints, layout: RunLayout, noSubgraph:
     '',
     'Accounts. Everybody knows their keys: use them nowhere else.',
     ...first.map(({ name, account, may }) => `  ${name.padEnd(11)}  ${account.address}  ${may}`),
-    '  SEAT_0 to SEAT_5 hold the seats, ARBITER_1 to ARBITER_8 decide complaints.',
+    '  SEAT_0 to SEAT_5 hold the seats.',
     '',
     'In a second terminal, in this folder:',
     ...commands.map(([command, what]) => `  ${command.padEnd(36)} # ${what}`),

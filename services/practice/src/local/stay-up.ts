@@ -12,14 +12,14 @@ import { startLocalGasPayer } from './gas-payer.ts'
 import { type RunLayout, runLayout } from './layout.ts'
 import type { Outcome } from './outcome.ts'
 import { addOwnSources, type OwnSources } from './own-sources.ts'
-import { LIARS } from './play/cast.ts'
+import { RELAYERS_OFF } from './play/cast.ts'
 import { communityNames } from './play/community.ts'
 import { awaitsSeason, FIRST_SEASON, HAND_OVER_AT, liveUntilFirstSeason, openFirstSeason } from './play/first-season.ts'
 import { openGame } from './play/game.ts'
 import { withRelayersHere } from './play/relayers.ts'
-import { playControls } from './play/routes.ts'
+import { listSampleFiles, playControls } from './play/routes.ts'
 import { isPlayable, readSeason } from './play/season.ts'
-import { rainAtPlaces, rainFile, rainSource } from './play/weather.ts'
+import { rainAtPlaces, rainSource } from './play/weather.ts'
 import { reclaimPorts, webPort } from './ports.ts'
 import type { Progress } from './progress.ts'
 import { serveRailDocuments } from './rail-documents.ts'
@@ -76,14 +76,20 @@ async function webPagesOf(stack: Stack, layout: RunLayout, config: WebConfig, bu
   try {
     const [folder, controls] = await building
     const rpc = localRpc(stack.rpcUrl)
+    const port = await webPort(layout)
     return await serveWebApplication({
       log: createLog('web pages', 'warn'),
       folder,
       config,
       extension: controls
-        ? playControls({ game: openGame(layout, stack), rpc, folder: controls, rainFile: rainFile(layout) })
+        ? playControls({
+            game: openGame(layout, stack, `http://localhost:${port}`),
+            rpc,
+            folder: controls,
+            samples: listSampleFiles(layout),
+          })
         : undefined,
-      listen: { host: '127.0.0.1', port: await webPort(layout) },
+      listen: { host: '127.0.0.1', port },
     })
   } catch (error) {
     if (error instanceof NexusError && error.exitCode === ExitCode.tryAgain) return error
@@ -211,8 +217,8 @@ async function resume(
   run.onStop(() => configured.stop())
   const stack = isForPlay ? withRelayersHere(run, configured) : configured
   addOwnSources(layout, { ...gauge, ...sources })
-  // Liars stay off until the ruling. Their successors would not become ready before their committee begins.
-  const relayers = stack.relayers.slice(isPlayable(layout) && readSeason(layout).falseAep ? LIARS : 0)
+  // The liars and the player stay off until the ruling. The successors would not become ready before their committee begins.
+  const relayers = stack.relayers.slice(isPlayable(layout) && readSeason(layout).falseAep ? RELAYERS_OFF : 0)
   await progress.step(`start relayers, observatory and keeper${isFirstSeason ? `; ${FIRST_SEASON}` : ''}`, () =>
     startServices({ ...stack, relayers }, isFirstSeason ? () => openFirstSeason(layout, rpcUrl) : undefined),
   )

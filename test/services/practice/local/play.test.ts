@@ -52,7 +52,7 @@ describe('the playable demo', () => {
     const note = async (what: string) => void played.push(what)
     const game = { view: async () => ({}) as PlayView, fund: note, start: note } // no test here reads the view
     site = await serve()
-    demo = await serve(playControls({ game, rpc: localRpc(site.url), folder, rainFile: '' }))
+    demo = await serve(playControls({ game, rpc: localRpc(site.url), folder, samples: {} }))
   })
   beforeEach(() => played.splice(0))
   after(async () => {

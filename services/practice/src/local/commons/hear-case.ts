@@ -167,7 +167,7 @@ function casesOf(deps: GovernanceDeps) {
   }
 }
 
-function arbiterAt(address: Address): Account {
+export function arbiterAt(address: Address): Account {
   const found = allArbiters.find(one => isAddressEqual(one.address, address))
   if (!found) throw new Error(`${address} is none of the arbiters`)
   return found

@@ -16,13 +16,15 @@ export async function act(deps: PlayDeps, by: Account, action: DeclaredAction, t
     await deps.rpc.send(by, { address, abi, functionName, args })
 }
 
-const readDecision = ({ client, manifest }: PlayDeps, id: Hex) =>
+export const readDecision = ({ client, manifest }: PlayDeps, id: Hex) =>
   client.readContract({
     address: governanceOf(manifest).nvm,
     abi: nexusValidationModuleAbi,
     functionName: 'decisionOf',
     args: [id],
   })
+
+export const readDecisionState = async (deps: PlayDeps, id: Hex) => stateNames[(await readDecision(deps, id)).state]
 
 /** The seats that the demo plays vote yes, until the decision has passed. */
 export async function passDecision(deps: PlayDeps, decision: Hex, reason: string): Promise<void> {

@@ -1,7 +1,7 @@
 import { leastQuorum } from '@nexus/kit/report'
 import { keccak256, stringToHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
-import { type Account, accounts } from '../accounts.ts'
+import { type Account, accounts, allArbiters } from '../accounts.ts'
 import type { Role } from './protocol.ts'
 
 export function accountOf(name: string): Account {
@@ -12,11 +12,17 @@ export function accountOf(name: string): Account {
 const [, , farmersUnion] = accounts.seats
 if (!farmersUnion) throw new Error("the farmers' union has no seat")
 
+const [firstArbiter] = accounts.arbiters
+if (!firstArbiter) throw new Error('there is no arbiter')
+
 /** A quorum lies: the first five of the seven operators. */
 export const LIARS = leastQuorum(accounts.operators.length)
 export const honestOperators = accounts.operators.slice(LIARS)
 const [honestOperator] = honestOperators
 if (!honestOperator) throw new Error('no operator is honest')
+
+/** During a lie, the player's relayer is off like those of the liars. With her money, it would dispute before she could. */
+export const RELAYERS_OFF = LIARS + 1
 
 export interface Newcomer {
   account: Account
@@ -41,6 +47,10 @@ export const players: Readonly<Record<Role, Account>> = {
   member: accounts.holders[3],
   operator: honestOperator,
   resident: accountOf('resident'),
+  project: accountOf('project'),
+  reviewer: accounts.reviewer,
+  /** Once a panel is drawn, the visitor plays one of its arbiters instead. */
+  arbiter: firstArbiter,
 }
 
 /** The people whom the demo plays, by their names in `commands.log`. */
@@ -57,6 +67,8 @@ export const playNames: Readonly<Record<string, string>> = {
   [players.investor.address]: 'Demo Investor',
   [players.member.address]: 'Demo Member',
   [players.resident.address]: 'Demo Resident',
+  [players.project.address]: 'Demo Project',
+  ...Object.fromEntries(allArbiters.map(({ address }, index) => [address, `Example Arbiter ${index + 1}`])),
   [extras.COOPERATIVE.address]: 'Example Cooperative',
   // Later ones go by their addresses.
   ...Object.fromEntries([1, 2, 3].flatMap(newcomersAfter).map(({ account, name }) => [account.address, name])),

@@ -76,6 +76,15 @@ export const households: readonly Group[] = [
   ...Array.from({ length: 35 }, (_, index) => groupOf(`Household ${index + 2}`)),
 ]
 
+/** Its owner gives to it from eight accounts. */
+export const ringProject = {
+  ...groupOf('A borehole behind the big house'),
+  about: 'A deep borehole on private land, with a tap at the gate.',
+}
+export const ring: readonly Group[] = Array.from({ length: 8 }, (_, index) => groupOf(`Household ${index + 41}`))
+
+export const complainant = groupOf('Example Hill Farmers')
+
 export interface Place {
   name: string
   coordinates: { latitude: number; longitude: number }
@@ -102,7 +111,18 @@ export const places: readonly Place[] = [
   placeOf('Gulu', [2.77, 32.3], 1.1, 6_000),
 ]
 
-const groups = [...voters, absentee, ...admitted, supplier, garage, ...projects, ...households]
+const groups = [
+  ...voters,
+  absentee,
+  ...admitted,
+  supplier,
+  garage,
+  ...projects,
+  ...households,
+  ringProject,
+  ...ring,
+  complainant,
+]
 
 export const communityNames: Readonly<Record<string, string>> = {
   ...Object.fromEntries(

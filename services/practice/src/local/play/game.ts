@@ -4,6 +4,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { errorFields } from '@nexus/runtime/service/log'
 import type { Hex } from 'viem'
+import type { Account } from '../accounts.ts'
 import { testToken } from '../faucet.ts'
 import { BOND } from '../governance/hand-over.ts'
 import type { RunLayout } from '../layout.ts'
@@ -11,6 +12,9 @@ import { until } from '../poll.ts'
 import { USD } from '../scenario.ts'
 import type { Stack } from '../stack.ts'
 import { players } from './cast.ts'
+import { findPlayedArbiter } from './jobs/complaint.ts'
+import { beginNextJob, proceedWithJob, viewJob } from './jobs/order.ts'
+import { stockUp } from './jobs/stock.ts'
 import {
   appointCommittee,
   bondsOf,
@@ -28,12 +32,13 @@ import { RAIL } from './motion.ts'
 import { areRecruited, recruitNewcomers } from './newcomers.ts'
 import { openSeason } from './open-season.ts'
 import { type MoveDeps, passChallengeWindow, passSeason, waitForReading } from './pass-season.ts'
-import type { Activity, Move, PlayView, Role, Stage } from './protocol.ts'
+import type { Activity, Move, PlayView, Role, SeasonMove, Stage } from './protocol.ts'
 import { openRailVote } from './rail-vote.ts'
 import { type PlayDeps, playDeps, readSeason, type Season, updateSeason } from './season.ts'
 
 export interface Game {
   view(): Promise<PlayView>
+  accountOf(role: Role): Promise<Account>
   /** Tops up a role's test money, and prepares what waits for it. */
   fund(role: Role): Promise<void>
   /** Starts a move; `view` tells how it goes. @throws NexusError `usage` if it cannot be made now */
@@ -54,7 +59,7 @@ async function stageOf(deps: PlayDeps, { choice, falseAep }: Season, cover: Cove
   return choice || cover.pool.readAt < cover.saleEndsAt ? 'selling' : 'over'
 }
 
-const NEXT_MOVE: Readonly<Record<Exclude<Stage, 'selling'>, Move>> = {
+const NEXT_MOVE: Readonly<Record<Exclude<Stage, 'selling'>, SeasonMove>> = {
   lied: 'dispute',
   disputed: 'rule',
   voting: 'vote',
@@ -96,13 +101,26 @@ function pagesAt(stage: Stage, season: Season): PlayView['pages'] {
   }
 }
 
-function movesAt(stage: Stage, { choice, decisionId }: Season): Move[] {
+function movesAt(stage: Stage, { choice, decisionId }: Season): SeasonMove[] {
   if (stage === 'selling') return choice ? [choice] : decisionId ? ['dry', 'good', 'lie'] : ['dry', 'good']
   return [NEXT_MOVE[stage]]
 }
 
+/** Jobs move the clock, so they wait while the weather is played. They need the seats. */
+const canPlayJobs = (stage: Stage, { choice, decisionId }: Season): boolean =>
+  decisionId !== null && (stage === 'selling' ? !choice : stage === 'settled' || stage === 'over')
+
+/** The last job. A season that is over is followed by a new one first. */
+async function playLie(deps: MoveDeps): Promise<void> {
+  const season = readSeason(deps.layout)
+  if ((await stageOf(deps, season, await describeCover(deps, season.coverId))) !== 'selling') await play(deps, 'next')
+  await play(deps, 'lie')
+}
+
 async function play(deps: MoveDeps, move: Move): Promise<void> {
   const { layout, stack, clock } = deps
+  if (move === 'proceed') return proceedWithJob(deps, () => playLie(deps))
+  if (move === 'next-job' || move === 'skip') return beginNextJob(deps)
   const { coverId, falseAep } = readSeason(layout)
   if (isAfterLie(move)) {
     if (!falseAep) throw new Error('this season has no false evidence')
@@ -133,9 +151,13 @@ const FIRST_ACTIVITY: Readonly<Record<Move, Activity>> = {
   measure: 'measuring',
   wait: 'paying',
   next: 'opening',
+  proceed: 'proceeding',
+  'next-job': 'preparing',
+  skip: 'preparing',
 }
 
-export function openGame(layout: RunLayout, stack: Stack): Game {
+/** @param site the origin of the demo's pages */
+export function openGame(layout: RunLayout, stack: Stack, site: string): Game {
   let activity: Activity | null = null
   let problems: string[] = []
   let startedMoves = 0
@@ -147,6 +169,20 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
     },
     report: error => void problems.push(errorFields(error).error),
   }
+
+  /** It begins with the first request of the bar, so the first page does not wait for it. The next move repeats one that has failed. */
+  let stocking: Promise<void> | undefined
+  let hasStockingBegun = false
+  function stock(): Promise<void> {
+    hasStockingBegun = true
+    stocking ??= stockUp(deps, site).catch(error => {
+      stocking = undefined
+      deps.report(error)
+    })
+    return stocking
+  }
+
+  const accountOf = async (role: Role) => (role === 'arbiter' && (await findPlayedArbiter(deps))) || players[role]
 
   /** The false readings whose signers have successors, or were tried to be given some. */
   const recruitedAfter = new Set<string>()
@@ -170,6 +206,7 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
   }
 
   async function view(): Promise<PlayView> {
+    if (!hasStockingBegun) void stock()
     const before = activity // a move that ends meanwhile must not offer the moves of the stage before it
     const season = readSeason(layout)
     // A read fails with `history-incomplete` if evidence is anchored in its midst.
@@ -178,15 +215,19 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
     const { reading } = cover
     if (season.falseAep && !before && (stage === 'guilty' || stage === 'slashed' || stage === 'unwanted'))
       await recruitUnasked(season.falseAep)
+    const hasJob = !before && canPlayJobs(stage, season)
+    const job = hasJob ? await until(() => viewJob(deps), { what: 'the job', withinMs: 10_000 }) : null
     const busy = activity ?? before
     // After a failure, a new season is always a way on.
-    const moves = new Set<Move>([...movesAt(stage, season), ...(problems.length > 0 ? ['next' as const] : [])])
+    const moves = new Set<SeasonMove>([...movesAt(stage, season), ...(problems.length > 0 ? ['next' as const] : [])])
     return {
       now: cover.pool.readAt,
       stage,
       moves: busy ? [] : [...moves],
       activity: busy,
       pages: pagesAt(stage, season),
+      endedTasks: season.endedTasks ?? [],
+      job: busy ? null : job,
       reading:
         reading && reading.payoutWad !== null
           ? {
@@ -215,8 +256,10 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
 
   return {
     view,
+    accountOf,
     async fund(role) {
-      const player = players[role]
+      if (role === 'seat') await stock()
+      const player = await accountOf(role)
       const { address, abi, balanceOf } = testToken(deps)
       const missing = (await purseOf(deps, role)) - (await balanceOf(player.address))
       if (missing > 0n)
@@ -225,13 +268,14 @@ export function openGame(layout: RunLayout, stack: Stack): Game {
     },
     async start(move) {
       const before = startedMoves
-      const { moves } = await view()
-      if (startedMoves !== before || !moves.includes(move))
+      const { moves, job } = await view()
+      if (startedMoves !== before || ![...moves, ...(job?.moves ?? [])].includes(move))
         throw inputError('usage', `the move "${move}" is not possible now: the season has moved on`)
       startedMoves++
       activity = FIRST_ACTIVITY[move]
       problems = []
-      void play(deps, move)
+      void stock()
+        .then(() => play(deps, move))
         .catch(deps.report)
         .finally(() => {
           activity = null

@@ -18,7 +18,7 @@ import { chainEvents } from '../events.ts'
 import { testToken } from '../faucet.ts'
 import { BOND } from '../governance/hand-over.ts'
 import { act, executeIfPassed, passDecision } from './act.ts'
-import { extras, honestOperators, LIARS, newcomersAfter } from './cast.ts'
+import { extras, honestOperators, LIARS, newcomersAfter, RELAYERS_OFF } from './cast.ts'
 import { introduceOperators, recruitNewcomers } from './newcomers.ts'
 import { type MoveDeps, waitForReading } from './pass-season.ts'
 import type { LieStage } from './protocol.ts'
@@ -27,8 +27,6 @@ import { type PlayDeps, readSeason, updateSeason, waitFor } from './season.ts'
 /** Millimetres that the liars add, so that no cover pays. */
 const LIE = '200'
 const REASON = 'The gauge recorded far less rain'
-
-const liarsOf = ({ stack }: MoveDeps) => stack.relayers.slice(0, LIARS)
 
 export function bondsOf({ manifest }: PlayDeps) {
   if (!manifest.operatorBonds) throw new Error('the manifest has no bonds of operators')
@@ -108,11 +106,11 @@ export async function readLieStage(deps: PlayDeps, aepId: Hex): Promise<LieStage
   return wanted ? 'proposed' : proposals.length > 0 ? 'unwanted' : 'slashed'
 }
 
-/** The liars turn off their honest relayers before the window ends at `at`, and sign their own value. */
+/** The liars turn off their honest relayers before the window ends at `at`, and sign their own value. The player turns hers off too. */
 export async function signFalseReading(deps: MoveDeps, at: number): Promise<void> {
   const { layout, clock, stack } = deps
   const { feed, feedId, windowStartsAt, windowEndsAt } = await describeSeason(deps)
-  await Promise.all(liarsOf(deps).map(relayer => relayer.stop()))
+  await Promise.all(stack.relayers.slice(0, RELAYERS_OFF).map(relayer => relayer.stop()))
   await clock.moveTo(at)
   const dayOf = (time: number) => formatUtcSeconds(time).slice(0, 10)
   const season = { name: 'the season', feed, from: dayOf(windowStartsAt), to: dayOf(windowEndsAt) }

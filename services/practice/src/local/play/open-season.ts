@@ -14,7 +14,7 @@ import { seconds, USD } from '../scenario.ts'
 import { extras, players } from './cast.ts'
 import { openPool } from './open-pool.ts'
 import { collectGifts, openRound } from './open-round.ts'
-import { DATASET } from './protocol.ts'
+import { DATASET, seasonRoles } from './protocol.ts'
 import { type PlayDeps, writeSeason } from './season.ts'
 import { rainUntil } from './weather.ts'
 
@@ -46,7 +46,7 @@ export async function prepareSeason(deps: PlayDeps, leadSeconds: number): Promis
   const startsAt = Math.floor(now / HOUR) * HOUR + leadSeconds
   const year = new Date((now + 7 * DAY) * 1_000).getUTCFullYear() + 1
   await rainUntil(layout, now)
-  await endow(rpc, [...Object.values(players), extras.COOPERATIVE])
+  await endow(rpc, [...seasonRoles.map(role => players[role]), extras.COOPERATIVE])
   const sale = { year, capitalAssets: CAPITAL_ASSETS }
   const onSale = await openPool(deps, MAIZE, { ...sale, startsAt })
   const poolId = await openPool(deps, BEANS, { ...sale, startsAt: seconds(`${year}-02-01`) })

@@ -21,6 +21,9 @@ export async function openRailVote(deps: PlayDeps): Promise<void> {
   await updateSeason(deps.layout, { proposalId: `${proposalId}` })
 }
 
+export const isRailVoteOpen = async (deps: PlayDeps, proposalId: string): Promise<boolean> =>
+  (await show(deps, proposalId)).state === 'active'
+
 /** Lets the vote end. Its proposer carries it out if it has won, since it would expire while the season passes. */
 export async function concludeRailVote(deps: PlayDeps, proposalId: string): Promise<void> {
   const { shell, clock } = deps

@@ -7,19 +7,29 @@ import { explainIssues } from '@nexus/kit/issues'
 import type { FastifyInstance, FastifyRequest } from '@nexus/runtime/http/server'
 import { errorFields } from '@nexus/runtime/service/log'
 import { z } from 'zod'
+import type { RunLayout } from '../layout.ts'
 import type { LocalRpc } from '../rpc.ts'
 import type { WebExtension } from '../web-application.ts'
 import type { Game } from './game.ts'
-import { DATASET, moves, roles } from './protocol.ts'
+import { moves, roles, samples } from './protocol.ts'
 import { answerWallet } from './wallet.ts'
+import { rainFile } from './weather.ts'
 
 export interface ControlsDeps {
   game: Game
   rpc: LocalRpc
   /** The built `dapp/play`. */
   folder: string
-  rainFile: string
+  /** The files that the demo serves, by their names. */
+  samples: Readonly<Record<string, string>>
 }
+
+export const listSampleFiles = (layout: RunLayout): ControlsDeps['samples'] => ({
+  [samples.rain]: rainFile(layout),
+  [samples.table]: layout.files('play', samples.table),
+  [samples.ring]: layout.files('play', samples.ring),
+  [samples.pack]: layout.files('play', samples.pack),
+})
 
 const LOOPBACK = /^(::1|(::ffff:)?127\.[\d.]+)$/
 const OWN_HOST = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/
@@ -42,7 +52,7 @@ const roleRequest = z.object({ role: z.enum(roles) })
 const moveRequest = z.object({ move: z.enum(moves) })
 const walletRequest = roleRequest.extend({ method: z.string(), params: z.array(z.unknown()).default([]) })
 
-function addRoutes(server: FastifyInstance, { game, rpc, folder, rainFile }: ControlsDeps): void {
+function addRoutes(server: FastifyInstance, { game, rpc, folder, samples: files }: ControlsDeps): void {
   server.addHook('onRequest', async (request, reply) => {
     reply.headers({ 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' })
     if (isOwnPage(request)) return
@@ -54,7 +64,10 @@ function addRoutes(server: FastifyInstance, { game, rpc, folder, rainFile }: Con
     server.get(`/play/${path.basename(file)}`, async (_, reply) =>
       reply.type(`${PAGE_TYPES[path.extname(file)]}`).send(await readFile(file)),
     )
-  server.get(`/play/${DATASET}.csv`, async (_, reply) => reply.type('text/csv').send(await readFile(rainFile)))
+  for (const [name, file] of Object.entries(files))
+    server.get(`/play/${name}`, async (_, reply) =>
+      reply.type(name.endsWith('.zip') ? 'application/zip' : 'text/csv').send(await readFile(file)),
+    )
   server.get('/play/season', () => game.view())
   server.post('/play/role', async ({ body }) => {
     await game.fund(parse(roleRequest, body).role)
@@ -64,9 +77,9 @@ function addRoutes(server: FastifyInstance, { game, rpc, folder, rainFile }: Con
     await game.start(parse(moveRequest, body).move)
     return game.view()
   })
-  server.post('/play/wallet', { bodyLimit: MAX_WALLET_BYTES }, ({ body }) => {
+  server.post('/play/wallet', { bodyLimit: MAX_WALLET_BYTES }, async ({ body }) => {
     const { role, method, params } = parse(walletRequest, body)
-    return answerWallet(rpc, role, method, params).then(
+    return answerWallet(rpc, await game.accountOf(role), method, params).then(
       result =>
         result === undefined ? { error: { code: 4_200, message: `the demo wallet has no ${method}` } } : { result },
       error => ({ error: { code: -32_000, message: errorFields(error).error } }),

@@ -9,6 +9,7 @@ import { until } from '../poll.ts'
 import { localRpc } from '../rpc.ts'
 import { openShell } from '../shell.ts'
 import { extras } from './cast.ts'
+import type { SeasonRole } from './protocol.ts'
 
 export interface Season {
   /** On sale, for the farmer. */
@@ -25,6 +26,7 @@ export interface Season {
   /** The false evidence, until the ruling is carried out. */
   falseAep?: Hex | undefined
   slashingId?: Hex
+  endedTasks?: SeasonRole[]
 }
 
 const fileOf = (layout: RunLayout) => layout.files('play', 'season.json')

@@ -2,9 +2,8 @@
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, isAddress, isHex, toHex } from 'viem'
 import { z } from 'zod'
+import type { Account } from '../accounts.ts'
 import type { LocalRpc } from '../rpc.ts'
-import { players } from './cast.ts'
-import type { Role } from './protocol.ts'
 
 const hex = z.custom<Hex>(value => isHex(value))
 const quantity = hex.transform(value => BigInt(value))
@@ -25,11 +24,11 @@ const typedData = z.object({
 /** Answers a request of EIP-1193. @returns undefined for a method that it does not have */
 export async function answerWallet(
   rpc: LocalRpc,
-  role: Role,
+  account: Account,
   method: string,
   params: readonly unknown[],
 ): Promise<unknown> {
-  const wallet = rpc.walletOf(players[role])
+  const wallet = rpc.walletOf(account)
   switch (method) {
     case 'eth_accounts':
     case 'eth_requestAccounts':
