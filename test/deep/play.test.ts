@@ -11,8 +11,10 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { fundSafe } from '@nexus/governance/treasury/fund'
 import { testToken } from '@nexus/practice/local/faucet'
 import { type RunLayout, runLayout } from '@nexus/practice/local/layout'
+import { act } from '@nexus/practice/local/play/act'
 import { extras, honestOperators, players } from '@nexus/practice/local/play/cast'
 import { complainant, ring, voters } from '@nexus/practice/local/play/community'
 import { type PlayDeps, playDeps, readSeason } from '@nexus/practice/local/play/season'
@@ -378,6 +380,8 @@ describe('the demo, played without a wallet', function () {
       await press('Add money')
       await type('Amount', '25')
       await sendDialog()
+      const repeat = await act(deps, players.seat, fundSafe, { amount: '25 nxUSD' }).catch(error => error)
+      expect(repeat).to.include({ code: 'already-funded' })
       expect(await balanceOf(safe)).to.equal(held + 25)
       await inspectJob('treasury')
 
@@ -459,6 +463,7 @@ describe('the demo, played without a wallet', function () {
       await goOn('Let the time for appeals pass', 'closed')
       // The award, and the bond of the complaint.
       await eventually('the award', async () => (await balanceOf(complainant.account)) - before === 610 || undefined)
+      await inspectJob('job-closed')
       await goOn('Next job', 'lie')
       await playAs('Resident')
       await bar().getByText('This role’s task has ended').waitFor()

@@ -19,7 +19,7 @@ async function fillFunds(deps: PlayDeps): Promise<void> {
   const { city } = accounts
   const { address, abi } = testToken(deps)
   await rpc.send(city, { address, abi, functionName: 'mint', args: [city.address, SAFE_ASSETS + COMMONS_ASSETS] })
-  await act(deps, city, fundSafe, { amount: amount(SAFE_ASSETS) })
+  await act(deps, city, fundSafe, { amount: amount(SAFE_ASSETS), again: 'true' }) // also after an interruption
   await shell.send(city, ['commons', 'fund', amount(COMMONS_ASSETS)], { origin: 'A gift of the city' })
   const grants = voters.map(({ name, account }, index) => [name, account.address, `${200 + 25 * index}`])
   shell.write(`play/${samples.table}`, csvText([['name', 'address', 'amount'], ...grants]))
