@@ -305,6 +305,8 @@ export type NexusActions = {
       amount: Amount
       /** Layer */
       layer?: 'junior' | 'senior' | undefined
+      /** Deposit, although I can expect to lose money */
+      allowUnderpriced?: boolean | undefined
     }>
     /** Pays each household of a list its share of the payouts. Anyone can do this. The money goes to its owner. */
     payHouseholds: ActionMethod<{
@@ -407,6 +409,13 @@ export type NexusActions = {
       asset: Address
       /** Kind of income */
       source: 'fee' | 'leftover' | 'slash' | 'gift'
+    }>
+    /** Give money to the Safe of the seats. Only their decisions can spend it, and you cannot take it back. Anybody can do this. */
+    fund: ActionMethod<{
+      /** Amount */
+      amount: Amount
+      /** Pay it again */
+      again?: boolean | undefined
     }>
     /** Money given to the commons cannot be taken back. The seats decide what it pays for. Anyone can do this. */
     giveToCommons: ActionMethod<{
@@ -625,7 +634,7 @@ export type NexusActions = {
       /** Rail. Its number, or the address of its governor. Leave it out if there is only one rail. */
       rail?: Code | undefined
     }>
-    /** Cancel a proposal. This cannot be undone. The guardian can, unless it only replaces the guardian. Its author can before voting begins, or at any time if there is no guardian. Anybody can if its evidence is void. */
+    /** Cancel a proposal. This cannot be undone. The guardian can, unless it only replaces the guardian. Its author can before voting begins, or at any time in an older rail without a guardian. Anybody can if its evidence is void. */
     cancel: ActionMethod<{
       /** Rail. Its number, or the address of its governor. Leave it out if there is only one rail. */
       rail?: Code | undefined
@@ -693,6 +702,8 @@ export type NexusActions = {
       rail?: Code | undefined
       /** Amount */
       amount: Amount
+      /** Pay it again */
+      again?: boolean | undefined
     }>
     /** End your membership of a rail. You take no money along, and only a vote can admit you again. Only a member can do this. */
     leave: ActionMethod<{
