@@ -103,7 +103,7 @@ const afterSale: Partial<Record<Trouble['kind'], (world: World, season: Season) 
   },
   /** It has no role left, and is still the pool's manager. */
   async 'hostile-admin'(world, { poolId }) {
-    for (const line of ['nvm brake --end --reason mine', `pool guarantee ${poolId}`])
+    for (const line of ['nvm brake --end --reason mine', 'complaint arbiters set-bond "1 USDC"'])
       await expectRefusal(world, line, 'admin')
     await run(world, `pool end ${poolId} --yes`, 'admin')
   },
