@@ -2,18 +2,23 @@
 
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { listRailFactories } from '@nexus/chain/generations'
 import { readManifest } from '@nexus/chain/manifest'
 import { checkPosting } from '@nexus/funding/cocm/terms'
 import { railsOf } from '@nexus/governance/contracts'
-import type { RailView } from '@nexus/governance/rail/read'
+import { createdProposals, listRails } from '@nexus/governance/rail/list'
+import { findRail, type RailView } from '@nexus/governance/rail/read'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import { DAY } from '@nexus/kit/time'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { listStateChecks } from '@nexus/runtime/event-index/state-rules'
 import { expect } from 'chai'
 import { getAddress, toHex, zeroAddress } from 'viem'
 import { finishSeason } from '../../releases/programme/finish.ts'
 import { applyNetwork, readGain, usePart } from '../../releases/programme/networks.ts'
 import { usd } from '../../releases/programme/observe.ts'
+import { eventually } from '../../support/process.ts'
 
 describe('the programme that the eighth release left in mid-season', function () {
   this.bail(true)
@@ -103,7 +108,8 @@ describe("the eighth release's rail without a guardian, with an open proposal", 
     expect(await listRemedies('MAYOR')).to.deep.equal(['rail.nameGuardian:1'])
   })
 
-  it('gets a second factory by `deploy apply`, and keeps its generation', async () => {
+  it('gets a second factory by `deploy apply`, and keeps its rails, its round and its generation', async () => {
+    const { run } = town()
     const apply = () => applyNetwork(town())
     const before = connect().manifest
     expect((await apply()).left.waits.join()).to.include('decisions/rails.json')
@@ -111,6 +117,12 @@ describe("the eighth release's rail without a guardian, with an open proposal", 
     // The first factory opens rails until the seats close it.
     await openRail('Earlier', { proposalThreshold: '20000' })
     await decide('decisions/rails.json', 5, 7)
+    async function readStored() {
+      const { governor, members, settings, budget, rounds } = await show(1)
+      const { round, projects } = await run<{ round: string; projects: object[] }>('round show $CITY_ROUND')
+      return { governor, members, settings, budget, rounds, round, projects }
+    }
+    const stored = await readStored()
 
     const { left } = await apply()
     expect(left.changes).to.deep.equal([])
@@ -120,5 +132,112 @@ describe("the eighth release's rail without a guardian, with an open proposal", 
       .to.deep.include({ registry: before.registry, funding: before.funding })
       .and.not.have.property('earlier')
     expect(rails).to.deep.equal({ ...before.rails, factory: rails?.factory, earlierFactories: [before.rails?.factory] })
+    expect(await readStored()).to.deep.equal(stored)
+    await run('deploy verify')
+    expect(await run('rail plan', 'CLERK')).to.deep.include({ round: stored.round })
+  })
+
+  it("opens the third rail with today's governor, which guards no round of its guardian", async () => {
+    await openRail('Later', { proposalThreshold: '20000', guardian: account('CLERK') })
+    expect((await listRails(connect())).map(({ id, name }) => `${id} ${name}`)).to.deep.equal([
+      '1 Hill Town',
+      '2 Earlier',
+      '3 Later',
+    ])
+    await town().run('clock +1h')
+    expect((await show(3)).settings).to.include({ proposalThreshold: '10000', configuredProposalThreshold: '20000' })
+    expect(await readDocument(3)).to.include('may cancel its own proposal only before voting begins')
+    expect(await checkGuard(3, 'CLERK')).to.include('is the guardian of the guarding rail')
+    expect(await checkGuard(3, 'MAYOR')).to.equal('accepted')
+  })
+
+  it("accepts an index of events only with each factory's rails", async () => {
+    const { manifest } = connect()
+    const { request } = localRpc(town().expand('$NEXUS_RPC'))
+    const send = (method: string, params: unknown[]) => request(method, ...params)
+    async function confirm(leftOut: number): Promise<boolean[]> {
+      const read = async (filter: object) =>
+        (await send('eth_getLogs', [{ ...filter, fromBlock: '0x0' }])).filter(
+          ({ topics }) => Number(topics[1]) !== leftOut,
+        )
+      const checks = listStateChecks({ send, read, manifest }, { address: listRailFactories(manifest.rails) })
+      return Promise.all(checks.map(async check => (await check.confirm()) !== undefined))
+    }
+    expect(await confirm(0)).to.deep.equal([true, true])
+    expect(await confirm(2)).to.deep.equal([false, true])
+    expect(await confirm(3)).to.deep.equal([true, false])
+  })
+
+  it('mends an earlier rail by the proposals that its duties prepare', async () => {
+    const { run } = town()
+    const ofSecond = async () => (await listRemedies('ANA')).filter(id => !id.endsWith(':1'))
+    const duties = ['rail.lowerThreshold:2', 'rail.nameGuardian:2']
+    expect(await ofSecond()).to.have.members(duties)
+    await run('rail delegate $ANA --rail 2 --yes', 'BEN')
+    await run('clock +1h')
+    async function propose(duty: string): Promise<bigint | undefined> {
+      await run(`duty ${duty} --yes`, 'ANA')
+      return (await createdProposals(connect(), await findRail(connect(), '2'))).at(-1)?.proposalId
+    }
+    // A remedy that was cancelled can be proposed again.
+    await run(`rail cancel ${await propose('rail.nameGuardian:2')} --rail 2 --yes`, 'ANA')
+    const proposals = []
+    for (const duty of duties) proposals.push(await propose(duty))
+    expect(await ofSecond()).to.deep.equal([])
+
+    await run('clock +2h')
+    const consents = []
+    for (const id of proposals) {
+      await run(`rail vote ${id} for --rail 2 --yes`, 'ANA')
+      await run(`rail queue ${id} --rail 2 --yes`, 'ANA')
+      await run(`rail consent ${id} --rail 2 --reason Safer --out consent.json`, 'ANA')
+      consents.push(...JSON.parse(town().read('consent.json')))
+    }
+    writeFileSync(at('consents.json'), JSON.stringify(consents))
+    await decide('consents.json', 4, 3)
+    for (const id of proposals) await run(`rail execute ${id} --rail 2 --yes`, 'ANA')
+
+    const { settings, timelock } = await show(2)
+    expect(settings).to.include({ guardian: timelock, proposalThreshold: '10000' })
+    expect(await ofSecond()).to.deep.equal([])
+    expect(await readDocument(2)).to.include('may cancel its own proposal only before voting begins')
+    expect(await checkGuard(2, 'CLERK')).to.equal('accepted')
+  })
+
+  it('pays from the stored rail and its round after that', async () => {
+    const { run } = town()
+    const spending =
+      'rail spend --rail 1 --to $ENGINEER --amount "50 nxUSD" --description Survey --out survey.json --yes'
+    await run(spending, 'MAYOR')
+    await run('clock +25h')
+    for (const member of ['MAYOR', 'CLERK']) await run('rail vote survey.json for --rail 1 --yes', member)
+    await run('clock +8d')
+    await run('rail queue survey.json --rail 1 --yes', 'MAYOR')
+    await run('clock +25h')
+    await run('rail execute survey.json --rail 1 --yes', 'MAYOR')
+    expect(await readGain(town(), '$ENGINEER')).to.equal(usd(150))
+    await run('round push $CITY_ROUND --yes', 'ANA')
+    for (const project of [0, 1]) await run(`round collect $CITY_ROUND ${project} --yes`, 'ANA')
+    // Each of two residents gave four credits of 25 to the dyke, and one to the pumps. The first milestone is 60 % of the match.
+    expect(await readGain(town(), '$DYKE')).to.equal(usd(200 + 0.6 * 16_000))
+    expect(await readGain(town(), '$PUMPS')).to.equal(usd(50 + 0.6 * 4_000))
+  })
+
+  it("has the node's keeper queue what the rails of both factories have passed (deep)", async () => {
+    const { run } = town()
+    const proposals = new Map<number, string>()
+    for (const rail of [2, 3]) {
+      const joining = `rail join --rail ${rail} --account $MAYOR --reason Welcome --yes`
+      proposals.set(rail, (await run<{ effects: { proposalId: string } }>(joining, 'ANA')).effects.proposalId)
+    }
+    await run('clock +2h')
+    for (const [rail, id] of proposals) await run(`rail vote ${id} for --rail ${rail} --yes`, 'ANA')
+    await run('clock +25h')
+    await town().startNode()
+    for (const [rail, id] of proposals) {
+      const { governor: address } = await show(rail)
+      const eta = { address, abi: railGovernorAbi, functionName: 'proposalEta', args: [BigInt(id)] } as const
+      await eventually(`rail ${rail} to be queued`, async () => (await connect().client.readContract(eta)) || undefined)
+    }
   })
 })
