@@ -1,5 +1,5 @@
 import type { Asset } from '@nexus/actions/asset'
-import { listRoundFactories } from '@nexus/chain/generations'
+import { listMatchPosts, listRoundFactories } from '@nexus/chain/generations'
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import type { Difference, Forecast } from '@nexus/funding/chain/forecast'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
@@ -30,6 +30,7 @@ export const roundsOn = ({ client, chain, manifest }: Suite): RoundsOnChain => (
   client,
   factory: manifest.funding?.factory ?? zeroAddress,
   factories: manifest.earlier && listRoundFactories(manifest),
+  matchPosts: listMatchPosts(manifest),
   fromBlock: chain.firstBlock,
 })
 

@@ -17,5 +17,7 @@ export const say = defineMessages('common', {
   publishReason: 'Publish your reason. It stays public for ever.',
   overlongRound:
     'This round gives its teller {post} and its guard {window}, so money in it could be locked that long. Choose a round that gives each at most {days} days.',
+  unknownResults:
+    'The unknown contract {contract} decides this round’s match, so money in the round could be locked for ever. Choose another round.',
   cannotPublish: 'This network has the contracts of an earlier release. It keeps only the hash of your reason.',
 })

@@ -7,13 +7,13 @@ import { say } from './messages.ts'
 /** The most days for the teller to post, and for the guard to void a post. */
 export const MAX_POSTING_DAYS = 180
 
-type Times = Pick<Posting, 'postSeconds' | 'windowSeconds'>
+export type Times = Pick<Posting, 'postSeconds' | 'windowSeconds'>
 
 /** @param times undefined if the round has no teller */
 export const hasOverlongTimes = (times: Times | undefined): boolean =>
   times !== undefined && Math.max(times.postSeconds, times.windowSeconds) > MAX_POSTING_DAYS * DAY
 
-/** Comes before a round is opened or gets money, and never before money leaves it. @throws Refusal `overlong-round` */
+/** @throws Refusal `overlong-round` */
 export function requireLimitedTimes(times: Times | undefined): void {
   if (!times || !hasOverlongTimes(times)) return
   const { postSeconds, windowSeconds } = times

@@ -8,14 +8,10 @@ export const MAX_POSTED_PROJECTS = 700
 
 const settingsAbi = parseAbi(['function settings() view returns (address, address, uint32, uint32)'])
 
-/**
- * Reads the settings of a round's `results`. The variant in the round's terms only says that something is posted.
- * @returns undefined unless it is a TellerResults. Another contract that gives the same answers has another address
- */
-export async function readPosting(
-  client: Pick<PublicClient, 'readContract'>,
-  results: Address,
-): Promise<Posting | undefined> {
+type Client = Pick<PublicClient, 'readContract'>
+
+/** Reads what a round's `results` says of itself. Any contract can give these answers. */
+export async function readClaimedPosting(client: Client, results: Address): Promise<Posting | undefined> {
   if (results === zeroAddress) return undefined
   const settings = await client
     .readContract({ address: results, abi: settingsAbi, functionName: 'settings' })
@@ -25,7 +21,20 @@ export async function readPosting(
     })
   if (!settings) return undefined
   const [teller, guard, postSeconds, windowSeconds] = settings
-  const posting = { teller, guard, postSeconds, windowSeconds }
+  return { teller, guard, postSeconds, windowSeconds }
+}
+
+/** The address of a TellerResults follows from its code and its settings, and so proves both. */
+export async function isTellerResults(results: Address, claimed: Posting): Promise<boolean> {
   const { placeTellerResults } = await import('@nexus/chain/teller-results') // most pages never need its bytecode
-  return isAddressEqual(placeTellerResults(posting).address, results) ? posting : undefined
+  return isAddressEqual(placeTellerResults(claimed).address, results)
+}
+
+/**
+ * Reads the settings of a round's `results`. The variant in the round's terms only says that something is posted.
+ * @returns undefined unless it is a TellerResults. That does not make the round safe to pay into: see `readResults`
+ */
+export async function readPosting(client: Client, results: Address): Promise<Posting | undefined> {
+  const claimed = await readClaimedPosting(client, results)
+  return claimed && (await isTellerResults(results, claimed)) ? claimed : undefined
 }

@@ -47,3 +47,7 @@ export const listRoundFactories = (manifest: Manifest): Manifest['registry'][] =
 /** Lists the factories whose events announce a network's rails, oldest first. */
 export const listRailFactories = (rails: Manifest['rails']): Manifest['registry'][] =>
   rails ? [...(rails.earlierFactories ?? []), rails.factory] : []
+
+/** The frozen MatchPosts of all generations. A new network has none. */
+export const listMatchPosts = (manifest: Manifest): Manifest['registry'][] =>
+  listGenerations(manifest).flatMap(({ funding }) => funding?.posts ?? [])

@@ -4,6 +4,7 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { placeTellerResults } from '@nexus/chain/teller-results'
 import { termsArgument } from '@nexus/funding/actions/powers'
+import { checkRises } from '@nexus/funding/chain/changes'
 import { giftWord } from '@nexus/funding/chain/gift'
 import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'
@@ -16,6 +17,7 @@ import type { NexusError } from '@nexus/kit/errors'
 import { prepareContribute, prepareRegisterDonor } from '@nexus/lib/actions'
 import { prepareWriteAction } from '@nexus/lib/index'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { ownArtifact } from '@nexus/runtime/chain/create2'
 import { expect } from 'chai'
 import { decodeFunctionData, erc20Abi, type Hex, isAddressEqual, parseEventLogs } from 'viem'
 import { openPairwiseRound } from '../../support/frozen/pairwise-round.ts'
@@ -385,6 +387,14 @@ describe('nexus round', () => {
       const { address: results, transaction } = placeTellerResults(posting)
       const sent = await rpc.walletOf(governor).sendTransaction(transaction)
       await rpc.client.waitForTransactionReceipt({ hash: sent })
+      return openWith(results)
+    }
+    async function createResults(postSeconds: number): Promise<Hex> {
+      const args = [reviewer.address, stranger.address, postSeconds, DAY]
+      const hash = await rpc.walletOf(governor).deployContract({ ...ownArtifact('TellerResults'), args })
+      return (await rpc.client.waitForTransactionReceipt({ hash })).contractAddress
+    }
+    async function openWith(results: Hex): Promise<Hex> {
       const plain = parseRoundTerms('terms.json', await documentOf(), manifest)
       const args = [termsArgument({ ...plain, asset, variant: 'cocm', results, postedParameter: 10_000n })]
       const hash = await rpc.send(governor, {
@@ -403,6 +413,26 @@ describe('nexus round', () => {
       'overlong-round',
     )
 
+    // The address of these contracts does not prove their code.
+    const network = { client: rpc.client, manifest }
+    for (const [other, code] of [
+      [await openWith(await createResults(2 ** 32 - 1)), 'overlong-round'],
+      [await openWith(await createResults(DAY)), 'unknown-results'],
+      [await openWith(asset), 'unknown-results'],
+    ]) {
+      expect(await tell(governor, 'fund', other, '1 nxUSD', '--yes')).to.equal(code)
+      const { terms } = await readRoundTokens(network, other)
+      const credits = { round: other, terms, phase: 'contribution', isFunded: true, creditsEach: 5 }
+      for (const plan of [
+        () => planRound(network, {}, { terms, assets: 0n }),
+        () => planRoundFunding(network, {}, { round: other, assets: 1n }),
+        async () => planBallot(credits, [{ projectId: 0, credits: 1 }]),
+        async () => checkRises(terms, [{ assets: 2n, before: 1n }]),
+      ])
+        expect(await plan().catch((error: NexusError) => error.code)).to.equal(code)
+      checkRises(terms, [{ assets: 1n, before: 2n }])
+    }
+
     const round = await openDirectly(2 ** 32 - 1, DAY)
     expect(await tell(governor, 'fund', round, '900 nxUSD', '--yes')).to.equal('overlong-round')
     await world.act(first, 'round', 'apply', round, ...dossier, '--uri', 'data:,')
@@ -415,7 +445,6 @@ describe('nexus round', () => {
     expect(await tell(ana, 'sign-ballot', ...gift, ...ballot)).to.equal('overlong-round')
 
     // Rails and residents are refused before anything else of theirs is read.
-    const network = { client: rpc.client, manifest }
     const { terms } = await readRoundTokens(network, round)
     const credits = { round, terms, phase: 'contribution', isFunded: true, creditsEach: 5 }
     for (const plan of [

@@ -3,9 +3,9 @@
 import { actionCall, planApprovalOf } from '@nexus/actions/action'
 import type { Asset } from '@nexus/actions/asset'
 import { addressField, amountField } from '@nexus/actions/fields'
+import { requireNoLockRisk } from '@nexus/actions/lock-risk'
 import { amountValue, refusal } from '@nexus/actions/message'
 import { say as sayCommon } from '@nexus/actions/messages'
-import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { withChainErrors } from '@nexus/actions/reading'
 import { approveCall } from '@nexus/chain/token'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
@@ -31,7 +31,7 @@ export const fundPool = defineRoundAction({
   fields: { ...ofRound, amount: amountField(say('amount'), findRoundToken) },
   async prepare({ chain }, { round, amount: assets }) {
     const known = await readRoundTokens(chain, round)
-    requireLimitedTimes(known.terms.posting)
+    requireNoLockRisk(known.terms)
     const asset = getToken(known, 0)
     const amount = amountValue(assets, asset)
     const approval = sayCommon('approve', { amount, spender: { account: round } })

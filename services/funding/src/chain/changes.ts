@@ -1,4 +1,4 @@
-import { requireLimitedTimes } from '@nexus/actions/posting-times'
+import { requireNoLockRisk } from '@nexus/actions/lock-risk'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { type Address, isAddressEqual } from 'viem'
 import type { GiftWish } from './gift.ts'
@@ -30,9 +30,9 @@ export async function giftsBefore(
   )
 }
 
-/** A donation can always be lowered. @throws Refusal `overlong-round` */
-export function checkRises({ posting }: RoundTerms, gifts: readonly (GiftWish & { before: bigint })[]): void {
-  if (gifts.some(({ assets, before }) => assets > before)) requireLimitedTimes(posting)
+/** A donation can always be lowered. @throws Refusal `overlong-round`, `unknown-results` */
+export function checkRises(terms: RoundTerms, gifts: readonly (GiftWish & { before: bigint })[]): void {
+  if (gifts.some(({ assets, before }) => assets > before)) requireNoLockRisk(terms)
 }
 
 export function changesOf(

@@ -1,5 +1,5 @@
 import type { Readable } from '@nexus/actions/reading'
-import { listRoundFactories } from '@nexus/chain/generations'
+import { listMatchPosts, listRoundFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { missingSystem } from '@nexus/chain/system-choice'
 import type { Address } from 'viem'
@@ -19,5 +19,6 @@ export const roundsOn = ({ client, manifest }: Readable): RoundsOnChain => ({
   client,
   factory: requireFunding(manifest).factory,
   factories: manifest.earlier && listRoundFactories(manifest),
+  matchPosts: listMatchPosts(manifest),
   fromBlock: BigInt(manifest.deployedAtBlock),
 })

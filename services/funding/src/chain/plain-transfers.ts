@@ -1,4 +1,3 @@
-import { hasOverlongTimes } from '@nexus/actions/posting-times'
 import type { Readable } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { readEvents } from '@nexus/runtime/events/read'
@@ -17,7 +16,7 @@ export interface PlainTransfer {
   token: Address
   /** Null if the token does not tell its balance. */
   assets: bigint | null
-  /** Whether `fundPool(0)` takes it now, and where it then goes. Nothing goes to the pool of a round with overlong times. */
+  /** Whether `fundPool(0)` takes it now, and where it then goes. Nothing goes to the pool of a round that could lock it. */
   goesTo: 'pool' | 'commons' | null
   /** Whether the reviewer can return it. */
   isReturnable: boolean
@@ -82,7 +81,7 @@ export async function readPlainTransfers(chain: Chain, round: RoundOnChain): Pro
     if (assets !== null && assets <= 0n) continue
     const adding = encodeFunctionData({ abi: quadraticRoundAbi, functionName: 'fundPool', args: [0n] })
     const target = round.timestamp < round.terms.reviewUntil ? 'pool' : 'commons'
-    const isLocking = target === 'pool' && hasOverlongTimes(round.terms.posting)
+    const isLocking = target === 'pool' && round.terms.lockRisk !== undefined
     const isTaken = index === 0 && !isLocking && (await revertOf(chain, round, adding)) === undefined
     found.push({ token, assets, goesTo: isTaken ? target : null, isReturnable: await canReturnTransfers(chain, round) })
   }

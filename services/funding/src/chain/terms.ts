@@ -1,4 +1,4 @@
-import { readPosting } from '@nexus/actions/posting'
+import { type LockRisk, readResults } from '@nexus/actions/lock-risk'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Posting } from '@nexus/chain/teller-results'
 import { revertDataOf } from '@nexus/runtime/rpc/failures'
@@ -51,6 +51,8 @@ export interface RoundTerms {
   forfeits?: 'funders'
   /** Of `cocm`: the settings of `results`. */
   posting?: Posting
+  /** Present if `results` could lock the round's money. */
+  lockRisk?: LockRisk
 }
 
 /** Unix seconds. A donor who is removed before this time has at least half of the review to register again. */
@@ -63,6 +65,8 @@ export interface RoundsOnChain {
   factory: Address
   /** After an upgrade: all whose rounds can be read. */
   factories?: readonly Address[] | undefined
+  /** The network's own MatchPosts. A round that names any other has a `lockRisk`. */
+  matchPosts?: readonly Address[]
   fromBlock: bigint
   /** Most blocks in one request for logs; all at once where nothing is said. */
   logBlocks?: bigint
@@ -88,8 +92,14 @@ export async function readTerms(chain: RoundsOnChain, round: Address): Promise<R
   ])
   const variant = variantNames[terms.variant]
   if (!variant) throw new Error(`round ${round} has variant ${terms.variant}`)
-  const posting = variant === 'pairwise' ? await readPosting(client, terms.results) : undefined
-  return { ...terms, variant, ...(toFunders && { forfeits: 'funders' }), ...(posting && { variant: 'cocm', posting }) }
+  const { posting, lockRisk } = await readResults(client, terms.results, chain.matchPosts ?? [])
+  return {
+    ...terms,
+    variant,
+    ...(toFunders && { forfeits: 'funders' }),
+    ...(posting && variant === 'pairwise' && { variant: 'cocm', posting }),
+    ...(lockRisk && { lockRisk }),
+  }
 }
 
 /** Factories of the first four releases send all forfeits to the commons, and cannot cancel a round that has no project. */

@@ -1,7 +1,7 @@
 /** What a resident does: she uses her letter once, and spreads her credits. */
 
+import { requireNoLockRisk } from '@nexus/actions/lock-risk'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
 import { inputError } from '@nexus/kit/errors'
@@ -60,7 +60,7 @@ export async function planLetterUse(
   return [registerCall(address, 'useLetter', [code.id, signature])]
 }
 
-/** @throws NexusError `voting-closed`, `credits-not-funded`, `bad-ballot`, `overlong-round` */
+/** @throws NexusError `voting-closed`, `credits-not-funded`, `bad-ballot`, `overlong-round`, `unknown-results` */
 export function planBallot(offer: Credits, wanted: readonly CreditChoice[]): PlannedCall {
   const { round, phase, isFunded, creditsEach, terms } = offer
   if (phase !== 'contribution')
@@ -72,7 +72,7 @@ export function planBallot(offer: Credits, wanted: readonly CreditChoice[]): Pla
   if (new Set(wanted.map(({ projectId }) => projectId)).size < wanted.length)
     throw inputError('bad-ballot', 'the ballot names a project twice')
   const choices = wanted.filter(({ credits }) => credits > 0)
-  if (choices.length > 0) requireLimitedTimes(terms.posting)
+  if (choices.length > 0) requireNoLockRisk(terms)
   const total = choices.reduce((sum, { credits }) => sum + credits, 0)
   if (total > creditsEach)
     throw inputError('bad-ballot', `the ballot gives ${total} credits, and you have ${creditsEach}`)

@@ -1,8 +1,8 @@
 /** The city's credits in one round: what is offered, what is funded, and what comes back. */
 
 import { type Asset, readBalance } from '@nexus/actions/asset'
+import { requireNoLockRisk } from '@nexus/actions/lock-risk'
 import type { PlannedCall } from '@nexus/actions/planned-call'
-import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundCreditsAbi } from '@nexus/chain/abi/RoundCredits'
@@ -121,7 +121,7 @@ export interface CreditsWish {
   payer?: Address | undefined
 }
 
-/** Plans only what differs, so a repetition pays nothing twice. @throws NexusError `bad-credits`, `voting-closed`, `overlong-round` */
+/** Plans only what differs, so a repetition pays nothing twice. @throws NexusError `bad-credits`, `voting-closed`, `overlong-round`, `unknown-results` */
 export async function planCredits(network: Readable, register: Register, credits: Credits, wish: CreditsWish) {
   const { creditsEach, creditAssets, payer } = wish
   const { residents } = register.counts
@@ -131,7 +131,7 @@ export async function planCredits(network: Readable, register: Register, credits
     throw inputError('bad-credits', 'invalid worth of a credit: expected 1 to 2^80 base units')
   if (residents === 0) throw inputError('bad-credits', 'the register has no residents: load the list first')
   if (isVotingOver(credits.phase)) throw inputError('voting-closed', `voting in round ${credits.round} is over`)
-  requireLimitedTimes(credits.terms.posting)
+  requireNoLockRisk(credits.terms)
   const isSame = creditsEach === credits.creditsEach && creditAssets === credits.creditAssets
   if (credits.hasStarted && !isSame)
     throw inputError('bad-credits', 'residents have voted, so the number and worth of credits can no longer change')

@@ -1,12 +1,12 @@
 /** The calls by which a rail opens, funds and reviews a round. */
 
+import { readResults, requireNoLockRisk } from '@nexus/actions/lock-risk'
 import { MAX_POSTED_PROJECTS, readPosting } from '@nexus/actions/posting'
-import { requireLimitedTimes } from '@nexus/actions/posting-times'
 import { unlessRefused } from '@nexus/actions/unless-refused'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { listGenerations } from '@nexus/chain/generations'
+import { listGenerations, listMatchPosts } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
@@ -49,14 +49,14 @@ export async function readRoundTerms(network: GovernedNetwork, round: Address) {
   return network.client.readContract({ ...factory, functionName: 'termsOf', args: [round] })
 }
 
-/** @throws NexusError `bad-terms`, `overlong-round`, and those of `requireBudget` and `requireTime` */
+/** @throws NexusError `bad-terms`, `overlong-round`, `unknown-results`, and those of `requireBudget` and `requireTime` */
 export async function planRound(
   network: GovernedNetwork,
   rail: Rail,
   { terms, assets }: ActionOf<'openRound'>,
 ): Promise<Call[]> {
-  const { manifest } = network
-  requireLimitedTimes(await readPosting(network.client, terms.results))
+  const { client, manifest } = network
+  requireNoLockRisk(await readResults(client, terms.results, listMatchPosts(manifest)))
   if (assets !== 0n) await requireBudget(network, rail, assets, terms.asset)
   await requireTime(network, rail, terms.applyUntil, 'applications end (applyUntil)')
   if ([rail.treasury, rail.governor, rail.membership].some(one => isAddressEqual(one, terms.reviewer)))
@@ -77,14 +77,14 @@ export async function planRound(
   ]
 }
 
-/** @throws NexusError `no-such-round`, `overlong-round`, and those of `requireBudget` and `requireTime` */
+/** @throws NexusError `no-such-round`, `overlong-round`, `unknown-results`, and those of `requireBudget` and `requireTime` */
 export async function planRoundFunding(
   network: GovernedNetwork,
   rail: Rail,
   { round, assets }: ActionOf<'fundRound'>,
 ): Promise<Call[]> {
   const terms = await readRoundTerms(network, round)
-  requireLimitedTimes(await readPosting(network.client, terms.results))
+  requireNoLockRisk(await readResults(network.client, terms.results, listMatchPosts(network.manifest)))
   await requireBudget(network, rail, assets, terms.asset)
   await requireTime(network, rail, terms.reviewUntil, 'the matching pool closes')
   const data = encodeFunctionData({ abi: railTreasuryAbi, functionName: 'fundRound', args: [round, assets] })

@@ -1,4 +1,4 @@
-import { readPosting } from '@nexus/actions/posting'
+import { readClaimedPosting } from '@nexus/actions/posting'
 import { hasOverlongTimes } from '@nexus/actions/posting-times'
 import type { RoundsChain } from '@nexus/actions/successors'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
@@ -31,6 +31,7 @@ export async function planPlainTransfers(
     budget: 'rounds',
   }
   const steps = await possible(view, [step])
-  const isLocking = steps.length > 0 && hasOverlongTimes(await readPosting(client, results))
+  // A keeper's settings do not name MatchPosts, so it cannot tell that from an unknown contract.
+  const isLocking = steps.length > 0 && hasOverlongTimes(await readClaimedPosting(client, results))
   return { steps: isLocking ? [] : steps, lookAt: Math.min(now + HOUR, reviewUntil) }
 }
