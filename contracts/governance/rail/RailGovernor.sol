@@ -189,7 +189,7 @@ contract RailGovernor is
         }
     }
 
-    /// @notice A fraction of all votes, without those that a recovery has dropped (IQuorumRecovery).
+    /// @notice A fraction of all votes, without those that a recovery has dropped (IQuorumRecovery), and at least one.
     function quorum(
         uint256 timepoint
     ) public view override(GovernorUpgradeable, GovernorVotesQuorumFractionUpgradeable) returns (uint256) {
@@ -236,8 +236,7 @@ contract RailGovernor is
     }
 
     /// @notice Returns the votes that a proposer needs: the configured threshold, or the quorum if that is lower.
-    /// @dev INV-RAIL-16. The quorum is that of the second in which `propose` counts the proposer's votes. A quorum of
-    /// zero, as in the second of the opening, counts as one, so that no threshold lets in an account without votes.
+    /// @dev INV-RAIL-16. The quorum is that of the second in which `propose` counts the proposer's votes.
     function proposalThreshold()
         public
         view
@@ -245,7 +244,7 @@ contract RailGovernor is
         returns (uint256)
     {
         uint256 configured = configuredProposalThreshold();
-        return configured == 0 ? 0 : Math.min(configured, Math.max(quorum(block.timestamp - 1), 1));
+        return configured == 0 ? 0 : Math.min(configured, quorum(block.timestamp - 1));
     }
 
     /// @inheritdoc GovernorTimelockControlUpgradeable
@@ -495,9 +494,10 @@ contract RailGovernor is
         return IQuorumRecovery(address(book)).quorumBaseAt(address(this), timepoint, supply);
     }
 
-    /// @dev Rounded down, as OpenZeppelin's.
+    /// @dev Rounded down, as OpenZeppelin's, but never to zero. A quorum of zero would be reached before any vote, so a
+    /// late vote would not extend the deadline, and as a threshold it would let in accounts without votes.
     function _quorumOf(uint256 votes, uint256 numerator) private view returns (uint256) {
-        return Math.mulDiv(votes, numerator, quorumDenominator());
+        return Math.max(Math.mulDiv(votes, numerator, quorumDenominator()), 1);
     }
 
     function _cites(address[] memory targets) private view returns (bool) {

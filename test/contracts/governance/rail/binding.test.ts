@@ -157,6 +157,32 @@ describe('The deadline of a vote', () => {
     expect(await readExtension([2 * DAY, DAY - 1, 10])).to.equal(1)
     expect(await readExtension([30, 20, 10])).to.equal(DAY - 20)
   })
+
+  it('moves with a late first vote where the quorum would round to zero, so that the others can answer', async () => {
+    const suite = await loadFixture(deploySuite)
+    const { ana, ben } = await people()
+    const token = await ethers.deployContract('TestVotes', [false])
+    for (const [holder, votes] of [
+      [ana, 1],
+      [ben, 8],
+    ] as const) {
+      await token.mint(holder, votes)
+      await token.connect(holder).delegate(holder)
+    }
+    const terms = await termsOf({ votes: await token.getAddress() })
+    terms.voting.quorumPercent = 10
+    const rail = await openRail(suite, terms)
+    const { governor } = rail
+    const { id } = await propose(rail, [setFee(suite, 1)])
+    const deadline = await governor.proposalDeadline(id)
+    await time.setNextBlockTimestamp(deadline)
+    await governor.connect(ana).castVote(id, Vote.for)
+    expect(await governor.proposalDeadline(id)).to.equal(deadline + BigInt(DAY))
+    expect(await governor.quorum(await governor.proposalSnapshot(id))).to.equal(1n)
+    await governor.connect(ben).castVote(id, Vote.against)
+    await time.increase(DAY)
+    expect(await governor.state(id)).to.equal(Proposal.defeated)
+  })
 })
 
 describe('INV-RAIL-16: the votes that a proposer needs', () => {
