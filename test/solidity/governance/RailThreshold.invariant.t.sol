@@ -22,12 +22,13 @@ import {Artifact} from "../Artifact.sol";
 
 uint256 constant ACTORS = 8;
 uint256 constant VOTES = 10_000;
+uint8 constant SUPER_QUORUM_PERCENT = 80;
 
 function actor(uint256 i) pure returns (address) {
     return address(uint160(0xA00 + (i % ACTORS)));
 }
 
-/// @notice Members come, go and fall silent. In between, any group of them delegates to one of its own, who proposes.
+/// @notice Members come, go, fall silent and change the quorum. In between, any group of them delegates to one of its own, who proposes.
 contract RailThresholdHandler is CommonBase {
     IGovernor private immutable GOVERNOR;
     RailMembership private immutable MEMBERSHIP;
@@ -76,6 +77,22 @@ contract RailThresholdHandler is CommonBase {
         BOOK.confirmPresence(address(GOVERNOR));
     }
 
+    /// @dev The governor takes the change only within the execution of a proposal, so all members pass one.
+    function changeQuorum(uint256 seed) external {
+        address leader;
+        for (uint256 i = 0; i < ACTORS; ++i) {
+            if (!MEMBERSHIP.isMember(actor(i))) continue;
+            if (leader == address(0)) leader = actor(i);
+            vm.prank(actor(i));
+            MEMBERSHIP.delegate(leader);
+        }
+        vm.warp(vm.getBlockTimestamp() + 1);
+        (address[] memory targets, bytes[] memory payloads) = (new address[](1), new bytes[](1));
+        targets[0] = address(GOVERNOR);
+        payloads[0] = abi.encodeWithSignature("updateQuorumNumerator(uint256)", 1 + (seed % SUPER_QUORUM_PERCENT));
+        _pass(leader, targets, payloads, vm.toString(++calls["change quorum"]));
+    }
+
     /// @dev The bits of the seed choose the group. All others keep their own votes.
     function propose(uint256 seed) external {
         address leader;
@@ -101,6 +118,21 @@ contract RailThresholdHandler is CommonBase {
             ++calls["refused"];
             if (reachesQuorum) broken = "a group that reaches the quorum could not propose";
         }
+    }
+
+    function _pass(address leader, address[] memory targets, bytes[] memory payloads, string memory text) private {
+        uint256[] memory values = new uint256[](1);
+        bytes32 textHash = keccak256(bytes(text));
+        vm.prank(leader);
+        uint256 proposalId = GOVERNOR.propose(targets, values, payloads, text);
+        vm.warp(GOVERNOR.proposalSnapshot(proposalId) + 1);
+        vm.prank(leader);
+        GOVERNOR.castVote(proposalId, 1);
+        GOVERNOR.queue(targets, values, payloads, textHash);
+        bytes32 salt = bytes20(address(GOVERNOR)) ^ textHash;
+        BOOK.consent(TIMELOCK, keccak256(abi.encode(targets, values, payloads, bytes32(0), salt)), textHash);
+        vm.warp(GOVERNOR.proposalEta(proposalId));
+        GOVERNOR.execute(targets, values, payloads, textHash);
     }
 }
 
@@ -129,12 +161,21 @@ contract RailThresholdInvariants is Test {
             if (action < 2) _handler.admit(seed);
             else if (action < 4) _handler.resign(seed);
             else if (action == 4) _handler.recover(seed);
-            else if (action < 8) _handler.comeBack(seed);
+            else if (action < 7) _handler.comeBack(seed);
+            else if (action == 7) _handler.changeQuorum(seed);
             else _handler.propose(seed);
         }
         assertEq(_handler.broken(), "");
-        bytes32[6] memory actions = [bytes32("admit"), "resign", "recover", "come back", "propose", "refused"];
-        for (uint256 i = 0; i < 6; ++i) assertGt(_handler.calls(actions[i]), 0, string(abi.encode(actions[i])));
+        bytes32[7] memory actions = [
+            bytes32("admit"),
+            "resign",
+            "recover",
+            "come back",
+            "change quorum",
+            "propose",
+            "refused"
+        ];
+        for (uint256 i = 0; i < 7; ++i) assertGt(_handler.calls(actions[i]), 0, string(abi.encode(actions[i])));
     }
 
     function _deployFactory(address authority) private returns (RailFactory) {
@@ -158,7 +199,7 @@ contract RailThresholdInvariants is Test {
         terms.reasonHash = keccak256("founders");
         terms.founders = new address[](ACTORS);
         for (uint256 i = 0; i < ACTORS; ++i) terms.founders[i] = actor(i);
-        terms.voting = VotingTerms(1 hours, 3 days, 1 days, 60, 80, ACTORS * VOTES, address(0));
+        terms.voting = VotingTerms(1 hours, 3 days, 1 days, 60, SUPER_QUORUM_PERCENT, ACTORS * VOTES, address(0));
         (terms.page.charterHash, terms.page.leastLevel, terms.page.voteUnit) = (keccak256("charter"), 1, 10_000);
     }
 }
