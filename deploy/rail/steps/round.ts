@@ -90,6 +90,15 @@ function listCocmFields({ rail, clerk, seconds }: RailWorld, settings: RailRound
   }
 }
 
+/** Checks the file's guardian, whom the chain may not have yet. @throws Refusal `bad-terms` if it is the teller of a round that the rail guards */
+export function checkFileGuardian(world: RailWorld): void {
+  const { rail, round, terms } = world
+  if (round?.settings.variant !== 'cocm') return
+  const { teller, guard } = listCocmFields(world, round.settings)
+  const isOwnGuard = guard?.toLowerCase() === (rail?.timelock ?? FUTURE_MEMBERS).toLowerCase()
+  if (teller && isOwnGuard) requireOtherGuardian({ teller }, terms.voting.guardian)
+}
+
 function cocmText({ posting, postedParameter }: RoundTerms, { guard }: RailRound['settings']): string {
   if (!posting) return ''
   const [postDays, windowDays] = [posting.postSeconds / DAY, posting.windowSeconds / DAY]
@@ -121,8 +130,9 @@ async function planOpening(
   const dates = `applications until ${settings.applyUntil}${settings.isInNextYear ? ` of ${year + 1}` : ''}, ballots from ${settings.contributeFrom} to ${settings.contributeUntil}, payments from ${settings.reviewUntil} to ${settings.payoutUntil}`
   const rules = `${variant}${cocmText(terms, settings)}, at most ${terms.capBps / 100} % for a project, in parts of ${terms.milestoneBps.map(bps => bps / 100).join(' and ')} %, reviewed by ${reviewer ?? 'the members'}`
   const isDue = rail !== undefined && address === undefined
-  if (!rail && terms.posting && !settings.guard) requireOtherGuardian(terms.posting, world.terms.voting.guardian)
+  if (!rail) checkFileGuardian(world)
   try {
+    if (isDue) checkFileGuardian(world)
     if (isDue && terms.posting) await checkPosting(network, terms.posting)
   } catch (error) {
     // The members can mend this by a vote, and the rest of the file need not wait for that.

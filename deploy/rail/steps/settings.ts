@@ -7,7 +7,7 @@ import { encodeCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { PREMIUM_FEE } from '@nexus/governance/rail/budget'
 import { type RailView, readContent } from '@nexus/governance/rail/read'
-import { readMaxSafeThreshold } from '@nexus/governance/rail/threshold'
+import { maxSafeThresholdOf } from '@nexus/governance/rail/threshold'
 import { durationText } from '@nexus/kit/time'
 import { isAddressEqual, slice, zeroAddress } from 'viem'
 import { readPath } from '../../apply/overlay.ts'
@@ -15,8 +15,9 @@ import { warning } from '../../engine/items.ts'
 import type { RailModel } from '../models.ts'
 import { BUDGET } from '../schedule.ts'
 import { findExecuted } from '../state.ts'
-import { callsOf, type RailItem } from '../step.ts'
+import { callsOf, type RailItem, refusalText } from '../step.ts'
 import type { RailWorld } from '../world.ts'
+import { checkFileGuardian } from './round.ts'
 
 export const FEE = 'premiumFeePercent'
 const GUARDIAN = 'voting.guardian'
@@ -210,11 +211,16 @@ async function planSetting(
       `the members set the ${name} to ${present} by proposal ${last.number}, and apply does not undo that: correct ${field}, or propose ${wanted} by a single command`,
     )
   if (field === THRESHOLD && rail.settings.isEarlierGovernor) {
-    const max = await readMaxSafeThreshold(world.network, rail)
+    const max = maxSafeThresholdOf(rail)
     if (world.terms.voting.proposalThreshold > max)
       return warning(
         `${field} is not proposed: with the governor of rail ${rail.id}, a threshold of ${wanted} could lock the treasury. Set it to at most ${max}`,
       )
+  }
+  try {
+    if (field === GUARDIAN && world.round && world.now < world.round.times.payoutUntil) checkFileGuardian(world)
+  } catch (error) {
+    return warning(`${field} is not proposed: ${refusalText(error)}`)
   }
   const { track } = await readContent(world.network, rail, { calls, description: '' })
   return {

@@ -1,4 +1,6 @@
+import { findUnusedText, isAttemptAt, isInHand } from '@nexus/governance/rail/duties/attempts'
 import { type Effects, effectsHashOf, parseEffects } from '@nexus/governance/rail/effects'
+import { canVoidBeStalled } from '@nexus/governance/rail/lone-void'
 import {
   citation,
   citedBy,
@@ -8,10 +10,11 @@ import {
   proposalIdOf,
 } from '@nexus/governance/rail/proposal'
 import { waitsFor } from '@nexus/governance/rail/read'
+import { maxSafeThresholdOf } from '@nexus/governance/rail/threshold'
 import { type TraceInstruction, touchedBy } from '@nexus/governance/rail/trace'
 import { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
-import { AbiCoder, keccak256 } from 'ethers'
+import { AbiCoder, id, keccak256 } from 'ethers'
 import { type Address, getAddress, type Hex, pad } from 'viem'
 
 const at = (n: number): Address => getAddress(pad(`0x${n.toString(16)}`, { size: 20 }))
@@ -25,6 +28,59 @@ const codeOf = (run: () => unknown) => {
 }
 
 describe('a rail, off chain', () => {
+  describe('the remedies for an earlier governor', () => {
+    const [me, mallory, other] = [at(0xa), at(0xb), at(0xc)]
+    const attempt = (proposer: Address, isOpen: boolean, text = 'Mend it.') => ({
+      proposer,
+      isOpen,
+      description: claimedBy(proposer, text),
+    })
+
+    it('stay a duty until the account itself, or two others, have an open proposal', () => {
+      expect(
+        isInHand([attempt(mallory, true), attempt(mallory, true), attempt(other, false), attempt(me, false)], me),
+      ).to.equal(false)
+      expect(isInHand([attempt(me, true)], me)).to.equal(true)
+      expect(isInHand([attempt(mallory, true), attempt(other, true)], me)).to.equal(true)
+    })
+
+    it('count only a proposal of exactly their call', () => {
+      const call = { to: at(1), value: 0n, data: word(1) }
+      const proposals = [
+        [call],
+        [call, call],
+        [{ ...call, value: 1n }],
+        [{ ...call, to: at(2) }],
+        [{ ...call, data: word(2) }],
+      ]
+      expect(proposals.map(calls => isAttemptAt(call, { calls }))).to.deep.equal([true, false, false, false, false])
+    })
+
+    it('take the first text that no attempt has used', () => {
+      const textAfter = (...texts: string[]) =>
+        findUnusedText(
+          texts.map(text => attempt(me, false, text)),
+          'Mend it.',
+        )
+      expect(textAfter('Mend it. This is attempt 2.')).to.equal('Mend it.')
+      expect(textAfter('Mend it.\n\nDiscussion: https://rail.example')).to.equal('Mend it. This is attempt 2.')
+      expect(textAfter('Mend it.', 'Mend it. This is attempt 3.')).to.equal('Mend it. This is attempt 2.')
+      expect(textAfter('Mend it.', 'Mend it. This is attempt 2.')).to.equal('Mend it. This is attempt 3.')
+    })
+
+    it('let the last member propose, or any holder of a vote token whom a recovery leaves', () => {
+      expect(maxSafeThresholdOf({ votes: at(1), membership: at(1) })).to.equal(10_000n)
+      expect(maxSafeThresholdOf({ votes: at(2), membership: at(1) })).to.equal(1n)
+    })
+  })
+
+  it('knows that the void of a post can be stalled by any other call', () => {
+    const voiding = { to: at(1), value: 0n, data: id('voidPost(address,bytes32,bytes32)').slice(0, 10) as Hex }
+    const [cited, other] = [citation(at(2), [word(1)]), { to: at(3), value: 0n, data: word(1) }]
+    const proposals = [[voiding], [cited, other], [cited, voiding], [voiding, other]]
+    expect(proposals.map(canVoidBeStalled)).to.deep.equal([false, false, true, true])
+  })
+
   describe('the trace of a transaction', () => {
     /** From the bottom of the stack to its top; call: gas last but … as the EVM takes them from the top. */
     const step = (op: string, depth: number, ...stack: number[]): TraceInstruction => ({

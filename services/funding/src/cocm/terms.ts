@@ -84,7 +84,7 @@ async function readConsentSeconds({ client, manifest }: Readable): Promise<numbe
 const weakGuard = (reason: Message) => refusal('bad-terms', reason, { isGuardWeak: true })
 
 /** The guardian of a rail could cancel each proposal that voids its own post. @throws Refusal `bad-terms` */
-export function requireOtherGuardian({ teller }: Posting, guardian: Address): void {
+export function requireOtherGuardian({ teller }: Pick<Posting, 'teller'>, guardian: Address): void {
   if (isAddressEqual(teller, guardian)) throw weakGuard(say('tellerIsGuardian', { account: { account: teller } }))
 }
 

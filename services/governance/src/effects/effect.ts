@@ -44,7 +44,7 @@ export type Warning =
   | { kind: 'competes'; proposal: string; amount: Amount; available: Amount }
   | { kind: 'too-many'; count: number }
   | { kind: 'timelock-pays'; call: number }
-  | { kind: 'parks' }
+  | { kind: 'parks' | 'void-stalls' }
   | { kind: 'repeats-open' | 'repeats-paid'; count: number; earlier: string }
 
 /** The total of a table of payees, and how it differs from the one that was paid before. */

@@ -73,6 +73,8 @@ export const effectTexts = {
     'Call {call} pays from the rail’s timelock, and not from its treasury. It fails unless the timelock holds the money. To pay from the treasury, use `nexus rail spend`, or the form “Pay from the budget”.',
   parks:
     'It leaves money in the rail’s timelock. That money is outside the treasury, and only another proposal can move it.',
+  'void-stalls':
+    'The teller can stall this void until its post is final, because the proposal also cites evidence, declares effects or makes other calls. Propose the void alone, at once.',
   'repeats-open':
     'Payments that are also in {earlier}, which is still open: {count}. If both pass, they are made twice.',
   'repeats-paid': 'Payments that {earlier} has made already: {count}. This would make them again.',

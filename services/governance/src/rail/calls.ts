@@ -15,6 +15,7 @@ import { withRailTable } from '../treasury/rail.ts'
 import { warnOfCompeting } from './competing.ts'
 import type { RailProposalDescription } from './describe.ts'
 import { declaration, type Effects } from './effects.ts'
+import { canVoidBeStalled } from './lone-void.ts'
 import { actionArgs, type Content, citation, claimedBy, type ProposalFile, proposalIdOf } from './proposal.ts'
 import { readProposalEffects } from './proposal-effects.ts'
 import { type Rail, readContent } from './read.ts'
@@ -49,7 +50,7 @@ export interface ProposalPlan {
 /**
  * Puts the citation first, the declared effects last, and the proposer into the description.
  * @param proposer the zero address for a dry run without a key; the proposal then has another ID than the real one
- * @throws NexusError `no-description`
+ * @throws NexusError `no-description`, and `bad-calls` for a void that does not stand alone
  */
 export async function planProposal(
   network: GovernedNetwork,
@@ -69,6 +70,11 @@ export async function planProposal(
     ],
     description: proposer === zeroAddress ? text : claimedBy(proposer, text),
   }
+  if (canVoidBeStalled(proposal.calls))
+    throw inputError(
+      'bad-calls',
+      'the teller could stall this void until its post is final: propose the void alone, without cited evidence, declared effects or other calls',
+    )
   const [targets, values, payloads] = actionArgs(proposal)
   const content = await readContent(network, rail, proposal)
   const proposalId = proposalIdOf(proposal)

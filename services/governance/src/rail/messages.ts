@@ -195,7 +195,8 @@ export const say = defineMessages('rail', {
   thresholdTask:
     'Propose to lower the votes that a proposer needs in rail {rail}. Members can delegate to you for that.',
   thresholdSilent: 'If too few votes are left, nobody can propose, and the treasury is locked permanently.',
-  guardianTask: 'Propose that rail {rail} becomes its own guardian. This gives no person a power.',
+  guardianTask:
+    'Propose that rail {rail} becomes its own guardian. The members can then name another guardian without the seats’ consent.',
   guardianSilent:
     'The author of a proposal can cancel it even after it has passed, and the rail can guard no new COCM round.',
   presentTask: 'Rail {rail} is recovering its quorum. Answer that you are there.',

@@ -5,11 +5,12 @@ import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { decodeFunctionResult, encodeFunctionData, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
 import { contractsOf, type GovernedNetwork, type RailAddresses, railsOf } from '../contracts.ts'
-import type { CallEffects } from '../effects/effect.ts'
+import type { CallEffects, Warning } from '../effects/effect.ts'
 import { type Proposed, readEffects } from '../effects/read.ts'
 import type { Check } from '../effects/simulate.ts'
 import { findUnlisted } from '../sentences/explain.ts'
 import { governorQueue } from './governor-queue.ts'
+import { canVoidBeStalled } from './lone-void.ts'
 import { warnOfTimelockMoney } from './timelock-money.ts'
 
 /** @param readyAt null until the proposal is queued */
@@ -38,7 +39,8 @@ export async function readProposalEffects(
       check: last && isAddressEqual(last.to, effectsGuard) ? commitmentCheck(last) : null,
     }
   })
-  return warnOfTimelockMoney(network, rail, calls, effects)
+  const stalls: Warning[] = canVoidBeStalled(calls) ? [{ kind: 'void-stalls' }] : []
+  return warnOfTimelockMoney(network, rail, calls, { ...effects, warnings: [...stalls, ...effects.warnings] })
 }
 
 function commitmentCheck({ to, data: declaration }: Call): Check {

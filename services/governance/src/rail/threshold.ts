@@ -1,21 +1,10 @@
 /** The proposal threshold of a governor from before 0.5.0, which the quorum does not bound. */
-import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import type { GovernedNetwork, Rail } from '../contracts.ts'
+import type { Rail } from '../contracts.ts'
 import { hasVoteToken, MEMBER_DECIMALS } from './roster.ts'
 
 /**
  * Returns the highest threshold that cannot lock the treasury. Members can leave until one is left, so that is one member's votes.
- * The holders of a vote token stay, so there it is the quorum.
+ * The holders of a vote token can fall silent, and a recovery then leaves the quorum to any holder. So there it is one base unit.
  */
-export async function readMaxSafeThreshold({ client }: GovernedNetwork, rail: Rail): Promise<bigint> {
-  if (!hasVoteToken(rail)) return 10n ** BigInt(MEMBER_DECIMALS)
-  const { timestamp } = await client.getBlock()
-  const args = [timestamp - 1n] as const
-  const quorum = await client.readContract({
-    address: rail.governor,
-    abi: railGovernorAbi,
-    functionName: 'quorum',
-    args,
-  })
-  return quorum > 1n ? quorum : 1n
-}
+export const maxSafeThresholdOf = (rail: Pick<Rail, 'votes' | 'membership'>): bigint =>
+  hasVoteToken(rail) ? 1n : 10n ** BigInt(MEMBER_DECIMALS)

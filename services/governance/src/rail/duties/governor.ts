@@ -10,7 +10,8 @@ import type { LoggedProposal } from '../activity.ts'
 import { nameOf, numberOf } from '../declared/common.ts'
 import { say } from '../messages.ts'
 import { isOpenState, proposalStates } from '../proposal.ts'
-import { readMaxSafeThreshold } from '../threshold.ts'
+import { maxSafeThresholdOf } from '../threshold.ts'
+import { findUnusedText, isAttemptAt, isInHand } from './attempts.ts'
 import { kinds } from './kinds.ts'
 
 interface Remedy extends Pick<Duty, 'task' | 'ifSilent'> {
@@ -23,10 +24,9 @@ interface Remedy extends Pick<Duty, 'task' | 'ifSilent'> {
 async function listRemedies({ chain }: DutyContext, rail: Rail): Promise<Remedy[]> {
   const rules = await readCancelRules(chain, rail.governor)
   if (!rules.isEarlierGovernor) return []
-  const [threshold, maxThreshold] = await Promise.all([
-    chain.client.readContract({ address: rail.governor, abi: railGovernorAbi, functionName: 'proposalThreshold' }),
-    readMaxSafeThreshold(chain, rail),
-  ])
+  const governor = { address: rail.governor, abi: railGovernorAbi } as const
+  const threshold = await chain.client.readContract({ ...governor, functionName: 'proposalThreshold' })
+  const maxThreshold = maxSafeThresholdOf(rail)
   const remedies: Remedy[] = []
   if (threshold > maxThreshold)
     remedies.push({
@@ -46,30 +46,31 @@ async function listRemedies({ chain }: DutyContext, rail: Rail): Promise<Remedy[
       setter: 'setProposalGuardian',
       value: rail.timelock,
       description:
-        "Name the rail's own timelock as guardian, so that no proposer can cancel what the members have passed.",
+        "Name the rail's own timelock as guardian, so that no proposer can cancel what the members have passed. After this, the members can name another guardian without the consent of the seats or the admin, after 14 more days. A guardian can cancel every proposal.",
     })
   return remedies
 }
 
 /** An open proposal with the remedy has its own duties. After one that has failed, the remedy is a duty again. */
 async function toRemedyDuties(
-  { chain }: DutyContext,
+  { chain, account }: DutyContext,
   rail: Rail,
   { kind, task, ifSilent, setter, value, description }: Remedy,
   proposals: readonly LoggedProposal[],
 ): Promise<Duty[]> {
   const calls = [{ contract: 'RailGovernor', function: setter, args: [value] }]
   const [call] = encodeCalls(calls, railContracts(rail))
-  const attempts = proposals.filter(
-    one => one.rail === rail && one.created.calls.some(({ to, data }) => to === call?.to && data === call.data),
-  )
   const governor = { address: rail.governor, abi: railGovernorAbi, functionName: 'state' } as const
-  const states = await Promise.all(
-    attempts.map(({ created }) => chain.client.readContract({ ...governor, args: [created.proposalId] })),
+  const attempts = await Promise.all(
+    proposals
+      .filter(one => one.rail === rail && call && isAttemptAt(call, one.created))
+      .map(async ({ created }) => {
+        const state = await chain.client.readContract({ ...governor, args: [created.proposalId] })
+        return { ...created, isOpen: isOpenState(proposalStates[state]) }
+      }),
   )
-  if (states.some(state => isOpenState(proposalStates[state]))) return []
-  // The same text and calls would give the ID of the failed proposal.
-  const text = attempts.length === 0 ? description : `${description} This is attempt ${attempts.length + 1}.`
+  if (isInHand(attempts, account)) return []
+  const text = findUnusedText(attempts, description)
   const input = { ...numberOf(rail), calls: JSON.stringify(calls), description: text }
   return [toDuty(kind, `${rail.id}`, { task, ifSilent, deadline: null, page: `#/rail/${rail.id}`, input })]
 }
