@@ -18,6 +18,7 @@ import { installWallet, type TestWallet } from './support/wallet.ts'
 
 const [buyer, neighbour] = accounts.holders
 const newAccount = () => privateKeyToAddress(generatePrivateKey())
+const toFile = (name: string, text: string) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(text) })
 const PAY = 'Continue with Test Wallet'
 
 /** A browser's translation puts a <font> element in the place of each text that it may translate. */
@@ -110,6 +111,20 @@ describe('paying on the web pages', () => {
     await says('1 cover is bought')
     const { holder, isOpen } = await findDistribution({ client: site.rpc.client, manifest: site.manifest }, list.terms)
     expect([isOpen, await insured(holder)]).to.deep.equal([true, 600])
+  })
+
+  it("buys nothing more for a cooperative's repeated table", async () => {
+    const member = newAccount()
+    const table = toFile('members.csv', `account,sum insured\n${member},80\n`)
+    await open(`${url}/#/studio/members/${site.coverId}`)
+    await page.locator('input[type=file]').setInputFiles(table)
+    await press(PAY)
+    await says('1 cover is bought')
+    await page.context().close()
+    await open(`${url}/#/studio/members/${site.coverId}`)
+    await page.locator('input[type=file]').setInputFiles(table)
+    await says('1 person has this cover already')
+    expect([await page.getByRole('button', { name: PAY }).count(), await insured(member)]).to.deep.equal([0, 80])
   })
 
   it('takes the price that a translated page shows, and locks the form while the wallet asks', async () => {

@@ -16,6 +16,7 @@ import { type RecordedRun, startDemoRun } from './support/recorded-run.ts'
 import { phone } from './support/screens.ts'
 import { inspect } from './support/selling-site.ts'
 import { sharedBrowser } from './support/session.ts'
+import { depositDespitePrice } from './support/underpriced.ts'
 import { installWallet } from './support/wallet.ts'
 
 const USD = 10n ** 6n
@@ -149,6 +150,21 @@ describe('the pages follow people through a season', () => {
     await inspect(page, 'mine-insurer')
   })
 
+  it('take a deposit into an underpriced pool only once its box is ticked', async () => {
+    await open(`pool/${await publish(stranger, 'Cheap rains', ['Embu'], 10)}`, stranger)
+    await depositDespitePrice(page)
+  })
+
+  it('refuse a seat the calls that another Safe has built', async () => {
+    const meta = { createdFromSafeAddress: investor.address }
+    const transactions = [{ to: farmer.address, value: '1', data: '0x' }]
+    await open('decision/new/calls', accounts.seats[0])
+    await page.getByLabel('Calls, as JSON').fill(JSON.stringify({ chainId: run.manifest.chainId, meta, transactions }))
+    await page.getByLabel('Why do you propose this?').fill('Wages')
+    await press('See what it does')
+    await says('was built for the Safe', '[role=alert]')
+  })
+
   it("read the chain again when the demo's season moves on", async () => {
     const folder = await buildPlayControls(mkdtempSync(path.join(tmpdir(), 'nexus-controls-')))
     const season = { stage: 'measured', activity: 'paying' as string | null, problems: [] }
@@ -173,6 +189,12 @@ describe('the pages follow people through a season', () => {
     expect(await page.locator('h1').textContent()).to.equal('Example Insurance Long rains')
     expect(await bottomOf('.seller-standing')).to.be.below(await bottomOf('h1'))
     await inspect(page, 'stranger')
+  })
+
+  it('ask a seat to list the pools that have started', async () => {
+    await open('mine', accounts.seats[0])
+    await press('Show it with Test Wallet')
+    await says('Pools of other sellers that are not listed', '.duties')
   })
 
   it('show a farmer the price, the trigger and the button on her first screen, and exclusions in Swahili', async () => {

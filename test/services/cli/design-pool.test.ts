@@ -5,7 +5,16 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { DAY } from '@nexus/kit/time'
-import { backtestCover, buyCover, createOffers, deposit, getCover, openPool, settleCover } from '@nexus/lib/index'
+import {
+  backtestCover,
+  buyCover,
+  createOffers,
+  deposit,
+  depositToFacility,
+  getCover,
+  openPool,
+  settleCover,
+} from '@nexus/lib/index'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
@@ -148,6 +157,16 @@ describe('a design or a plan, sold by a pool', () => {
     expect(losing.error()).to.include({ code: 'underpriced' })
     expect(losing.error().message).to.include('add --allow-underpriced')
     expect((await world.act(seller, ...capital, '--allow-underpriced')).json().sent).to.equal(true)
+    const opened = await world.act(seller, 'pool', 'facility', gift.json().effects.poolId, '--cap', '100 nxUSD')
+    const { facility } = opened.json().effects
+    const shared = ['pool', 'deposit', facility, '--amount', '10 nxUSD']
+    const refused = await world.nexus(seller, ...shared, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json')
+    expect(refused.error()).to.include({ code: 'underpriced', message: losing.error().message })
+    expect((await world.act(seller, ...shared, '--allow-underpriced')).json().sent).to.equal(true)
+    const bySdk = (more = {}) =>
+      depositToFacility(world.rpc.walletOf(seller), { manifest: world.manifest, facility, assets: USD, ...more })
+    expect(await bySdk().catch(error => error)).to.include({ code: 'underpriced', risk: 'allowUnderpriced' })
+    expect((await bySdk({ allowUnderpriced: true })).transactions).not.to.be.empty
     const [young] = (await open('create', '--dry-run', '--source', 'kisumu=none')).json().effects.rehearsals
     expect(young.status).to.equal('not-rehearsed')
 

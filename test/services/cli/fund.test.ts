@@ -131,6 +131,16 @@ describe('nexus fund', () => {
     expect(JSON.parse(stdout)).to.deep.include({ budget: '5050', matched: '5050', decimals: 2 })
   })
 
+  it('gives the same results in the group `round`', async () => {
+    for (const words of [
+      ['match', '--variant', 'linear'],
+      ['collusion', '--identities', '2'],
+    ]) {
+      const args = [...words, '--input', file, '--budget', '100000000', '--json']
+      expect(await runNexus(['round', ...args])).to.include({ status: 0, stdout: (await nexus(...args)).stdout })
+    }
+  })
+
   it('collusion: what each variant would have paid, as one JSON document', async () => {
     const { status, stdout } = await nexus(
       ...[

@@ -131,6 +131,15 @@ describe('names of commands and flags', () => {
       .and.not.include('\n  guarantee ')
   })
 
+  it('leaves out the commands that `nexus node` or `pool create` repeats, and still has them', async () => {
+    const doctors = ['operator', 'keeper', 'observatory', 'station'].map(name => `${name} doctor`)
+    for (const command of ['operator init', 'operator backup', 'operator restore', ...doctors, 'pool offer']) {
+      const [name = '', verb] = command.split(' ')
+      expect(await help(name), command).not.to.include(`\n  ${verb} `)
+      expect(await help(command)).to.include(`Usage: nexus ${command.replace('offer', 'create')} `)
+    }
+  })
+
   it('--listen takes a port on this machine', async () => {
     async function parse(...words: string[]): Promise<unknown> {
       let result: unknown

@@ -19,6 +19,7 @@ import { httpTransport } from '@nexus/runtime/http/transport'
 import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, keccak256, parseAbi, toHex, zeroHash } from 'viem'
+import { whileUnmeasured } from '../../support/unmeasured.ts'
 import { duckdb } from '../payout/formats/peers.ts'
 import { auditJson } from '../payout/reconstruct/auditor.ts'
 import { anchorReport } from './anchor-report.ts'
@@ -237,6 +238,14 @@ describe('a plan for results on chain', () => {
       /good +inspected until 2025-07-29\n +uninspected +earns nothing: it has had no inspection/,
     )
 
+    const expectRefusedIfUnmeasured = (step: string) =>
+      whileUnmeasured(world, async () => {
+        const { code, message } = (await world.nexus(funder, 'plan', 'fund', file, ...sending())).error()
+        expect([code, message.includes('add --allow-unmeasured')], message).to.deep.equal(['not-measured', true])
+        const lifted = await world.nexus(funder, 'plan', 'fund', file, ...sending(), '--allow-unmeasured', '--dry-run')
+        expect(lifted.json().effects).to.include({ step, assets: `${4_380n * USD}` })
+      })
+    await expectRefusedIfUnmeasured('deposit')
     const { poolId, assets, findings } = (await world.act(funder, 'plan', 'fund', file)).json().effects
     // No operator has stated its work. A gift needs no waiting period.
     expect(findings.map(({ code }: { code: string }) => code)).to.deep.equal(Array(2).fill('measurement-unknown'))
@@ -244,6 +253,7 @@ describe('a plan for results on chain', () => {
     const isIdle = async () => !(await world.nexus(funder, 'plan', 'fund', file, ...sending())).json().sent
     expect(await isIdle(), 'a repetition deposits nothing').to.equal(true)
     await world.clock.moveTo(seconds('2025-01-28'))
+    await expectRefusedIfUnmeasured('commit')
     expect((await world.act(funder, 'plan', 'fund', file)).json().effects).to.include({
       poolId,
       step: 'commit',

@@ -378,8 +378,10 @@ describe('nexus rail', () => {
     const prepared = await look('join', '--account', sponsor.address, ...reason, '--out', file('join.json'))
     expect(prepared.status, prepared.stderr).to.equal(0)
     expect(prepared.json().decoded).to.include({ contract: 'RailMembership', function: 'admit(address,bytes32)' })
-    const member = await look('join', '--account', ana.address, ...reason)
-    expect([member.status, member.error().details.reason]).to.deep.equal([3, 'Membership_AlreadyMember'])
+    const again = ['join', '--account', ana.address, ...reason]
+    for (const member of [await look(...again), await act(ben, ...again, '--yes')])
+      expect([member.status, member.error().code]).to.deep.equal([2, 'already-member'])
+    expect((await look('join', '--account', `0x${'0'.repeat(40)}`, ...reason)).status).to.equal(2)
     const own = await act(sponsor, 'join', ...reason, '--yes')
     expect([own.status, own.error().details.reason]).to.deep.equal([3, 'GovernorInsufficientProposerVotes'])
 

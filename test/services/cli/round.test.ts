@@ -148,6 +148,8 @@ describe('nexus round', () => {
       round,
       other,
     ])
+    const { rows } = (await world.look('list', 'rounds', '--direction', 'asc')).json()
+    expect(rows.map(({ address }: { address: Hex }) => address)).to.deep.equal([round, other])
   })
 
   it('takes ballots that were signed without a chain, once, until they are void', async () => {
@@ -208,7 +210,7 @@ describe('nexus round', () => {
     await world.act(cem, 'round', 'give', round, '0=9 nxUSD', '1=4 nxUSD', '--attestation', uid)
     await give(round, ana, '0=16 nxUSD', '1=1 nxUSD')
     await give(round, ben, '1=25 nxUSD')
-    const reason = await world.refused(sponsor, 'round', 'give', round, '0=1 nxUSD', '--attestation', uid)
+    const reason = await world.refused(governor, 'round', 'give', round, '0=1 nxUSD', '--attestation', uid)
     expect(reason, 'an attestation of somebody else').to.equal('Gate_OtherRecipient')
     expect(await world.refused(stranger, 'round', 'strike', round, cem.address)).to.equal('Rounds_NotRevoked')
     await world.revoke(uid)

@@ -35,7 +35,7 @@ import { describeOfficerRemedy } from '../../../deploy/network/officer-safe.ts'
 import * as sdk from '../../../services/lib/src/index.ts'
 import * as testing from '../../../services/lib/src/testing.ts'
 import { spawnAnvil } from '../../support/anvil.ts'
-import { nexus } from '../../support/nexus.ts'
+import { nexus, openCommandProcess } from '../../support/nexus.ts'
 import { eventually } from '../../support/process.ts'
 
 const people = Array.from({ length: 20 }, (_, addressIndex) =>
@@ -265,6 +265,16 @@ describe('the treasuries of the seats and of a rail (long)', () => {
     ])
   })
 
+  it('name the file of an export once if the disk is full', async () => {
+    const full = openCommandProcess(new URL('../../support/full-disk.ts', import.meta.url))
+    const env = { HOME: folder, NEXUS_RPC: url, NEXUS_MANIFEST: 'manifest.json', NEXUS_EVENT_CACHE: 'off' }
+    const { status, stderr } = await full.run(['nvm', 'treasury', '--csv', 'full.csv'], folder, env).finally(full.close)
+    expect([status, JSON.parse(stderr).message]).to.deep.equal([
+      75,
+      'full.csv cannot be written: the disk is full. Free some space',
+    ])
+  })
+
   it('warn where the timelock pays, or keeps money', async () => {
     expect(await warningsOf([{ contract: 'Asset', function: 'transfer', args: [ana, 5n] }]))
       .to.include('pays from the rail’s timelock, and not from its treasury')
@@ -339,6 +349,15 @@ describe('the treasuries of the seats and of a rail (long)', () => {
     const { effects, untrusted } = await sdk.getRailProposal(client, { manifest, proposalId })
     expect(effects.warnings.map(({ kind }) => kind)).to.deep.equal(['repeats-open'])
     expect(untrusted.rationale).to.equal('Second\n\nThis repeats a payment on purpose.')
+  })
+
+  it('take a long description by the action, as by the function', async () => {
+    const [calls, description] = [transfer(payee('a6'), '1'), 'Wages. '.repeat(1_500)]
+    const args = { calls: JSON.stringify(calls), description }
+    expect((await sdk.prepareWriteAction(client, { manifest, actionName: 'rail.propose', args })).calls).to.have.length(
+      1,
+    )
+    expect((await sdk.prepareProposeToRail(client, { manifest, calls, description })).calls).to.have.length(1)
   })
 
   it('pay no token’s own address, and take no file that another Safe has built', async () => {

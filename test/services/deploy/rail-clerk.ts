@@ -28,10 +28,10 @@ export function history(column: string, usual: number, peaks: readonly number[])
 /** The commands of the clerk and the members, on `rail.json`. */
 export function createClerk(world: Omit<RecordsWorld, 'manifest'>) {
   const file = world.file('rail.json')
-  const tryApply = (who: Account = ana) =>
-    world.nexus(who, 'rail', 'apply', file, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json')
-  async function apply(who?: Account): Promise<{ done: string[]; left: RailPlan }> {
-    const ran = await tryApply(who)
+  const tryApply = (who: Account = ana, ...flags: string[]) =>
+    world.nexus(who, 'rail', 'apply', file, ...flags, ...world.on, '--key-env', 'THE_KEY', '--yes', '--json')
+  async function apply(who?: Account, ...flags: string[]): Promise<{ done: string[]; left: RailPlan }> {
+    const ran = await tryApply(who, ...flags)
     expect(ran.status, ran.stderr).to.equal(0)
     return ran.json()
   }

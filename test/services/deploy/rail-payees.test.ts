@@ -18,6 +18,7 @@ import { openLockedFolder } from '../../../deploy/engine/folder.ts'
 import { copyName, readCopies, readPayeeTable, shareBudget, writeCopy } from '../../../deploy/rail/payees.ts'
 import { planSalesStart } from '../../../deploy/rail/pools.ts'
 import { listChangedTopics } from '../../../services/governance/src/rail/file/changes.ts'
+import { whileUnmeasured } from '../../support/unmeasured.ts'
 import { anchorReport } from '../cli/anchor-report.ts'
 import { DAY, UNIT } from '../cli/rail-world.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
@@ -218,7 +219,13 @@ describe('a rail with two plans, of which one never gets payees (long)', () => {
     await clerk.apply()
     expect(await tasks(ben)).to.include('Its subject: Decide whom a plan pays.')
     await clerk.pass(3)
-    await clerk.apply(manager)
+    await whileUnmeasured(world, async () => {
+      expect((await clerk.tryApply(manager)).json().refused.join()).to.match(
+        /will not measure.*add --allow-unmeasured/s,
+      )
+      expect(await held()).to.deep.equal([300, 0, 0])
+      await clerk.apply(manager, '--allow-unmeasured')
+    })
     expect(await held()).to.deep.equal([300, 100, 0])
     expect(readdirSync(world.file('payees'))).to.have.length(2)
   })

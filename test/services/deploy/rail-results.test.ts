@@ -15,6 +15,7 @@ import { httpTransport } from '@nexus/runtime/http/transport'
 import { expect } from 'chai'
 import { type Address, getAddress, type Hex, keccak256 } from 'viem'
 import { type Meters, openMeters } from '../../../services/practice/src/world/meters.ts'
+import { whileUnmeasured } from '../../support/unmeasured.ts'
 import { anchorReport } from '../cli/anchor-report.ts'
 import { UNIT } from '../cli/rail-world.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
@@ -136,7 +137,11 @@ describe('a rail that pays for solar energy (long)', () => {
   it('pays each owner as the members voted, despite an edited file and a silent week', async () => {
     await world.clock.moveTo(seconds('2027-01-20'))
     await write('0.5 nxUSD per kWh up to 2000 kWh', { clinic: { ...meters['clinic'], payee: ben.address } })
-    const { done, left } = await clerk.apply()
+    const { done, left } = await whileUnmeasured(world, async () => {
+      const { refused } = (await clerk.tryApply()).json()
+      expect(refused.join()).to.match(/cannot commit 468 nxUSD.*will not measure.*add --allow-unmeasured/s)
+      return clerk.apply(ana, '--allow-unmeasured')
+    })
     expect(done).to.include('commit 468 nxUSD of feed-in to its payees')
     expect(left.changes).to.deep.equal([])
     await roofs.silence(seconds('2027-02-10'), 'clinic', '7')

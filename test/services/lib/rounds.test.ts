@@ -91,6 +91,39 @@ describe('the SDK for funding rounds and distributions', () => {
     expect(await refusalOf({ payoutUntil: 9_000 })).to.include(`payoutUntil is ${inDays(9_000)}`)
   })
 
+  it('opens no round with a wrong gate or asset, and deploys no teller for an opening that must fail', async () => {
+    const { manifest } = world
+    const now = await world.clock.nowSeconds()
+    const written = JSON.parse(await readFile(world.file('terms.json'), 'utf8'))
+    const days = { applyUntil: 1, contributeFrom: 2, contributeUntil: 3, reviewUntil: 9, payoutUntil: 200 }
+    const times = Object.fromEntries(Object.entries(days).map(([name, n]) => [name, formatUtcSeconds(now + n * DAY)]))
+    const { gate } = written
+    const args = { ...times, name: 'Wells', asset: world.asset, cap: 100, milestones: 1, reviewer: ana.address, gate }
+    const byAction = (account: Account, changes: object) =>
+      prepareWriteAction(as(account), { manifest, actionName: 'round.open', args: { ...args, ...changes } })
+    expect((await byAction(governor, {})).calls).to.have.length(1)
+    expect(await codeOf(byAction(governor, { asset: gate }))).to.equal('would-revert')
+    const cocm = { ...written, ...times, variant: 'cocm', teller: ana.address, guard: ben.address }
+    const countSent = () =>
+      Promise.all([governor, ana].map(({ address }) => world.rpc.client.getTransactionCount({ address })))
+    const before = await countSent()
+    for (const [account, changes, code] of [
+      [governor, { gate: world.asset }, 'bad-terms'],
+      [governor, { contributeFrom: times['reviewUntil'] }, 'bad-terms'],
+      [ana, {}, 'no-power'],
+    ] as const) {
+      const terms = { ...cocm, ...changes }
+      await writeFile(world.file('wrong.json'), JSON.stringify(terms))
+      const typed = ['round', 'open', world.file('wrong.json'), ...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+      expect([
+        await codeOf(byAction(account, changes)),
+        await codeOf(openRound(as(account), { manifest, terms })),
+        (await world.nexus(account, ...typed)).error().code,
+      ]).to.deep.equal([code, code, code])
+    }
+    expect(await countSent()).to.deep.equal(before)
+  })
+
   it('refuses an amount that can mean two sums, as the command does', async () => {
     const fund = (amount: string | bigint) =>
       prepareWriteAction(as(governor), { manifest: world.manifest, actionName: 'round.fund', args: { round, amount } })
@@ -198,6 +231,8 @@ describe('the SDK for funding rounds and distributions', () => {
     expect(await refusal(ana, { projectId: 0, assets: 2n ** 112n })).to.equal('bad-gift')
     expect(await refusal(ana, { ...gift(0, 1n), token: 1 })).to.equal('no-such-token')
     expect(await refusal(ana, gift(0, 1_000_000n))).to.equal('too-little')
+    const typed = ['round', 'give', round, '0=1000000 nxUSD', ...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+    expect((await world.nexus(ana, ...typed)).error().code).to.equal('too-little')
     expect(await refusal(ana, gift(7, 1n))).to.equal('would-revert')
     expect(await codeOf(getRound(world.rpc.client, { ...inRound(), round: ana.address }))).to.equal('no-such-round')
   })

@@ -1,12 +1,11 @@
 import { writeFile } from 'node:fs/promises'
 import { hashReason } from '@nexus/actions/reasons'
 import { namePayments } from '@nexus/actions/twins'
-import { encodeCall } from '@nexus/governance/call'
 import { readCallsFile } from '@nexus/governance/calls-file'
-import { eventsAndErrorsAbi, type Rail } from '@nexus/governance/contracts'
+import type { Rail } from '@nexus/governance/contracts'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
 import { planMembers } from '@nexus/governance/rail/actions/members'
-import { type ProposalPlan, planAdmission } from '@nexus/governance/rail/calls'
+import type { ProposalPlan } from '@nexus/governance/rail/calls'
 import { nameConsenter } from '@nexus/governance/rail/consenter'
 import { parseEffects } from '@nexus/governance/rail/effects'
 import { proposalDocument } from '@nexus/governance/rail/proposal'
@@ -14,8 +13,6 @@ import { railNumberIn, resolveMember } from '@nexus/governance/rail/rail-file'
 import { railTreasury } from '@nexus/governance/treasury/rail'
 import { inputError } from '@nexus/kit/errors'
 import { type ProposeToRailParameters, prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
-import type { Address } from 'viem'
-import { toAccount } from 'viem/accounts'
 import { changeRows, warningRows } from '../nvm/rows.ts'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
@@ -30,7 +27,7 @@ import { parseAddress, parseAepId } from '../shared/suite.ts'
 import { transact, writeOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
 import { exportOptions, isExport } from '../shared/unsigned.ts'
-import { type Deps, type Plan, simulate } from '../shared/write.ts'
+import type { Deps, Plan } from '../shared/write.ts'
 import { byAnyone, byMember, CALLS, hinted, railIn, railOptions, textOf } from './options.ts'
 import { checkReplaced } from './replaced.ts'
 import { contentRows, rawCalls } from './text.ts'
@@ -144,25 +141,25 @@ export const join = action({
   },
 })
 
-const memberIn = async (network: Deps['network'], text: string): Promise<Address> =>
-  parseAddress(await hinted(() => resolveMember(network, text)))
+/** @param member an address, or the number of a rail */
+async function draftAdmission(network: Deps['network'], member: string, input: JoinOptions) {
+  const rail = await railIn(network, input.rail)
+  const account = parseAddress(await hinted(() => resolveMember(network, member)))
+  const admission = { kind: 'admit', accounts: [account] } as const
+  const calls = await withChainErrors(() => planMembers(network, rail, admission, hashReason(input.reason)))
+  return { rail, calls, description: `Admit ${account}: ${input.reason}` }
+}
 
 async function planJoin(deps: Deps, input: JoinOptions): Promise<Plan> {
-  const rail = await railIn(deps.network, input.rail)
-  const account = await memberIn(deps.network, input.account ?? deps.account.address)
-  const admission = { kind: 'admit', accounts: [account] } as const
-  const calls = await withChainErrors(() => planMembers(deps.network, rail, admission, hashReason(input.reason)))
-  const { description } = planAdmission(rail, account, input.reason)
-  return planAndSave(deps, rail, { calls, description }, input.out)
+  const { rail, ...draft } = await draftAdmission(deps.network, input.account ?? deps.account.address, input)
+  return planAndSave(deps, rail, draft, input.out)
 }
 
 async function printAdmission(account: string, input: JoinOptions): Promise<void> {
   const { out } = input
   const network = await openNetwork(input)
-  const rail = await railIn(network, input.rail)
-  const { call, description } = planAdmission(rail, await memberIn(network, account), input.reason)
-  await simulate({ network, account: toAccount(rail.timelock), abi: eventsAndErrorsAbi }, call)
-  const decoded = await decodeCalls(asRailReads(network.manifest, rail), [encodeCall(call)])
+  const { rail, calls: admission, description } = await draftAdmission(network, account, input)
+  const decoded = await decodeCalls(asRailReads(network.manifest, rail), admission)
   const calls = rawCalls(decoded)
   if (out) await writeFile(out, `${JSON.stringify(calls, null, 2)}\n`)
   emit(input.json === true, { calls, description, rail: rail.id, decoded: decoded[0] }, () =>

@@ -8,6 +8,7 @@ import { refundGift, warnOfOwed, withdrawGift, withdrawingGifts } from '@nexus/f
 import type { Change } from '@nexus/funding/chain/changes'
 import { roundCall } from '@nexus/funding/chain/contribution'
 import type { GiftWish } from '@nexus/funding/chain/gift'
+import { requireBalances } from '@nexus/funding/chain/payment'
 import { planRelay, type SignedBallot, signBallot, signNextBallot } from '@nexus/funding/chain/signed-ballot'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
@@ -113,8 +114,8 @@ export const give = transaction({
     // An owner who joins a Safe's transaction confirms what the first owner has chosen.
     if (direct) return planDirectDonations(deps, known, { gifts, mayRepeat: again === true || safeTx !== undefined })
     const { network, account } = deps
-    const planned = await planChecked(() =>
-      prepareContribute(network.client, {
+    const planned = await planChecked(async () => {
+      const contribution = await prepareContribute(network.client, {
         manifest: network.manifest,
         account: isKeyless(account) ? account.address : account, // without a key there is no permit
         round: known.address,
@@ -122,8 +123,10 @@ export const give = transaction({
         attestation,
         toOldWallet,
         simulate: false, // `transact` does
-      }),
-    ).catch(offerDirect)
+      })
+      await requireBalances(network, known, account.address, contribution.changes)
+      return contribution
+    }).catch(offerDirect)
     return showDonations(deps, known, { title: 'Donate', gifts }, planned)
   },
 })

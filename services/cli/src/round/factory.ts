@@ -1,7 +1,13 @@
 import { planApprovalOf } from '@nexus/actions/action'
 import { amountText, assetAt, parseAmount } from '@nexus/actions/asset'
 import { sendPlan, simulateCall } from '@nexus/actions/send-calls'
-import { cancelRound, endHold as endHoldAction, holdPayouts, prepareOpening } from '@nexus/funding/actions/powers'
+import {
+  cancelRound,
+  endHold as endHoldAction,
+  holdPayouts,
+  prepareOpening,
+  requireOpenable,
+} from '@nexus/funding/actions/powers'
 import { createFundingCalls, createVacancyCheck } from '@nexus/funding/chain/first-funding'
 import { findRoundWithTerms } from '@nexus/funding/chain/same-terms'
 import { type RoundTerms, tokensOf } from '@nexus/funding/chain/terms'
@@ -16,7 +22,7 @@ import type { NamedPlan } from '../shared/named-calls.ts'
 import { listed } from '../shared/output.ts'
 import { sentText, type TransactOptions } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
-import { isExport } from '../shared/unsigned.ts'
+import { isExport, isKeyless } from '../shared/unsigned.ts'
 import type { Deps, SentCall } from '../shared/write.ts'
 import { contextOf } from './chain.ts'
 import { decisionOptions, roundCommand } from './declared.ts'
@@ -45,6 +51,7 @@ export const open = transaction({
     const tokens = await Promise.all(tokensOf(terms).map(token => assetAt(network, token)))
     if (input.safe || input.asCalls || isExport(input)) await requireResults(network, terms)
     const missing = await findMissingResults(network, terms)
+    if (missing && !isKeyless(deps.account)) await requireOpenable(contextOf(deps), terms)
     const plan: NamedPlan = {
       ...(missing && { before: () => ensureResults(deps, missing), skipsSimulation: true }),
       title: 'Open a round',

@@ -1,6 +1,7 @@
 /** What needs a role of the AccessManager: opening and cancelling a round, and holding a project's payouts. */
 
 import { type ActionContext, defineAction } from '@nexus/actions/action'
+import { assetAt } from '@nexus/actions/asset'
 import { addressField, numberField, optionalField, textField, timeField } from '@nexus/actions/fields'
 import { refusal } from '@nexus/actions/message'
 import { MAX_POSTED_PROJECTS } from '@nexus/actions/posting'
@@ -12,6 +13,7 @@ import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { FORFEITS_TO_FUNDERS } from '@nexus/chain/states'
 import { DAY } from '@nexus/kit/time'
 import { type Address, getAbiItem, toFunctionSelector, zeroAddress } from 'viem'
+import { requireGateKind } from '../chain/gate-kind.ts'
 import { equalMilestones, MAX_MILESTONES } from '../chain/milestones.ts'
 import { roundsOn } from '../chain/network.ts'
 import { type RoundTerms, variantNames } from '../chain/terms.ts'
@@ -94,6 +96,15 @@ export async function chooseMatch(
   return terms
 }
 
+type RoundTimes = Pick<RoundTerms, 'applyUntil' | 'contributeFrom' | 'contributeUntil' | 'reviewUntil' | 'payoutUntil'>
+
+/** Stands in for the simulation of an opening that must wait for another contract. @throws Refusal `bad-terms`, `no-power` */
+export async function requireOpenable({ chain, account }: ActionContext, times: RoundTimes): Promise<void> {
+  const now = Number((await withChainErrors(() => chain.client.getBlock())).timestamp)
+  if (!areTimesInOrder(times, now)) throw refusal('bad-terms', say('badDates'))
+  if (!(await hasRoundPower(chain, account, 'openRound'))) throw refusal('no-power', say('noPower'), { account })
+}
+
 /** It is not simulated, because a call before it may create its gate, or the contract of its teller. */
 export const openRound = defineAction({
   name: 'round.open',
@@ -120,10 +131,9 @@ export const openRound = defineAction({
     windowDays: optionalField(numberField(say('windowDays'), 1, MAX_POSTING_DAYS)),
   },
   async plan(context, { name, cap, milestones, cocmPercent, teller, guard, postDays, windowDays, ...terms }) {
-    const { chain, account } = context
-    const now = Number((await chain.client.getBlock()).timestamp)
-    if (!areTimesInOrder(terms, now)) throw refusal('bad-terms', say('badDates'))
-    if (!(await hasRoundPower(chain, account, 'openRound'))) throw refusal('no-power', say('noPower'), { account })
+    const { chain } = context
+    await requireOpenable(context, terms)
+    await Promise.all([requireGateKind(chain, terms.gate), assetAt(chain, terms.asset)])
     return prepareOpening(context, {
       ...terms,
       ...(await chooseMatch(chain, terms, { cocmPercent, teller, guard, postDays, windowDays })),
@@ -135,10 +145,7 @@ export const openRound = defineAction({
   },
 })
 
-export const areTimesInOrder = (
-  times: Pick<RoundTerms, 'applyUntil' | 'contributeFrom' | 'contributeUntil' | 'reviewUntil' | 'payoutUntil'>,
-  now: number,
-): boolean =>
+export const areTimesInOrder = (times: RoundTimes, now: number): boolean =>
   now < times.applyUntil &&
   times.applyUntil <= times.contributeFrom &&
   times.contributeFrom < times.contributeUntil &&

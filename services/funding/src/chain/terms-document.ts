@@ -1,15 +1,14 @@
 import { findAsset } from '@nexus/actions/asset'
 import { MAX_POSTING_DAYS } from '@nexus/actions/posting-times'
 import { type Readable, withChainErrors } from '@nexus/actions/reading'
-import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { explainFailure, revertDataOf } from '@nexus/runtime/rpc/failures'
-import { type Address, getAddress, isAddress, zeroAddress, zeroHash } from 'viem'
+import { getAddress, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
 import { checkPosting, createCocmTerms } from '../cocm/terms.ts'
+import { requireGateKind } from './gate-kind.ts'
 import { defaultGate, roundsOn } from './network.ts'
 import { canRefundFunders, offeredVariants, type RoundTerms, variantNames } from './terms.ts'
 
@@ -66,7 +65,7 @@ function chooseVariant(file: string, name: string) {
 /** Adds the file's name to a refusal of its terms. */
 function inFile(file: string, error: unknown): unknown {
   if (!(error instanceof NexusError) || error.code !== 'bad-terms') return error
-  return inputError('bad-terms', `${file}: ${error.message}`, { file })
+  return inputError('bad-terms', `${file}: ${error.message}`, { ...error.details, file })
 }
 
 /** @throws NexusError `bad-terms` */
@@ -159,22 +158,6 @@ export interface RoundTermsDocument extends Omit<z.input<typeof schema>, 'versio
   forfeits?: string | undefined
 }
 
-/** The factory takes any contract as a gate. One that lacks a gate's function reverts without data, or returns nothing. */
-async function isOtherContract({ client }: Readable, address: Address): Promise<boolean> {
-  // An earlier call of the same decision may create the gate.
-  if (!(await withChainErrors(() => client.getCode({ address })))) return false
-  try {
-    await client.readContract({ address, abi: attestationGateAbi, functionName: 'isRevoked', args: [zeroHash] })
-    return false
-  } catch (error) {
-    const data = revertDataOf(error)
-    if (data !== undefined) return data === '0x'
-    const failure = explainFailure(error)
-    if (failure instanceof NexusError && failure.code === 'no-contract') return true
-    throw failure
-  }
-}
-
 /** Checks the terms against the network too, and looks up their asset. @throws NexusError as `parseRoundTerms`, and `no-such-asset` */
 export async function resolveRoundTerms(network: Readable, file: string, json: unknown): Promise<RoundTerms> {
   const terms = parseRoundTerms(file, json, network.manifest)
@@ -188,11 +171,8 @@ export async function resolveRoundTerms(network: Readable, file: string, json: u
     await checkPosting(network, terms.posting).catch(error => {
       throw inFile(file, error)
     })
-  if (await isOtherContract(network, terms.gate))
-    throw inputError(
-      'bad-terms',
-      `${file}: the gate ${terms.gate} is another kind of contract, so nobody could donate: give the address that \`nexus round gate\` printed`,
-      { file, gate: terms.gate },
-    )
+  await requireGateKind(network, terms.gate).catch(error => {
+    throw inFile(file, error)
+  })
   return { ...terms, asset: (await findAsset(network, terms.asset)).address }
 }

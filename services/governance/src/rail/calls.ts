@@ -2,10 +2,9 @@
 
 import type { PlannedCall } from '@nexus/actions/planned-call'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
+import { type Address, type Hex, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
 import { type GovernedNetwork, railsOf } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
@@ -154,19 +153,3 @@ export function planObjection({ proposalId, rail, replacement, operationId }: Ra
     guardian: replacement.guardian,
   }
 }
-
-/** Builds the call by which a rail's timelock admits a member, and the description of its proposal. */
-export const planAdmission = (
-  { membership }: Rail,
-  account: Address,
-  reason: string,
-): { call: PlannedCall; description: string } => ({
-  call: {
-    label: 'admit',
-    address: membership,
-    abi: railMembershipAbi,
-    functionName: 'admit',
-    args: [account, keccak256(stringToHex(reason))],
-  },
-  description: `Admit ${account}: ${reason}`,
-})

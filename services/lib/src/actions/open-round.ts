@@ -1,5 +1,5 @@
 import type { SentCall } from '@nexus/actions/send-calls'
-import { prepareOpening } from '@nexus/funding/actions/powers'
+import { prepareOpening, requireOpenable } from '@nexus/funding/actions/powers'
 import { type RoundTermsDocument, resolveRoundTerms } from '@nexus/funding/chain/terms-document'
 import { deployResults, findMissingResults, requireResults } from '@nexus/funding/cocm/deploy'
 import type { Address, Client } from 'viem'
@@ -21,6 +21,7 @@ export type OpenRoundErrorCode =
   | SendErrorCode
   | 'no-funding'
   | 'bad-terms'
+  | 'no-power'
   | 'no-such-asset'
   | 'no-posted-results'
   | 'no-teller-contract'
@@ -52,8 +53,12 @@ export async function openRound(client: Client, parameters: OpenRoundParameters)
     const sender = await connectSender(client, parameters)
     const terms = await resolveRoundTerms(sender.network, 'terms', parameters.terms)
     const missing = await findMissingResults(sender.network, terms)
-    if (missing) await deployResults(sender, missing)
-    return prepareOpening({ chain: sender.network, account: sender.account.address }, terms)
+    const context = { chain: sender.network, account: sender.account.address }
+    if (missing) {
+      await requireOpenable(context, terms)
+      await deployResults(sender, missing)
+    }
+    return prepareOpening(context, terms)
   })
   return { round: findEventArgs<{ round: Address }>(transactions, 'RoundOpened').round, transactions }
 }

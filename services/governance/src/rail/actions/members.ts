@@ -3,7 +3,15 @@
 import { refusal } from '@nexus/actions/message'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, toFunctionSelector } from 'viem'
+import {
+  type Address,
+  encodeFunctionData,
+  getAddress,
+  type Hex,
+  isAddressEqual,
+  toFunctionSelector,
+  zeroAddress,
+} from 'viem'
 import type { Call } from '../../call.ts'
 import type { GovernedNetwork, Rail } from '../../contracts.ts'
 import { say } from '../messages.ts'
@@ -18,6 +26,7 @@ export async function planMembers(
 ): Promise<Call[]> {
   const accounts = [...new Set(given.map(account => getAddress(account)))]
   if (accounts.length === 0) throw inputError('usage', 'name at least one account')
+  if (accounts.includes(zeroAddress)) throw inputError('usage', 'the zero address is nobody: name the account itself')
   const membership = { address: rail.membership, abi: railMembershipAbi } as const
   const [count, ...isMember] = await Promise.all([
     client.readContract({ ...membership, functionName: 'memberCount' }),

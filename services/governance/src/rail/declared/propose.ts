@@ -49,7 +49,10 @@ const discussionField: ActionField<string> = {
   },
 }
 
-const textFields = { description: reasonField(say('description')), discussion: optionalField(discussionField) }
+/** A proposal carries its own text, so the limit of a published reason binds only the form. */
+const descriptionField: ActionField<string> = { ...reasonField(say('description')), parse: text => text }
+
+const textFields = { description: descriptionField, discussion: optionalField(discussionField) }
 
 async function planWith(
   context: ActionContext,
