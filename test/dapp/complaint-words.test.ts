@@ -1,7 +1,11 @@
 import { findAward } from '@nexus/governance/grievance/ruling'
 import { expect } from 'chai'
 import { concat, keccak256, stringToHex } from 'viem'
+import { compileMessage } from '../../dapp/messages.ts'
 import { findWordsIn } from '../../dapp/src/complaint/kept-words.ts'
+import { standing } from '../../dapp/src/complaint/standing.ts'
+import { formatMessage } from '../../dapp/src/words/format-message.ts'
+import { readMessages } from './support/messages.ts'
 
 describe('the words that an arbiter was sent', () => {
   const words = { text: 'Nothing was paid.\n', salt: keccak256('0x01') }
@@ -40,5 +44,33 @@ describe("the award that a complaint's page names", () => {
     const timeline = [{ event: 'CaseSettled', args: { assets: 250n } }, closed(0, 0n, 0n)]
     const settled = findAward({ claimedAssets: 800n, timeline })
     expect(settled).to.deep.equal({ ruling: null, awardedAssets: 250n })
+  })
+})
+
+describe('the first lines of a closed complaint', () => {
+  const USD = 10n ** 6n
+  const texts = readMessages('complaint/words', 'en')
+  const say = (key, values) => formatMessage('en', compileMessage(key, texts[key]), values)
+  function readLead(outcome: string, money: object): string {
+    const complaint = {
+      view: { state: 'closed', outcome },
+      asset: { symbol: 'nxUSD', decimals: 6 },
+      awardedAssets: 0n,
+      money: { sentAssets: 0n, readyAssets: 0n, lapsedAssets: 0n, ...money },
+    }
+    return standing({ say, locale: 'en' }, complaint).lead.replace(/\s/g, ' ')
+  }
+
+  it('tell what was sent of an award from what has lapsed', () => {
+    expect(readLead('upheld', { sentAssets: 500n * USD, lapsedAssets: 100n * USD })).to.equal(
+      'This is final. 500 nxUSD was sent to the person who complained. 100 nxUSD has lapsed, because nobody collected it in time.',
+    )
+  })
+
+  it('name each deposit that is lost', () => {
+    const [deposit, appeal] = [10n, 100n].map(whole => ({ assets: whole * USD, state: 'lost' }))
+    expect(readLead('dismissed', { deposit, appeal })).to.equal(
+      'This is final. The deposit of 10 nxUSD is lost. The appeal’s deposit of 100 nxUSD is lost.',
+    )
   })
 })

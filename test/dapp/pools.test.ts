@@ -87,6 +87,10 @@ describe('the pages of pools and their covers', () => {
       pool.window.to + 3 * DAY,
     )
     await says('does not know who opened this one')
+    await page.evaluate(`document.documentElement.style.fontSize = '200%'`)
+    const dockLines = await page.locator('.dock strong').evaluate(title => title.getClientRects().length)
+    expect(dockLines, 'lines of the two words in the bottom bar').to.be.within(1, 2)
+    await page.evaluate(`document.documentElement.style.fontSize = ''`)
     await page.getByLabel('Amount').fill('50,000.50')
     await says('You will put in 50,000.50 nxUSD')
     await press('Continue with Test Wallet')
@@ -180,6 +184,7 @@ describe('the pages of pools and their covers', () => {
     await page.locator(`a[href="#/payout/${settled}"]`).waitFor()
     await press('Show it with Test Wallet')
     await says('2,000 nxUSD is ready')
+    await says('You were insured for 2,000 nxUSD.')
     const before = await place.balanceOf(farmer.address)
     await press('Continue with Test Wallet')
     await says('2,000 nxUSD arrived in your account.')

@@ -185,6 +185,8 @@ describe('the pages on which a rail is run (long)', () => {
     await says('This was decided and carried out.')
     await press('Close')
     expect(await world.balance(builder.address)).to.equal(250_505_000n)
+    await says(/^It took effect on .*\d{4}/)
+    await says('What it changed')
 
     const translations = {
       fr: 'Payer 250,505 nxUSD sur le budget à Dyke Builders.',
@@ -362,13 +364,15 @@ describe('the pages on which a rail is run (long)', () => {
     await world.act(ana, 'round', 'push', round)
     await open(`/round/${round}/0`)
     await page.locator('.timeline', { hasText: 'The wards agreed' }).waitFor()
-    await page.getByRole('link', { name: 'Stop the rest of its share' }).click()
+    // Nobody gave, so the project has no match, and its page leads to neither form.
+    await page.locator('#milestones').waitFor()
+    expect(await page.locator('#milestones').getByRole('link').count()).to.equal(0)
+    await open(`/round/${round}/propose/forfeit?round=${round}&project=0`)
     await preview()
     await says(/Give the unreleased match of project .“A dyke”. \(#0\)/)
     await confirm()
     await says('It is proposed')
-    await open(`/round/${round}/0`)
-    await page.getByRole('link', { name: 'Release the next milestone' }).click()
+    await open(`/proposal/1/new/release?round=${round}&project=0&milestone=2&verb=release`)
     await preview()
     await says(/Release the next milestone of project .“A dyke”. \(#0\)/)
     await page.getByText('Technical records').click()

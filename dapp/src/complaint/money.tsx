@@ -11,7 +11,9 @@ export function Money({ complaint, changed }: { complaint: Complaint; changed: (
   const plan = usePlanner()
   const { payments, money, asset, view } = complaint
   if (!payments || !money) return null
-  const isDepositReady = money.deposit?.state === 'ready' && view.filer === view.complainant
+  const isDepositReady =
+    (money.deposit?.state === 'ready' && view.filer === view.complainant) ||
+    (money.appeal?.state === 'ready' && money.appeal.appellant === view.complainant)
   if (money.readyAssets === 0n && !isDepositReady) return null
   const amount = formats.amount(locale, payments.bondAssets + payments.commonsAssets, asset)
   return (

@@ -16,7 +16,7 @@ export function rulingText({ say, locale }: ComplaintWords, { ruling, awardedAss
 /** What a closed complaint has paid, and what is still due until when. Nothing is said to be sent before it was. */
 function listMoneyTexts({ say, locale }: ComplaintWords, { money, asset }: Complaint): string[] {
   if (!money) return []
-  const { sentAssets, readyAssets, lapsedAssets, unpaid, deposit } = money
+  const { sentAssets, readyAssets, lapsedAssets, unpaid, deposit, appeal } = money
   const of = (assets: bigint) => ({ amount: formats.amount(locale, assets, asset) })
   const texts = [
     sentAssets > 0n && say('money.sent', of(sentAssets)),
@@ -28,6 +28,7 @@ function listMoneyTexts({ say, locale }: ComplaintWords, { money, asset }: Compl
       }),
     lapsedAssets > 0n && say('money.lapsed', of(lapsedAssets)),
     deposit && say(`deposit.${deposit.state}`, of(deposit.assets)),
+    appeal && say(`appeal-deposit.${appeal.state}`, of(appeal.assets)),
   ]
   return texts.flatMap(text => text || [])
 }

@@ -13,6 +13,7 @@ import { Row, Rows } from '../ui/row.tsx'
 import { TimeLeft } from '../ui/time-left.tsx'
 import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
+import { faultKey } from './fault.ts'
 import type { Report, ReportProps } from './report.ts'
 import { useEvidenceWords } from './words.ts'
 
@@ -25,7 +26,7 @@ const RulerButtons = lazy(async () => ({ default: (await import('./ruler-buttons
 function useStandingText(report: Report): string {
   const { say, locale } = useEvidenceWords()
   const render = useSay()
-  const { standing, view, stakes, isAtFault, slashed, needsCommittee } = report
+  const { standing, view, stakes, isAtFault, needsCommittee } = report
   const { hearing } = view
   const isRunning = hearing?.state === 'drawing' || hearing?.state === 'sitting'
   const finding = hearing?.finding
@@ -37,8 +38,7 @@ function useStandingText(report: Report): string {
     finding && say(`finding.${finding.state}`, { time: formats.moment(locale, finding.executableAt) }),
     hearing?.holdWarning && render(disputeSay('holdUsed')),
     standing.hasTimedOut && say('ruling.timed-out'),
-    isAtFault &&
-      say(slashed.length > 0 ? 'ruling.slashed' : report.canBeAccused ? 'ruling.at-fault' : 'ruling.no-bond'),
+    isAtFault && say(faultKey(report)),
     standing.isOpen && view.decidedBy === 'panel' && report.lacksArbiters && say('ruling.no-arbiters'),
     !isAtFault && report.isSuspect && report.isLiable && !finding && say('ruling.suspect'),
     needsCommittee && say('ruling.closed'),

@@ -4,8 +4,7 @@ import { endBudget, fundBudget } from '@nexus/staking/fees/actions'
 import { listBudgets } from '@nexus/staking/fees/budgets'
 import { readBondLedger } from '@nexus/staking/operator-bonds/ledger'
 import { claimLoss } from '@nexus/staking/operator-bonds/slashing-actions'
-import { isPartyOf, readSlashingReport } from '@nexus/staking/operator-bonds/slashing-report'
-import { listSlashedVersions } from '@nexus/staking/operator-bonds/slashings'
+import { isPartyOf, listSlashingReports } from '@nexus/staking/operator-bonds/slashing-report'
 import { Coins } from 'lucide'
 import type { Address } from 'viem'
 import { ActionButton } from '../actions/action-form.tsx'
@@ -22,8 +21,7 @@ import { useStakingWords } from './words.ts'
 
 async function readSlashings(suite: Suite) {
   const [ledger, block] = await Promise.all([readBondLedger(suite), suite.client.getBlock()])
-  const reports = listSlashedVersions(suite, ledger).map(version => readSlashingReport(suite, ledger, version))
-  return { slashings: await Promise.all(reports), now: Number(block.timestamp) }
+  return { slashings: await listSlashingReports(suite, ledger), now: Number(block.timestamp) }
 }
 
 interface SlashingsProps {

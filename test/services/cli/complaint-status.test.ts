@@ -212,6 +212,10 @@ describe('what `nexus grievance` says of deadlines and money (long)', () => {
       .and.to.include('Only 2 of 5 arbiters were free')
     expect(await show('3')).to.include({ outcome: 'unheard', ruling: null })
     expect(await awarded(), 'what the page may say was sent').to.equal(0n)
+    expect(await readLead('3')).to.match(/Whoever appealed can collect the appeal’s deposit of 100 nxUSD.$/)
+    await does('collect', household.address)
+    expect(await readLead('3')).to.match(/The appeal’s deposit of 100 nxUSD was returned.$/)
+    expect(await next('3')).to.include("The appeal's bond of 100 nxUSD was returned.")
   })
 
   it('promises no ruling where too few arbiters are listed', async () => {

@@ -4,12 +4,15 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { writeManifest } from '@nexus/chain/manifest'
 import { listCommitteeHolds } from '@nexus/governance/disputes/committee-holds'
+import { readDisputeReport } from '@nexus/governance/disputes/report'
 import { prepareWriteAction } from '@nexus/lib/actions/write-action'
 import { sendPrepared } from '@nexus/lib/write'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { type Hex, keccak256, stringToHex } from 'viem'
+import { faultKey } from '../../../dapp/src/evidence/fault.ts'
+import { readMessages } from '../../dapp/support/messages.ts'
 import { JANUARY, samplePack } from '../evidence/aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
@@ -127,14 +130,15 @@ describe('a dispute by command (long)', () => {
     expect(await failing(household, 'open', late, ...WHY)).to.deep.equal([2, 'not-disputable'])
   })
 
-  it('can be made up for by a hearing, for a fee and a bond', async () => {
+  it('is not made up for by a hearing, and costs no fee, on a network without arbiters', async () => {
     const late = keccak256(stringToHex('late'))
     const before = await balanceOf(sponsor)
     await w.rpc.send(sponsor, { ...token, functionName: 'mint', args: [sponsor.address, 500_000_000n] })
-    await w.act(sponsor, 'dispute', 'hear', late)
-    expect(await balanceOf(sponsor)).to.equal(before)
-    const { state, hearing } = (await w.look('dispute', 'show', late)).json()
-    expect([state, hearing.state]).to.deep.equal(['final', 'drawing'])
+    const refused = await w.nexus(sponsor, 'dispute', 'hear', late, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')
+    expect(refused.error().message).to.include('a panel needs 5 arbiters, and 0 can be drawn')
+    expect(await balanceOf(sponsor)).to.equal(before + 500_000_000n)
+    const { state, hearing, hearable } = (await w.look('dispute', 'show', late)).json()
+    expect([state, hearing, hearable]).to.deep.equal(['final', null, undefined])
   })
 
   it('gains time by an operator’s hold on its committee, until the institutions dismiss it', async () => {
@@ -206,8 +210,15 @@ describe('a dispute by command (long)', () => {
     expect([state, bondOutcome.kind]).to.deep.equal(['upheld', 'kept'])
     expect(await failing(sponsor, 'settle', fourth)).to.deep.equal([75, 'bond-kept'])
     await w.act(governor, 'dispute', 'rule', fourth, '--fault', ...WHY)
+    async function readFaultText(): Promise<string> {
+      const found = await readDisputeReport({ client: w.rpc.client, manifest: w.manifest }, fourth)
+      return readMessages('evidence/words', 'en')[faultKey(found)]
+    }
+    expect(await readFaultText()).to.include('A keeper takes their bonds')
     const before = await balanceOf(household)
     expect((await w.act(sponsor, 'dispute', 'settle', fourth)).json().effects).to.include({ isReturned: true })
     expect((await balanceOf(household)) - before).to.equal(BOND)
+    await w.clock.moveBy(800 * DAY)
+    expect(await readFaultText(), 'once they are free').to.include('no bond is left to take')
   })
 })

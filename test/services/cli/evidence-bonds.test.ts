@@ -308,6 +308,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
     const readShares = async () => {
       const { slashed } = (await w.look('dispute', 'show', pack.aepId)).json()
       expect([slashed.lostAssets, slashed.losses.length]).to.deep.equal([`${5n * BOND}`, 5])
+      expect((await w.look('operator', 'list')).json().slashings).to.deep.equal([slashed])
       return slashed.shares.map(({ kind, account, assets, isPaid }) => [kind, account, BigInt(assets), isPaid])
     }
     const before = await readShares()
@@ -332,6 +333,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds (l
     expect(before).to.deep.equal([...paid, ['commons', null, commons, false]])
     expect(await readShares()).to.deep.equal([...paid, ['commons', null, commons, true]])
     expect(await w.read('dispute', 'show', pack.aepId)).to.match(/500 nxUSD paid to covers and pools/)
+    expect(await w.read('operator', 'list')).to.include(`paid to the accuser ${household.address}`)
   })
 
   it('and honest operators leave with their bonds once the next committee is over or can be closed', async () => {

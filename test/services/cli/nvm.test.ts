@@ -249,14 +249,23 @@ describe('nexus nvm', () => {
     }
     const execute = (decision: Hex) => done(act(keeper, 'execute', '--decision', decision, '--yes'))
 
+    it('lets the owner of the seat that opens a pause vote yes once more', async () => {
+      expect((await decide([1], 'A roll counts twice', '--facilities')).class).to.equal('emergency')
+    })
+
     it('pauses by two seats, is extended and ends sales by ratifications, and tells buyers why', async () => {
       expect((await refusal(act(holder(1), 'brake', '--reason', 'no seat', '--yes'))).message).to.include('add --seat')
       const early = await refusal(act(holder(1), 'brake', '--seat', '1', '--extend', '1', '--reason', 'early', '--yes'))
       expect(early.code).to.equal('not-paused')
-      const pause = await decide([1, 2], 'A refund counts twice')
+      const first = (reason: string) =>
+        act(keeper, 'brake', '--seat', `${P256_SEAT}`, '--pem', file('seat.pem'), '--reason', reason, '--yes')
+      const { effects: pause } = await done(first('A refund counts twice'))
       expect([pause.class, await shown()]).to.deep.equal(['emergency', undefined])
-      await execute(pause.decisionId)
-      const until = Number((await world.rpc.client.getBlock()).timestamp) + 72 * HOUR
+      expect((await refusal(first('Once more'))).code).to.equal('already-voted')
+      const joined = await done(act(holder(2), 'brake', '--seat', '2', '--pause', '5', '--reason', 'Me too', '--yes'))
+      expect(joined.effects).to.include({ decisionId: pause.decisionId, seconds: 72 * HOUR, executes: true })
+      const { blockNumber } = await world.rpc.client.getTransactionReceipt({ hash: joined.transactions[1].tx })
+      const until = Number((await world.rpc.client.getBlock({ blockNumber })).timestamp) + 72 * HOUR
       const { decisionId } = pause
       expect(await shown()).to.include({ scope: 'pools', until, decisionId, untrustedReason: 'A refund counts twice' })
 

@@ -41,7 +41,9 @@ const UNDECLARED: Record<string, string[]> = {
     ...under('rail', 'propose', 'spend', 'budget', 'fee', 'represent', 'enable', 'disable', 'endorse', 'subsidise'),
     ...under('rail', 'fund-plan', 'facility', 'open-round', 'fund-round', 'review', 'release', 'join'),
   ],
-  'It opens a decision through `nvm.open`, or makes the same calls as the admin.': ['nvm brake'],
+  'It shares the planner of `nvm.pause`, opens a decision through `nvm.open`, or makes the same calls as the admin.': [
+    'nvm brake',
+  ],
   'It sends many steps at once, where the action takes one.': [
     ...under('round', 'attest', 'review', 'remove'),
     'feed pay',

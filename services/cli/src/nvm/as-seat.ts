@@ -63,7 +63,7 @@ export async function planForSeat<F extends ActionFields, P extends ActionPlan>(
     ownSeat: { seat, holder: holder && signingOnce(holder) },
   }
   const plan = await hinted(() => planParsed(context, declared, values))
-  for (const call of plan.calls) await simulate(deps, call)
+  for (const call of plan.calls) if (!call.afterOthers) await simulate(deps, call)
   return { ...plan, seat }
 }
 

@@ -21,6 +21,7 @@ import type { Deps, Plan } from '../shared/write.ts'
 import { actAsSeat, seatOptions } from './as-seat.ts'
 import { planDecision } from './open.ts'
 import { parseSeatId, rationaleOf, rationaleOptions } from './options.ts'
+import { planStop } from './stop.ts'
 
 function parseHours(text: string, what: string): number {
   if (/^[1-9]\d?$/.test(text) && Number(text) <= 72) return Number(text) * HOUR
@@ -88,10 +89,10 @@ async function findSender(network: CommandNetwork, [first]: readonly Call[]) {
 
 export const brake = action({
   description:
-    'Pause the deposits and sales of all pools and facilities, or end them permanently. Payouts, refunds and collections go on. A seat opens the decision; before the hand-over, the admin acts at once, or with --as-calls if it is a Safe.',
+    'Pause the deposits and sales of all pools and facilities, or end them permanently. Payouts, refunds and collections go on. To pause, two seats each run this: the first opens the decision and votes yes, and the second votes for it and executes it. Before the hand-over, the admin acts at once, or with --as-calls if it is a Safe.',
   example: `--seat 2 --reason "Pools count a refund twice" ${sending}`,
   options: {
-    seat: optional('n', 'Number of the seat that opens the decision; leave it out before the hand-over', parseSeatId),
+    seat: optional('n', 'Number of your seat; leave it out before the hand-over', parseSeatId),
     pause: optional('hours', 'Pause for so many hours; two seats decide (default: 72, the maximum)', parseHours),
     extend: optional('hours', 'Extend the running pause once, by at most 72 hours; a ratification', parseHours),
     end: flag('End deposits and sales permanently; a ratification. Nobody can undo it'),
@@ -113,10 +114,9 @@ export const brake = action({
     if (seat !== undefined)
       return actAsSeat(input, seat, async (deps, keys) => {
         // The reason goes on chain, because pages show it to buyers and depositors.
-        const plan = await planDecision({ ...input, seat }, deps, keys, {
-          calls: await readCalls(deps),
-          rationale: reason,
-        })
+        const content = { calls: await readCalls(deps), rationale: reason }
+        if (chosen.kind === 'pause') return planStop({ ...input, seat }, deps, keys, content)
+        const plan = await planDecision({ ...input, seat }, deps, keys, content)
         const after = async () => 'Next, the seats vote with `nexus nvm vote`, and anyone runs `nexus nvm execute`.'
         return { ...plan, after }
       })

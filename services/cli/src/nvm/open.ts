@@ -91,6 +91,10 @@ async function checkEdited(network: CommandNetwork, file: string, calls: readonl
   checkCorrection(calls, { id, calls: proposal.calls, problem, remedy: 'ask the seats to veto it' }, again)
 }
 
+/** If so, each run must come to the same decision, or the signature of an earlier one would not fit. */
+export const takesSeveralRuns = async (input: SeatOptions): Promise<boolean> =>
+  isExport(input) || (input.safe ?? input.signature) !== undefined || (await namesSafe(input))
+
 /** Plans the opening of a decision by a seat, whatever key it has. */
 export async function planDecision(
   input: SeatOptions & Pick<Options, 'seat'> & Partial<Pick<Options, 'cite' | 'nonce'>>,
@@ -99,8 +103,6 @@ export async function planDecision(
   content: Rationale & { calls: Call[] },
 ): Promise<Plan> {
   const { client, manifest } = network
-  // Each run must come to the same decision, or the signature of an earlier one would not fit.
-  const takesSeveralRuns = isExport(input) || (input.safe ?? input.signature) !== undefined || (await namesSafe(input))
   const parameters = {
     manifest,
     account,
@@ -108,7 +110,7 @@ export async function planDecision(
     seatId: input.seat,
     citedAeps: input.cite,
     again: input.again,
-    nonce: input.nonce ?? (takesSeveralRuns ? 0n : undefined),
+    nonce: input.nonce ?? ((await takesSeveralRuns(input)) ? 0n : undefined),
     holder: signsApart(keys) || keys.wallet ? await holderOf(keys, input.seat) : undefined,
   }
   const opening = await hinted(() => prepareProposeDecision(client, parameters))
@@ -116,7 +118,7 @@ export async function planDecision(
   return { ...showOpening(opening), after: () => warnOfLateTwins(safeTreasury(network), opening.decisionId) }
 }
 
-export function showOpening(opening: OpeningPlan): Plan {
+export function showOpening(opening: Omit<OpeningPlan, 'calls'> & Pick<Plan, 'calls'>): Plan {
   const { decisionId, rule, seat, proposal, decoded, cited } = opening
   return {
     calls: opening.calls,

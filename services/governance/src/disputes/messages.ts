@@ -75,6 +75,8 @@ export const say = defineMessages('dispute', {
   notBrief: 'This dispute has ended, or cannot be made longer.',
   forPanel: 'Operators signed this period again, so drawn arbiters decide. Ask for a hearing, or wait for its end.',
   noFinding: 'No finding of arbiters on this evidence is waiting.',
+  fewArbiters:
+    'This network has too few arbiters for a hearing. Ask the seats to rule, or wait until more have joined.',
   cannotHear:
     'This evidence cannot be heard now: it has a hearing, is proved false, or too little time is left for one.',
   earlierRegistry: 'This network has the contracts of an earlier release. Dispute false evidence before it is final.',

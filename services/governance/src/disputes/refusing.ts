@@ -26,7 +26,8 @@ export async function refusing<T>(check: () => Promise<T>, others: Readonly<Reco
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     const isDisputed = error.code === 'not-disputable' && error.details['state'] === 'disputed'
-    const message = isDisputed ? say('alreadyDisputed') : (others[error.code] ?? messages[error.code])
+    const known = error.details['shortage'] ? say('fewArbiters') : (others[error.code] ?? messages[error.code])
+    const message = isDisputed ? say('alreadyDisputed') : known
     if (!message) throw error
     const refusal = new Refusal(error.exitCode, error.code, message, error.details)
     // They name the state and the deadline, whereas those of a revert name only the contract's error.

@@ -20,6 +20,7 @@ import { readPackHistory } from './history.ts'
 import { type DisputeLog, eventsNamed, readDisputeLog, readSignedPacks, type SignedPack } from './log.ts'
 import { say } from './messages.ts'
 import { listPayoutsAtStake, type PayoutAtStake } from './payouts.ts'
+import { needsArbiters } from './ruling.ts'
 import {
   findClosing,
   hasSuccessor,
@@ -77,9 +78,9 @@ export interface DisputeReport {
   slashingReport: SlashingReport | null
   /** Its signers are at fault, and an accusation can still take their bonds. */
   canBeAccused: boolean
-  /** A hearing can be opened, and the register has the arbiters for it. */
+  /** A hearing can be opened, and the register has the arbiters that it needs. */
   canBeHeard: boolean
-  /** Only the lack of arbiters stands in the way of a hearing. */
+  /** A hearing would find too few arbiters. */
   lacksArbiters: boolean
   /** Its committee is closed, and has no successor. */
   needsCommittee: boolean
@@ -236,7 +237,7 @@ export async function readDisputeReport(chain: ChainReader, aepId: Hex): Promise
     slashed,
     slashingReport,
     canBeAccused: atFault && !!stakes?.signerBond && slashed.length === 0 && count('EvidenceProvedFalse') === 0,
-    canBeHeard: isHearable && shortage === null,
+    canBeHeard: isHearable && (shortage === null || !needsArbiters(view)),
     lacksArbiters: shortage !== null,
     needsCommittee: isContested && !!findClosing(log, pack.configVersion) && !hasSuccessor(log, pack.configVersion),
     canBeCollected: isBondDue || isRewardDue,

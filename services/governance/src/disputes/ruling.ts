@@ -10,6 +10,8 @@ import type { Address, Hex } from 'viem'
 import { grievanceAssets } from '../grievance/accounts.ts'
 import { findingEffectText, type Hearings, readAnsweringBonds, readFindingHoldEnd } from '../grievance/finding.ts'
 import { hearingsOf, isSignedAgain } from '../grievance/hearing.ts'
+import { shortageOfNetwork } from '../grievance/network-shortage.ts'
+import { shortageText } from '../grievance/shortage.ts'
 import { readSigningCommittee } from './committee-holds.ts'
 import { type DisputeView, viewDispute } from './view.ts'
 
@@ -78,6 +80,9 @@ const NO_END = 2 ** 40 - 1
 const cannotHear = (aepId: Hex, why: string) => inputError('cannot-hear', `evidence pack ${aepId} ${why}`, { aepId })
 const openCall = (aepId: Hex) => ({ contract: 'EvidenceHearings', function: 'open', args: [aepId] }) as const
 
+/** The seats can void what a panel is to decide only after a hearing has ended undecided, so that one is opened even without arbiters. */
+export const needsArbiters = ({ decidedBy }: DisputeView): boolean => decidedBy !== 'panel'
+
 /**
  * Checks that a hearing can be opened. The fee is approved first, so the contract would revert too late.
  * @throws NexusError `no-hearings`, `no-such-evidence`, `cannot-hear`, `earlier-registry`
@@ -101,6 +106,13 @@ export async function quoteHearing(chain: ChainReader, aepId: Hex): Promise<Hear
   const asked = { chain, hearings, dispute, now: Number(timestamp) }
   const quoteUnbonded = () => (isUndisputed ? quoteUndisputed(asked, feeAssets) : quoteSignedAgain(asked))
   const { call, bondAssets, until } = await (isBonded ? quoteBonded(asked, bonds) : quoteUnbonded())
+  const shortage = needsArbiters(dispute) ? await shortageOfNetwork(chain, 'appealPanelSize') : null
+  if (shortage)
+    throw inputError(
+      'cannot-hear',
+      `evidence pack ${aepId} cannot be heard, because ${shortageText(shortage)}: ask the seats to rule on it, or wait until more arbiters have joined`,
+      { aepId, shortage },
+    )
   return {
     feeAssets,
     asset: await assetAt(chain, asset),

@@ -5,7 +5,7 @@ import { sumAssets } from '@nexus/kit/bigint'
 import { tryAgainError } from '@nexus/kit/errors'
 import { blockTimes, type SmallChainReader } from '@nexus/runtime/chain/reader'
 import { readEvents } from '@nexus/runtime/events/read'
-import { type Address, type Hex, toHex } from 'viem'
+import { type Address, encodeAbiParameters, type Hex, keccak256, pad, parseAbiParameters, toHex } from 'viem'
 import { compensationIdOf } from '../commons/award.ts'
 import type { CaseStanding } from './case.ts'
 import { grievanceContracts } from './contracts.ts'
@@ -14,12 +14,17 @@ import { findAward } from './ruling.ts'
 
 /** The part of a transfer that belongs to the case. The ledger pays what all cases owe an account at once. */
 export interface CaseTransfer {
-  /** `respondent` and `commons` pay the complainant. The `deposit` goes back to the filer. */
-  source: 'respondent' | 'commons' | 'deposit'
+  /** `respondent` and `commons` pay the complainant. The `deposit` goes back to the filer, and that of an `appeal` to the appellant. */
+  source: 'respondent' | 'commons' | 'deposit' | 'appeal'
   assets: bigint
   /** Unix seconds. */
   at: number
   tx: Hex
+}
+
+export interface Deposit {
+  assets: bigint
+  state: 'sent' | 'ready' | 'lost'
 }
 
 /** The award is `sentAssets`, `readyAssets`, `lapsedAssets` and `unpaid` together. */
@@ -31,7 +36,9 @@ export interface CaseMoney {
   lapsedAssets: bigint
   unpaid: Unpaid | null
   /** Null if it was waived. */
-  deposit: { assets: bigint; state: 'sent' | 'ready' | 'lost' } | null
+  deposit: Deposit | null
+  /** The deposit of the appeal. Null if nobody appealed. */
+  appeal: (Deposit & { appellant: Address }) | null
   transfers: CaseTransfer[]
 }
 
@@ -55,18 +62,33 @@ async function readCommonsPart(chain: SmallChainReader, { caseId, complainant }:
   return { paid, lapsedAssets: awardedAssets - sumAssets(paid.map(({ args }) => args)) - collectable }
 }
 
+/** Who appealed for which deposit, and whether the closing gave it back. Null if nobody did. */
+async function readAppeal(chain: SmallChainReader, caseId: bigint) {
+  const { rail, ledger } = grievanceContracts(chain)
+  const since = sinceDeployment(chain)
+  const [appealed] = await readEvents(chain.client, { ...rail, ...since, eventName: 'CaseAppealed', args: { caseId } })
+  if (!appealed) return null
+  const { appellant, bondAssets } = appealed.args
+  // The two accounts are named as in Accounts.sol.
+  const from = keccak256(encodeAbiParameters(parseAbiParameters('string, uint256'), ['appeal', caseId]))
+  const moves = await readEvents(chain.client, { ...ledger, ...since, eventName: 'Moved', args: { from } })
+  const isReturned = moves.some(({ args }) => args.to === pad(appellant).toLowerCase())
+  return { appellant, assets: bondAssets, isReturned }
+}
+
 /** @param payments what `paymentsTo` gives for the complainant */
 export async function readCaseMoney(chain: SmallChainReader, one: ClosedCase, payments: Payments): Promise<CaseMoney> {
   const { client } = chain
   const { caseId, outcome, complainant, filer } = one
   const { rail, ledger } = grievanceContracts(chain)
   const ofCase = { ...rail, ...sinceDeployment(chain), args: { caseId } } as const
-  const [[closed], settled, [fixed], withdrawals, commons] = await Promise.all([
+  const [[closed], settled, [fixed], withdrawals, commons, appeal] = await Promise.all([
     readEvents(client, { ...ofCase, eventName: 'CaseClosed' }),
     readEvents(client, { ...ofCase, eventName: 'CaseSettled' }),
     readEvents(client, { ...ofCase, eventName: 'CaseFixed' }),
     readEvents(client, { ...ledger, ...sinceDeployment(chain), eventName: 'Withdrawn' }),
     readCommonsPart(chain, one, payments.asset),
+    readAppeal(chain, caseId),
   ])
   if (!closed || !fixed)
     throw tryAgainError('chain-unavailable', `the endpoint lacks events of the closed case ${caseId}: try again`)
@@ -81,9 +103,11 @@ export async function readCaseMoney(chain: SmallChainReader, one: ClosedCase, pa
     )
   const depositAssets = fixed.args.bondAssets
   const refund = outcome === 'dismissed' ? undefined : findWithdrawal(filer)
+  const appealRefund = appeal?.isReturned ? findWithdrawal(appeal.appellant) : undefined
   const parts = [
     { source: 'respondent', assets: awardedAssets - closed.args.dueAssets, log: findWithdrawal(complainant) } as const,
     { source: 'deposit', assets: depositAssets, log: refund } as const,
+    { source: 'appeal', assets: appeal?.assets ?? 0n, log: appealRefund } as const,
     ...commons.paid.map(log => ({ source: 'commons', assets: log.args.assets, log }) as const),
   ]
   const timeOf = blockTimes(chain)
@@ -92,7 +116,7 @@ export async function readCaseMoney(chain: SmallChainReader, one: ClosedCase, pa
     if (log && assets > 0n)
       transfers.push({ source, assets, at: await timeOf(log.blockNumber), tx: log.transactionHash })
 
-  const sentAssets = sumAssets(transfers.filter(({ source }) => source !== 'deposit'))
+  const sentAssets = sumAssets(transfers.filter(({ source }) => source === 'respondent' || source === 'commons'))
   const unpaid = payments.unpaid.find(part => part.caseId === caseId) ?? null
   const { lapsedAssets } = commons
   const state = outcome === 'dismissed' ? 'lost' : refund ? 'sent' : 'ready'
@@ -102,6 +126,11 @@ export async function readCaseMoney(chain: SmallChainReader, one: ClosedCase, pa
     lapsedAssets,
     unpaid,
     deposit: depositAssets > 0n ? { assets: depositAssets, state } : null,
+    appeal: appeal && {
+      appellant: appeal.appellant,
+      assets: appeal.assets,
+      state: !appeal.isReturned ? 'lost' : appealRefund ? 'sent' : 'ready',
+    },
     transfers,
   }
 }

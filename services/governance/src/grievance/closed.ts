@@ -24,6 +24,23 @@ export const outcomeText = ({ outcome, ruling }: Closed): string =>
 
 /** How a case ended, and where its money is now. */
 export async function closedText(chain: SmallChainReader, one: Closed): Promise<string> {
+  const texts = await Promise.all([endText(chain, one), one.instance > 1 && appealText(chain, one)])
+  return texts.filter(Boolean).join(' ')
+}
+
+async function appealText(chain: SmallChainReader, one: Closed): Promise<string | null> {
+  const payments = await paymentsTo(chain, one.complainant)
+  const [token, { appeal }] = await Promise.all([assetAt(chain, payments.asset), readCaseMoney(chain, one, payments)])
+  if (!appeal) return null
+  const state = {
+    sent: 'was returned',
+    ready: `is returned: \`nexus complaint collect ${appeal.appellant}\` pays it out`,
+    lost: 'is lost',
+  }[appeal.state]
+  return `The appeal's bond of ${amountText(appeal.assets, token)} ${state}.`
+}
+
+async function endText(chain: SmallChainReader, one: Closed): Promise<string> {
   const outcome = outcomeText(one)
   switch (one.outcome) {
     case 'withdrawn':

@@ -23,7 +23,12 @@ export function outcomeMessage(outcome: number): Message {
 
 export const closedMessage = (outcome: number): Message => say('eventClosed', { outcome: outcomeMessage(outcome) })
 
-const TRANSFER_TEXTS = { respondent: 'eventPaid', commons: 'eventCommonsPaid', deposit: 'eventRefunded' } as const
+const TRANSFER_TEXTS = {
+  respondent: 'eventPaid',
+  commons: 'eventCommonsPaid',
+  deposit: 'eventRefunded',
+  appeal: 'eventRefunded',
+} as const
 
 /** Oldest first. It does not name the complainant's account. */
 export function caseHistory(

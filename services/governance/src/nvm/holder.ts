@@ -72,8 +72,15 @@ export async function findTypedData(
   return asked
 }
 
-/** A plan is made again after its confirmation, and a device must not ask twice. */
+/** A plan is made again after its confirmation, and a device must not ask twice for the same digest. */
 export function signingOnce({ by, sign }: SeatHolder): SeatHolder {
-  let signature: ReturnType<SeatHolder['sign']> | undefined
-  return { by, sign: (...request) => (signature ??= sign(...request)) }
+  const signatures = new Map<Hex, Promise<Hex>>()
+  return {
+    by,
+    sign(digest, typedData) {
+      const signature = signatures.get(digest) ?? sign(digest, typedData)
+      signatures.set(digest, signature)
+      return signature
+    },
+  }
 }

@@ -1,5 +1,5 @@
 /** The stops that seats have proposed and not carried out. Votes on two decisions do not add up, so a seat joins one of these. */
-import { type ActionCall, type ActionContext, actionCall } from '@nexus/actions/action'
+import { type ActionCall, actionCall } from '@nexus/actions/action'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { textIn } from '@nexus/kit/published-text'
 import type { ChainReader } from '@nexus/runtime/chain/reader'
@@ -15,7 +15,7 @@ import { restedVotesNeeded } from './constraints.ts'
 import { type DecisionStep, nextStep } from './describe.ts'
 import { executionCall } from './execute.ts'
 import { say } from './messages.ts'
-import { seatsOf } from './own-seat.ts'
+import { type SeatContext, seatsOf } from './own-seat.ts'
 import { canAnswer, choiceOf, readStanding, wouldCast } from './standing.ts'
 
 export interface OpenStop {
@@ -75,13 +75,14 @@ export type StopStep =
  * @returns null if it has no open stop to join
  */
 export async function findStopStep(
-  { chain, account }: Pick<ActionContext, 'chain' | 'account'>,
+  { chain, account, ownSeat }: Pick<SeatContext, 'chain' | 'account' | 'ownSeat'>,
   target: Address,
 ): Promise<StopStep | null> {
   const stops = (await readOpenStops(chain, target)).toSorted((a, b) => a.next.yesNeeded - b.next.yesNeeded)
   const ready = stops.find(({ next }) => next.kind === 'execute')
   if (ready) return { kind: 'execute', stop: ready }
-  const [seat] = stops.length > 0 ? seatsOf(await readSeats(chain), account) : []
+  if (stops.length === 0) return null
+  const seat = ownSeat?.seat ?? seatsOf(await readSeats(chain), account)[0]
   if (!seat) return null
   const own = stops.find(({ view }) => choiceOf(view, seat.seatId) === 'yes')
   for (const stop of stops) {

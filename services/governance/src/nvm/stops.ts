@@ -15,7 +15,7 @@ import { voteAction } from './ballot-actions.ts'
 import { say } from './messages.ts'
 import { executeStopCall, findStopStep, type StopStep } from './open-stops.ts'
 import { seatsOf } from './own-seat.ts'
-import { defineProposal, planProposal } from './propose.ts'
+import { defineProposal, type ProposalContent, planProposal } from './propose.ts'
 
 const brakes = { pools: say('part.pools'), facilities: say('part.facilities') }
 const parts = { ...brakes, registry: say('part.registry'), policies: say('part.policies'), covers: say('part.covers') }
@@ -63,11 +63,17 @@ async function planJoining(context: ActionContext, step: StopStep, reason: strin
   if (step.kind === 'wait')
     throw refusal('already-voted', say('stopWaits', { decision: decisionId, yes: next.yesNeeded }), { decisionId })
   const execution = executeStopCall(context.chain, step.stop)
-  const facts = { decisionId, effects: { decisionId, seconds } }
+  const facts = { decisionId, step, effects: { decisionId, seconds } }
   if (step.kind === 'execute') return { calls: [execution], ...facts }
   const { calls, warnings } = await voteAction.plan(context, { decision: decisionId, choice: 'yes', reason })
   const [voting, publishing] = [calls.filter(call => !call.isOptional), calls.filter(call => call.isOptional)]
   return { calls: inOrder([...voting, ...(step.completes ? [execution] : []), ...publishing]), warnings, ...facts }
+}
+
+/** A seat joins the open stop of a contract, or else proposes its own. */
+async function planSeatStop(context: ActionContext, target: Address, content: ProposalContent) {
+  const step = await findStopStep(context, target)
+  return step ? planJoining(context, step, content.rationale) : planProposal(context, content)
 }
 
 export const pauseAction = defineAction({
@@ -86,13 +92,16 @@ export const pauseAction = defineAction({
     // The admin publishes its reason in the same transaction. A guardian can only pause.
     for (const call of name in brakes ? [await toAdminCall(chain, calls, reason), pause] : [pause])
       if (await isAllowed(context, call)) return { calls: [actionCall(sentence, call)] }
-    const step = await findStopStep(context, address)
-    if (step) return planJoining(context, step, reason)
-    if (!chain.manifest.governance || seatsOf(await readSeats(chain), account).length === 0)
-      throw refusal('no-seat', say('pauseNobody'))
-    return planProposal(context, { calls, rationale: reason, votesYes: true })
+    const isSeat = chain.manifest.governance && seatsOf(await readSeats(chain), account).length > 0
+    // Anyone can carry out a stop that has its votes.
+    if (!isSeat && !(await findStopStep(context, address))) throw refusal('no-seat', say('pauseNobody'))
+    return planSeatStop(context, address, { calls, rationale: reason, votesYes: true })
   },
 })
+
+/** `pauseAction` for the seat that a command names. */
+export const stopping = (target: Address, content: ProposalContent) =>
+  defineAction({ ...pauseAction, fields: {}, plan: context => planSeatStop(context, target, content) })
 
 export const extendPauseAction = defineProposal({
   name: 'nvm.extendPause',

@@ -6,7 +6,7 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { sumAssets } from '@nexus/kit/bigint'
 import { type Address, zeroAddress } from 'viem'
 import type { BondLedger } from './ledger.ts'
-import { readSlashing, type Slashing } from './slashings.ts'
+import { listSlashedVersions, readSlashing, type Slashing } from './slashings.ts'
 import { readAccusationReward, readBondTerms, requireBonds } from './terms.ts'
 
 export interface LostBond {
@@ -126,6 +126,10 @@ export async function readSlashingReport(
   const shares = [...rewards, ...listRestShares(ledger, slashing, lostAssets - sumAssets(rewards))]
   return { ...slashing, asset, lostAssets, losses, shares: shares.filter(({ assets }) => assets > 0n) }
 }
+
+/** One for each committee that has lost a bond, oldest first. */
+export const listSlashingReports = (network: Readable, ledger: BondLedger): Promise<SlashingReport[]> =>
+  Promise.all(listSlashedVersions(network, ledger).map(version => readSlashingReport(network, ledger, version)))
 
 /** Whether the account lost a bond in it, paid one that was lost, or has a reward from it. */
 export const isPartyOf = ({ losses, shares }: SlashingReport, account: Address): boolean =>
