@@ -220,6 +220,7 @@ describe('the pages of pools and their covers', () => {
       const readContract = (call: Parameters<typeof rpc.client.readContract>[0]) => {
         if (call.functionName === 'coverOf') offersRead++
         if (call.functionName === 'backingAssets') return Promise.resolve(assets)
+        if (call.functionName === 'bondOf') return Promise.resolve({ state: 1, payer: call.args?.[1] }) // each its own
         const isMissing = call.functionName === 'insuredAssets' && !keepsTotal
         return rpc.client.readContract(isMissing ? { ...call, address: place.asset } : call)
       }
