@@ -150,7 +150,7 @@ describe('a gas payer and the votes on rails', () => {
       colluding.push({ members, rail: await open(members) })
     }
     // As in the defaults, four shares are the whole reserve. A share is three first votes.
-    await start({ railPerDay: 1_900_000, votesPerDay: 7_600_000, strangersPerDay: 0 })
+    await start({ railPerDay: 1_800_000, votesPerDay: 7_200_000, strangersPerDay: 0 })
     const answers = []
     for (const { members, rail } of colluding) for (const one of members) answers.push(await offer(one, rail.yes()))
     expect(await offer(ana, honest.yes())).to.equal('paid')
@@ -213,7 +213,7 @@ describe('a gas payer and the votes on rails', () => {
     const [first, second, ana, ben] = [newPasskey(), newPasskey(), newPasskey(), newPasskey()]
     const [greedy, honest] = [await open([first, second]), await open([ana])]
     const last = await open([ben])
-    const limits = { railPerDay: 650_000, votesPerDay: 1_800_000, strangersPerDay: 0 }
+    const limits = { railPerDay: 620_000, votesPerDay: 1_700_000, strangersPerDay: 0 }
     const governors = [greedy.governor, honest.governor, last.governor]
     await start(limits, { governors })
     expect(await offer(first, greedy.yes())).to.equal('paid')
