@@ -99,15 +99,15 @@ contract RailFactory is IRailFactory, AccessManaged {
     }
 
     /// @inheritdoc IRailFactory
-    function governorOf(RailId railId) public view returns (address governor) {
-        governor = _governors[railId];
-        if (governor == address(0) && address(previous) != address(0)) return previous.governorOf(railId);
+    function governorOf(RailId railId) public view returns (address) {
+        address governor = _governors[railId];
+        return governor == address(0) && address(previous) != address(0) ? previous.governorOf(railId) : governor;
     }
 
     /// @inheritdoc IRailFactory
-    function railCount() public view returns (uint256 count) {
-        count = _lastRailId;
-        if (count == 0 && address(previous) != address(0)) return previous.railCount();
+    function railCount() public view returns (uint256) {
+        uint256 count = _lastRailId;
+        return count == 0 && address(previous) != address(0) ? previous.railCount() : count;
     }
 
     function _open(RailTerms calldata terms, Budget memory budget) private returns (RailId railId, address governor) {

@@ -50,6 +50,8 @@ export const kinds: Readonly<Record<string, Kind>> = {
     retired: [
       // Only a deployment calls it, and this one cannot limit its windows.
       /^FeedAggregator: constructor\(address registry_, bytes specification, uint40 maxAgeSeconds_,/,
+      // Only a deployment calls it, and this one cannot succeed another factory.
+      /^RailFactory: constructor\(.*, address treasury\)$/,
     ],
     advice: 'Deployed contracts keep their ABI: write a new contract beside the old one.',
   },
