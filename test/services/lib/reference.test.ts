@@ -29,7 +29,9 @@ describe("the SDK's reference", () => {
   })
 
   it('names the required parameters before the optional ones', () => {
-    expect(page).to.include('`deposit(client, { assets, manifest, poolId, layer?, … })`<br>`prepareDeposit`')
+    expect(page).to.include(
+      '`deposit(client, { assets, manifest, poolId, allowUnderpriced?, layer?, … })`<br>`prepareDeposit`',
+    )
   })
 
   it('says which exports browsers lack', () => {

@@ -150,7 +150,11 @@ contract RailThresholdInvariants is Test {
         targetContract(address(_handler));
     }
 
-    function invariant_RAIL_16_membersWhoReachTheQuorumCanPropose() public view {
+    function invariant_all() public view {
+        check_RAIL_16_membersWhoReachTheQuorumCanPropose();
+    }
+
+    function check_RAIL_16_membersWhoReachTheQuorumCanPropose() internal view {
         assertEq(_handler.broken(), "");
     }
 

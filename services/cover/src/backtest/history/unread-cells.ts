@@ -17,6 +17,8 @@ export function chooseRefusedCells(study: Study): RefusedCells {
 }
 
 const OTHER_DIGIT = /(?![0-9])\p{Nd}/u
+/** Grids mark a gap by a number such as 9.96921e+36, which `plainNumber` refuses. */
+const SCIENTIFIC = /^[+-]?\d+([.,]\d+)?e[+-]?\d+$/i
 /** A reader names only its first impossible value, so each further one costs a reading of the table. */
 const MAX_READINGS = 16
 
@@ -43,7 +45,7 @@ export async function refuseUnreadCells(name: string, refused: RefusedCells, rea
   for (let readings = 0; cells.length > 0 && readings < MAX_READINGS; readings++) {
     const place = name + (/"( at [^)]*)\)/.exec(understood)?.[1] ?? '')
     for (const cell of cells) {
-      const number = plainNumber(cell, '.') ?? plainNumber(cell, ',')
+      const number = SCIENTIFIC.test(cell) ? cell.replace(',', '.') : (plainNumber(cell, '.') ?? plainNumber(cell, ','))
       if (OTHER_DIGIT.test(cell)) throw otherDigits(place, cell)
       if (refused === 'all' && number === null)
         throw unread(
@@ -52,7 +54,9 @@ export async function refuseUnreadCells(name: string, refused: RefusedCells, rea
           `is not a number. Correct it, or name it in the setting "missing=${cell}" if it marks a gap`,
         )
       // Commas separate the codes.
-      missing.push(cell.includes(',') ? (plainNumber(cell, ',') ?? cell) : cell)
+      missing.push(
+        cell.includes(',') && !SCIENTIFIC.test(cell) ? (plainNumber(cell, ',') ?? cell) : cell.replace(',', '.'),
+      )
     }
     understood = await reading.readAgain(missing)
     cells = listImpossible(understood).filter(cell => !missing.includes(cell))

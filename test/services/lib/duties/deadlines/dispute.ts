@@ -9,6 +9,7 @@ const findingWaits = { duties: ['dispute.overrule', 'dispute.succeed', 'dispute.
 /** A cover without a final reading ends, or falls back, at its deadline. Only a committee that signs prevents that. */
 const readingIsDue = { duties: ['staking.succeed', 'dispute.succeed', 'dispute.rule'] } as const
 const staleFeed = { harmless: 'A stale reading makes this view revert. It stores nothing, and holds no money.' }
+const skippedRound = { harmless: 'A read skips an open round until its first challenge window ends. Nobody must act.' }
 
 export const deadlines: Deadlines = {
   'EvidenceRegistry.anchor': { duties: ['dispute.check'] },
@@ -49,4 +50,6 @@ export const deadlines: Deadlines = {
   'IndexFeed._answer': staleFeed,
   'IndexRounds.latestRoundData': staleFeed,
   'FeedAggregator.latestRoundData': staleFeed,
+  'FeedAggregator._latestAnchor': skippedRound,
+  'FeedAggregator._newestFinalId': skippedRound,
 }
