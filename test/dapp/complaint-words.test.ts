@@ -56,14 +56,20 @@ describe('the first lines of a closed complaint', () => {
       view: { state: 'closed', outcome },
       asset: { symbol: 'nxUSD', decimals: 6 },
       awardedAssets: 0n,
-      money: { sentAssets: 0n, readyAssets: 0n, lapsedAssets: 0n, ...money },
+      money: { sentAssets: 0n, readyAssets: 0n, lapsedAssets: 0n, transfers: [], ...money },
     }
     return standing({ say, locale: 'en' }, complaint).lead.replace(/\s/g, ' ')
   }
 
-  it('tell what was sent of an award from what has lapsed', () => {
-    expect(readLead('upheld', { sentAssets: 500n * USD, lapsedAssets: 100n * USD })).to.equal(
-      'This is final. 500 nxUSD was sent to the person who complained. 100 nxUSD has lapsed, because nobody collected it in time.',
+  it('tell what was sent of an award, and by whom, from what has lapsed', () => {
+    const transfers = [
+      { source: 'respondent', assets: 100n * USD },
+      { source: 'deposit', assets: 10n * USD },
+      { source: 'commons', assets: 250n * USD },
+      { source: 'commons', assets: 150n * USD },
+    ]
+    expect(readLead('upheld', { sentAssets: 500n * USD, lapsedAssets: 100n * USD, transfers })).to.equal(
+      'This is final. 500 nxUSD was sent to the person who complained. 100 nxUSD came from the other side. 400 nxUSD came from the shared fund. 100 nxUSD has lapsed, because nobody collected it in time.',
     )
   })
 

@@ -178,7 +178,9 @@ describe('complaints on the web pages', () => {
     await office.getByText('760 nxUSD is ready and not sent yet').waitFor()
     expect([await balance(), await office.getByText(/was sent/).count()]).to.deep.equal([before, 0])
     await press(office, 'Continue with Test Wallet')
-    await office.getByText('750 nxUSD was sent to the person who complained. The deposit of 10 nxUSD was').waitFor()
+    await office
+      .getByText(/750.nxUSD was sent to the person who complained. .* came from .* The deposit of 10.nxUSD was/)
+      .waitFor()
     const history = (await office.locator('.timeline > li > strong').allInnerTexts()).join('\n')
     expect(history)
       .to.match(/paid 750\snxUSD/)
@@ -193,6 +195,6 @@ describe('complaints on the web pages', () => {
     await phone.getByText('The blockchain does not answer').waitFor()
     await phone.unroute(`${session.run.rpcUrl}/**`)
     await press(phone, 'Try again')
-    await phone.getByRole('heading', { name: 'The arbiters agreed: 750 nxUSD' }).waitFor()
+    await phone.getByRole('heading', { name: 'The arbiters ruled: 750 nxUSD' }).waitFor()
   })
 })

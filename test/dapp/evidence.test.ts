@@ -151,7 +151,7 @@ describe('measurements and operators on the web pages', () => {
       const [, signed] = /Signed (\d+) of/.exec(`${facts}`) ?? []
       const least = aeps.filter(({ signers }) => (signers as string[]).includes(operator)).length
       expect(Number(signed), operator).to.equal(least)
-      expect(facts, 'the one that was voided').to.match(/(Signed|Did not sign) false evidence once/)
+      expect(facts, 'the one that was voided').to.match(/Signed false evidence once|Did not sign 1 false evidence pack/)
     }
     expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
   })

@@ -37,7 +37,7 @@ export const SCREENS: Record<string, [address: (run: RecordedRun) => string, sho
   passkey: [() => '/passkey', 'Make a passkey'],
   me: [() => '/me', 'Fingerprint accounts are not available here'],
   credential: [() => '/credential', 'Arbiter: Example Review Board'],
-  complaint: [({ outcome }) => `/complaint/${outcome.commons.grievance.caseId}`, 'The arbiters agreed: 750 nxUSD'],
+  complaint: [({ outcome }) => `/complaint/${outcome.commons.grievance.caseId}`, 'The arbiters ruled: 750 nxUSD'],
   round: [({ outcome }) => `/round/${outcome.commons.round.round}`, '1,440 nxUSD'],
   project: [({ outcome }) => `/round/${outcome.commons.round.round}/0`, 'Milestone 1'],
   roundProposal: [

@@ -1,3 +1,4 @@
+import { sumAssets } from '@nexus/kit/bigint'
 import * as formats from '../words/formats.ts'
 import type { Complaint } from './read.ts'
 import type { ComplaintWords } from './words.ts'
@@ -16,10 +17,14 @@ export function rulingText({ say, locale }: ComplaintWords, { ruling, awardedAss
 /** What a closed complaint has paid, and what is still due until when. Nothing is said to be sent before it was. */
 function listMoneyTexts({ say, locale }: ComplaintWords, { money, asset }: Complaint): string[] {
   if (!money) return []
-  const { sentAssets, readyAssets, lapsedAssets, unpaid, deposit, appeal } = money
+  const { sentAssets, readyAssets, lapsedAssets, unpaid, deposit, appeal, transfers } = money
   const of = (assets: bigint) => ({ amount: formats.amount(locale, assets, asset) })
   const texts = [
     sentAssets > 0n && say('money.sent', of(sentAssets)),
+    ...(['respondent', 'commons'] as const).map(payer => {
+      const assets = sumAssets(transfers.filter(({ source }) => source === payer))
+      return assets > 0n && say(`money.from-${payer}`, of(assets))
+    }),
     readyAssets > 0n && say('money.ready', of(readyAssets)),
     unpaid &&
       say(unpaid.reason === 'missed' ? 'money.missed' : 'money.due', {

@@ -3,6 +3,7 @@ import type { DecodedCall } from '@nexus/governance/decode'
 import { withCarried } from '@nexus/governance/effects/from-arguments'
 import { useRailWords } from '../rail/words.ts'
 import * as formats from '../words/formats.ts'
+import type { DecidedStop } from './stops.ts'
 
 const ENDS = ['executed', 'killed', 'defeated', 'canceled', 'expired'] as const
 export type End = (typeof ENDS)[number]
@@ -24,16 +25,25 @@ interface EndingProps {
   /** Undefined if the history cannot be read. */
   executedAt: number | undefined
   calls: readonly DecodedCall[]
+  /** What a decision has stopped. */
+  stops?: readonly DecidedStop[] | undefined
 }
 
 /** The first lines of a page that is over: what happened, and where to see what is still due. */
-export function Ending({ end, executedAt, calls }: EndingProps) {
+export function Ending({ end, executedAt, calls, stops = [] }: EndingProps) {
   const { say, locale } = useRailWords()
   if (!end) return null
   const done = executedAt ? say('end.executed', { time: formats.moment(locale, executedAt) }) : say('decision.executed')
+  const stopTexts = stops.map(({ isInForce, until }) =>
+    until === null
+      ? `${say('stop.no-end')}.`
+      : say(isInForce ? 'stop.is-until' : 'stop.was-until', { until: formats.moment(locale, until) }),
+  )
+  const happened =
+    end === 'executed' ? [done, ...new Set(stopTexts)].join(' ') : `${say(`state.${end}`)}. ${say('end.nothing')}`
   return (
-    <p key={end} className="lead ending">
-      <strong>{end === 'executed' ? done : `${say(`state.${end}`)}. ${say('end.nothing')}`}</strong>{' '}
+    <p key={happened} className="lead ending">
+      <strong>{happened}</strong>{' '}
       {end === 'executed' && calls.flatMap(withCarried).some(isAward) && (
         <a href="#/decisions/commons">{say('end.award')}</a>
       )}

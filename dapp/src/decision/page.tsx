@@ -122,7 +122,7 @@ function DecisionView({ decision, history, ruling, query, changed }: ViewProps) 
         </>
       }
     >
-      <Ending end={end} executedAt={entryOf('executed')?.at} calls={calls} />
+      <Ending end={end} executedAt={entryOf('executed')?.at} calls={calls} stops={history.data?.stops} />
       <DecisionSteps decision={decision} executedAt={entryOf('executed')?.at} />
       <Split
         aside={

@@ -33,13 +33,20 @@ export async function readDecisionPage(suite: Suite, id: string): Promise<Decisi
   return { ...decision, seats, now: Number(timestamp) }
 }
 
-/** What has happened to a decision, and the rails that it has founded. */
+/** Few decisions stop something, so this code loads only for them. */
+async function readOwnStops(suite: Suite, { decisionId }: Decision) {
+  const { readStopsOf } = await import('./stops.ts')
+  return readStopsOf(suite, decisionId)
+}
+
+/** What has happened to a decision, what it has stopped, and the rails that it has founded. */
 export async function readOutcome(suite: Suite, decision: Decision) {
   const { client, chain, manifest } = suite
   const entries = await readDecisionHistory(suite, decision)
   const executed = entries.find(({ kind }) => kind === 'executed')
+  const stops = executed && decision.class === 'emergency' ? await readOwnStops(suite, decision) : []
   if (!executed || !manifest.rails || !decision.calls.flatMap(withCarried).some(opensRail))
-    return { entries, rails: [] }
+    return { entries, stops, rails: [] }
   const opened = await readEvents(client, {
     address: listRailFactories(manifest.rails),
     abi: railFactoryAbi,
@@ -47,7 +54,7 @@ export async function readOutcome(suite: Suite, decision: Decision) {
     fromBlock: chain.firstBlock,
     strict: true,
   })
-  return { entries, rails: opened.filter(log => log.transactionHash === executed.tx).map(({ args }) => args) }
+  return { entries, stops, rails: opened.filter(log => log.transactionHash === executed.tx).map(({ args }) => args) }
 }
 
 export type Outcome = Awaited<ReturnType<typeof readOutcome>>

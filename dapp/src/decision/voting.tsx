@@ -171,7 +171,7 @@ export function Voting({ decision, given, silence, voted }: VotingProps) {
           {say(`deadline.${next.kind}`)}: <strong>{formats.moment(locale, next.endsAt)}</strong>. {silence}
         </p>
       )}
-      <p className="source">{say('decision.code', { code: shortId(decisionId) })}</p>
+      <p className="source">{say(next ? 'decision.code' : 'decision.past-code', { code: shortId(decisionId) })}</p>
     </Card>
   )
 }

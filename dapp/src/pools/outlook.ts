@@ -12,9 +12,11 @@ export const FIRST_OFFERS = 10
 
 /** Most visitors come before a pool's end, so this code loads only after it. */
 async function readResult(suite: Suite, whole: PoolWithOffers) {
-  const { readCapitalReport, readSeasonReport } = await import('@nexus/cover/onchain/pools/season-report')
+  const { readCapitalReport, readSeasonReport, readSeasonSum } = await import(
+    '@nexus/cover/onchain/pools/season-report'
+  )
   const [season, capital] = await Promise.all([readSeasonReport(suite, whole), readCapitalReport(suite, whole.pool)])
-  return { season, capital }
+  return { season, capital, sum: await readSeasonSum(suite, whole, season) }
 }
 
 /** `whole` is null unless all offers were read: returns and dates from some of them would be wrong. */

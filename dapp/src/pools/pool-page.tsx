@@ -3,7 +3,7 @@ import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { capitalIdsOf } from '@nexus/cover/onchain/pools/read'
 import { isSeasonOver } from '@nexus/cover/onchain/pools/realised-return'
 import type { PoolWithOffers } from '@nexus/cover/onchain/pools/returns'
-import type { CapitalReport } from '@nexus/cover/onchain/pools/season-report'
+import type { CapitalReport, SeasonSum } from '@nexus/cover/onchain/pools/season-report'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Paged } from '../lists/paged.tsx'
@@ -53,7 +53,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   if (!first.data) return <EarlyFigures id={id}>{first.pending}</EarlyFigures>
   const { pool } = first.data
   const { offers, whole, result } = all.data ?? first.data
-  const { season, capital } = result ?? {}
+  const { season, capital, sum } = result ?? {}
   const isOver = isSeasonOver(pool, offers)
   const changed = first.again
   const brake = pool.state === 'ended' ? null : found
@@ -140,6 +140,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
             <Money whole={whole} capital={capital} />
           </Card>
         )}
+        {sum && <Sum pool={pool} sum={sum} />}
         {pool.state === 'ended' && mine}
         {whole ? !isOver && <Returns whole={whole} /> : all.pending}
         <Covers offers={offers} />
@@ -204,6 +205,29 @@ function Money({
         { kind: 'free', name: say('flow.collected'), assets: capital?.collectedAssets ?? 0n },
       ]}
     />
+  )
+}
+
+/** From the deposits to what their owners get back, to the last unit. */
+function Sum({ pool, sum }: { pool: PoolDescription; sum: SeasonSum }) {
+  const { say, locale } = usePoolsWords()
+  const amount = (assets: bigint, sign = '') => `${sign}${formats.amount(locale, assets, pool.asset)}`
+  const who = [...new Set(pool.shares.map(({ kind }) => say(`shares.${kind}`)))].join(', ')
+  return (
+    <Card title={say('sum.title')}>
+      <Facts
+        isAmounts
+        rows={[
+          [say('stat.capital'), amount(pool.capitalAssets)],
+          [say('sum.premiums'), amount(sum.premiumAssets, '+')],
+          sum.cancelFeeAssets > 0n && [say('sum.cancelled'), amount(sum.cancelFeeAssets, '+')],
+          sum.sharedAssets > 0n && [say('sum.shared', { who }), amount(sum.sharedAssets, '−')],
+          [say('sum.payouts'), amount(sum.payoutAssets, '−')],
+          sum.repaidAssets > 0n && [say('sum.repaid'), amount(sum.repaidAssets, '+')],
+          [say('sum.total'), amount(pool.freeAssets)],
+        ]}
+      />
+    </Card>
   )
 }
 

@@ -83,7 +83,8 @@ function Latest({ part, isOver }: { part: FoundPart; isOver: boolean }) {
   const words = useSignalWords()
   const { say, locale } = words
   const { signals, charts, index, paying, hasOwnWindows } = part
-  const latest = hasOwnWindows ? charts : signals
+  // Once the period is over, its last single value says nothing beside the index.
+  const latest = hasOwnWindows ? charts : isOver && index && paying ? [] : signals
   const figure = (line: Measured, label: string) => {
     const { at, value } = findLatest(line)
     const hint = say('signal.until', { day: formats.utcDay(locale, at) })

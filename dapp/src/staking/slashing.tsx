@@ -19,11 +19,12 @@ interface SlashingProps {
 
 export function Slashing({ slashing, now, changed }: SlashingProps) {
   const { say, locale } = useStakingWords()
-  const { version, asset, lostAssets, losses, shares, closesAt, dividesAt } = slashing
+  const { version, asset, lostAssets, losses, shares, closesAt, dividesAt, hasSuccessor } = slashing
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   function describeWait(): string {
     if (closesAt === null || dividesAt === null) return say('slashing.serving')
-    if (now < closesAt) return say('slashing.open', { time: formats.moment(locale, closesAt) })
+    if (now < closesAt)
+      return say(hasSuccessor ? 'slashing.until' : 'slashing.open', { time: formats.moment(locale, closesAt) })
     return say('slashing.closed', { time: formats.moment(locale, dividesAt) })
   }
   const title = say('slashing.lost', { version, amount: amount(lostAssets) })

@@ -46,28 +46,29 @@ export function StopPage() {
 
 function PartView({ part, changed }: { part: Part; changed: () => void }) {
   const { say, locale } = useRailWords()
-  const { name, pausedUntil, open } = part
+  const { name, pausedUntil, stoppedUntil, open } = part
   const hasNvm = useSuite().manifest.governance !== undefined
   const hasSales = name === 'pools' || name === 'facilities'
   return (
     <Card
       title={say(`stop.${name}`)}
       side={
-        pausedUntil === null ? (
+        stoppedUntil === null ? (
           <Badge tone={open.length > 0 ? 'warm' : 'good'}>{say(open.length > 0 ? 'stop.asked' : 'stop.runs')}</Badge>
         ) : (
           <Badge tone="bad">
-            {pausedUntil === FOR_EVER
+            {stoppedUntil === FOR_EVER
               ? say('stop.no-end')
-              : say('stop.until', { until: formats.moment(locale, pausedUntil) })}
+              : say('stop.until', { until: formats.moment(locale, stoppedUntil) })}
           </Badge>
         )
       }
     >
+      {stoppedUntil !== pausedUntil && <p>{say('stop.covered')}</p>}
       {open.map(stop => (
         <ProposedStop key={stop.view.id} stop={stop} />
       ))}
-      {pausedUntil !== FOR_EVER && (
+      {stoppedUntil !== FOR_EVER && (
         <div className="actions">
           <Stop part={part} changed={changed} />
           {hasNvm && pausedUntil !== null && (

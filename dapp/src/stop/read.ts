@@ -8,6 +8,8 @@ import type { Suite } from '../chain/open.ts'
 export interface Part extends Omit<StoppablePart, 'pausedUntil'> {
   /** Unix seconds; null while it runs. */
   pausedUntil: number | null
+  /** As `pausedUntil`, but the pools' brake counts too, which also holds the facilities. */
+  stoppedUntil: number | null
   /** The stops that seats have proposed, and not carried out. */
   open: readonly OpenStop[]
 }
@@ -24,11 +26,14 @@ export async function readStops(suite: Suite): Promise<Stops> {
     suite.manifest.governance ? readEmergencies(suite) : [],
     suite.client.getBlock(),
   ])
+  const inForce = (until: number) => (until > timestamp ? until : null)
+  const poolsUntil = parts.find(({ name }) => name === 'pools')?.pausedUntil ?? 0
   const shown = parts
     .filter(({ name }) => hasSystem(suite.manifest, 'covers') || (name !== 'pools' && name !== 'facilities'))
     .map(async part => ({
       ...part,
-      pausedUntil: part.pausedUntil > timestamp ? part.pausedUntil : null,
+      pausedUntil: inForce(part.pausedUntil),
+      stoppedUntil: inForce(Math.max(part.pausedUntil, part.name === 'facilities' ? poolsUntil : 0)),
       open: await readOpenStops(suite, part.address),
     }))
   return { parts: await Promise.all(shown), past: past.toReversed() }

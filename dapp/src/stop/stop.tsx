@@ -74,6 +74,11 @@ export function Stop({ part, changed }: { part: Part; changed: () => void }) {
       changed={changed}
       result={logs => <Result logs={logs} part={part} />}
     >
+      {part.stoppedUntil !== null && (
+        <p key={part.stoppedUntil} role="note">
+          {say('stop.in-force', { until: formats.moment(locale, part.stoppedUntil) })}
+        </p>
+      )}
       {part.open.map(stop => (
         <ProposedStop key={stop.view.id} stop={stop} />
       ))}

@@ -425,7 +425,10 @@ describe('complaints and hearings, in the browser', function () {
     await takeStep(await openDuty(farmer, 'Make the ruling final'), 'Make the ruling final', /610.nxUSD is ready/)
     expect(await dutiesOf(farmer)).to.deep.equal({ collect: null, follow: null })
     await confirm(page)
-    await sees(page, /600.nxUSD was sent to the person who complained. The deposit of 10.nxUSD was returned/)
+    await sees(
+      page,
+      /600.nxUSD was sent to the person who complained. .* came from .* The deposit of 10.nxUSD was returned/,
+    )
     await sees(page, /An arbiter voted: upheld, with 600/)
     expect((await site.balance(farmer.address)) - before).to.equal(610n * USD)
     await site.clock.moveBy(7 * DAY)

@@ -204,7 +204,7 @@ describe('staking in the browser', function () {
       (await page.getByRole('row', { name: operator(n).name }).allInnerTexts()).join().replace(/\s+/g, ' ').trim()
     expect(await rowOf(0)).to.match(/ lost −10,000 nxUSD Signed false evidence once Signed 1 of 1 that stand$/)
     expect(await rowOf(3)).to.match(
-      / 10,000 nxUSD No open case Did not sign false evidence once Signed 0 of 1 that stand$/,
+      / 10,000 nxUSD No open case Did not sign 1 false evidence pack Signed 0 of 1 that stand$/,
     )
     await inspectPage(page, 'staking')
   })

@@ -161,6 +161,8 @@ export const say = defineMessages('dispute', {
   ownUpheldBySilence:
     'Without a ruling, the evidence is upheld on {time}. Your bond then comes back only if its signers are found at fault.',
   proveTask: 'Nobody ruled on the evidence {pack}, and your bond is kept. If the evidence is false, ask for a hearing.',
+  proveToSeatsTask:
+    'Nobody ruled on the evidence {pack}, and your bond is kept. This network has too few arbiters for a hearing. If the evidence is false, ask the seats to rule.',
   ownBondLost: 'You lose your bond once the signers’ bonds are free.',
   collectTask: 'Your dispute of the evidence {pack} was right. Collect your bond.',
   rewardTask: 'The signers of the evidence {pack} lost their bonds. Collect your reward.',

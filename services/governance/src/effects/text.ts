@@ -87,7 +87,7 @@ export const effectTexts = {
 
   simulated: 'Simulated on the latest block: the calls succeed.',
   'simulated-allowed': 'Simulated on the latest block: the calls succeed, and the constitution allows them.',
-  closed: 'This is over, so it was not simulated. Only what the arguments tell is shown.',
+  closed: 'Calls are simulated only while they can still be carried out. Only what the arguments tell is shown.',
   consent: 'The following is about proposal {proposal} of rail {rail}, which this consent lets the rail execute:',
 } as const satisfies Record<Statement['kind'], string>
 

@@ -75,8 +75,10 @@ async function findDecisionDuty(
   if (next.vetoesToKill === null || choice === 'veto' || choice === 'recuse') return undefined
   if (!(await canAnswer(chain, decision, seat))) return undefined
   if (choice !== undefined && !(isAddressEqual(seat.owner, account) && (await canChangeVote(id)))) return undefined
-  const deadline = readyAt ?? next.endsAt
-  const ifSilent = say('vetoSilent', { at: { at: deadline }, vetoes: next.vetoesToKill })
+  // After the delay, the module takes a veto until the decision is executed or expires.
+  const isReady = next.kind === 'execute'
+  const deadline = isReady ? next.endsAt : (readyAt ?? next.endsAt)
+  const ifSilent = say(isReady ? 'vetoReadySilent' : 'vetoSilent', { at: { at: deadline }, vetoes: next.vetoesToKill })
   return toDuty(veto, id, { ...facts, ...(await readTexts('vetoOn', 'vetoTask')), ifSilent, deadline })
 }
 

@@ -65,6 +65,8 @@ export const say = defineMessages('nvm', {
   voteSilent: 'It expires unless more seats vote yes (still needed: {yes}).',
   vetoTask: 'Decision {decision} has passed, and you can still veto it: {act}.',
   vetoSilent: 'Anyone can carry it out from {at}. Vetoes that would stop it: {vetoes}.',
+  vetoReadySilent:
+    'Anyone can carry it out now, until it expires on {at}. A veto counts only before it is carried out. Vetoes that would stop it: {vetoes}.',
   executeSilent: 'It has its votes, but expires and changes nothing unless somebody carries it out.',
   'act.renew': 'Renew the term of a seat',
   'act.consent': 'Consent to what a rail has decided',

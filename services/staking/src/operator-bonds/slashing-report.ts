@@ -5,7 +5,7 @@ import { type Readable, withChainErrors } from '@nexus/actions/reading'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { sumAssets } from '@nexus/kit/bigint'
 import { type Address, zeroAddress } from 'viem'
-import type { BondLedger } from './ledger.ts'
+import { type BondLedger, readCurrentVersion } from './ledger.ts'
 import { listSlashedVersions, readSlashing, type Slashing } from './slashings.ts'
 import { readAccusationReward, readBondTerms, requireBonds } from './terms.ts'
 
@@ -30,6 +30,8 @@ export interface SlashingReport extends Slashing {
   asset: Asset
   lostAssets: bigint
   losses: LostBond[]
+  /** The next committee has taken office, so `closesAt` can no longer come earlier. */
+  hasSuccessor: boolean
   /** They add up to `lostAssets`. */
   shares: SlashingShare[]
 }
@@ -110,10 +112,11 @@ export async function readSlashingReport(
   ledger: BondLedger,
   version: number,
 ): Promise<SlashingReport> {
-  const [slashing, { asset, bondAssets }, rewardAssets] = await Promise.all([
+  const [slashing, { asset, bondAssets }, rewardAssets, currentVersion] = await Promise.all([
     readSlashing(network, ledger, version),
     readBondTerms(network),
     readAccusationReward(network),
+    readCurrentVersion(network),
   ])
   const losses = ledger.bonds
     .filter(bond => bond.version === version && bond.state === 'slashed')
@@ -124,7 +127,8 @@ export async function readSlashingReport(
     ...(await withChainErrors(() => readDisputerShares(network, ledger, slashing, rewardAssets))),
   ]
   const shares = [...rewards, ...listRestShares(ledger, slashing, lostAssets - sumAssets(rewards))]
-  return { ...slashing, asset, lostAssets, losses, shares: shares.filter(({ assets }) => assets > 0n) }
+  const hasSuccessor = currentVersion > version
+  return { ...slashing, asset, lostAssets, losses, hasSuccessor, shares: shares.filter(({ assets }) => assets > 0n) }
 }
 
 /** One for each committee that has lost a bond, oldest first. */

@@ -78,3 +78,46 @@ export async function readCapitalReport(
   const collectedAssets = sumAssets(events.map(({ args }) => args))
   return { collectedAssets, leftAssets: pool.freeAssets - collectedAssets }
 }
+
+/** The lines that lead from a pool's deposits to its `freeAssets`. */
+export interface SeasonSum {
+  /** Before the premium shares, as `SeasonReport.premiumAssets`. */
+  premiumAssets: bigint
+  /** What buyers did not get back when they cancelled. */
+  cancelFeeAssets: bigint
+  /** The premium shares' part of those two, such as the operators' fees. */
+  sharedAssets: bigint
+  payoutAssets: bigint
+  /** Paid into the pool to make up for payouts. */
+  repaidAssets: bigint
+}
+
+/** Null until the season is over. */
+export async function readSeasonSum(
+  { client, manifest }: Readable,
+  { pool, offers }: PoolWithOffers,
+  season: SeasonReport | null,
+): Promise<SeasonSum | null> {
+  if (!isSeasonOver(pool, offers)) return null
+  const pools = coverPoolsOf(manifest)
+  const args = [BigInt(pool.poolId)] as const
+  const range = { ...pools, fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const [{ earnedAssets }, ledger, refunds] = await withChainErrors(() =>
+    Promise.all([
+      client.readContract({ ...pools, functionName: 'poolOf', args }),
+      pool.shares.length > 0 ? client.readContract({ ...pools, functionName: 'poolLedgerOf', args }) : null,
+      readEvents(client, { ...range, eventName: 'PoolRefunded' }),
+    ]),
+  )
+  const { premiumAssets = 0n, payoutAssets = 0n } = season ?? {}
+  const sharedAssets = ledger?.sharedAssets ?? 0n
+  const coverIds = new Set(pool.coverIds.map(BigInt))
+  return {
+    premiumAssets,
+    // A pool earns only from closed covers and from cancellations.
+    cancelFeeAssets: earnedAssets + sharedAssets - premiumAssets,
+    sharedAssets,
+    payoutAssets,
+    repaidAssets: sumAssets(refunds.flatMap(({ args }) => (coverIds.has(args.coverId) ? args : []))),
+  }
+}

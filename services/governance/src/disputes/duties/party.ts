@@ -6,6 +6,7 @@ import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
+import { shortageOfNetwork } from '../../grievance/network-shortage.ts'
 import { eventsNamed } from '../log.ts'
 import { say } from '../messages.ts'
 import { readBondOutcome } from '../outcome.ts'
@@ -55,9 +56,10 @@ export async function findPartyDuties(context: CaseContext, one: Case): Promise<
   ])
   if (outcome?.kind === 'kept') {
     const deadline = outcome.until === null ? null : parseUtcSeconds(outcome.until)
-    return [
-      toDuty(kinds.prove, aepId, { ...facts, task: say('proveTask', pack), ifSilent: say('ownBondLost'), deadline }),
-    ]
+    const canHear =
+      !!chain.manifest.contracts?.['EvidenceHearings'] && !(await shortageOfNetwork(chain, 'appealPanelSize'))
+    const task = say(canHear ? 'proveTask' : 'proveToSeatsTask', pack)
+    return [toDuty(kinds.prove, aepId, { ...facts, task, ifSilent: say('ownBondLost'), deadline })]
   }
   if (outcome?.kind !== 'returned' && rewardEnd === undefined) return []
   const hasReward = rewardEnd !== undefined
