@@ -13,4 +13,7 @@ export interface DecidedStop {
 export const readStopsOf = async (suite: Suite, decisionId: Hex): Promise<DecidedStop[]> =>
   (await readEmergencies(suite))
     .filter(stop => stop.decisionId === decisionId)
-    .map(({ pausedUntil, state }) => ({ until: pausedUntil === FOR_EVER ? null : pausedUntil, isInForce: state === 'paused' }))
+    .map(({ pausedUntil, state }) => ({
+      until: pausedUntil === FOR_EVER ? null : pausedUntil,
+      isInForce: state === 'paused',
+    }))
