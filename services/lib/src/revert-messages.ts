@@ -90,7 +90,7 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   GovernorInsufficientProposerVotes: (proposer, votes, threshold) =>
     `Account ${proposer} has ${votes} votes and needs ${threshold} to propose.`,
   GovernorUnableToCancel: (_, account) =>
-    `Account ${account} cannot cancel this proposal: only its proposer and the guardian can, or anyone if evidence that it cites is void.`,
+    `Account ${account} cannot cancel this proposal: its proposer can only before voting begins. Afterwards only the guardian can, or anyone if evidence that it cites is void.`,
   GovernorUnexpectedProposalState: (_, state, allowed) =>
     // Only a new proposal allows no state.
     `${Number(allowed) === 0 ? 'This was already proposed, and' : 'This is not possible while'} the proposal is ${nameIn(proposalStates, state)}. \`nexus rail show\` lists what it is waiting for.${Number(allowed) === 0 ? ' To propose the same once more, give it another description.' : ''}`,
