@@ -369,7 +369,7 @@ describe('a rail in the browser', function () {
     const [rival, ofRail] = [site.rpc.walletOf(south), { manifest: site.manifest, rail: 1 }]
     const { proposalId } = await proposeToRail(rival, { ...ofRail, action, description: 'A jetty' })
     await press('Continue with Test Wallet')
-    await page.getByText('This was not sent. The same payment is open already').filter({ visible: true }).waitFor()
+    await page.getByText('The same payment is open already').filter({ visible: true }).waitFor()
     await cancelRailProposal(rival, { ...ofRail, proposalId })
     await draft(supplier.address, '400', 'Buy it twice', 'The same payment is open already')
     await page.getByLabel('Pay even what is open already').check()
