@@ -47,7 +47,12 @@ import { planEndpoints, planNode, planServices, RESTART } from './steps/node.ts'
 import { planOfficers } from './steps/officers.ts'
 import { planPayments } from './steps/payments.ts'
 import { planProtections } from './steps/protections.ts'
-import { planRailFactory, planRailFactoryManifest, planRailFactoryRole } from './steps/rail-factory.ts'
+import {
+  planProposedManifest,
+  planRailFactory,
+  planRailFactoryManifest,
+  planRailFactoryRole,
+} from './steps/rail-factory.ts'
 import { planReturns } from './steps/returns.ts'
 import { planRunner } from './steps/runner.ts'
 import { planSafes } from './steps/safes.ts'
@@ -119,6 +124,7 @@ const networkSteps: readonly Step[] = [
   planSite,
   inEachGeneration(planReturns),
   planEventIndex,
+  planProposedManifest,
   planWeaknesses,
 ]
 

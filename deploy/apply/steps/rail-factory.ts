@@ -51,12 +51,18 @@ export const planRailFactoryRole: Step = async world => {
   })
   if (!governance) return items
   return [
-    ...planFile(folder, PROPOSED_MANIFEST, toJson(railSuccessor.manifest)),
     ...items,
     wait(
       `seats add --manifest ${PROPOSED_MANIFEST} to see the new rail factory by name, and to check its code with \`nexus deploy verify\`. Apply again once the decision is executed`,
     ),
   ]
+}
+
+/** It copies the network's manifest, so it follows each step that changes that. */
+export const planProposedManifest: Step = async ({ client, railSuccessor, folder, manifest, sender }) => {
+  if (railSuccessor?.state !== 'pending' || !manifest.governance) return []
+  if (sender === NOBODY && !(await isComplete(client as PublicClient, railSuccessor.plan))) return [] // it only reads
+  return planFile(folder, PROPOSED_MANIFEST, toJson(railSuccessor.manifest))
 }
 
 export const planRailFactoryManifest: Step = async ({ contracts, folder, manifest }) => {

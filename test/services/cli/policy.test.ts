@@ -122,18 +122,18 @@ describe('nexus policy (long)', () => {
     expect([twice.status, twice.error().details.reason]).to.deep.equal([3, 'Policies_NothingDue'])
   })
 
-  it('refuses a manifest of another chain, a key that is none, and a transaction without a key', async () => {
+  it('refuses a manifest of another chain, a key that is none, and wrong input before a missing key', async () => {
     const other = file('other.json')
     writeManifest(other, {
       ...JSON.parse(await readFile(manifest, 'utf8')),
       chainId: 1,
     })
-    const on = ['hold', '--policy', '1', '--aep', `0x${'00'.repeat(32)}`, '--rpc', world.url]
+    const on = ['hold', '--policy', '99', '--aep', `0x${'00'.repeat(32)}`, '--rpc', world.url]
     const wrong = await nexus(keeper, ...on, '--manifest', other, '--key-env', 'THE_KEY')
     expect(wrong.error().code).to.equal('wrong-chain')
     const none = await nexus(keeper, ...on, '--manifest', manifest, '--key-env', 'PATH')
     expect(none.error().code).to.equal('bad-key')
     const missing = await nexus(keeper, ...on, '--manifest', manifest)
-    expect(missing.error().code).to.equal('no-key')
+    expect(missing.error().code).to.equal('no-such-policy')
   })
 })
