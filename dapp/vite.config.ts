@@ -290,7 +290,8 @@ export default defineConfig({
     reportCompressedSize: false,
     license: { fileName: 'licences.json' },
     rolldownOptions: {
-      output: { codeSplitting: { groups } },
+      // The first script names every other, and a hash cannot be compressed.
+      output: { codeSplitting: { groups }, chunkFileNames: 'assets/[name]-[hash:7].js' },
       transform: { inject: { Buffer: [standIn('buffer'), 'Buffer'] } },
       onwarn: (warning, warn) => warning.code !== 'MODULE_LEVEL_DIRECTIVE' && warn(warning), // "use client" means nothing here
     },

@@ -22,6 +22,7 @@ import { useProofWords } from './words.ts'
 
 const PolicyPayoutView = lazy(async () => ({ default: (await import('./policy-view.tsx')).PolicyPayoutView }))
 const Statement = lazy(async () => (await import('../statement/load.ts')).loadStatement())
+const OwnPart = lazy(async () => ({ default: (await import('./own-part.tsx')).OwnPart }))
 const GroupNote = lazy(async () => ({ default: (await import('./group-note.tsx')).GroupNote }))
 const CoverChecks = lazy(async () => ({ default: (await import('./proof-checks.tsx')).CoverChecks }))
 
@@ -105,7 +106,11 @@ function CoverPayoutView({
           <GroupNote address={payoutRuns} coverId={coverId} />
         </Suspense>
       )}
-      {own && <OwnPart payout={payout} own={own} />}
+      {own && (
+        <Suspense>
+          <OwnPart payout={payout} own={own} />
+        </Suspense>
+      )}
       <Figures payout={payout} />
       <Split aside={checks}>
         {readings.length === 0 && <Empty>{say('paid.no-reading')}</Empty>}
@@ -126,22 +131,6 @@ function CoverPayoutView({
         ))}
       </Split>
     </article>
-  )
-}
-
-/** The step from the total of all holders to one account's amount. */
-function OwnPart({ payout, own: { assets, insuredAssets } }: { payout: CoverPayout; own: OwnAmount }) {
-  const { say, locale } = useProofWords()
-  const { asset, sumInsuredAssets, payoutAssets, refundAssets } = payout
-  const totalAssets = payoutAssets + refundAssets
-  if (insuredAssets === 0n || totalAssets === 0n || insuredAssets > sumInsuredAssets) return null
-  const amount = (part: bigint) => formats.about(locale, part, asset)
-  const part = amount((totalAssets * insuredAssets) / sumInsuredAssets)
-  const values = { own: amount(insuredAssets), all: amount(sumInsuredAssets), total: amount(totalAssets), part }
-  return (
-    <p className="own-part">
-      {say('own.part', values)} {part !== amount(assets) && say('own.differs')}
-    </p>
   )
 }
 

@@ -284,9 +284,6 @@ describe('a funding round in the browser', function () {
     start = await site.clock.nowSeconds()
     await arrive(city, 'rounds')
     const safe = site.manifest.governance?.safe ?? ''
-    await follow('Open a funding round')
-    await press('Back')
-    await page.goBack()
     await openRound('Hillside', { 'Account that reviews': safe, 'Account that confirms': city.address })
     await send(main())
     const { rounds } = await getRounds(site.rpc.client, { manifest: site.manifest })
