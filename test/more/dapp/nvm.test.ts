@@ -256,7 +256,7 @@ describe('the seats of the NVM', function () {
   it('show the veto’s reason in another browser, until a seat carries the decision out', async () => {
     const { readyAt, expiresAt } = await nvm.decisionOf(grantId)
     await site.clock.moveTo(readyAt)
-    expect(await deadlines(seat(4))).to.deep.equal([['veto', readyAt]])
+    expect(await deadlines(seat(4))).to.deep.equal([['veto', expiresAt]])
     expect(await deadlines(seat(2))).to.deep.equal([['execute', expiresAt]])
     await arrive(seat(2))
     await says('Carry out a decision')
