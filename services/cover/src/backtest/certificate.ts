@@ -41,6 +41,8 @@ interface CertifiedCover {
   years: Readonly<Record<string, string>>
   expectedLoss: string
   premium: string | null
+  /** Only for a design with `shared`: the amount of that limit, and this member's guarantee. */
+  shared?: { limit: string; guarantee: string }
   /** Only for a design with `pricing`. */
   technicalPrice?: TechnicalPrice
   loadings?: readonly { name: string; amount: string }[]
@@ -57,9 +59,10 @@ export const createCertificate = (
   design,
   ...(losses && { basisRisk: basisRisk(reports.flatMap(report => report.losses ?? [])), losses: lossMarks(losses) }),
   covers: reports.map(report => {
-    const { years, expectedLoss, premium, code, historyHash, source } = report
+    const { years, expectedLoss, premium, code, historyHash, source, shared } = report
     const { name, phases, limit } = report.design
     const money = (assets: bigint) => unscaleDecimal(assets, limit.decimals)
+    const member = shared?.members.find(one => one.name === name)
     const grid = gridOfReport(report)
     return {
       name,
@@ -75,6 +78,8 @@ export const createCertificate = (
       ),
       expectedLoss: money(expectedLoss.assets),
       premium: premium && money(premium.assets),
+      ...(shared &&
+        member && { shared: { limit: money(shared.limitAssets), guarantee: money(member.guaranteeAssets) } }),
       ...(report.price &&
         premium && {
           technicalPrice: report.price,

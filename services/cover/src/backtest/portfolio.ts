@@ -1,3 +1,4 @@
+import type { SharedCover } from '../pricing/shared-cover.ts'
 import { yearsText } from './documents/findings.ts'
 import { inLimit, type Money, moneyText } from './money.ts'
 import { type Report, yearName } from './report.ts'
@@ -17,6 +18,8 @@ export interface Portfolio {
   expectedLoss: bigint
   /** With a technical price, which states the 1-in-20 loss itself. */
   isPriced?: true
+  /** Only for a design with `shared`. `limit` and `years` are then the members' own limits and claims. */
+  shared?: SharedCover
   /** The payouts of a reinsurer who takes each year's loss above a sum; null if nobody asked. */
   above: { retained: Money; expectedLoss: bigint; years: number } | null
 }
@@ -75,6 +78,7 @@ export function aggregatePortfolio(
       ? reports.reduce((sum, { expectedLoss }) => sum + expectedLoss.assets, 0n)
       : mean(years.map(({ assets }) => assets)),
     ...(reports.some(({ price }) => price?.together) && { isPriced: true }),
+    ...(first.shared && { shared: first.shared }),
     above: retained && {
       retained,
       expectedLoss: mean(ceded),
@@ -106,7 +110,7 @@ export function portfolioText(portfolio: Portfolio): string[] {
   const burningCost = years.reduce((sum, { assets }) => sum + assets, 0n) / BigInt(years.length)
   const who = placesLeftOut === 0 ? 'All places' : `Only ${places} of ${places + placesLeftOut} places`
   return [
-    `${who} together, in the ${yearsText(years.length)} ${have}: expected loss ${money(expectedLoss)} a year, at most ${money(limit.assets)}`,
+    `${who} together, in the ${yearsText(years.length)} ${have}: expected loss ${money(expectedLoss)} a year, at most ${money(portfolio.shared?.limitAssets ?? limit.assets)}`,
     ...(burningCost === expectedLoss
       ? []
       : [`That is by the technical price. As they were, these years cost ${money(burningCost)} on average, and:`]),

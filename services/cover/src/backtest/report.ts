@@ -9,6 +9,7 @@ import type { Design, DesignPhase } from '../design/design.ts'
 import { phaseIndex } from '../design/phase.ts'
 import type { PhasePast, PlannedIndexes } from '../pricing/phase-past.ts'
 import type { ReplayedYear } from '../pricing/replay.ts'
+import type { SharedCover } from '../pricing/shared-cover.ts'
 import type { Risk } from '../pricing/simulate.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import type { VariableSummary } from '../pricing/variables.ts'
@@ -80,6 +81,8 @@ export interface Report extends Backtest {
   fittedLoss: number | null
   /** Only with `pricing`. `expectedLoss` and `premium` are then the technical ones, and `years` stay as they were. */
   price?: TechnicalPrice
+  /** Only with `shared`, and the same for all members. `expectedLoss` and `premium` are then those under the shared limit, and `years` have the claims. */
+  shared?: SharedCover
   /** The inputs of that price. */
   variables?: readonly VariableSummary[]
   past?: readonly PhasePast[]

@@ -4,6 +4,7 @@ import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
 import { placeKey } from '../pricing/place.ts'
 import { priceReports } from '../pricing/price.ts'
+import { priceSharedLimit } from '../pricing/shared.ts'
 import { withCertainPayouts } from '../sheet/certain-payouts.ts'
 import { backtestHistory } from './backtest-history.ts'
 import { orThirdRelease, UNKNOWN_UNIT, withNewestReaders } from './earlier-code.ts'
@@ -117,6 +118,7 @@ export async function backtestPlaces(study: Study, onPlace: OnPlace): Promise<Pl
     async moved => toReports(await runPlaces(moved, onPlace)),
     places.map(({ coordinates }) => coordinates),
   )
+  if (study.design.shared) priceSharedLimit(study.design.shared, places)
   return places
 }
 

@@ -15,6 +15,7 @@ import { readPhases } from './phases.ts'
 import { readPlacesTable } from './places-table.ts'
 import { Problems, type ReadAt, refuse } from './problems.ts'
 import { checkFields, RAIN, type Written, type WrittenDesign, type WrittenGauges, type WrittenPlace } from './schema.ts'
+import { readSharedLimit, type SharedLimit } from './shared.ts'
 import { parseStart, START_MODEL } from './starts.ts'
 
 export type { DesignIndex, DesignPhase } from './phase.ts'
@@ -58,6 +59,8 @@ export interface Design {
   combination: (typeof combinations)[number]
   /** The most that the phases pay together. */
   limit: Money
+  /** The most that all places get together. Without it, each place has only its own limit. */
+  shared?: SharedLimit
   maxMissingDays: number
   fallback: Fallback | null
   /** How far off a measurement can be, and who says so. */
@@ -164,6 +167,15 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     at(['feed'], () => {
       throw refuse('feed: remove it, or gauges and fallback: a named source measures alone')
     })
+  const sharedText = written.shared?.limit
+  // Places that could not be read have a problem of their own.
+  const hasPlaces = written.places === undefined || places.length > 0
+  const shared =
+    sharedText !== undefined && limit && combination && hasPlaces
+      ? at(['shared'], () => readSharedLimit(sharedText, { limit, combination, phases: phases.length, places }))
+      : null
+  // Only a technical price tells how often the members claim in the same year.
+  if (shared) written.pricing ??= {}
   // Only a technical price can change a temperature.
   if (isSheet(written) && written.climateChange?.includes('°')) written.pricing ??= {}
   const { climateChange, pricing } = written
@@ -196,6 +208,7 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     phases: own,
     combination,
     limit,
+    ...(shared && { shared }),
     maxMissingDays: when ?? written.maxMissingDays ?? 0,
     fallback: written.fallback
       ? { ...written.fallback, history: written.fallback.history ?? null, settings: settingsIn(written.fallback) }

@@ -14,6 +14,7 @@ import { type Combine, combineBasket, type Windows } from '../onchain/pools/bask
 import type { Exposure } from '../pricing/joint.ts'
 import { withSalePrice } from '../pricing/price.ts'
 import { listExposures } from '../pricing/price-report.ts'
+import type { SharedCover } from '../pricing/shared-cover.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import { priceWarnings } from '../pricing/text.ts'
 import { reportingDays } from '../programme/deadline.ts'
@@ -80,6 +81,8 @@ export interface DesignOffers {
   readers: NonNullable<PricedHistory['reader']>[]
   /** One for each offer, if they have a technical price. */
   exposures?: Exposure[]
+  /** Only for a design with `shared`. Its members are in the order of the offers, which must be sold together. */
+  shared?: SharedCover
 }
 
 /**
@@ -147,6 +150,10 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
     })
   }
   const { offers, skipped } = result
+  const shared = places[0]?.report?.shared
+  if (shared && skipped[0])
+    throw inputError('no-result', `shared: ${skipped[0].place} cannot be a member: ${skipped[0].problem}`, { skipped })
+  if (shared) result.shared = shared
   if (offers.length > 0) return result
   const first = skipped.slice(0, 1).map(({ place, problem }) => `${place}: ${problem}`)
   throw inputError('no-result', ['no year has a result, so there is no price', ...first].join('. '), { skipped })

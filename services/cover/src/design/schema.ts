@@ -70,6 +70,8 @@ const publisher = z.strictObject({
     .optional(),
 })
 
+const shared = z.strictObject({ limit: words })
+
 export const schema = z.strictObject({
   name: words,
   place: words.optional(),
@@ -94,6 +96,7 @@ export const schema = z.strictObject({
   language: languageSchema.optional(),
   combine: words.default('sum'),
   limit: words,
+  shared: shared.optional(),
   starts: words.optional(),
   season: words.optional(),
   pays: rule.optional(),
@@ -127,6 +130,7 @@ const PARTS = {
   phases: phase,
   places: place,
   publishers: publisher,
+  shared,
   fallback,
   gauges,
   variables: variableSchema,

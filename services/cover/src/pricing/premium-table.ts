@@ -28,19 +28,24 @@ export function listPlainLoadings(design: Design): readonly Loading[] {
   return [...new Set([...design.loadings, chooseLoading(design, 'operators', operatorsPercent, 'premium')])]
 }
 
+/** @param capitalAssets the capital that is locked for this cover: its limit, or its part of a shared one. Loadings in "% of limit" are of that */
 export function technicalPremium(
   design: Design,
   expectedLossAssets: bigint,
   { standardError, lockedDays }: { standardError: number; lockedDays: number },
+  capitalAssets = design.limit.assets,
 ): Premium {
   const { pricing = {}, operatorsPercent = 0 } = design.written
   const { capitalPercent = DEFAULT_CAPITAL_PERCENT, uncertaintyPercent = DEFAULT_UNCERTAINTY_PERCENT } = pricing
+  const uncertainty = chooseLoading(design, 'uncertainty', uncertaintyPercent * standardError, 'limit')
+  // The standard error is a share of the cover's own limit, however little capital is locked for it.
+  const { assets } = premiumOf(0n, design.limit.assets, [uncertainty])
   const standard = [
-    chooseLoading(design, 'uncertainty', uncertaintyPercent * standardError, 'limit'),
+    findLoading(design, 'uncertainty') ?? { ...uncertainty, charge: { assets } },
     chooseLoading(design, 'cost of capital', (capitalPercent * lockedDays) / 365, 'limit'),
     chooseLoading(design, 'operators', operatorsPercent, 'premium'),
     chooseLoading(design, "keepers' gas", GAS_PERCENT, 'limit'),
     chooseLoading(design, 'commission', 0, 'premium'),
   ]
-  return premiumOf(expectedLossAssets, design.limit.assets, [...new Set([...standard, ...design.loadings])])
+  return premiumOf(expectedLossAssets, capitalAssets, [...new Set([...standard, ...design.loadings])])
 }
