@@ -13,6 +13,7 @@ import { hasNewerReader } from './model-version.ts'
 import { withoutOffSeason } from './off-season.ts'
 import { forStation, listReaders, SERIES, TABLE, type Table } from './readers.ts'
 import type { Reader, Variable } from './schema.ts'
+import { forArchive } from './storm-archive.ts'
 import { pinUnit, requirePlausibleUnit, unitAdvice } from './units.ts'
 
 export type { Table }
@@ -39,7 +40,8 @@ export async function readVariable(
 ): Promise<ReadVariable> {
   const source = catalogue.source(VARIABLES)
   async function readWith(reader: Reader) {
-    const { options } = variablesSource({ [name]: { ...reader, dataset: 'history' } })
+    const past = table.isLive ? reader : forArchive(reader, table.bytes)
+    const { options } = variablesSource({ [name]: { ...past, dataset: 'history' } })
     const asked = { source, options, inputs: [{ name: `${name}.txt`, bytes: table.bytes }] }
     const { dataset, read } = (table.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
     return { dataset, understood: read.map(one => one.understood).join('; ') }

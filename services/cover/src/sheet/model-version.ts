@@ -18,6 +18,10 @@ export const hasNewerReader = (versions: Versions | undefined): boolean =>
 export const hasThirdReader = (versions: Versions | undefined): boolean =>
   Number.parseInt(versions?.sources?.['variables'] ?? '', 10) >= 3
 
+/** Whether a design has `variables` 4.0.0 or later, which knows modelled wind. Its checks and sentences are for those alone. */
+export const hasFourthReader = (versions: Versions | undefined): boolean =>
+  Number.parseInt(versions?.sources?.['variables'] ?? '', 10) >= 4
+
 /**
  * A term sheet that names no version has the first that can compute it.
  * @param phases of all places. One whose rule was refused has no formula

@@ -30,7 +30,7 @@ export interface Table {
 }
 
 export const [SERIES, TABLE] = ['series', 'csv']
-const REGION = ['south', 'area', 'gate']
+const REGION = ['south', 'area', 'gate', 'circle', 'points']
 /** In the first version of the adapter, the name of a daily variable chose its reader. */
 const FIRST_READERS: Readonly<Record<string, string>> = { tmax: 'temperature-csv', level: 'river-csv' }
 

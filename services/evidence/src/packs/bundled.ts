@@ -162,6 +162,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/variables/v3/parse.ts'),
   '0x077dc73e42bad90af57c5de6c45b0006c7477bcdbdfadd9f5082954296cca79b': () =>
     import('../../../../oracles/sources/variables/v4/parse.ts'),
+  '0x5612c4ffb05c4599a805fec50ee9d80e6600991c8f873eeee4090a859944c96c': () =>
+    import('../../../../oracles/sources/variables/v5/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),
   '0x19adcb79073c4a30f83f8a955037f499a81fbd6bffbdcb63c29b82cb5b89b005': () =>

@@ -1,0 +1,94 @@
+import { formatInstant, parseDay } from '../../../../shared/calendar.ts'
+import { format, roundHalfAway } from '../../../../shared/decimal.ts'
+import type { Unit } from '../../../../shared/guards/units.ts'
+import { thousands } from '../../../../shared/intake/describe.ts'
+import { tableText } from '../../../../shared/intake/table-text.ts'
+import { readParams } from '../../../../shared/params.ts'
+import type { ReadDataset } from '../../../../shared/reading.ts'
+import { excerpt, Refusal } from '../../../../shared/refusal.ts'
+import type { Coverage, Observation, Params } from '../../../../types.ts'
+import { byTime } from '../../../series/v3/merge.ts'
+import { type Completeness, coverEvents, readCompleteness } from '../../../series/v5/events.ts'
+import { isBDeck, isHurdat2, readBDeck, readHurdat2 } from './nhc.ts'
+import { findPassage, readSite, SITE_OPTIONS, type Site } from './site.ts'
+import { readTable } from './table.ts'
+import { dayOf, KNOT, knotsIn, type Track, type TrackFile } from './track.ts'
+
+const OPTIONS = [
+  ...'address value unit sourceUnit from to completeFrom completeUntil finalAfterDays at'.split(' '),
+  ...SITE_OPTIONS,
+]
+/** These columns of IBTrACS have winds that are averaged over 2, 3 or 10 minutes. */
+const OF_LONGER_MEANS = /^(?:wmo|tokyo|cma|hko|kma|newdelhi|reunion|bom|nadi|wellington)_/i
+
+/** Gives one event for each storm that reaches a site: its highest wind there, dated by its arrival. @throws Refusal */
+export function parseStorms(bytes: Uint8Array, options: Params): ReadDataset {
+  readParams(options, OPTIONS)
+  const site = readSite(options)
+  const { tracks, column, unit, coverage } = readStorms(bytes, options)
+  if (site.kind === 'points' && OF_LONGER_MEANS.test(column))
+    throw new Refusal('bad-param', `points needs winds of 1 minute, which ${excerpt(column)} lacks: use USA_WIND`, {
+      param: 'value',
+    })
+  const observations = listEvents(tracks, site, unit)
+  const where = site.kind === 'points' ? 'with a modelled gale at the points' : `in the ${site.kind}`
+  return {
+    observations,
+    coverage,
+    understood: `${excerpt(column)} in ${unit.name}, ${thousands(observations.length)} storms ${where}`,
+  }
+}
+
+/** Reads all tracks of a file in any of the formats, and the time for which it is complete. @param options of the reader `storms`. @throws Refusal */
+export function readStorms(bytes: Uint8Array, options: Params = {}): TrackFile & { coverage: Coverage } {
+  const read = readParams(options, Object.keys(options))
+  const { table, stated } = readCompleteness(bytes, options)
+  const text = tableText(table)
+  const file = isHurdat2(text)
+    ? readHurdat2(text)
+    : isBDeck(text)
+      ? readBDeck(text)
+      : readTable(table, read.text('value', ''), read.text('sourceUnit', read.text('unit', '')))
+  const [from = null, to = null] = ['from', 'to'].map(name => {
+    const date = read.text(name, '')
+    if (date === '' || parseDay(date) !== null) return parseDay(date)
+    throw new Refusal('bad-param', `${name} must be a date such as 1980-01-01, not "${excerpt(date)}"`, { param: name })
+  })
+  const span = { ...file, from: from ?? file.from, to: to ?? file.to }
+  if ((from ?? to) !== null && (span.from ?? -Infinity) > (span.to ?? Infinity))
+    throw new Refusal('bad-param', 'to must be later than from', { param: 'to' })
+  const openDays = read.integer('finalAfterDays', { min: 0, max: 10_000, fallback: 0 })
+  return { ...file, coverage: findCoverage(span, stated, openDays) }
+}
+
+function findCoverage({ from, to, tracks }: TrackFile, stated: Completeness, openDays: number): Coverage {
+  const starts = stated.from.length > 0 || from === null ? stated.from : [from]
+  const ends = to === null ? stated.until : [...stated.until, to - 1]
+  if (starts.length > 0 && ends.length > 0) return coverEvents([], { from: starts, until: ends }, openDays)
+  // The file vouches for no day. Its span is empty, and lies after its storms, because only events before the end are final.
+  const lastDays = tracks.map(({ fixes }) => dayOf(fixes.at(-1)?.ms ?? 0))
+  const empty = coverEvents([], { from: [], until: [...ends, ...lastDays] }, openDays)
+  return { ...empty, from: empty.to }
+}
+
+/** The events of tracks at a site, in order of time. @param unit of a storm's own wind. Modelled wind is always in knots */
+export function listEvents(tracks: readonly Track[], site: Site, unit: Unit = KNOT): Observation[] {
+  const shown = site.kind === 'points' ? KNOT : unit
+  const events = tracks.flatMap(({ id, name, fixes }): Observation[] => {
+    const passage = findPassage(fixes, site)
+    if (passage === null) return []
+    const { arrivalMs, isKnown } = passage
+    const wind = format(roundHalfAway(passage.wind / knotsIn(shown), 1), 1)
+    return [
+      {
+        id,
+        time: formatInstant(Math.floor(arrivalMs / 1000) * 1000),
+        value: isKnown ? wind : null,
+        unit: shown.name,
+        quality: isKnown ? 'as-given' : 'no wind reported',
+        attributes: { ...(name !== '' && { storm: name }), ...(!isKnown && { atLeast: wind }) },
+      },
+    ]
+  })
+  return events.sort(byTime)
+}
