@@ -540,6 +540,7 @@ export type NexusErrorCode =
   | 'several-stations'
   | 'several-values'
   | 'shared-limit'
+  | 'shared-region'
   | 'shortened-person'
   | 'source-changed'
   | 'source-ends'

@@ -1,5 +1,6 @@
 import { Field, Form } from '../../ui/form.tsx'
 import { Card, Grid, Split } from '../../ui/layout.tsx'
+import { hasEvents } from '../engine/draft.ts'
 import { FileField, NumberField, TokenField } from '../parts/fields.tsx'
 import { Notes } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
@@ -22,7 +23,7 @@ export function DesignStep(props: DesignProps) {
       {/* Enter in a field must not leave this step. */}
       <button type="submit" disabled hidden />
       <div className="stack design">
-        {stations.length > 0 && <PlacesCard {...props} />}
+        {(stations.length > 0 || hasEvents(props.state)) && <PlacesCard {...props} />}
         {priced?.place && (
           <h2 translate="no">
             <bdi>{priced.place}</bdi>

@@ -9,7 +9,7 @@ import { Facts } from '../../ui/lists.tsx'
 import { saveFile } from '../../ui/save-file.ts'
 import * as formats from '../../words/formats.ts'
 import { compute } from '../compute.ts'
-import type { PlaceDraft } from '../engine/draft.ts'
+import { hasEvents, type PlaceDraft } from '../engine/draft.ts'
 import type { PricedPlace } from '../engine/pricing.ts'
 import { FileField } from '../parts/fields.tsx'
 import { PriceMap } from '../parts/map.tsx'
@@ -44,6 +44,15 @@ export function PlacesCard(props: PlacesProps) {
   const unmapped = places.filter(({ coordinates }) => coordinates === null).length
   const together = !error && priced?.backtest.technicalPrice?.together
   const ofSum = (share: number) => say('price.of-sum', { percent: rateText(locale, 100 * share) })
+  const hint = say(hasEvents(state) ? 'places.file.regions' : 'places.file.hint')
+  const opener = (
+    <>
+      <FileField label={say('places.file')} hint={hint} opened={table.open} />
+      {table.problem}
+      {status}
+    </>
+  )
+  if (stations.length === 0) return <Card title={say('places.title')}>{opener}</Card>
   return (
     <Card title={say('places.title')}>
       <div className="places" aria-busy={!isCurrent}>
@@ -91,9 +100,7 @@ export function PlacesCard(props: PlacesProps) {
           )}
           <details>
             <summary>{say('places.spreadsheet')}</summary>
-            <FileField label={say('places.file')} hint={say('places.file.hint')} opened={table.open} />
-            {table.problem}
-            {status}
+            {opener}
             <button
               type="button"
               disabled={!isCurrent || places.length === 0}
@@ -115,18 +122,21 @@ function placesCsv({ phases, sheet }: StepProps['state'], places: readonly Price
       phases.length > 1 ? `${name.trim() || `phase ${n + 1}`} ${what}` : what,
     ),
   )
-  const rows = places.map(({ name, station, coordinates, rules, price }) => [
+  const cells = places.map(({ region, account }) => new Map(Object.entries({ ...region, ...(account && { account }) })))
+  const own = [...new Set(cells.flatMap(row => [...row.keys()]))]
+  const rows = places.map(({ name, station, coordinates, rules, price }, n) => [
     name,
     station,
     coordinates?.latitude,
     coordinates?.longitude,
+    ...own.map(column => cells[n]?.get(column)),
     ...(sheet
       ? phases.map(({ placePays }) => placePays?.[name])
       : rules.flatMap(rule => (price ? [rule.trigger, rule.exit] : ['', '']))),
     price?.expectedLossPercent.toFixed(4),
     price?.premiumPercent,
   ])
-  const header = ['place', 'station', 'latitude', 'longitude', ...columns, 'expected loss (%)', 'premium (%)']
+  const header = ['place', 'station', 'latitude', 'longitude', ...own, ...columns, 'expected loss (%)', 'premium (%)']
   return csvText([header, ...rows.map(row => row.map(cell => `${cell ?? ''}`))])
 }
 

@@ -1,4 +1,5 @@
 /** A saved design is a ZIP archive: all that was typed, the data, and the design file that `nexus cover` reads. */
+import { regionSchema } from '@nexus/cover/design/region-schema'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { designText } from '@nexus/cover/design/write'
 import { MAX_PHASES, stepSchema, termSheetSchema } from '@nexus/cover/sheet/schema'
@@ -55,7 +56,15 @@ const typed = {
   place: text,
   coordinates: coordinatesSchema.nullable(),
   places: z
-    .array(z.object({ name: text, station: text, coordinates: coordinatesSchema.nullable() }))
+    .array(
+      z.object({
+        name: text,
+        station: text,
+        coordinates: coordinatesSchema.nullable(),
+        region: regionSchema.exactOptional(),
+        account: text.exactOptional(),
+      }),
+    )
     .nullable()
     .exactOptional(),
   isPricedAlone: z.boolean().exactOptional(),

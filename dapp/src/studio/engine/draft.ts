@@ -2,6 +2,8 @@
 
 import { parseMoney } from '@nexus/cover/backtest/money'
 import { NEW_DESIGN } from '@nexus/cover/design/defaults'
+import type { Region } from '@nexus/cover/design/region-schema'
+import { readsEvents } from '@nexus/cover/design/regions'
 import type { WrittenDesign, WrittenFeed } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { templateSettings } from '@nexus/cover/design/templates'
@@ -40,6 +42,9 @@ export interface PlaceDraft {
   /** As the history calls it. */
   station: string
   coordinates: Coordinates | null
+  region?: Region
+  /** The address of the member that the place stands for. */
+  account?: string
 }
 
 export interface OfferedTemplate extends Template {
@@ -133,6 +138,10 @@ export interface CoverSale {
   sponsor: Address | null
 }
 
+/** Whether the history is a table of events, in which each place can have its own region. */
+export const hasEvents = ({ template, sheet }: CoverDraft): boolean =>
+  readsEvents({ model: template.index, variables: sheet?.variables ?? {} })
+
 export const isZero = (decimal: string): boolean => /^[0.]*$/.test(decimal)
 
 /** A design refuses `1.125`, which can mean 1125. */
@@ -174,7 +183,7 @@ export function toPlace(
   place: PlaceDraft & { rules: readonly Rule[] },
   unit: string,
 ) {
-  const { name, station, coordinates, rules } = place
+  const { name, station, coordinates, region, account, rules } = place
   const sheet = draft.sheet && {
     ...draft.sheet,
     phases: draft.sheet.phases.map((phase, n) => ({
@@ -183,7 +192,14 @@ export function toPlace(
     })),
   }
   const { phases = [] } = toDesign({ ...draft, sheet: sheet ?? null }, history, rules, unit)
-  return { name, station, ...(coordinates && { coordinates }), pays: phases.map(({ pays = '' }) => pays) }
+  return {
+    name,
+    station,
+    ...(coordinates && { coordinates }),
+    ...(region && { region }),
+    ...(account && { account }),
+    pays: phases.map(({ pays = '' }) => pays),
+  }
 }
 
 /** The design file, as `nexus cover` reads it. @param rules one for each phase, in `unit` */

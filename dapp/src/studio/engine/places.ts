@@ -8,7 +8,7 @@ import { quoted } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { tableText } from '@nexus/kit/tables/table-text'
-import type { CoverDraft, PlaceDraft, Rule } from './draft.ts'
+import { type CoverDraft, hasEvents, type PlaceDraft, type Rule } from './draft.ts'
 
 /** `1,200` and `1.200` can both mean thousands, and are refused. */
 const NUMBER = String.raw`(?![1-9]\d{0,2}[.,]\d{3}:)(-?\d+(?:[.,]\d+)?)`
@@ -18,7 +18,7 @@ const RAMP = new RegExp(`^${NUMBER}: 0 %, ${NUMBER}: 100 %$`)
 export function readPlaces(draft: CoverDraft, file: { name: string; bytes: Uint8Array }) {
   const refuse = (problem: string) => inputError('bad-places', `${file.name}: ${problem}`)
   const named = draft.phases.map(({ name }) => ({ season: '', name: name.trim() || undefined }))
-  const rows = readPlacesTable(tableText(file.bytes), file.name, named)
+  const rows = readPlacesTable(tableText(file.bytes), file.name, named, hasEvents(draft))
   if (rows.length > MAX_OFFERS) throw refuse(`a pool has at most ${MAX_OFFERS} places: divide them among several`)
   const twice = rows.find(({ name }, n) => rows.findIndex(other => plainName(other.name) === plainName(name)) < n)
   if (twice) throw refuse(`"${twice.name}" has two rows: remove one`)
@@ -37,7 +37,13 @@ export function readPlaces(draft: CoverDraft, file: { name: string; bytes: Uint8
     return { ...phase, placeRules: { ...phase.placeRules, ...Object.fromEntries(rules) } }
   })
   const places = rows.map(
-    ({ name, station = name, coordinates = null }): PlaceDraft => ({ name, station, coordinates }),
+    ({ name, station = name, coordinates = null, region, account }): PlaceDraft => ({
+      name,
+      station: region ? name : station,
+      coordinates,
+      ...(region && { region }),
+      ...(account && { account }),
+    }),
   )
   return { places, phases }
 }

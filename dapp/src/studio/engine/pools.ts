@@ -89,7 +89,9 @@ function groupDoubts(basis: readonly { place: string; doubts: string[] }[]): str
 async function asOperatorsRead(draft: CoverDraft, history: HistoryFile, { design }: Priced): Promise<CoverData> {
   const whole = { design, history: history.bytes }
   if (!draft.hasOwnFiles || history.publisher || !Array.isArray(design.places)) return whole
-  const tables = await stationTables(await openStudy(getCatalogue(), whole))
+  const study = await openStudy(getCatalogue(), whole)
+  if (study.design.places.some(({ region }) => region)) return whole
+  const tables = await stationTables(study)
   const owners = new Map<string, string>()
   const files: Record<string, Uint8Array> = {}
   const places = design.places.map((place, _, all) => {

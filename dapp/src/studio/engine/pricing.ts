@@ -19,6 +19,7 @@ import { getCatalogue } from '@nexus/lib/catalogue'
 import {
   type CoverDraft,
   type HistoryFile,
+  hasEvents,
   type PlaceDraft,
   type Rule,
   readSettings,
@@ -105,7 +106,12 @@ export function openHistory(history: HistoryFile) {
       return rules.map((rule, n) => rule ?? (report?.counted ? suggestRule(report, n, side) : null))
     })
   }
-  const listStations = (draft: CoverDraft) => studies.listStations(writeTrial(draft, []))
+  /** A table of storms or earthquakes has no stations, so its places are those of the user's table. */
+  async function listStations(draft: CoverDraft): Promise<readonly PlaceDraft[]> {
+    const stations = await studies.listStations(writeTrial(draft, []))
+    if (stations.length > 0 || !hasEvents(draft)) return stations
+    return (draft.places ?? []).filter(({ region, coordinates }) => region ?? coordinates)
+  }
 
   async function fit({ sheet, hasGapRule, hasSectorSheet, template }: CoverDraft, written: WrittenDesign) {
     const { index, variable, pack } = template

@@ -2,6 +2,7 @@ import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
+import { designAt, requireOwnEvents } from '../design/regions.ts'
 import { placeKey } from '../pricing/place.ts'
 import { priceReports } from '../pricing/price.ts'
 import { priceSharedLimit } from '../pricing/shared.ts'
@@ -133,10 +134,12 @@ async function runPlaces(study: Study, onPlace: OnPlace): Promise<Place[]> {
 }
 
 async function backtestEachPlace(given: Study, onPlace: OnPlace): Promise<Place[]> {
-  const stations = given.design.station === null ? null : await stationTables(given)
+  if (!given.isCertified) requireOwnEvents(given.design)
+  const hasOneTable = given.design.station !== null && given.design.places.some(({ region }) => region)
+  const stations = given.design.station === null || hasOneTable ? null : await stationTables(given)
   const study = withGrid(stations && hasOwnPlaceName(stations, given.design) ? withNewestReaders(given) : given)
   const { design, file } = study
-  if (study.parts !== undefined && stations?.size === 0)
+  if (study.parts !== undefined && !stations?.size)
     throw inputError(
       'input-too-large',
       `${file} is too large for the measurements of one place, and no column tells places apart`,
@@ -146,8 +149,9 @@ async function backtestEachPlace(given: Study, onPlace: OnPlace): Promise<Place[
       ? design.places
       : [...(stations?.values() ?? [])].map(({ name }) => ({ ...design, name, station: name }))
   const all = named.map(
-    ({ name, station, phases, limit }): PlaceInput => ({
-      place: { name, station, phases, limit },
+    ({ name, station, phases, limit, region }): PlaceInput => ({
+      place: { name, station, phases, limit, ...(region && { region }) },
+      ...(hasOneTable && { events: study.bytes }),
       table: stations?.get(plainName(station)) ?? null,
     }),
   )
@@ -179,21 +183,24 @@ async function oneByOne(study: Study, all: readonly PlaceInput[], onPlace: OnPla
 /** So many places are worth the start of threads. */
 const MIN_PARALLEL_PLACES = 24
 
-export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table }: PlaceInput): Promise<Place> {
-  const { design, file } = study
-  const { name, station, phases, limit } = place
+export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table, events }: PlaceInput): Promise<Place> {
+  const { file } = study
+  const { name, station } = place
+  const design = designAt(study.design, place)
   const asked = study.plans ?? study.moves
   if (asked && !asked.has(placeKey({ design: place, station: table?.name ?? null })))
     return { name, report: null, problem: 'nothing moves here, so the first run stands' }
   try {
-    if (design.station !== null && table === null) throw noStation(file, station)
+    if (design.station !== null && table === null && !events) throw noStation(file, station)
     const own = table
       ? { bytes: tableBytes(table), station: table.name, stationColumn: table.column }
-      : await study.host.readHistory(station, design.file ?? file)
+      : events
+        ? { bytes: events }
+        : await study.host.readHistory(station, design.file ?? file)
     const settings = table && design.index.model === SERIES ? withPlace(design.settings, table) : design.settings
     const losses = lossesAt(study.losses, [name, table?.name ?? null])
     const grid = table && design.grid && { grid: narrowGrid(design.grid, table.name) }
-    const ofPlace = { ...study, ...own, losses, design: { ...design, ...grid, name, phases, limit, settings } }
+    const ofPlace = { ...study, ...own, losses, design: { ...design, ...grid, settings } }
     const report = await backtestHistory(table ? ofPlace : withGrid(ofPlace))
     return { name, report, problem: '' }
   } catch (error) {

@@ -61,8 +61,10 @@ export interface StationsInput extends Pick<History, 'bytes' | 'parts'> {
 /** A place of a design, or a station of a file. */
 export interface PlaceInput {
   place: DesignPlace
-  /** Null if the place has a file of its own. */
+  /** Null if the place has a file of its own, or a region. */
   table: StationTable | null
+  /** The design's table of events, in which the place has a region. */
+  events?: Uint8Array
 }
 
 /** Reports progress before each place. */

@@ -1,5 +1,6 @@
 import type { GridOrigin } from '@nexus/evidence/packs/grid-origin'
 import type { Versions } from '@nexus/evidence/packs/versions'
+import { type Address, getAddress } from 'viem'
 import { parseChange } from '../backtest/detrend.ts'
 import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
@@ -14,6 +15,7 @@ import type { DesignIndex, DesignPhase } from './phase.ts'
 import { readPhases } from './phases.ts'
 import { readPlacesTable } from './places-table.ts'
 import { Problems, type ReadAt, refuse } from './problems.ts'
+import { findRegion, type RegionSettings, readsEvents } from './regions.ts'
 import { checkFields, RAIN, type Written, type WrittenDesign, type WrittenGauges, type WrittenPlace } from './schema.ts'
 import { readSharedLimit, type SharedLimit } from './shared.ts'
 import { parseStart, START_MODEL } from './starts.ts'
@@ -55,6 +57,8 @@ export interface Design {
   sheet?: Sheet
   /** `name=value`: parameters of the model, and how to read the history. */
   settings: readonly string[]
+  /** Only for one place among many: the settings that say where its events count. */
+  region?: RegionSettings
   phases: readonly DesignPhase[]
   combination: (typeof combinations)[number]
   /** The most that the phases pay together. */
@@ -71,7 +75,9 @@ export interface Design {
 }
 
 /** The settings of one place that differ. */
-export interface DesignPlace extends Pick<Design, 'name' | 'phases' | 'limit'> {
+export interface DesignPlace extends Pick<Design, 'name' | 'phases' | 'limit' | 'region'> {
+  /** The address of the member that the place stands for. */
+  account?: Address
   /** Name of a station in the file of the design; if that has none, a file. */
   station: string
 }
@@ -125,24 +131,30 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
   const sheet = isRead && at(['variables'], () => readSheet(written, indexes, written.maxMissingDays))
   const taken = indexes.flatMap(one => one?.taken ?? [])
   if (!hasExpressions) at(['fallback'], () => requireNoSheetFields(written))
+  const variables = Object.fromEntries(indexes.flatMap(one => Object.entries(one?.variables ?? {})))
+  const events = { model: index?.model ?? null, variables, written }
   const placesIn = (): WrittenPlace[] =>
     typeof written.places === 'string'
-      ? readPlacesTable(tableIn(written.places), written.places, phases)
+      ? readPlacesTable(tableIn(written.places), written.places, phases, readsEvents(events))
       : (written.places ?? [])
   const writtenPlaces = at(['places'], placesIn) ?? []
+  const hasRegions = writtenPlaces.some(({ region }) => region)
   const places =
     (limit &&
       writtenPlaces.map((place, n): DesignPlace => {
         const path = typeof written.places === 'string' ? ['places'] : ['places', n]
-        const { name, station, limit: amount } = place
+        const { name, station, account, limit: amount } = place
         const most =
           amount === undefined ? limit : at([...path, 'limit'], () => inLimit(amount, limit, `${name}: limit`))
         if (written.station === undefined && station === undefined)
           at(path, () => {
             throw refuse(`${name}: station is missing: write the file with its history`)
           })
+        const region = (index || isRead) && at(path, () => findRegion(events, place, hasRegions))
         return {
           name,
+          ...(region && { region }),
+          ...(account && { account: getAddress(account) }),
           station: station ?? name,
           limit: most ?? limit,
           phases: phasesFor(most ?? limit, { place, path }),

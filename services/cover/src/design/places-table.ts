@@ -4,14 +4,15 @@ import { dialectOf } from '@nexus/kit/tables/header'
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
 import { coordinatesSchema } from '../terms/offer-document.ts'
-import type { WrittenPhase, WrittenPlace } from './schema.ts'
+import { readRegionCells } from './region-columns.ts'
+import { ACCOUNT_FORM, accountSchema, type WrittenPhase, type WrittenPlace } from './schema.ts'
 
 /** A name alone or with something in brackets: a header is tried with each separator, and a tab counts as a blank in a name. */
 const PLACE = /^(?:place|name|village|district|location|site)(?: name)?(?: ?\([^,;|]*\))?$/
 const STATION = /^(?:station|gauge|file|history)\b/
 const LIMIT = /^(?:limit|sum insured|max(?:imum|\.)? payout)\b/
-const LATITUDE = /^lat(?:itude)?$/
-const LONGITUDE = /^(?:lon|long|lng|longitude)$/
+const LATITUDE = /^lat(?:itude)?(?: ?\((?:°|deg|degrees)\))?$/
+const LONGITUDE = /^(?:lon|long|lng|longitude)(?: ?\((?:°|deg|degrees)\))?$/
 
 /** Spreadsheets write 150.5 as 1.505E+02. */
 const withoutExponent = (text: string | undefined): string | undefined =>
@@ -20,9 +21,15 @@ const withoutExponent = (text: string | undefined): string | undefined =>
 /**
  * Places in a table: a row each, with its trigger and exit, or with its whole rule in the column `pays`. Columns of a phase begin with its
  * name, such as `sowing trigger`.
+ * @param hasEvents whether the design reads a table of events, so that payouts depend on where a place is
  * @throws NexusError `bad-places`
  */
-export function readPlacesTable(text: string, file: string, phases: readonly WrittenPhase[]): WrittenPlace[] {
+export function readPlacesTable(
+  text: string,
+  file: string,
+  phases: readonly WrittenPhase[],
+  hasEvents = false,
+): WrittenPlace[] {
   const dialect = dialectOf(text, names => names.some(name => PLACE.test(name)))
   if (dialect === null)
     throw inputError(
@@ -53,15 +60,25 @@ export function readPlacesTable(text: string, file: string, phases: readonly Wri
       return field(of.pays) ?? (trigger === undefined ? '' : `${trigger}: 0 %, ${exit}: 100 %`)
     })
     const isSaid = pays.some(rule => rule !== '')
-    // No payout depends on them, so a place whose coordinates are not decimal degrees has none.
+    // A place whose coordinates are not decimal degrees has none, unless a payout can depend on them.
     const degrees = (pattern: RegExp) => Number(field(column(pattern))?.replace(',', '.'))
     const { data: coordinates } = coordinatesSchema.safeParse({
       latitude: degrees(LATITUDE),
       longitude: degrees(LONGITUDE),
     })
+    if (hasEvents && !coordinates && [LATITUDE, LONGITUDE].some(pattern => field(column(pattern))))
+      throw refuse('write lat and lon in decimal degrees, such as 15.4 and -61.35')
+    const row = new Map(names.flatMap((key, at) => (fields[at] ? [[key, fields[at]] as const] : [])))
+    const region = readRegionCells(row, hasEvents, refuse)
+    // In a table of villages, the column can hold bank accounts.
+    const account = hasEvents || /^0x/i.test(row.get('account') ?? '') ? row.get('account') : undefined
+    if (account !== undefined && !accountSchema.safeParse(account).success)
+      throw refuse(`the account of ${name} must be ${ACCOUNT_FORM}`)
     return {
       name,
       ...(coordinates && { coordinates }),
+      ...(region && { region }),
+      ...(account && { account }),
       ...(field(station) === undefined ? {} : { station: field(station) }),
       ...(field(limit) === undefined ? {} : { limit: field(limit) }),
       ...(isSaid ? { pays: pays.map((rule, n) => rule || (phases[n]?.pays ?? '')) } : {}),

@@ -1,6 +1,7 @@
 import { gridOriginSchema } from '@nexus/evidence/packs/grid-origin'
 import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { explainIssues } from '@nexus/kit/issues'
+import { isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
 import { fileName } from '../backtest/history/file-name.ts'
 import { designPackSchema } from '../marketplace/design-schema.ts'
@@ -22,6 +23,7 @@ import {
 import { coordinatesSchema } from '../terms/offer-document.ts'
 import type { JsonText } from './json-text.ts'
 import type { Problems } from './problems.ts'
+import { regionSchema } from './region-schema.ts'
 
 /** The rain of all days of a phase. */
 export const RAIN = 'rain-sum'
@@ -50,9 +52,14 @@ const gauges = z.strictObject({
   lastsMinutes: z.int().min(0).max(1_440).optional(),
   trustsOneSigner: z.boolean().optional(),
 })
+export const ACCOUNT_FORM = 'an address: 0x and 40 hex digits, whose capitals match its checksum'
+export const accountSchema = z.string().refine(text => isAddress(text) && text !== zeroAddress, ACCOUNT_FORM)
 const place = z.strictObject({
   name: words,
   coordinates: coordinatesSchema.optional(),
+  region: regionSchema.optional(),
+  /** The address of the member that the place stands for. */
+  account: accountSchema.optional(),
   station: words.optional(),
   limit: words.optional(),
   pays: z.union([rule, z.array(rule)], 'a rule, or a list with one for each phase').optional(),

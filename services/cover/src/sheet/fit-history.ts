@@ -5,11 +5,12 @@ import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { listNodes } from '../../../../oracles/models/expression/syntax.ts'
 import { findSetting, stationTables } from '../backtest/history/station-tables.ts'
-import { tableBytes } from '../backtest/history/stations.ts'
+import { type StationTable, tableBytes } from '../backtest/history/stations.ts'
 import type { Study } from '../backtest/study.ts'
 import { describeIndex } from '../design/describe-index.ts'
 import { type Design, readDesign } from '../design/design.ts'
 import type { Questions } from '../design/questions.ts'
+import { designAt } from '../design/regions.ts'
 import { RAIN, type WrittenDesign } from '../design/schema.ts'
 import { designVersions } from '../design/versions.ts'
 import { perilOf } from '../terms/peril.ts'
@@ -115,8 +116,8 @@ export async function trySheet(written: WrittenDesign, past: Past): Promise<Fitt
 /** Gives each variable the calendar of its history, and measures the first station. */
 async function measureWritten(written: WrittenDesign, past: Past) {
   const { catalogue } = past
-  const stated = readWritten(catalogue, written)
-  const stations = await listStations(stated, past)
+  const stated = atFirstRegion(readWritten(catalogue, written))
+  const stations = stated.region ? new Map<string, StationTable>() : await listStations(stated, past)
   const [place] = stated.places
   const chosen = findSetting(stated, 'station') ?? place?.station
   const isSplit = stations.size > 1 && findSetting(stated, 'where') === null
@@ -134,11 +135,17 @@ async function measureWritten(written: WrittenDesign, past: Past) {
     if (calendar === 'year' && written.season !== '01-01..12-31') continue
     design = { ...design, variables: { ...design.variables, [name]: { ...design.variables?.[name], calendar } } }
   }
-  const fitted = { ...readWritten(catalogue, design), name: place?.name ?? stated.name }
+  const fitted = { ...atFirstRegion(readWritten(catalogue, design)), name: place?.name ?? stated.name }
   const own = fitted.gauges || !station ? {} : { bytes, station: station.name, stationColumn: station.column }
   const study = { isNew: true, ...past, ...own, design: fitted, losses: null }
   const measured = fitted.sheet && (await measureSheet(study, fitted.sheet))
   return { design, measured, bytes: fitted.gauges ? past.bytes : bytes }
+}
+
+/** A table of events can only be read for a region. */
+function atFirstRegion(design: Design): Design {
+  const [place] = design.places
+  return place?.region ? designAt(design, place) : design
 }
 
 /** None if the file can be read as it is, whatever its other columns are. */

@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
 import { Worker } from 'node:worker_threads'
+import { designAt } from '../../design/regions.ts'
 import { type PackedYears, packYears, withPackedYears } from '../packed-years.ts'
 import type { Place, Report } from '../report.ts'
 import { backtestPlace } from '../run.ts'
@@ -136,10 +137,10 @@ export async function packedPlace(study: Omit<Study, 'bytes'>, asked: PlaceInput
 /** Nearly all places have the same code, of which each answer of a thread brings a copy. */
 let lastCode: Report['code'] | undefined
 
-function placeFrom(study: Study, { name, limit, phases }: PlaceInput['place'], answer: ThreadPlace): Place {
+function placeFrom(study: Study, place: PlaceInput['place'], answer: ThreadPlace): Place {
   if (answer.report === null) return { ...answer, report: null }
   const { years, phases: changed, grid, ...report } = answer.report
-  const design = { ...study.design, ...(grid && { grid }), name, limit, phases: changed ?? phases }
+  const design = { ...designAt(study.design, place), ...(grid && { grid }), phases: changed ?? place.phases }
   if (lastCode === undefined || !isDeepStrictEqual(lastCode, report.code)) lastCode = report.code
   return { ...answer, report: withPackedYears({ ...report, design, code: lastCode }, years) }
 }

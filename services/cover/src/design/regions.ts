@@ -1,0 +1,152 @@
+/** Gives each place its own region in a table of events. */
+import { inputError } from '@nexus/kit/errors'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { fileName } from '../backtest/history/file-name.ts'
+import type { Sheet, Variable } from '../sheet/schema.ts'
+import type { Design, DesignPlace } from './design.ts'
+import { refuse } from './problems.ts'
+import { EDGES } from './region-schema.ts'
+import type { WrittenDesign, WrittenPlace } from './schema.ts'
+
+export const TRACKS = 'storms'
+export const [QUAKE_MODEL, PRESSURE_MODEL] = ['quake-max-magnitude', 'storm-pressure']
+
+/** The options that give the region in a table of storm tracks. */
+export const TRACK_REGION: readonly string[] = [...EDGES, 'area', 'gate', 'circle', 'points']
+const CENTRE = ['lat', 'lon']
+
+/** A region as the settings of a reader or a model. */
+export type RegionSettings = Readonly<Record<string, string>>
+
+/** The parts of a design that say whether its events have a position, and where they count. */
+interface EventDesign {
+  model: string | null
+  variables: Sheet['variables']
+  written: Pick<WrittenDesign, 'settings' | 'format' | 'station'>
+}
+
+const listEvents = (variables: Sheet['variables']): Variable[] =>
+  Object.values(variables).filter(({ calendar }) => calendar === 'event')
+
+/** Whether the index reads a table of events. */
+export const readsEvents = ({ model, variables }: Pick<EventDesign, 'model' | 'variables'>): boolean =>
+  model === QUAKE_MODEL || model === PRESSURE_MODEL || listEvents(variables).length > 0
+
+/** The names of the settings with which the design itself says where its events count. */
+function listSharedRegion({ model, variables, written }: EventDesign): string[] {
+  if (!readsEvents({ model, variables })) return []
+  const stated = [written.settings, ...listEvents(variables).map(({ settings }) => settings)]
+  return (model === QUAKE_MODEL ? CENTRE : TRACK_REGION).filter(name => stated.some(one => one?.[name] !== undefined))
+}
+
+/** An event variable without a format is read as tracks once it has a region. */
+const canBeTracks = ({ calendar, format }: Variable, usual: unknown): boolean =>
+  calendar === 'event' && (format ?? usual ?? TRACKS) === TRACKS
+
+const degrees = (value: number): string => `${Number(value.toFixed(6))}`
+
+/**
+ * Finds the settings that measure a place. Its own box, circle or points count before its coordinates.
+ * @param hasRegions whether any place of the design has its own region
+ * @returns undefined if the place has only the design's settings
+ * @throws NexusError `bad-design` if the index cannot use the place's region
+ */
+export function findRegion(design: EventDesign, place: WrittenPlace, hasRegions: boolean): RegionSettings | undefined {
+  const { model, variables, written } = design
+  const { name, region, coordinates } = place
+  const wrong = (problem: string) => refuse(`${name}: ${problem}`)
+  const tracks = Object.values(variables).filter(variable => canBeTracks(variable, written.format))
+  const fields = Object.keys(region ?? {}).join(', ')
+  const isTracks = hasRegions ? tracks.length > 0 : tracks.some(({ format }) => format ?? written.format)
+  if (!isTracks && model !== QUAKE_MODEL && model !== PRESSURE_MODEL) {
+    if (region)
+      throw wrong(`${fields} would have no effect, since only storms and earthquakes have a region: remove it`)
+    return undefined
+  }
+  const shared = listSharedRegion(design)
+  if (region === undefined && shared.length > 0) {
+    if (!hasRegions) return undefined
+    throw wrong(`other places have their own region: give it one too, or remove ${shared.join(', ')} from the design`)
+  }
+  requireWholeTable(place, written.station)
+  const centre = () => {
+    if (coordinates) return { lat: degrees(coordinates.latitude), lon: degrees(coordinates.longitude) }
+    throw wrong('lat and lon are missing: write them in decimal degrees, such as 15.4 and -61.35')
+  }
+  const own = Object.fromEntries(Object.entries(region ?? {}).map(([key, value]) => [key, `${value}`]))
+  if (model === QUAKE_MODEL) {
+    const radiusKm = own['radiusKm'] ?? written.settings?.['radiusKm']
+    if (region && !('radiusKm' in region)) throw wrong(`earthquakes count in a circle: write radiusKm, not ${fields}`)
+    if (radiusKm === undefined) throw wrong("radiusKm is missing: write it for the place, or in the design's settings")
+    return { ...centre(), radiusKm: `${radiusKm}` }
+  }
+  if (region && 'south' in region) return own
+  if (model === PRESSURE_MODEL)
+    throw wrong(`the index ${model} needs a box: write ${EDGES.join(', ')}${region ? `, not ${fields}` : ''}`)
+  if (region && 'points' in region) return own
+  const { lat, lon } = centre()
+  return region ? { circle: `${lat} ${lon} ${region.radiusKm}` } : { points: `${lat} ${lon}` }
+}
+
+function requireWholeTable({ name, station }: WrittenPlace, table: WrittenDesign['station']): void {
+  if (table === undefined || station === undefined || station === name) return
+  if (fileName(station) !== fileName(`${table}`))
+    throw refuse(`${name}: all places read ${table}, so remove its station "${station}", or that of the design`)
+}
+
+/** The design as it holds at one of its places. */
+export function designAt(design: Design, { name, phases, limit, region }: DesignPlace): Design {
+  const own = { ...design, name, phases, limit }
+  if (region === undefined) return own
+  const { sheet, adapter } = design
+  const isReplaced = (key: string) => TRACK_REGION.includes(key) || key in region
+  const settings = design.settings.filter(text => !isReplaced(text.replace(/=.*/s, '')))
+  if (sheet === undefined)
+    return { ...own, region, settings: [...settings, ...Object.entries(region).map(entry => entry.join('='))] }
+  const variables = Object.entries(sheet.variables).map(([key, variable]) => {
+    if (!canBeTracks(variable, adapter)) return [key, variable]
+    const others = Object.entries(variable.settings ?? {}).filter(([setting]) => !isReplaced(setting))
+    return [key, { ...variable, format: TRACKS, settings: { ...Object.fromEntries(others), ...region } }]
+  })
+  return { ...own, region, settings, sheet: { ...sheet, variables: Object.fromEntries(variables) } }
+}
+
+/**
+ * Refuses a design whose places have their own coordinates, but would be paid for the same events. Reading a design does not check this,
+ * because a stored certificate must still be repeated.
+ * @throws NexusError `shared-region`
+ */
+export function requireOwnEvents({ index, sheet, written, places, station }: Design): void {
+  const design = { model: index.model, variables: sheet?.variables ?? {}, written }
+  if (!readsEvents(design) || !Array.isArray(written.places)) return
+  const listed = written.places
+  const located = places.flatMap((place, n) => {
+    const coordinates = listed[n]?.coordinates
+    return coordinates && place.region === undefined ? { ...place, at: Object.values(coordinates).join() } : []
+  })
+  const shared = listSharedRegion(design).join(', ')
+  const [first] = located
+  if (first && shared !== '')
+    throw inputError(
+      'shared-region',
+      `${first.name} has only coordinates, so it would be measured in the design's one region (${shared}), wherever it is. ${adviseOnRegions(index.model, shared)}`,
+    )
+  if (station !== null) return
+  for (const [one, ...others] of Map.groupBy(located, place => plainName(place.station)).values()) {
+    const other = others.find(({ at }) => at !== one?.at)
+    if (one && other)
+      throw inputError(
+        'shared-region',
+        `${one.name} and ${other.name} would both be paid for all events in ${one.station}. If it has storm tracks, add "format": "${TRACKS}" to the variable. If not, give each place its own file, or its station in the design's file`,
+      )
+  }
+}
+
+function adviseOnRegions(model: string | null, shared: string): string {
+  const remove = `remove ${shared} from the design's settings`
+  if (model === QUAKE_MODEL)
+    return `Either give each place its own radiusKm, or ${remove}, so that its radiusKm counts around each place`
+  if (model === PRESSURE_MODEL)
+    return `Either give each place its own ${EDGES.join(', ')}, or remove the places' coordinates, so that all share that region`
+  return `Either give each place its own box (${EDGES.join(', ')}), radiusKm or points, or ${remove} and write "format": "${TRACKS}", so that each place has the wind at its lat and lon`
+}
