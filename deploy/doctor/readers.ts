@@ -8,14 +8,16 @@ import { fromHex } from '@nexus/kit/canonical'
 import { type Finding, warning } from '@nexus/runtime/doctor/finding'
 import { readEvents } from '@nexus/runtime/events/read'
 import type { DeployedNetwork } from '../network/network.ts'
+import { checkSharedFeeds } from './shared-feeds.ts'
 
 const MAX_NAMED = 20
 const REMEDY =
   'Sold covers keep this code: look for such values in their data, and make up a lost payout. Renew with `nexus cover renew --upgrade`.'
 const MODEL_REMEDY = `Sold covers keep their model: watch their data, and ask the publisher to mend a fault before the season ends. Sell the next season as a term sheet with bounds; a rail gets these with "version": ${RAIL_FILE_VERSION} in its file.`
 
-/** The published feeds whose reader or model has known faults, the newest first. */
-export async function checkReaders({ client, manifest }: DeployedNetwork): Promise<Finding[]> {
+/** The published feeds whose reader or model has known faults, the newest first, and the pools whose places share one. */
+export async function checkReaders(network: DeployedNetwork): Promise<Finding[]> {
+  const { client, manifest } = network
   const published = await readEvents(client, {
     address: manifest.termsStore,
     abi: termsStoreAbi,
@@ -35,5 +37,6 @@ export async function checkReaders({ client, manifest }: DeployedNetwork): Promi
     ...describeFeeds(feeds, feed => modelRisksText([feed]), MAX_NAMED).map(found =>
       warning('readers', found, MODEL_REMEDY),
     ),
+    ...(await checkSharedFeeds(network, feeds)),
   ]
 }

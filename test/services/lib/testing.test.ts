@@ -14,9 +14,11 @@ import { reasonsFor } from '@nexus/payout/reconstruct/text'
 import { expect } from 'chai'
 import { createHardhatRuntimeEnvironment } from 'hardhat/hre'
 import type { NetworkConnection } from 'hardhat/types/network'
-import { type Address, type Hex, toHex } from 'viem'
+import { type Address, type Hex, publicActions, toHex } from 'viem'
 import { getAddresses, getBlock, readContract } from 'viem/actions'
+import { checkReaders } from '../../../deploy/doctor/readers.ts'
 import { partReadingText } from '../../../services/cli/src/pool/text.ts'
+import { offersOnOneFeed } from '../cover/terms/events.ts'
 import { failure } from './pool-fixtures.ts'
 
 const USD = 1_000_000n
@@ -57,6 +59,25 @@ describe('nexus/testing (long)', () => {
     snapshot = await connection.provider.request({ method: 'evm_snapshot' })
   })
   afterEach(() => connection.provider.request({ method: 'evm_revert', params: [snapshot] }))
+
+  it('lets the doctor name a pool whose places are paid for the same storms', async () => {
+    const { client, manifest } = nexus
+    const offers = await offersOnOneFeed(2027)
+    const pool = {
+      asset: 'nxUSD',
+      startsAt: '2027-02-01',
+      complaintBond: '100 nxUSD',
+      offers,
+      sources: { tracks: null },
+    }
+    const { poolId } = await openPool(client, { manifest, pool })
+    const findings = (await checkReaders({ client: client.extend(publicActions), manifest })).filter(
+      ({ check }) => check === 'places',
+    )
+    expect(findings.map(({ found }) => found)).to.deep.equal([
+      `pool ${poolId}: "North", "South" share one feed, so all are paid for the same events`,
+    ])
+  })
 
   async function payFarmer(): Promise<bigint> {
     await settleCover(nexus.client, cover)

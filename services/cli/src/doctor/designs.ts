@@ -7,7 +7,7 @@ import { type Finding, good, unknown, warning } from '@nexus/runtime/doctor/find
 const CHECK = 'designs'
 const MAX_DESIGN_BYTES = 16 * 1024 * 1024
 
-/** Names the designs and rail files in a folder whose reader or model has known faults. @param folder default: the current one, and then silence if it has none */
+/** Names the designs and rail files in a folder whose reader or model has known faults, and the designs and pool files whose places share a feed. @param folder default: the current one, and then silence if it has none */
 export async function examineDesigns(folder: string | undefined): Promise<Finding[]> {
   const names = await readdir(folder ?? '.').catch((error: Error) => {
     if (folder === undefined) return []
@@ -19,6 +19,10 @@ export async function examineDesigns(folder: string | undefined): Promise<Findin
     const file = path.join(folder ?? '.', name)
     const found = await readIfDesign(file)
     if (found === null) continue
+    if ('offers' in found) {
+      findings.push(...(await examinePoolFile(file, found.offers)))
+      continue
+    }
     count++
     try {
       const examine = found.isRail ? (await import('./rail-file.ts')).examineRailFile : examineDesign
@@ -32,17 +36,27 @@ export async function examineDesigns(folder: string | undefined): Promise<Findin
   return [good(CHECK, `${count} found, and none has a reader with known faults`)]
 }
 
-async function readIfDesign(file: string): Promise<{ text: string; isRail: boolean } | null> {
+async function readIfDesign(file: string): Promise<{ text: string; isRail: boolean } | { offers: unknown[] } | null> {
   try {
     const found = await stat(file)
     if (!found.isFile() || found.size > MAX_DESIGN_BYTES) return null
     const text = decodeText(await readFile(file))
-    const { name, limit, station, places, playbooks, founders } = JSON.parse(text)
+    const { name, limit, station, places, playbooks, founders, offers } = JSON.parse(text)
+    if (Array.isArray(offers)) return { offers }
     const isRail = Boolean(playbooks && founders)
     return isRail || (name && limit && (station || places)) ? { text, isRail } : null
   } catch {
     return null // a folder has many other files
   }
+}
+
+async function examinePoolFile(file: string, offers: readonly unknown[]): Promise<Finding[]> {
+  const { describeSharedFeeds, listOfferedPlaces, SHARED_FEED_REMEDY } = await import(
+    '@nexus/cover/design/shared-feeds'
+  )
+  return describeSharedFeeds(listOfferedPlaces(offers)).map(found =>
+    warning('places', `${file}: ${found}`, SHARED_FEED_REMEDY),
+  )
 }
 
 async function examineDesign(file: string, text: string): Promise<Finding[]> {
@@ -52,12 +66,15 @@ async function examineDesign(file: string, text: string): Promise<Finding[]> {
   const { readDesign } = await import('@nexus/cover/design/design')
   const { listDesignFaults, upgradeAdvice } = await import('@nexus/cover/design/reader-faults')
   const { designRisksText } = await import('@nexus/cover/design/model-risks')
+  const { findSharedEvents } = await import('@nexus/cover/design/regions')
   const catalogue = loadCatalogue()
   const design = readDesign(text, file, designSources(file, catalogue))
   const faults = listDesignFaults(catalogue, design).join('; it ')
   const risks = designRisksText(catalogue, design)
   const remedy = design.sheet ? 'Give that variable a "min".' : 'Write its index as an expression.'
+  const shared = findSharedEvents(design)
   return [
+    ...(shared ? [warning('places', `${file}: ${shared.problem}`, `${shared.remedy}.`)] : []),
     ...(faults ? [warning(CHECK, `${file}: its reader ${faults}`, `${upgradeAdvice(design)}.`)] : []),
     ...(risks ? [warning(CHECK, `${file}: ${risks}`, remedy)] : []),
   ]

@@ -112,13 +112,18 @@ export function designAt(design: Design, { name, phases, limit, region }: Design
 }
 
 /**
- * Refuses a design whose places have their own coordinates, but would be paid for the same events. Reading a design does not check this,
- * because a stored certificate must still be repeated.
- * @throws NexusError `shared-region`
+ * Finds places that have their own coordinates, but would be paid for the same events. Reading a design does not refuse them, because a
+ * stored certificate must still be repeated.
  */
-export function requireOwnEvents({ index, sheet, written, places, station }: Design): void {
+export function findSharedEvents({
+  index,
+  sheet,
+  written,
+  places,
+  station,
+}: Design): { problem: string; remedy: string } | null {
   const design = { model: index.model, variables: sheet?.variables ?? {}, written }
-  if (!readsEvents(design) || !Array.isArray(written.places)) return
+  if (!readsEvents(design) || !Array.isArray(written.places)) return null
   const listed = written.places
   const located = places.flatMap((place, n) => {
     const coordinates = listed[n]?.coordinates
@@ -127,19 +132,26 @@ export function requireOwnEvents({ index, sheet, written, places, station }: Des
   const shared = listSharedRegion(design).join(', ')
   const [first] = located
   if (first && shared !== '')
-    throw inputError(
-      'shared-region',
-      `${first.name} has only coordinates, so it would be measured in the design's one region (${shared}), wherever it is. ${adviseOnRegions(index.model, shared)}`,
-    )
-  if (station !== null) return
+    return {
+      problem: `${first.name} has only coordinates, so it would be measured in the design's one region (${shared}), wherever it is`,
+      remedy: adviseOnRegions(index.model, shared),
+    }
+  if (station !== null) return null
   for (const [one, ...others] of Map.groupBy(located, place => plainName(place.station)).values()) {
     const other = others.find(({ at }) => at !== one?.at)
     if (one && other)
-      throw inputError(
-        'shared-region',
-        `${one.name} and ${other.name} would both be paid for all events in ${one.station}. If it has storm tracks, add "format": "${TRACKS}" to the variable. If not, give each place its own file, or its station in the design's file`,
-      )
+      return {
+        problem: `${one.name} and ${other.name} would both be paid for all events in ${one.station}`,
+        remedy: `If it has storm tracks, add "format": "${TRACKS}" to the variable. If not, give each place its own file, or its station in the design's file`,
+      }
   }
+  return null
+}
+
+/** @throws NexusError `shared-region` */
+export function requireOwnEvents(design: Design): void {
+  const shared = findSharedEvents(design)
+  if (shared) throw inputError('shared-region', `${shared.problem}. ${shared.remedy}`)
 }
 
 function adviseOnRegions(model: string | null, shared: string): string {

@@ -1,4 +1,6 @@
 /** Invented tables of events from 2001 to 2020, at two islands. */
+import { createOffers } from '@nexus/lib/index'
+
 export const NORTH = { lat: 17.3, lon: -62.7 }
 export const SOUTH = { lat: 13.2, lon: -59.5 }
 export const HITS = { North: [2004, 2017], South: [2002, 2010, 2019] }
@@ -45,3 +47,17 @@ export const QUAKES = JSON.stringify({
   },
   features,
 })
+
+/** The offers of both islands, with the box of the northern one. */
+export async function offersOnOneFeed(year: number) {
+  const design = {
+    name: 'Islands',
+    limit: '1000 USD',
+    index: 'storm-pressure',
+    settings: { south: 16.8, north: 17.8, west: -63.2, east: -62.2 },
+    season: '06-01..11-30',
+    pays: '980 hPa: 0 %, 930 hPa: 100 %',
+    places: ['North', 'South'].map(name => ({ name, station: 'tracks.csv' })),
+  }
+  return (await createOffers({ design, files: { 'tracks.csv': TRACKS }, year })).offers
+}

@@ -12,8 +12,9 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { expect } from 'chai'
 import { readPlaces } from '../../../../dapp/src/studio/engine/places.ts'
 import { openHistory } from '../../../../dapp/src/studio/engine/pricing.ts'
+import { examineDesigns } from '../../../../services/cli/src/doctor/designs.ts'
 import { draftFor, ownFile, phase } from '../studio/drafts.ts'
-import { HITS, QUAKES, TRACKS } from './events.ts'
+import { HITS, offersOnOneFeed, QUAKES, TRACKS } from './events.ts'
 
 const catalogue = loadCatalogue()
 const FILES = { 'tracks.csv': TRACKS, 'quakes.geojson': QUAKES }
@@ -145,6 +146,23 @@ describe('places in one table of events', () => {
         const stored = JSON.parse(JSON.stringify(createCertificate(made.design.written, reports)))
         await checkCertificate(stored, join(folder, 'certificate.json'))
       }
+    } finally {
+      rmSync(folder, { recursive: true })
+    }
+  })
+
+  it('lets the doctor name the designs and pool files whose places share a feed', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'nexus-regions-'))
+    try {
+      const write = (name: string, json: object) => writeFileSync(join(folder, name), JSON.stringify(json))
+      writeFileSync(join(folder, 'places.csv'), COORDINATES)
+      write('design.json', { ...wind, settings: NORTH_BOX })
+      write('own-pool.json', await offerDesign(study(wind, BOXES), { year: 2030 }).then(({ offers }) => ({ offers })))
+      write('shared-pool.json', { offers: await offersOnOneFeed(2030) })
+      const [design, pool, ...others] = (await examineDesigns(folder)).map(({ found }) => found)
+      expect(design).to.include('design.json: North has only coordinates')
+      expect(pool).to.include('shared-pool.json: "North", "South" share one feed')
+      expect(others).to.deep.equal([])
     } finally {
       rmSync(folder, { recursive: true })
     }
