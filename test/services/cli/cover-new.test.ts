@@ -198,6 +198,23 @@ describe('nexus cover new', () => {
     expect((await run('backtest', 'quake.json')).stdout).to.include('Paid in 2 of 12 years: 2011 100 %, 2012 100 %')
   })
 
+  it('takes the only column of numbers, and names all that is missing at once', async () => {
+    const days = Array.from({ length: 1_096 }, (_, n) => new Date(Date.UTC(2020, 0, n + 1)).toISOString().slice(0, 10))
+    const rows = days.map((day, n) => `${day},${day.startsWith('2021-06') ? 40 : 20}.${n % 10}`)
+    await writeFile(path.join(folder, 'highs.csv'), `date,tmax (°C)\n${rows.join('\n')}\n`)
+    const start = ['new', 'work.json', '--template', 'work-heat', '--station', 'highs.csv']
+    const { stderr } = await run(...start)
+    expect(JSON.parse(stderr).error.message.match(/\S+(?= is missing)/g)).to.deep.equal([
+      '--limit',
+      '--season',
+      'when=',
+    ])
+    const terms = ['--season', '05-01..09-30', '--limit', '300 USD', '--pays', '0 days: 0 %, 60 days: 100 %']
+    const made = await run(...start, ...terms, 'when=>= 35')
+    expect(made.stdout, made.stderr).to.include('"tmax (°C)", the only column of numbers')
+    expect((await run('backtest', 'work.json')).stdout).to.include('Paid in 1 of 3 years: 2021 50 %')
+  })
+
   it('has names for files and data sets in any script', () =>
     expect(['Kisumu, long rains!', 'Кисуму 2', 'किसुमु', '…'].map(slug)).to.deep.equal([
       'kisumu-long-rains',

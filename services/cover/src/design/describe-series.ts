@@ -230,15 +230,29 @@ function refusing<T>(work: () => T): T {
   }
 }
 
+/** The fields of a dated table that have numbers. None if it cannot be read without more options. */
+export function listNumberFields(bytes: Uint8Array, given: Options): string[] {
+  try {
+    const document = datedDocument(bytes, rowsAt(bytes, given['rows']).rows ?? '', given['time'])
+    return document ? findNumbers(document, given['time']).map(({ name }) => name) : []
+  } catch (error) {
+    if (error instanceof Refusal) return [] // reading the values says what is wrong
+    throw error
+  }
+}
+
+const numbersIn = (document: Document, time: string | undefined): string[] =>
+  findNumbers(document, time).map(({ name, example }) => `${name} (such as ${example})`)
+
 /** Fields whose values are numbers, with one of these. */
-function numbersIn({ rows, names }: Document, time: string | undefined): string[] {
+function findNumbers({ rows, names }: Document, time: string | undefined) {
   const sample = rows.slice(0, SAMPLE)
   const times = time?.split(',') ?? timeFields(names) ?? []
   return names.flatMap(name => {
     const values = sample.map(row => row.cell(name) ?? '').filter(text => !NO_VALUE.test(text))
     const isWrittenWith = (mark: '.' | ',') => values.every(text => plainNumber(text, mark) !== null)
     const isNumber = values.length > 0 && (isWrittenWith('.') || isWrittenWith(','))
-    return isNumber && !times.includes(name) ? [`${name} (such as ${values[0]})`] : []
+    return isNumber && !times.includes(name) ? [{ name, example: values[0] }] : []
   })
 }
 

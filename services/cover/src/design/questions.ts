@@ -15,10 +15,17 @@ export interface Questions {
   close(): void
 }
 
+const missingText = ({ flag, text }: Omit<Question<unknown>, 'read'>): string => `${flag} is missing: ${text}`
+
+/** Names all open questions in one message, where nobody can be asked. @throws NexusError `usage` */
+export function requireAnswers(questions: Questions, open: readonly Omit<Question<unknown>, 'read'>[]): void {
+  if (questions === NO_QUESTIONS && open.length > 0) throw inputError('usage', open.map(missingText).join('\n'))
+}
+
 /** Stands in where nobody can be asked: a question without its option is refused. */
 export const NO_QUESTIONS: Questions = {
   async ask(given, { flag, text, read }) {
-    if (given === undefined) throw inputError('usage', `${flag} is missing: ${text}`)
+    if (given === undefined) throw inputError('usage', missingText({ flag, text }))
     return read(given)
   },
   close() {},

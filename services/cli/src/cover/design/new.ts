@@ -10,11 +10,13 @@ import { backtestSinglePlace } from '@nexus/cover/backtest/run'
 import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
 import { NEW_DESIGN } from '@nexus/cover/design/defaults'
 import { describeIndex } from '@nexus/cover/design/describe-index'
+import { listNumberFields } from '@nexus/cover/design/describe-series'
 import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
 import type { Found } from '@nexus/cover/design/fit'
 import { chooseCode, type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
 import { draftPublishers } from '@nexus/cover/design/publishers'
+import { requireAnswers } from '@nexus/cover/design/questions'
 import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
 import { seasonWarnings, wholeTemplate } from '@nexus/cover/design/template'
 import {
@@ -43,6 +45,7 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { isZip } from '@nexus/kit/tables/archive'
 import { toUtf8 } from '@nexus/kit/tables/table-text'
 import { requireAbsent } from '../../shared/files.ts'
 import { keepHeapLean } from '../../shared/lean-heap.ts'
@@ -209,8 +212,42 @@ function requireEffect(options: NewOptions): void {
     throw inputError('usage', `--${useless.name} has no effect with ${useless.beside}: leave out one of them`)
 }
 
-async function designFrom(asked: Asked): Promise<WrittenDesign> {
-  const { file, options, questions, templates } = asked
+const STATION = { flag: '--station', text: 'Which file has the measurements of past years, such as kisumu.csv?' }
+const LIMIT = { flag: '--limit', text: 'What does the cover pay at most in a year, such as 200 USD?' }
+const SEASON = { flag: '--season', text: 'From which day to which, such as 03-01..05-31?' }
+
+/** The questions that the options leave open, as far as they are known before any history is read. */
+function listOpenQuestions(asked: Asked, template: Template | null) {
+  const { station, limit, season, source } = asked.options
+  const given = asked.settings.map(text => splitSetting(text)[0])
+  return [
+    station === undefined && !Object.hasOwn(gridSources, source) && STATION,
+    (limit ?? template?.design?.limit) === undefined && LIMIT,
+    template && !template.design && (season ?? template.season) === undefined && SEASON,
+    ...(template?.needs ?? []).map(need => template && !given.includes(need) && needQuestion(asked, template, need)),
+  ].flatMap(question => question || [])
+}
+
+/** So many bytes of a table show which columns have numbers. */
+const SAMPLE_BYTES = 262_144
+
+/** A table with one column of numbers needs no `value=`. */
+async function withOnlyColumn(asked: Asked, template: Template | null): Promise<Asked> {
+  const { station } = asked.options
+  const given = Object.fromEntries(asked.settings.map(splitSetting))
+  if (!template?.needs.includes('value') || 'value' in given || station === undefined || !existsSync(station))
+    return asked
+  const { bytes } = await readHistoryFiles([station])
+  const isCut = bytes.length > SAMPLE_BYTES && !isZip(bytes)
+  const sample = isCut ? bytes.subarray(0, bytes.lastIndexOf(0x0a, SAMPLE_BYTES) + 1) : bytes
+  const [only, other] = listNumberFields(sample, given)
+  if (only === undefined || other !== undefined) return asked
+  asked.notes.push(`It reads "${printable(only)}", the only column of numbers`)
+  return { ...asked, settings: [...asked.settings, `value=${only}`] }
+}
+
+async function designFrom(given: Asked): Promise<WrittenDesign> {
+  const { file, options, questions, templates } = given
   const template =
     options.table === undefined
       ? await questions.ask(options.template, {
@@ -219,17 +256,17 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
           read: answer => oneOf(templates, answer, 'template'),
         })
       : null
+  const asked = await withOnlyColumn(given, template)
+  requireAnswers(questions, listOpenQuestions(asked, template))
   if (asked.chosen) asked.chosen.template = template
   const past = Object.hasOwn(gridSources, options.source) ? await fetchGridHistory(asked, template) : null
   const station = await questions.ask(past?.table ?? options.station, {
-    flag: '--station',
-    text: 'Which file has the measurements of past years, such as kisumu.csv?',
+    ...STATION,
     read: required('the name of a file'),
   })
   const gauges = options.source === 'stations' ? { gauges: await gaugesFor(asked, template) } : {}
   const limit = await questions.ask(options.limit ?? template?.design?.limit, {
-    flag: '--limit',
-    text: 'What does the cover pay at most in a year, such as 200 USD?',
+    ...LIMIT,
     read: answer => parseMoney(answer),
   })
   const written = {
@@ -325,8 +362,7 @@ async function fromTemplate(
   const { options, questions, catalogue } = asked
   const answers = options.season ?? [
     await questions.ask(template.season, {
-      flag: '--season',
-      text: 'From which day to which, such as 03-01..05-31?',
+      ...SEASON,
       read: answer => seasonText(parseSeason(answer)),
     }),
   ]
@@ -442,20 +478,21 @@ async function askAboutTimes(
 }
 
 /** Those of the command, and what only the user knows. */
-async function settingsFor(
-  { settings, questions, catalogue }: Asked,
-  { index, needs }: Template,
-): Promise<Record<string, string>> {
-  const given = Object.fromEntries(settings.map(splitSetting))
-  const ofSource = index === SERIES ? catalogue.source(SERIES).optionSchema.properties : {}
-  const properties = { ...ofSource, ...catalogue.model(index).paramSchema.properties }
-  for (const need of needs)
-    given[need] ??= await questions.ask(undefined, {
-      flag: `${need}=`,
-      text: `${need}: ${properties[need]?.['description'] ?? 'a number'}`,
+async function settingsFor(asked: Asked, template: Template): Promise<Record<string, string>> {
+  const given = Object.fromEntries(asked.settings.map(splitSetting))
+  for (const need of template.needs)
+    given[need] ??= await asked.questions.ask(undefined, {
+      ...needQuestion(asked, template, need),
       read: required('an answer'),
     })
   return given
+}
+
+function needQuestion({ catalogue }: Asked, { index }: Template, need: string) {
+  const ofSource = index === SERIES ? catalogue.source(SERIES).optionSchema.properties : {}
+  const properties = { ...ofSource, ...catalogue.model(index).paramSchema.properties }
+  const text = need === 'value' ? 'Which column has the numbers?' : (properties[need]?.['description'] ?? 'a number')
+  return { flag: `${need}=`, text: `${text}` }
 }
 
 /** The model and the source of any series of numbers. */
