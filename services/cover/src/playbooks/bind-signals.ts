@@ -1,6 +1,8 @@
 /** Gives the design of a cover its signals, as the variables of its index. It serves rail files with `describesSignals`. */
 import { inputError } from '@nexus/kit/errors'
+import { TRACKS } from '../design/regions.ts'
 import type { WrittenDesign } from '../design/schema.ts'
+import { EVENT_MODELS } from '../pricing/variables.ts'
 import { monthlyWaitDays } from '../sheet/calendar.ts'
 import { lookUp } from '../sheet/language.ts'
 import { readSheetIndex } from '../sheet/read.ts'
@@ -89,11 +91,15 @@ function bindToModel(cover: Cover, signal: Signal, description: SignalDescriptio
   const isOfTable = cover.index === SERIES_INDEX && !signal.feed && !signal.gauges
   const value = column ?? (isOfTable ? (cover.settings['value'] ?? variable) : undefined)
   const by = cover.index === SERIES_INDEX && calendar ? chooseParts(cover, calendar) : undefined
-  const stated = { value, unit, min, max, finalAfterDays: description.delayDays || undefined }
+  // These models read their own columns. The description of the events is for the rail's plans and term sheets.
+  const isForOthers = calendar === 'event' && EVENT_MODELS.includes(`${cover.index}`)
+  const ofValues = isForOthers ? {} : { value, unit, min, max }
+  const stated = { ...ofValues, finalAfterDays: description.delayDays || undefined }
   const settings = Object.entries({ by, ...merge<object>(cover.settings, stated), ...signal.settings })
   const feed = feedOf(signal, description)
   return {
     settings: Object.fromEntries(settings.flatMap(([key, one]) => (one === undefined ? [] : [[key, one]]))),
+    ...(isForOthers && signal.format === TRACKS && { format: undefined }),
     feed: feed && variable ? { variable, ...feed } : feed,
   }
 }

@@ -4,6 +4,7 @@ import { WRITE_VERSION } from '@nexus/actions/rail-features'
 import { inputError } from '@nexus/kit/errors'
 import { listVariables } from '../../../../oracles/models/expression/syntax.ts'
 import { parseExpression } from '../../../../oracles/models/expression/v2/syntax.ts'
+import { PRESSURE_MODEL, QUAKE_MODEL } from '../design/regions.ts'
 import type { WrittenDesign } from '../design/schema.ts'
 import { lookUp } from '../sheet/language.ts'
 import { readSheetIndex } from '../sheet/read.ts'
@@ -27,6 +28,7 @@ export function compileStages(
   context: DesignContext,
 ): { stage: string; written: WrittenDesign }[] {
   const plan = findPlaybook(book, name, 'plan')
+  for (const signal of listSignalNames(plan)) requireOneVariable(book, signal)
   const { season, stages, versions } = plan
   return stages.map(({ budget, ...own }) => {
     const stage = own.name
@@ -46,6 +48,23 @@ export function compileStages(
     const { pricing: _, operatorsPercent: __, ...written } = compileDesign(alone, title, { ...context, feePercent: 0 })
     return { stage, written }
   })
+}
+
+const EVENT_ADVICE: Readonly<Record<string, string>> = {
+  [PRESSURE_MODEL]:
+    'a plan reads the wind of storms, not their pressure. Add to the signal "variable": "wind", "unit": "kn", "calendar": "event", "format": "storms", "min": 0, "max": 250, and its box as "settings". Then write each stage in knots, such as ">= 96"',
+  [QUAKE_MODEL]:
+    'a plan cannot read a catalogue of earthquakes. Give it a signal of its own: a table with the magnitude or the shaking of each event, and "calendar": "event"',
+}
+
+/** The table of a storm or earthquake cover is no series of one variable, as a stage needs it. */
+function requireOneVariable(book: Playbooks, signal: string): void {
+  if (findSignal(book, signal).calendar === 'event') return
+  for (const [name, playbook] of Object.entries(book.playbooks)) {
+    const advice =
+      playbook.kind === 'cover' && firstSignal(playbook) === signal && lookUp(EVENT_ADVICE, `${playbook.index}`)
+    if (advice) throw refuse(`the signal "${signal}" is the table of events of the cover ${name}, and ${advice}`)
+  }
 }
 
 function compileThreshold(book: Playbooks, plan: Plan, { name, is = '', members, days }: Stage) {

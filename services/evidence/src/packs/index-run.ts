@@ -184,12 +184,7 @@ export function readSettings(
   const params: Record<string, string> = {}
   const options: Record<string, string> = {}
   const window: { from?: string; to?: string } = {}
-  const known = [
-    ...Object.keys(model.paramSchema.properties ?? {}),
-    ...Object.keys(source.optionSchema.properties ?? {}),
-    'from',
-    'to',
-  ]
+  const known = Object.keys({ ...model.paramSchema.properties, ...source.optionSchema.properties, from: {}, to: {} })
   const seen = new Set<string>()
   for (const setting of settings) {
     const equals = setting.indexOf('=')
