@@ -13,6 +13,13 @@ import type { Report } from './report.ts'
 import type { Study } from './study.ts'
 import { requireTodaysResult } from './unversioned.ts'
 
+/** A year counts only if each of its phases has an index. */
+const listUnfinishedYears = ({ phases }: BacktestInput): number[] =>
+  (phases[0]?.seasons ?? []).flatMap(({ year }, n) => {
+    const seasons = phases.flatMap(phase => phase.seasons[n] ?? [])
+    return seasons.some(one => one.isUnfinished) && seasons.every(({ x }) => x !== null) ? year : []
+  })
+
 /** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
 export async function backtestHistory(study: Study): Promise<Report> {
   const measured = await measureHistory(study)
@@ -22,8 +29,10 @@ export async function backtestHistory(study: Study): Promise<Report> {
   const { index, limit } = design
   // A table of many stations is kept in columns, and building its rows would be slow.
   const oddValues = study.station === undefined ? findOddValues(measured.dataset) : []
+  const unfinishedYears = listUnfinishedYears(cover)
   const about = {
     ...facts,
+    ...(unfinishedYears.length > 0 && { unfinishedYears }),
     ...(oddValues.length > 0 && { oddValues }),
     source: fileName(study.file),
     historyHash: study.historyHash,

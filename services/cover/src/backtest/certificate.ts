@@ -39,6 +39,8 @@ interface CertifiedCover {
   /** One for each phase: the hash by which a chain knows what it pays. */
   formulaIds: readonly string[]
   years: Readonly<Record<string, string>>
+  /** The years that count with their certain payout, although the table of events ends within their season. */
+  unfinishedYears?: readonly number[]
   expectedLoss: string
   premium: string | null
   /** Only for a design with `shared`: the amount of that limit, and this member's guarantee. */
@@ -76,6 +78,7 @@ export const createCertificate = (
       years: Object.fromEntries(
         years.map(({ year, payout, reason }) => [`${year}`, payout === null ? reason : money(payout.assets)]),
       ),
+      ...(report.unfinishedYears && { unfinishedYears: report.unfinishedYears }),
       expectedLoss: money(expectedLoss.assets),
       premium: premium && money(premium.assets),
       ...(shared &&

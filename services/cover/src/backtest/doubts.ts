@@ -51,6 +51,7 @@ function findDoubts(report: Report): string[] {
   return [
     ...(report.sparseSource ? [`It can never pay: ${report.sparseSource}`] : []),
     ...(report.codeWarnings ?? []),
+    ...unfinishedText(report),
     ...orderText(report),
     ...(stuck.length === 0
       ? []
@@ -68,6 +69,16 @@ function findDoubts(report: Report): string[] {
       )
       return jump === null ? [] : [jumpText(report, jump, phase)]
     }),
+  ]
+}
+
+/** Such a season counts only once it pays, which tends to raise the price. So its effect is always stated. */
+function unfinishedText(report: Report): string[] {
+  const { unfinishedYears = [], years } = report
+  if (unfinishedYears.length === 0) return []
+  const counted = years.filter(({ year }) => unfinishedYears.includes(year))
+  return [
+    `The events end before the season of ${unfinishedYears.join(', ')} does. It counts with the payout that is already certain; without a payout it would be left out, so this can raise the price. ${without(report, counted)}`,
   ]
 }
 

@@ -13,6 +13,7 @@ import { inspectData } from './history/inspect.ts'
 import { withMissingDayRain } from './history/missing-days.ts'
 import { measureRain } from './history/rain-scale.ts'
 import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
+import { withUnfinishedSeason } from './history/unfinished.ts'
 import { chooseRefusedCells, refuseUnreadCells } from './history/unread-cells.ts'
 import type { Measured } from './measured.ts'
 import { type Memo, NO_MEMO } from './memo.ts'
@@ -79,7 +80,11 @@ export async function measureHistory(study: Study): Promise<Measured> {
     indexPhases(history, asIndexed, design.maxMissingDays),
   )
   const complete = async (data: HistoryData, found: typeof indexed) => {
-    const cover = { ...design, losses, phases: phases.map((phase, n) => ({ ...phase, seasons: found[n] ?? [] })) }
+    const counted = phases.map(async (phase, n) => {
+      const own = found[n] ?? []
+      return { ...phase, seasons: study.dropsUnfinished ? own : await withUnfinishedSeason(data, phase.formula, own) }
+    })
+    const cover = { ...design, losses, phases: await Promise.all(counted) }
     const asked = { ...study, catalogue, design: { ...design, phases: asIndexed } }
     return (await withFallback(asked, data, cover)) ?? { cover, fallback: null }
   }

@@ -48,6 +48,8 @@ export interface Report extends Backtest {
   /** Of a term sheet: how each variable was read, and the phases that had gaps. */
   readers?: Readonly<Record<string, Reader>>
   gaps?: readonly GapResult[]
+  /** The years that count with their certain payout, although the table of events ends within their season. */
+  unfinishedYears?: readonly number[]
   /** Why a phase can never pay, if the history regularly lacks values that it needs. */
   sparseSource?: string
   /** The SHA-256 of each further table, by its variable. */

@@ -21,6 +21,8 @@ export interface SeasonIndex {
   reason: string
   /** How a term sheet has decided a season with gaps. */
   gap?: GapResult['step']
+  /** The table of events ends within the season, and the index is that of its certain payout. */
+  isUnfinished?: boolean
 }
 
 export const TOTAL_DECIMALS = 1

@@ -11,7 +11,7 @@ import type { Variable } from '../../../../oracles/models/expression/variables.t
 import { createMemos } from '../backtest/memo.ts'
 import type { SeasonDays } from '../backtest/season.ts'
 import { compile, sealed, toWindow } from '../sheet/rule.ts'
-import { findSpan } from '../sheet/seasons.ts'
+import { endsWithEvents, findSpan } from '../sheet/seasons.ts'
 import type { PhaseWeather, Track } from './weather.ts'
 
 /** A moved season can lie within its own base period. So it is measured 2,000 years later, when the calendar is the same. */
@@ -24,20 +24,32 @@ const fractionKey = (value: number): number => Math.round(value * 1e9)
 const memoOf = createMemos(8)
 
 /** A trigger that is dragged in the studio gets the same weather, unless an index has depended on the payout. */
-export function readSheetWeather(params: Params, data: Data, seasons: readonly SeasonDays[]): PhaseWeather {
+export function readSheetWeather(
+  params: Params,
+  data: Data,
+  seasons: readonly SeasonDays[],
+  countsUnfinished = true,
+): PhaseWeather {
   const read = () => {
     const use = { ofPayout: false }
-    return { use, weather: layWeather(compile(params), data, seasons, use) }
+    return { use, weather: layWeather(compile(params), data, seasons, use, countsUnfinished) }
   }
-  const kept = memoOf(data)([{ ...params, payout: '' }, seasons], read)
+  const kept = memoOf(data)([{ ...params, payout: '' }, seasons, countsUnfinished], read)
   return (kept.use.ofPayout ? read() : kept).weather
 }
 
-function layWeather(rule: Rule, data: Data, seasons: readonly SeasonDays[], use: { ofPayout: boolean }): PhaseWeather {
+function layWeather(
+  rule: Rule,
+  data: Data,
+  seasons: readonly SeasonDays[],
+  use: { ofPayout: boolean },
+  countsUnfinished: boolean,
+): PhaseWeather {
   const span = findSpan(data)
   const windows = seasons.map(toWindow)
   const needs = windows.map(window => findNeeds(rule, window))
   const isReached = needs.map(({ season, all }) => season.to <= span.to && all.from >= span.from)
+  const isUnfinished = needs.map(one => countsUnfinished && endsWithEvents(rule, span, one))
   const hasGauges = data.gauges.length > 0
   const isEvent = (name: string) => rule.variables.get(name)?.calendar === 'event'
   const hasEvents = [...rule.variables.keys()].some(isEvent)
@@ -96,7 +108,7 @@ function layWeather(rule: Rule, data: Data, seasons: readonly SeasonDays[], use:
       const decideIn = lay(isFixed && !canMove ? base : changed, isFixed && canMove ? base : null)
       const list = (measuring: Rule) =>
         windows.slice(0, count).map((window, n) => {
-          const index = isReached[n] ? decideIn(window, measuring).measured : null
+          const index = isReached[n] || isUnfinished[n] ? decideIn(window, measuring).measured : null
           return index === null ? null : Number(index)
         })
       // Only the payout settles gauges that differ, unknown events, and gaps that no year can fill.

@@ -80,13 +80,14 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
     )
     return { ...phase, params: { ...phase.params, ...fill } }
   })
+  const countsUnfinished = !study.dropsUnfinished
   const decideAll = (data: (phase: DesignPhase) => Data): BacktestInput => ({
     combination: design.combination,
     limit: design.limit,
     losses,
     phases: filled.map(phase => ({
       ...phase,
-      seasons: decideSeasons(compile(phase.params), data(phase), listSeasons(phase)).map(season =>
+      seasons: decideSeasons(compile(phase.params), data(phase), listSeasons(phase), countsUnfinished).map(season =>
         design.written.index === SERIES_INDEX ? withDate(compile(phase.params), data(phase), season) : season,
       ),
     })),
@@ -122,7 +123,8 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
     trace,
     parts: past.parts,
     cover,
-    weather: () => design.phases.map(phase => readSheetWeather(phase.params, ownData(phase), listSeasons(phase))),
+    weather: () =>
+      design.phases.map(phase => readSheetWeather(phase.params, ownData(phase), listSeasons(phase), countsUnfinished)),
     dataset: past.dataset,
     replay: async transform => decideAll(dataReader(past, transform(past.dataset), version)),
     facts: {

@@ -6,6 +6,7 @@ import { DAY } from '@nexus/kit/time'
 import { listPeriods } from '../../../../oracles/models/expression/calendars.ts'
 import type { Data, Readings } from '../../../../oracles/models/expression/data.ts'
 import { longTermMeans } from '../../../../oracles/models/expression/design.ts'
+import type { Needs } from '../../../../oracles/models/expression/needs.ts'
 import type { Rule } from '../../../../oracles/models/expression/rule.ts'
 import { traceSeason } from '../../../../oracles/models/expression/trace.ts'
 import { decide } from '../../../../oracles/models/expression/v2/decide.ts'
@@ -53,15 +54,29 @@ export function listYears(file: string, phases: readonly { season: Season; data:
   return Array.from({ length: Math.max(...years) - first + 1 }, (_, n) => first + n)
 }
 
-export function decideSeasons(rule: Rule, data: Data, seasons: readonly SeasonDays[]): (SeasonDays & SeasonIndex)[] {
+/** Whether a table of events ends within the season. Such a table often ends with its last event, and a later one takes no payout back. */
+export function endsWithEvents(rule: Rule, span: Window, { season, all }: Needs): boolean {
+  const isOfEvents = [...rule.variables.values()].every(({ calendar }) => calendar === 'event')
+  return isOfEvents && all.from >= span.from && season.from < span.to && span.to < season.to
+}
+
+/** @param countsUnfinished whether the season in which a table of events ends counts with its certain payout */
+export function decideSeasons(
+  rule: Rule,
+  data: Data,
+  seasons: readonly SeasonDays[],
+  countsUnfinished: boolean,
+): (SeasonDays & SeasonIndex)[] {
   const span = findSpan(data)
   return seasons.map(season => {
     const window = toWindow(season)
     const { step, unclamped: x, unknown: missingDays } = sealed(() => decide(rule, data, window))
     const gap = STEPS[step]
     if (gap === undefined) return { ...season, x, missingDays, reason: '' }
-    // Days beyond the history are no gaps of the source. Counting such a season only when it is certain would bias the price.
     const needs = findNeeds(rule, window)
+    if (countsUnfinished && x !== null && endsWithEvents(rule, span, needs))
+      return { ...season, x, missingDays: 0, reason: '', isUnfinished: true }
+    // Days beyond the history are no gaps of the source. Counting such a season only when it is certain would bias the price.
     const without = (reason: string) => ({ ...season, x: null, missingDays, reason })
     if (needs.season.to > span.to) return without('the data end before the season does')
     if (needs.all.from < span.from) return without('the index needs values from before the data begin')

@@ -22,9 +22,10 @@ export async function checkCertificate(json: unknown, file: string): Promise<Cer
   const losses = lossesIn(file, known, study)
   const design = { ...study.design, versions: certifiedVersions(known, study) }
   const method = hasFirstMethod(known) && ({ pricingMethod: 1 } as const)
+  const dropsUnfinished = !known.covers.some(cover => cover?.unfinishedYears)
   const repeated = createCertificate(
     known.design,
-    await backtestReports({ ...study, ...method, design, losses, isCertified: true }),
+    await backtestReports({ ...study, ...method, design, losses, isCertified: true, dropsUnfinished }),
     losses,
   )
   const found = differences(known, JSON.parse(JSON.stringify(repeated)))
