@@ -36,7 +36,8 @@ export async function requireTodaysResult(study: Study, measured: Measured): Pro
 const MISREADING_ADAPTERS = ['temperature-csv', 'river-csv']
 
 /** Of many stations, only those that a known fault can have touched are read twice. */
-function canDiffer({ design, station }: Study, { facts }: Measured): boolean {
+function canDiffer({ catalogue, design, station }: Study, { facts }: Measured): boolean {
+  if (design.sheet && facts.code.source.codeHash === catalogue.source(VARIABLES).codeHash) return false
   if (design.sheet) return station === undefined || (facts.codeWarnings ?? []).some(isMisreading)
   if (!canUpgrade(design) || design.gauges || !MISREADING_ADAPTERS.includes(facts.code.source.adapter)) return false
   return station === undefined || !/ in (?:°C|m),/.test(facts.understood)

@@ -6,7 +6,7 @@ import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
 import { parseShifts } from '../pricing/shift.ts'
 import { readYearTable } from '../pricing/year-table.ts'
-import { chooseVersions } from '../sheet/model-version.ts'
+import { chooseVersions, withWindReader } from '../sheet/model-version.ts'
 import { readSheet } from '../sheet/read.ts'
 import { indexText, isSheet, type Sheet } from '../sheet/schema.ts'
 import { combinations } from '../terms/covers/formula.ts'
@@ -15,7 +15,7 @@ import type { DesignIndex, DesignPhase } from './phase.ts'
 import { readPhases } from './phases.ts'
 import { readPlacesTable } from './places-table.ts'
 import { Problems, type ReadAt, refuse } from './problems.ts'
-import { findRegion, type RegionSettings, readsEvents } from './regions.ts'
+import { findRegion, needsWindReader, type RegionSettings, readsEvents } from './regions.ts'
 import { checkFields, RAIN, type Written, type WrittenDesign, type WrittenGauges, type WrittenPlace } from './schema.ts'
 import { readSharedLimit, type SharedLimit } from './shared.ts'
 import { parseStart, START_MODEL } from './starts.ts'
@@ -202,7 +202,13 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
   )
   const own = written.places === undefined ? phasesFor(limit) : (places[0]?.phases ?? [])
   const versions = isRead
-    ? at(['versions'], () => chooseVersions(written.versions, indexes, [own, ...places.map(one => one.phases)].flat()))
+    ? at(['versions'], () =>
+        chooseVersions(
+          needsWindReader(events, places) ? withWindReader(written.versions) : written.versions,
+          indexes,
+          [own, ...places.map(one => one.phases)].flat(),
+        ),
+      )
     : written.versions
   const design = {
     file,

@@ -88,6 +88,12 @@ export function findRegion(design: EventDesign, place: WrittenPlace, hasRegions:
   return region ? { circle: `${lat} ${lon} ${region.radiusKm}` } : { points: `${lat} ${lon}` }
 }
 
+/** Whether a place, or the design itself, measures storms in a circle or at points. */
+export const needsWindReader = (design: EventDesign, places: readonly Pick<DesignPlace, 'region'>[]): boolean =>
+  [...listSharedRegion(design), ...places.flatMap(({ region = {} }) => Object.keys(region))].some(
+    name => name === 'circle' || name === 'points',
+  )
+
 function requireWholeTable({ name, station }: WrittenPlace, table: WrittenDesign['station']): void {
   if (table === undefined || station === undefined || station === name) return
   if (fileName(station) !== fileName(`${table}`))

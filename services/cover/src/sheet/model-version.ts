@@ -46,3 +46,19 @@ export function chooseVersions(
     sources: { variables: EXACT_READER, ...named?.sources },
   }
 }
+
+/** The first reader that knows circles and points. Stored files without versions rely on it, so it never changes. */
+const WIND_READER = '4.0.0'
+
+/**
+ * The versions of a design that measures storms in a circle or at points.
+ * @throws NexusError `bad-design` if it names a reader that knows neither
+ */
+export function withWindReader(named: Versions | undefined): Versions {
+  const versions = {
+    models: { [EXPRESSION]: WITH_STEPS, ...named?.models },
+    sources: { variables: WIND_READER, ...named?.sources },
+  }
+  if (hasFourthReader(versions)) return versions
+  throw refuse(`versions: a circle or points need a newer reader: write "variables": "${WIND_READER}"`)
+}

@@ -63,6 +63,18 @@ describe('places in one table of events', () => {
     expect(await paidYears({ ...pressure, settings: NORTH_BOX }, BOXES)).to.deep.equal(HITS)
   })
 
+  it('measures storms in a circle, at points, or at the coordinates of each place', async () => {
+    const tracks = { ...wind, versions: undefined, variables: { wind: { ...wind.variables.wind, format: 'storms' } } }
+    const circles = withColumn(COORDINATES, 'radiusKm', '60', '60')
+    expect(await paidYears(tracks, circles)).to.deep.equal(HITS)
+    // The eye of each storm goes over the coordinates, and its wall before and after it.
+    expect(await paidYears(tracks, COORDINATES)).to.deep.equal(HITS)
+    const points = withColumn(COORDINATES, 'points', '"30 -80"', '"17.4 -62.7, 13.3 -59.5"')
+    const both = [...HITS.North, ...HITS.South].sort()
+    expect(await paidYears({ ...tracks, settings: NORTH_BOX }, points)).to.deep.equal({ North: [], South: both })
+    expect(() => study(wind, circles)).to.throw(/a circle or points need a newer reader/)
+  })
+
   it('measures earthquakes in a circle around each place', async () => {
     expect(await paidYears({ ...quake, settings: { radiusKm: 50 } }, COORDINATES)).to.deep.equal(HITS)
     const settings = { lat: 17.3, lon: -62.7, radiusKm: 50 }
