@@ -204,11 +204,7 @@ describe('nexus cover new', () => {
     await writeFile(path.join(folder, 'highs.csv'), `date,tmax (°C)\n${rows.join('\n')}\n`)
     const start = ['new', 'work.json', '--template', 'work-heat', '--station', 'highs.csv']
     const { stderr } = await run(...start)
-    expect(JSON.parse(stderr).error.message.match(/\S+(?= is missing)/g)).to.deep.equal([
-      '--limit',
-      '--season',
-      'when=',
-    ])
+    expect(JSON.parse(stderr).message.match(/\S+(?= is missing)/g)).to.deep.equal(['--limit', '--season', 'when='])
     const terms = ['--season', '05-01..09-30', '--limit', '300 USD', '--pays', '0 days: 0 %, 60 days: 100 %']
     const made = await run(...start, ...terms, 'when=>= 35')
     expect(made.stdout, made.stderr).to.include('"tmax (°C)", the only column of numbers')

@@ -66,7 +66,7 @@ async function examineDesign(file: string, text: string): Promise<Finding[]> {
   const { readDesign } = await import('@nexus/cover/design/design')
   const { listDesignFaults, upgradeAdvice } = await import('@nexus/cover/design/reader-faults')
   const { designRisksText } = await import('@nexus/cover/design/model-risks')
-  const { findSharedEvents } = await import('@nexus/cover/design/regions')
+  const { findSharedEvents } = await import('@nexus/cover/design/place-design')
   const catalogue = loadCatalogue()
   const design = readDesign(text, file, designSources(file, catalogue))
   const faults = listDesignFaults(catalogue, design).join('; it ')

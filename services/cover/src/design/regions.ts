@@ -1,9 +1,6 @@
 /** Gives each place its own region in a table of events. */
-import { inputError } from '@nexus/kit/errors'
-import { plainName } from '@nexus/kit/tables/dialect'
 import { fileName } from '../backtest/history/file-name.ts'
 import type { Sheet, Variable } from '../sheet/schema.ts'
-import type { Design, DesignPlace } from './design.ts'
 import { refuse } from './problems.ts'
 import { EDGES } from './region-schema.ts'
 import type { WrittenDesign, WrittenPlace } from './schema.ts'
@@ -33,14 +30,14 @@ export const readsEvents = ({ model, variables }: Pick<EventDesign, 'model' | 'v
   model === QUAKE_MODEL || model === PRESSURE_MODEL || listEvents(variables).length > 0
 
 /** The names of the settings with which the design itself says where its events count. */
-function listSharedRegion({ model, variables, written }: EventDesign): string[] {
+export function listSharedRegion({ model, variables, written }: EventDesign): string[] {
   if (!readsEvents({ model, variables })) return []
   const stated = [written.settings, ...listEvents(variables).map(({ settings }) => settings)]
   return (model === QUAKE_MODEL ? CENTRE : TRACK_REGION).filter(name => stated.some(one => one?.[name] !== undefined))
 }
 
 /** An event variable without a format is read as tracks once it has a region. */
-const canBeTracks = ({ calendar, format }: Variable, usual: unknown): boolean =>
+export const canBeTracks = ({ calendar, format }: Variable, usual: unknown): boolean =>
   calendar === 'event' && (format ?? usual ?? TRACKS) === TRACKS
 
 const degrees = (value: number): string => `${Number(value.toFixed(6))}`
@@ -89,7 +86,7 @@ export function findRegion(design: EventDesign, place: WrittenPlace, hasRegions:
 }
 
 /** Whether a place, or the design itself, measures storms in a circle or at points. */
-export const needsWindReader = (design: EventDesign, places: readonly Pick<DesignPlace, 'region'>[]): boolean =>
+export const needsWindReader = (design: EventDesign, places: readonly { region?: RegionSettings }[]): boolean =>
   [...listSharedRegion(design), ...places.flatMap(({ region = {} }) => Object.keys(region))].some(
     name => name === 'circle' || name === 'points',
   )
@@ -98,73 +95,4 @@ function requireWholeTable({ name, station }: WrittenPlace, table: WrittenDesign
   if (table === undefined || station === undefined || station === name) return
   if (fileName(station) !== fileName(`${table}`))
     throw refuse(`${name}: all places read ${table}, so remove its station "${station}", or that of the design`)
-}
-
-/** The design as it holds at one of its places. */
-export function designAt(design: Design, { name, phases, limit, region }: DesignPlace): Design {
-  const own = { ...design, name, phases, limit }
-  if (region === undefined) return own
-  const { sheet, adapter } = design
-  const isReplaced = (key: string) => TRACK_REGION.includes(key) || key in region
-  const settings = design.settings.filter(text => !isReplaced(text.replace(/=.*/s, '')))
-  if (sheet === undefined)
-    return { ...own, region, settings: [...settings, ...Object.entries(region).map(entry => entry.join('='))] }
-  const variables = Object.entries(sheet.variables).map(([key, variable]) => {
-    if (!canBeTracks(variable, adapter)) return [key, variable]
-    const others = Object.entries(variable.settings ?? {}).filter(([setting]) => !isReplaced(setting))
-    return [key, { ...variable, format: TRACKS, settings: { ...Object.fromEntries(others), ...region } }]
-  })
-  return { ...own, region, settings, sheet: { ...sheet, variables: Object.fromEntries(variables) } }
-}
-
-/**
- * Finds places that have their own coordinates, but would be paid for the same events. Reading a design does not refuse them, because a
- * stored certificate must still be repeated.
- */
-export function findSharedEvents({
-  index,
-  sheet,
-  written,
-  places,
-  station,
-}: Design): { problem: string; remedy: string } | null {
-  const design = { model: index.model, variables: sheet?.variables ?? {}, written }
-  if (!readsEvents(design) || !Array.isArray(written.places)) return null
-  const listed = written.places
-  const located = places.flatMap((place, n) => {
-    const coordinates = listed[n]?.coordinates
-    return coordinates && place.region === undefined ? { ...place, at: Object.values(coordinates).join() } : []
-  })
-  const shared = listSharedRegion(design).join(', ')
-  const [first] = located
-  if (first && shared !== '')
-    return {
-      problem: `${first.name} has only coordinates, so it would be measured in the design's one region (${shared}), wherever it is`,
-      remedy: adviseOnRegions(index.model, shared),
-    }
-  if (station !== null) return null
-  for (const [one, ...others] of Map.groupBy(located, place => plainName(place.station)).values()) {
-    const other = others.find(({ at }) => at !== one?.at)
-    if (one && other)
-      return {
-        problem: `${one.name} and ${other.name} would both be paid for all events in ${one.station}`,
-        remedy: `If it has storm tracks, add "format": "${TRACKS}" to the variable. If not, give each place its own file, or its station in the design's file`,
-      }
-  }
-  return null
-}
-
-/** @throws NexusError `shared-region` */
-export function requireOwnEvents(design: Design): void {
-  const shared = findSharedEvents(design)
-  if (shared) throw inputError('shared-region', `${shared.problem}. ${shared.remedy}`)
-}
-
-function adviseOnRegions(model: string | null, shared: string): string {
-  const remove = `remove ${shared} from the design's settings`
-  if (model === QUAKE_MODEL)
-    return `Either give each place its own radiusKm, or ${remove}, so that its radiusKm counts around each place`
-  if (model === PRESSURE_MODEL)
-    return `Either give each place its own ${EDGES.join(', ')}, or remove the places' coordinates, so that all share that region`
-  return `Either give each place its own box (${EDGES.join(', ')}), radiusKm or points, or ${remove} and write "format": "${TRACKS}", so that each place has the wind at its lat and lon`
 }
