@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { localReceiptSigner } from '@nexus/evidence/aep/receipt'
 import { encryptKey, readPqSeed, unlockKeystore } from '@nexus/runtime/keys/keystore'
+import { createAccountFiles } from '@nexus/runtime/keys/new-account'
 import { expect } from 'chai'
 import { encryptKeystoreJson, Wallet } from 'ethers'
 
@@ -71,6 +72,17 @@ describe('keys on the disk', () => {
     expect(wallet.privateKey).to.equal(privateKey)
     expect(JSON.parse(json)).to.have.keys('address', 'id', 'version', 'crypto')
     expect(JSON.parse(json).address).to.equal(address.slice(2).toLowerCase())
+  })
+
+  it('spares the costly scrypt only where it has drawn a passphrase of 256 bits itself', async () => {
+    const costOf = (json: string) => JSON.parse(json).crypto.kdfparams.n
+    const { address, files } = await createAccountFiles()
+    expect(files.passphrase).to.match(/^[0-9a-f]{64}\n$/)
+    expect(costOf(files['keystore.json'])).to.equal(1_024)
+    const wallet = await Wallet.fromEncryptedJson(files['keystore.json'], files.passphrase.trim())
+    expect(wallet.address).to.equal(address)
+    // A person's passphrase can look like a drawn one.
+    expect(costOf(await encryptKey(wallet.privateKey as `0x${string}`, 'ab'.repeat(32)))).to.equal(131_072)
   })
 
   it('unlocks a keystore that an earlier release wrote without ethers, whose passphrase has a combining accent', async () => {

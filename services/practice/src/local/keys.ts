@@ -1,8 +1,8 @@
-import { createHash, generateKeyPairSync, randomBytes } from 'node:crypto'
+import { createHash, generateKeyPairSync } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { encryptKey } from '@nexus/runtime/keys/keystore'
+import { createKeystore } from '@nexus/runtime/keys/keystore'
 import type { Account } from './accounts.ts'
 
 /** Readable by its owner only, as the services insist. */
@@ -11,13 +11,10 @@ function writePrivate(file: string, text: string): void {
   writeFileSync(file, text, { mode: 0o600 })
 }
 
-/**
- * A version 3 keystore and its passphrase. The key derivation is cheap: these keys belong to everybody
- * anyway, and a dozen services unlock them at once.
- */
+/** Writes a version 3 keystore and its passphrase. */
 export async function writeKeystore(account: Account, keystoreFile: string, passphraseFile: string): Promise<void> {
-  const passphrase = randomBytes(16).toString('hex')
-  writePrivate(keystoreFile, await encryptKey(account.privateKey, passphrase, 1_024))
+  const { keystore, passphrase } = await createKeystore(account.privateKey)
+  writePrivate(keystoreFile, keystore)
   writePrivate(passphraseFile, `${passphrase}\n`)
 }
 

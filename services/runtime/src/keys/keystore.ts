@@ -8,7 +8,7 @@ import { openRemote } from '../signer/remote.ts'
 import { openDevice } from './device-key.ts'
 import { decryptKey } from './secret-storage.ts'
 
-export { encryptKey } from './secret-storage.ts'
+export { createKeystore, encryptKey } from './secret-storage.ts'
 
 export type Account = ReturnType<typeof privateKeyToAccount>
 

@@ -1,8 +1,7 @@
-import { randomBytes } from 'node:crypto'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { openSigner, testSignature, toKeyTexts } from '../signer/open.ts'
 import type { Signer } from '../signer/schema.ts'
-import { encryptKey } from './secret-storage.ts'
+import { createKeystore } from './secret-storage.ts'
 
 /** The texts of an account's keystore and passphrase, by file name. @param signer must sign now. Left out: a new key */
 export async function createAccountFiles(signer?: Signer) {
@@ -13,7 +12,7 @@ export async function createAccountFiles(signer?: Signer) {
     return { address: account.address, files: { passphrase: `${passphrase}\n`, 'keystore.json': keystore } }
   }
   const privateKey = generatePrivateKey()
-  const passphrase = randomBytes(32).toString('hex')
-  const files = { passphrase: `${passphrase}\n`, 'keystore.json': await encryptKey(privateKey, passphrase) }
+  const { keystore, passphrase } = await createKeystore(privateKey)
+  const files = { passphrase: `${passphrase}\n`, 'keystore.json': keystore }
   return { address: privateKeyToAddress(privateKey), files }
 }

@@ -1,5 +1,5 @@
 /** Reads and writes keystores of Web3 secret storage, version 3, with ethers. It is loaded only when a key is opened or made. */
-import { type BinaryLike, type ScryptOptions, scrypt } from 'node:crypto'
+import { type BinaryLike, randomBytes, type ScryptOptions, scrypt } from 'node:crypto'
 import { promisify } from 'node:util'
 import { privateKeyToAddress } from 'viem/accounts'
 
@@ -33,4 +33,13 @@ export async function encryptKey(privateKey: `0x${string}`, passphrase: string, 
   const account = { address: privateKeyToAddress(privateKey), privateKey }
   const json = await encryptKeystoreJson(account, passphrase, { scrypt: { N: cost } })
   return json.replace('"Crypto"', '"crypto"') // the standard's spelling, which some wallets insist on
+}
+
+/**
+ * Encrypts a key under a new passphrase of 256 random bits. To guess that is as hard as to guess the key, so a costly scrypt would protect
+ * nothing, and would slow down each start of a service.
+ */
+export async function createKeystore(privateKey: `0x${string}`): Promise<{ keystore: string; passphrase: string }> {
+  const passphrase = randomBytes(32).toString('hex')
+  return { keystore: await encryptKey(privateKey, passphrase, 2 ** 10), passphrase }
 }

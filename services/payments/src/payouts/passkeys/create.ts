@@ -1,10 +1,9 @@
-import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
 import { newFolder } from '@nexus/runtime/files/new-folder'
 import { toWei } from '@nexus/runtime/gas/fees'
-import { encryptKey } from '@nexus/runtime/keys/keystore'
+import { createKeystore } from '@nexus/runtime/keys/keystore'
 import { type Address, formatEther } from 'viem'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { listBudgets } from './budget.ts'
@@ -27,8 +26,7 @@ export interface NewGasPayer {
 export async function createGasPayer(options: NewGasPayer) {
   const { rpcUrls, manifest, port, maxGweiPerGas, accounts = accountsAddress() } = options
   const privateKey = generatePrivateKey()
-  const passphrase = randomBytes(32).toString('hex')
-  const keystore = await encryptKey(privateKey, passphrase)
+  const { keystore, passphrase } = await createKeystore(privateKey)
   const limits = limitsSchema.parse({})
   const config = {
     account: { keystoreFile: 'keystore.json', passphraseFile: 'passphrase' },
