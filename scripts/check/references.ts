@@ -19,6 +19,7 @@ const READS: Record<string, string[]> = {
   'scripts/file-state.ts': [], // hashes all sources for the name of a cache
   'services/evidence/src/packs/catalogue.ts': ['packs/**/!(*.md)', 'oracles/**/*.ts'],
   'services/governance/src/nips/installed.ts': ['standards/*.md'],
+  'services/practice/src/local/page-cache.ts': [], // hashes all sources for the name of a cache
   'test/dapp/support/messages.ts': ['dapp/**/*.json'],
   'test/dapp/support/recorded-run.ts': ['dapp/**/!(*.md)', 'services/kit/data/*', 'test/dapp/fixture/*.br'],
   'test/project/affected.test.ts': [],

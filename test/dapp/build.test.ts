@@ -6,7 +6,14 @@ import { expect } from 'chai'
 
 describe('two builds of the pages at once', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-builds-'))
-  after(() => rmSync(folder, { recursive: true, force: true }))
+  const { env } = process
+  before(() => {
+    process.env = { ...env, XDG_CACHE_HOME: path.join(folder, 'cache') }
+  })
+  after(() => {
+    process.env = env
+    rmSync(folder, { recursive: true, force: true })
+  })
 
   it('do not stop each other, and one that fails says why', async () => {
     writeFileSync(path.join(folder, 'file'), '')

@@ -1,13 +1,4 @@
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -19,7 +10,6 @@ import { siteNames } from '@nexus/practice/local/site-names'
 import { buildWebApplication, serveWebApplication } from '@nexus/practice/local/web-application'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { createLog } from '@nexus/runtime/service/log'
-import { readSourceState } from '../../../scripts/file-state.ts'
 
 export interface RecordedRun {
   /** Address of the pages. */
@@ -33,34 +23,18 @@ export interface RecordedRun {
   stop(): Promise<void>
 }
 
-/** A running test may still use the build of earlier sources. */
-const KEEP_MS = 86_400_000
-
 let built: Promise<string> | undefined
 
-/** The pages are the same for every chain: they are built once, and kept until a source changes. Do not change the folder. */
+/** The pages are the same for every chain, so the tests of a process share them. Do not change the folder. */
 export function builtPages(): Promise<string> {
   built ??= buildPages()
   return built
 }
 
-async function buildPages(): Promise<string> {
-  const root = path.resolve(import.meta.dirname, '../../..')
-  const kept = path.join(root, '.nexus', 'test-pages')
-  const folder = path.join(kept, readSourceState(root))
-  if (existsSync(folder)) return folder
-  const next = await buildWebApplication(`${folder}.${process.pid}`)
-  try {
-    renameSync(next, folder)
-  } catch (error) {
-    if (!existsSync(folder)) throw error
-    rmSync(next, { recursive: true }) // another process was first
-  }
-  for (const other of readdirSync(kept).map(name => path.join(kept, name))) {
-    const { mtimeMs = 0 } = statSync(other, { throwIfNoEntry: false }) ?? {}
-    if (Date.now() - mtimeMs > KEEP_MS) rmSync(other, { recursive: true, force: true })
-  }
-  return folder
+function buildPages(): Promise<string> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'nexus-test-pages-'))
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  return buildWebApplication(folder)
 }
 
 function readRecording(name: string): Map<string, Uint8Array> {

@@ -10,6 +10,7 @@ import { tryAgainError } from '@nexus/kit/errors'
 import { createServer, type FastifyInstance, listen } from '@nexus/runtime/http/server'
 import type { Log } from '@nexus/runtime/service/log'
 import { createMetrics } from '@nexus/runtime/service/metrics'
+import { restoreOrBuild } from './page-cache.ts'
 
 /** `nexus.json`: see docs/how-to/web-app.md. */
 export interface WebConfig {
@@ -29,19 +30,25 @@ export interface WebConfig {
 /** In a checkout the sources of the pages; in the npm package the pages themselves. */
 const DAPP = path.join(import.meta.dirname, '../../../../dapp')
 
-/** The folder with the pages. A checkout builds them into `folder` first, which takes about a second. @throws NexusError `no-vite`, `not-built` */
+/** The folder with the pages. A checkout writes them into `folder` first, from the cache or by a build. @throws NexusError `no-vite`, `not-built` */
 export async function buildWebApplication(folder: string): Promise<string> {
   if (!existsSync(path.join(DAPP, 'vite.config.ts'))) return DAPP
-  return buildWithVite(DAPP, folder)
+  return writePages(DAPP, folder)
 }
 
 /** The same for the demo's controls. They are built apart, so that no published site has them. */
 export async function buildPlayControls(folder: string): Promise<string> {
   const sources = path.join(DAPP, 'play')
-  return existsSync(sources) ? buildWithVite(sources, folder) : path.join(DAPP, '../play')
+  return existsSync(sources) ? writePages(sources, folder) : path.join(DAPP, '../play')
 }
 
-async function buildWithVite(sources: string, folder: string): Promise<string> {
+async function writePages(sources: string, folder: string): Promise<string> {
+  const build = () => buildWithVite(sources, folder)
+  await restoreOrBuild({ root: path.dirname(DAPP), name: path.basename(sources), folder, build })
+  return folder
+}
+
+async function buildWithVite(sources: string, folder: string): Promise<void> {
   const vite = path.join(DAPP, '../node_modules/vite/bin/vite.js')
   if (!existsSync(vite)) throw tryAgainError('no-vite', 'the development dependencies are not installed: run `npm ci`')
   // `native`: Vite otherwise writes a copy of its configuration into the checkout, which may belong to another user
@@ -54,7 +61,6 @@ async function buildWithVite(sources: string, folder: string): Promise<string> {
       throw tryAgainError('not-built', `the pages could not be built: run \`npm ci\`. Vite says: ${reason}`, {}, cause)
     },
   )
-  return folder
 }
 
 /** What a server adds to the published pages. */
