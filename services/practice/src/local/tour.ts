@@ -13,6 +13,7 @@ import type { GovernanceDeps } from './governance/deps.ts'
 import { lyingOperators } from './governance/lying-operators.ts'
 import { openRail } from './governance/open-rail.ts'
 import { payFromTreasury } from './governance/treasury.ts'
+import { withServicesHere } from './in-process.ts'
 import { handOverPowers, institutions } from './institutions.ts'
 import type { TourOutcome } from './outcome.ts'
 import { coverPools } from './pools.ts'
@@ -53,7 +54,7 @@ async function tell(run: OpenRun): Promise<Tour> {
   const scenario = demoScenario(catalogue)
   const { dry, hualien, tokyo } = scenario.covers
   const covers = [dry, hualien, tokyo]
-  const stack = await setUpCommittee(run, network, { readings: covers })
+  const stack = withServicesHere(run, await setUpCommittee(run, network, { readings: covers }))
   const clock = withRecordedRain(network.clock, layout, catalogue)
   const deps = { ...network, clock, stack, railsUrl: stack.railsUrl, scenario, progress }
   const suite = makeSuite(rpc, manifest)
