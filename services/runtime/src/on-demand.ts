@@ -40,9 +40,18 @@ const manifest = new URL('../../../package.json', import.meta.url)
 /** The versions to fetch, as the package's manifest has them. */
 export type Fetched = Partial<Record<Name, string>>
 
+/** Whether the project that has installed `nexus` has this version of a package too. */
+function isInProject(name: Name, version: string | undefined): boolean {
+  const folders = createRequire(manifest).resolve.paths(name) ?? []
+  const file = folders.map(folder => path.join(folder, name, 'package.json')).find(existsSync)
+  return file !== undefined && (JSON.parse(readFileSync(file, 'utf8')) as { version?: string }).version === version
+}
+
 /** A file whose imports find the package. @throws NexusError `not-fetched` */
 function folderWith(name: Name): string | URL {
   const { fetched } = JSON.parse(readFileSync(manifest, 'utf8')) as { fetched?: Fetched }
+  // The others need their install scripts, which a project may not have run.
+  if (fetched && name === 'hardhat' && isInProject(name, fetched[name])) return manifest
   if (fetched || ownVersion(name)) return fetchInto(packagesFolder(), name, fetched ?? {})
   if (existsSync(new URL(`node_modules/${name}`, manifest))) return import.meta.url
   const lock: { packages: Record<string, { version: string }> } = JSON.parse(
