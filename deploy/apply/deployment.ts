@@ -1,10 +1,12 @@
 /** The contracts of a network file: those on chain, or the plan for them. */
 
 import { type Asset, amountText, assetAt, parseStoredAmount } from '@nexus/actions/asset'
+import { withChainErrors } from '@nexus/actions/reading'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { resolveSystems } from '@nexus/chain/system-choice'
 import { listSystems } from '@nexus/chain/systems'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { isDevelopmentChain } from '@nexus/runtime/chain/profiles'
 import { type Address, zeroAddress } from 'viem'
 import { type Layer, listLayers } from '../modules/layers.ts'
 import { type ContractsPlan, planContracts, unfinished } from '../network/contracts.ts'
@@ -72,6 +74,7 @@ export async function readDeployment(
       'wrong-chain',
       `the endpoint serves chain ${id}, but ${fileName} is for chain ${file.chain.id}: check --rpc`,
     )
+  if (isDevelopmentChain(id)) await requireNotRestarted(deps.client, folder)
   const deployed = folder.has(names.manifest) ? await deps.openNetwork(folder.at(names.manifest)) : undefined
   const isBegun = deployed !== undefined || folder.has(unfinished(names.manifest))
   if (isBegun && !deployed) requireBegunSystems(given)
@@ -104,6 +107,19 @@ export async function readDeployment(
   if (!isBegun && !contracts.isNew) throw missingManifest()
   requireFitChain(contracts.findings)
   return complete({ client: deps.client, manifest: contracts.manifest }, contracts)
+}
+
+/** A development chain forgets everything when it stops. For no other chain is anybody told to remove keys. */
+async function requireNotRestarted(client: DeployedNetwork['client'], folder: Folder): Promise<void> {
+  if (!folder.has(names.manifest)) return
+  const { chainId, accessManager } = readManifest(folder.at(names.manifest))
+  if (chainId !== client.chain.id || (await withChainErrors(() => client.getCode({ address: accessManager })))) return
+  const files = [names.manifest, names.lock, names.node, names.site].filter(name => folder.has(name))
+  throw inputError(
+    'wrong-chain',
+    `this development chain does not have the contracts of ${names.manifest}. If you have restarted it, they are gone: stop the node if one runs, remove ${files.join(', ')} from the network's folder, and apply again. Otherwise, check --rpc`,
+    { files },
+  )
 }
 
 /** @returns the deployment with the second rail factory once that has its role */
