@@ -5,7 +5,7 @@ import { type Readable, withChainErrors } from './reading.ts'
 
 /** The bytes with this hash; null if nobody has published them, or not by `toBlock`. */
 export async function readPublishedDocument(
-  { client, manifest }: Readable,
+  { client, manifest }: { client: Readable['client']; manifest: Pick<Readable['manifest'], 'deployedAtBlock'> },
   products: Address,
   documentHash: Hex,
   range: { toBlock?: bigint } = {},

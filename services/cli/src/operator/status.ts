@@ -1,18 +1,20 @@
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { type OperatorStatus, statusOf } from '@nexus/evidence/relayer/operator/status'
 import { formatNative } from '@nexus/runtime/chain/profiles'
+import { atRiskText, lastSignatureText, listOmissions, measurementText } from '@nexus/runtime/unpaid/measuring'
+import { loadGrids, readCoverName } from '../node/measuring.ts'
 import { action } from '../shared/define.ts'
 import { emit, listed, type Row, rows } from '../shared/output.ts'
 import { configOptions } from './options.ts'
 
 export const status = action({
   description:
-    'Show what an operator signed, refused and missed, what waits, and its balance. The relayer can be running or not.',
+    'Show the covers that an operator measures, the sum at risk, what it signed, refused and missed, and its balance. The relayer can be running or not.',
   example: '--config operator/relayer.json',
   options: configOptions,
   async run({ config, json }) {
     const settings = readRelayerConfig(config)
-    const found = await statusOf(settings)
+    const found = await statusOf(settings, { ...(await loadGrids()), readCoverName })
     emit(json === true, found, () => statusText(found, settings.chain.chainId))
   },
 })
@@ -21,15 +23,19 @@ const MAX_WAITING = 10
 const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`
 
 function statusText(status: OperatorStatus, chainId: number): string {
-  const { operator, balanceWei, committee, isRecovering, feeds, waiting, disk, bucket } = status
+  const { operator, balanceWei, committee, isRecovering, measuring, feeds, waiting, disk, bucket } = status
   const member = committee?.isMember ? 'in' : 'not in'
-  const table: Row[] = feeds.map(({ feedId, signed, refused, missed, latestSequence, unsignedUpTo }) => [
+  const table: Row[] = feeds.map(({ feedId, covers, signed, refused, missed, latestSequence, unsignedUpTo }) => [
     'feed',
     [
-      `${feedId}: ${signed} signed, ${refused} refused, ${missed} missed, latest sequence ${latestSequence}`,
+      `${feedId}${covers.length > 0 ? ` (${covers.join('; ')})` : ''}: ${signed} signed, ${refused} refused, ${missed} missed, latest sequence ${latestSequence}`,
       ...(unsignedUpTo === null ? [] : [`signs after its peers up to ${unsignedUpTo}`]),
     ].join('; '),
   ])
+  const covers = measuring.covers.map(
+    ({ coverId, name, sumInsured, measurement }) =>
+      `${name === null ? coverId : `${name} (${coverId})`}: ${sumInsured}, ${measurementText(measurement, measuring.readAt)}`,
+  )
   const rest = waiting.length - MAX_WAITING
   return rows(`operator ${operator}`, [
     ['balance', formatNative(balanceWei, chainId)],
@@ -39,6 +45,9 @@ function statusText(status: OperatorStatus, chainId: number): string {
     ...(isRecovering
       ? [['recovery', 'signs after its peers until the chain is final: docs/how-to/backup.md'] as const]
       : []),
+    ['at risk', atRiskText(measuring)],
+    ...listed('covers', [...(covers.length > 0 ? covers : ['none is open']), ...listOmissions(measuring)]),
+    ['last signature', lastSignatureText(measuring)],
     ...table,
     ...listed('waiting', [
       ...waiting.slice(0, MAX_WAITING).map(pack => `${pack.aepId}, sequence ${pack.sequence}, for ${pack.for}`),

@@ -21,6 +21,7 @@ const files: FileRules = {
 export const observatory = {
   command: ['observatory'],
   file: 'observatory.json',
+  evidence: 'measures',
   create: ['observatory', 'init'],
   async run(file, onServing, deps: { openGrids?: OpenGrids } = {}) {
     await requireRestored({ files }, file)

@@ -39,6 +39,7 @@ import { openHeldRecords } from './held-records.ts'
 import { createInstruments } from './instruments.ts'
 import type { IntakeDeps } from './intake.ts'
 import { preferLocalPeers } from './local-peers.ts'
+import { openMeasuring, type ReadCoverName } from './measuring.ts'
 import { missedBy } from './missed.ts'
 import { type Compute, createOwnReadings, type Obtain, obtainFrom } from './own-reading.ts'
 import { ownReceipts } from './own-receipts.ts'
@@ -62,6 +63,7 @@ export interface RelayerDeps {
   transport?: Transport
   chain?: Chain
   openGrids?: OpenGrids
+  readCoverName?: ReadCoverName
   obtain?: Obtain
   compute?: Compute
   /** Called after each step that must survive a kill. */
@@ -261,6 +263,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     sourceClock,
     looks,
     unpaid,
+    measuring: openMeasuring({ config, chain, database, catalogue, readCoverName: deps.readCoverName }),
     async ownReceipt(pack: PackRecord, { version }: Configuration): Promise<StoredReceipt> {
       const find = () => state.receiptOf(pack.aepId, version, operator)
       const receipt = find() ?? (await requestReceipt(signer, pack.report, version, pack.ownInputs))

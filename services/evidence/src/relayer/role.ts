@@ -3,9 +3,9 @@ import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
 import { adoptedFile, networkFiles } from '../network/files.ts'
-import type { OpenGrids } from '../packs/grid-inputs.ts'
 import { sourceFiles } from '../packs/source-files.ts'
 import { operatorFiles } from './operator/files.ts'
+import type { RelayerDeps } from './parts.ts'
 
 const files: FileRules = {
   ...networkFiles,
@@ -22,8 +22,9 @@ const files: FileRules = {
 export const relayer = {
   command: ['relayer'],
   file: 'relayer.json',
+  evidence: 'signs',
   create: ['operator', 'init'],
-  async run(file, onServing, deps: { openGrids?: OpenGrids } = {}) {
+  async run(file, onServing, deps: Pick<RelayerDeps, 'openGrids' | 'readCoverName'> = {}) {
     await requireRestored({ files }, file)
     return (await import('./main.ts')).runRelayer(file, onServing, deps)
   },

@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { standsStill } from '@nexus/runtime/chain/chain'
+import { tryAgainError } from '@nexus/kit/errors'
+import { isDevelopmentChain, standsStill } from '@nexus/runtime/chain/chain'
 import { watchChain } from '@nexus/runtime/chain/problems'
 import { createProbes, createServer, listen } from '@nexus/runtime/http/server'
 import { type Agenda, serveAgenda } from '@nexus/runtime/service/agenda'
+import { MEASURING_PATH, type MeasuringReport } from '@nexus/runtime/unpaid/measuring'
 import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
 import { hasPlace } from './membership.ts'
@@ -61,6 +63,30 @@ async function readAgenda({ loops, agendas, registry }: Parts): Promise<Agenda> 
   return { ...(agendas.disputes?.() ?? { pending: ['it is starting'], deadlines: [] }), seenAt }
 }
 
+/** By the chain's clock. Whoever asks for the report cannot make the relayer ask a public chain more often. */
+const MAX_LIST_AGE_SECONDS = 600
+const SHARED_MS = 5_000
+
+async function readMeasuring({ config, loops, registry, unpaid, measuring }: Parts): Promise<MeasuringReport> {
+  // Requests to a development chain cost nothing, and its user looks at the page right after each step.
+  const isFree = isDevelopmentChain(config.chain.chainId)
+  if (isFree) await loops.chain?.runOnce()
+  const head = registry.head()
+  if (!head) throw tryAgainError('covers-unknown', 'the sold covers could not be read: the chain has not answered yet')
+  const sold = await unpaid.sold(head, head.timestamp - (isFree ? 0 : MAX_LIST_AGE_SECONDS))
+  return measuring.report(sold, head.timestamp, unpaid.problems())
+}
+
+/** Anybody may ask for the report, and it takes longer with each cover. So callers share it for some seconds. */
+function shareMeasuring(parts: Parts): () => Promise<MeasuringReport> {
+  let last: { report: Promise<MeasuringReport>; atMs: number } | undefined
+  return () => {
+    const atMs = performance.now()
+    if (!last || atMs - last.atMs >= SHARED_MS) last = { report: readMeasuring(parts), atMs }
+    return last.report
+  }
+}
+
 /** Answers other operators, observatories and whoever reads packs, until the lifecycle ends. @returns the URL */
 export async function serve(parts: Parts): Promise<string> {
   const { config, identity, instruments, state, store, registry, intake, domain, ownReceipt } = parts
@@ -101,6 +127,7 @@ export async function serve(parts: Parts): Promise<string> {
   })
   addScopeRoutes(server, parts.scope, operator, () => parts.loops.publish?.wake())
   addTurnRoute(server, clock, operator)
+  server.get(MEASURING_PATH, shareMeasuring(parts))
   addProofRoute(server, parts.proofs)
   serveAgenda(server, [config.chain.chainId], () => readAgenda(parts))
   // Where relayers are the public stores, the operator's payment member publishes into `storeDir`.

@@ -13,6 +13,8 @@ export interface Role<Serving = unknown> {
   file: string
   /** Its commands take the folder of the configuration (`--dir`), not the file (`--config`). */
   isFolder?: true
+  /** Its part in the measurement of covers. One that signs serves the report on them. */
+  evidence?: 'measures' | 'signs'
   /** The words of the command that sets it up in a new folder. */
   create?: readonly string[]
   /** Runs it until the process is told to stop. Left out where its command needs more options than the configuration. */

@@ -19,7 +19,7 @@ import { heartbeatCheck } from './heartbeat.ts'
 import { mergeAlarms } from './merge-alarms.ts'
 import { mergeMetrics } from './merge-metrics.ts'
 import { dependsOnChain } from './outage.ts'
-import { pageOf } from './page.ts'
+import { type Measuring, pageOf } from './page.ts'
 import { resetRateLimits } from './rate-limits.ts'
 import { createReadCache } from './read-cache.ts'
 import { isStarting, keepService, PINGS_PER_LIMIT, type ServiceSpec, type ServiceState } from './service.ts'
@@ -124,17 +124,27 @@ export async function startNode(
         services: states.map(({ alarms: _, ...state }) => state),
       }),
     })
-    server.get('/', async (_, reply) =>
-      reply
+    /** The relayers are asked only when somebody looks at the page. */
+    async function readMeasuring(): Promise<Measuring> {
+      const signing = services.filter(({ spec }) => spec.role?.evidence === 'signs')
+      return {
+        operators: await Promise.all(signing.map(async ({ name, measuring }) => ({ name, report: await measuring() }))),
+        observatories: services.filter(({ spec }) => spec.role?.evidence === 'measures').map(({ name }) => name),
+      }
+    }
+    server.get('/', async (_, reply) => {
+      const measuring = await readMeasuring()
+      return reply
         .type('text/html; charset=utf-8')
         .header('content-security-policy', "default-src 'none'; style-src 'unsafe-inline'")
         .send(
           pageOf(
             states,
             listAlarms().filter(alarm => !isAmong(passed, alarm)),
+            measuring,
           ),
-        ),
-    )
+        )
+    })
     serveAgenda(server, Object.keys(config.endpoints).map(Number), async () => {
       await looking.runOnce()
       return { pending: states.filter(isStarting).map(({ name }) => `${name} is starting`), deadlines: [] }

@@ -5,9 +5,11 @@ import { type Listens, localUrl, PROBES_PORT } from '../http/listen-address.ts'
 import { httpTransport, type Transport } from '../http/transport.ts'
 import { type Kept, keepRunning } from '../process/keep-running.ts'
 import { resolveFrom, resolveTls, type TlsFiles } from '../service/config.ts'
+import { MEASURING_PATH, type MeasuringReport } from '../unpaid/measuring.ts'
 import { NODE_FOLDER } from './environment.ts'
 import { isMetricsText } from './merge-metrics.ts'
 import type { ReadCache } from './read-cache.ts'
+import type { Role } from './role.ts'
 
 export interface ServiceSpec {
   name: string
@@ -19,6 +21,7 @@ export interface ServiceSpec {
   configFile?: string | undefined
   /** With another one, it is started again. */
   revision?: string | undefined
+  role?: Pick<Role, 'evidence'> | undefined
 }
 
 export interface ServiceState {
@@ -43,6 +46,8 @@ export interface Service {
   look(): Promise<ServiceState>
   /** Its `/metrics`; undefined if it gives none now. */
   metrics(): Promise<string | undefined>
+  /** A relayer's report on its covers; undefined if it gives none now. */
+  measuring(): Promise<MeasuringReport | undefined>
   /** Call it `PINGS_PER_LIMIT` times in the time that a service may be without life. @returns whether it hung, and was killed */
   ping(): boolean
   process: Kept
@@ -107,6 +112,16 @@ export function keepService(
       if (!url || process.pid === undefined) return undefined
       const text = await ask(transport, `${url}/metrics`, tls).catch(() => '')
       return isMetricsText(text) ? text : undefined
+    },
+    async measuring() {
+      const { url, tls } = addressOf(configFile, false)
+      if (!url || process.pid === undefined) return undefined
+      try {
+        const answer = JSON.parse(await ask(transport, `${url}${MEASURING_PATH}`, tls)) as Partial<MeasuringReport>
+        return answer.covers && (answer as MeasuringReport) // otherwise it is an error
+      } catch {
+        return undefined
+      }
     },
     async look() {
       const { pid, restarts } = process

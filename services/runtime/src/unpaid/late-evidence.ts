@@ -20,6 +20,13 @@ export interface LateEvidence {
 export const byImportance = (a: SoldWindow, b: SoldWindow): number =>
   Number(a.pool !== undefined) - Number(b.pool !== undefined) || Number(b.soldAssets - a.soldAssets)
 
+/** When a window that waits should have its evidence. @param waitSeconds what its sources take after a window */
+export function evidenceDeadlineOf({ to, expiresAt }: SoldWindow, waitsSince: number, waitSeconds = 0): number {
+  // A fallback or a replacement begins to wait long after its window.
+  const dueAt = Math.min(Math.min(to, waitsSince) + waitSeconds + SIGNING_SECONDS, expiresAt - LAST_CALL_SECONDS)
+  return Math.max(dueAt, waitsSince + SIGNING_SECONDS)
+}
+
 /**
  * The covers that have waited too long for evidence, the most important first.
  * @param assets the tokens that matter; anyone can sell covers in a token of their own
@@ -34,11 +41,7 @@ export function lateEvidence(
   const late = sold
     .filter(({ pool }) => !pool || !assets || assets.includes(pool.asset))
     .filter(({ waitsSince = now }) => now - waitsSince >= LATE_EVIDENCE_SECONDS)
-    .filter(({ feedId, to, expiresAt, waitsSince = now }) => {
-      // A fallback or a replacement begins to wait long after its window.
-      const dueAt = Math.min(to, waitsSince) + (waits?.get(feedId) ?? 0) + SIGNING_SECONDS
-      return now >= dueAt || now >= expiresAt - LAST_CALL_SECONDS
-    })
+    .filter(window => now >= evidenceDeadlineOf(window, window.waitsSince ?? now, waits?.get(window.feedId)))
     .sort(byImportance)
   // A basket has waited as long as its latest part.
   return [...Map.groupBy(late, ({ coverId }) => coverId)].map(([coverId, parts]) => ({

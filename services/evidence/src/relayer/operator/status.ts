@@ -5,15 +5,19 @@ import { connectChain, readChain, requireChainId } from '@nexus/runtime/chain/ch
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { createRegistry } from '@nexus/runtime/evidence-registry/registry'
 import { addressIn } from '@nexus/runtime/keys/keystore'
+import type { MeasuringReport } from '@nexus/runtime/unpaid/measuring'
 import type { RelayerConfig } from '../config.ts'
 import { missedBy } from '../missed.ts'
 import { doubtfulUpTo } from '../recovery.ts'
 import { openBucketLedger } from '../s3/ledger.ts'
 import { openState, type PackRecord } from '../state.ts'
+import { type CoverDeps, readCovers } from './covers.ts'
 import { withDatabaseCopy } from './snapshot.ts'
 
 export interface FeedStatus {
   feedId: Hex
+  /** The names of the largest open covers on it, and of the newest closed ones. They are strangers' texts. */
+  covers: string[]
   /** Packs that this operator signed. */
   signed: number
   refused: number
@@ -32,6 +36,7 @@ export interface OperatorStatus {
   committee: { version: number; quorum: number; isMember: boolean } | null
   /** Since its database was lost or restored, the operator needs the receipts of peers for every new pack, until the chain is final. */
   isRecovering: boolean
+  measuring: MeasuringReport
   feeds: FeedStatus[]
   waiting: { aepId: Hex; feedId: Hex; sequence: number; for: string }[]
   disk: { packs: number; packBytes: number; databaseBytes: number }
@@ -40,7 +45,7 @@ export interface OperatorStatus {
 }
 
 /** The packs that an operator signed, refused and missed: from a copy of its database, brought up to date with the chain. The relayer may be running. */
-export async function statusOf(config: RelayerConfig): Promise<OperatorStatus> {
+export async function statusOf(config: RelayerConfig, deps: CoverDeps = {}): Promise<OperatorStatus> {
   const operator = await addressIn(config.operator)
   const chain = connectChain(config.chain)
   await requireChainId(chain)
@@ -56,6 +61,7 @@ export async function statusOf(config: RelayerConfig): Promise<OperatorStatus> {
     const unjudged = state.received().flatMap(aepId => state.pack(aepId) ?? [])
     const unanchored = state.unanchored()
     const waiting = [...unjudged, ...unanchored]
+    const { measuring, names } = await readCovers({ ...deps, config, chain, store, registry })
     const { s3 } = config.packs
     const all = new Set([...(config.feeds ?? feedsIn(store))])
     return {
@@ -65,11 +71,13 @@ export async function statusOf(config: RelayerConfig): Promise<OperatorStatus> {
         ? { version: configuration.version, quorum: configuration.quorum, isMember: memberOf(configuration.version) }
         : null,
       isRecovering: doubtfulUpTo(store, '0x') === Number.POSITIVE_INFINITY,
+      measuring,
       feeds: [...all].map(feedId => {
         const count = (sql: string) => store.get<{ n: number }>(sql, feedId)?.n ?? 0
         const doubtful = doubtfulUpTo(store, feedId)
         return {
           feedId,
+          covers: [...(names.get(feedId) ?? [])],
           signed: count('SELECT count(*) AS n FROM commitments WHERE feed_id = ?'),
           refused: count(`SELECT count(*) AS n FROM packs WHERE state = 'refused' AND feed_id = ?`),
           missed: missed.filter(one => one.feedId === feedId).length,
