@@ -1,11 +1,16 @@
-import { execFileSync, spawnSync } from 'node:child_process'
-import { globSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, globSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { systemNames } from '@nexus/chain/systems'
+import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
+import { createPublicClient, erc20Abi, http } from 'viem'
 import { installedPackage } from '../support/installed.ts'
 import { interruptInit } from '../support/interrupted-init.ts'
 import { createOutsideProject, type OutsideProject } from '../support/outside-project.ts'
+import { eventually, failOnDeath } from '../support/process.ts'
+import { openReader, type Reader } from './guide/reader.ts'
 
 const HARDHAT = path.resolve('node_modules/hardhat/dist/src/cli.js')
 
@@ -70,5 +75,112 @@ describe('the starters, copied out of the installed package', () => {
     const files = globSync(`{${systemNames}}/{*,test/*}.ts`, { cwd: project.folder })
     expect(files).to.have.length(2 * systemNames.length)
     expect(project.typeCheck(files, { ...config.compilerOptions, noUncheckedIndexedAccess: false })).to.deep.equal([])
+  })
+
+  describe("covers, by its README, on the project's own Hardhat and without the registry", function () {
+    this.bail(true)
+    const FARMER = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8'
+    let reader: Reader
+    let port: number
+    let stopChain: () => Promise<unknown>
+
+    const withPort = (text: string) => text.replaceAll(':8545', `:${port}`)
+    const follow = (heading: string) => reader.follow(`${project.file('covers/README.md')}#${heading}`, withPort)
+    // Commands block this process, so it would not notice that an idle connection has closed.
+    const fetchOptions = { headers: { connection: 'close' } }
+    const connect = () => createPublicClient({ transport: http(`http://127.0.0.1:${port}`, { fetchOptions }) })
+
+    async function startChain(): Promise<void> {
+      const args = [HARDHAT, 'node', '--hostname', '127.0.0.1', '--port', `${port}`]
+      const child = spawn(process.execPath, args, { cwd: project.file('covers'), env: project.env, stdio: 'ignore' })
+      failOnDeath(child, 'hardhat node')
+      const exited = once(child, 'exit')
+      stopChain = () => {
+        child.kill()
+        return exited
+      }
+      await eventually('the chain', () => connect().getChainId())
+    }
+
+    /** A relayer looks at the chain only now and then. @returns the text of the node's page, once it has this */
+    const awaitPage = (wanted: string) =>
+      eventually(`"${wanted}" on the node's page`, async () => {
+        const page = await (await fetch(`http://127.0.0.1:${reader.progress.port}/`, fetchOptions)).text()
+        const text = page.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
+        if (!text.includes(wanted)) throw new Error(text)
+        return text
+      })
+    const readStatus = () =>
+      JSON.parse(reader.type('nexus operator status --config node/operator-1/relayer.json --json').stdout)
+
+    before(async () => {
+      port = (await freePorts(1))[0]
+      const own = Object.entries(project.env).filter(([name]) => !/^(NEXUS|XDG)_/.test(name))
+      reader = await openReader(project.file('covers'), {
+        ...Object.fromEntries(own),
+        NEXUS_PACKAGES: project.file('downloads'),
+        npm_config_offline: 'true',
+        npm_config_cache: project.file('npm-cache'),
+      })
+      reader.shiftPorts('network.json')
+      project.write('covers/network.json', withPort(reader.read('network.json')))
+      await startChain()
+    })
+    after(async () => {
+      await reader?.close()
+      await stopChain?.()
+    })
+
+    it('deploys, and downloads nothing', async () => {
+      await follow('Deploy it')
+      expect(existsSync(project.file('downloads'))).to.equal(false)
+    })
+
+    it('asks which operator is meant', () => {
+      const { status, stdout } = reader.type('nexus operator status')
+      expect(status).to.equal(2)
+      for (const n of [1, 2, 3, 4]) expect(stdout).to.include(`node/operator-${n}/relayer.json`)
+    })
+
+    it("sells a cover, which the node's page shows as the command does", async () => {
+      await follow('Sell a cover')
+      const { measuring } = readStatus()
+      expect(measuring).to.include({ coverCount: 1, lastSignature: null })
+      const text = await awaitPage(
+        'operator-1, operator-2, operator-3, operator-4: 1 open cover, with 900 nxUSD at risk',
+      )
+      expect(text).to.include(`Seattle drought ${measuring.covers[0].coverId} 900 nxUSD its period ends at 2015-08-01`)
+    })
+
+    it('pays the farmer, and then has a signature and nothing at risk', async () => {
+      await follow('See it pay')
+      const address = JSON.parse(reader.read('manifest.json')).assets.nxUSD
+      const balance = await connect().readContract({
+        address,
+        abi: erc20Abi,
+        functionName: 'balanceOf',
+        args: [FARMER],
+      })
+      expect(balance).to.equal(900_000_000n)
+      expect(existsSync(project.file('downloads'))).to.equal(false)
+      const { measuring, feeds } = readStatus()
+      expect(measuring.atRisk).to.deep.equal([])
+      expect(feeds.map(({ covers }) => covers)).to.deep.equal([['Seattle drought']])
+      const text = await awaitPage('0 open covers, with nothing at risk')
+      // A quorum is three of the four.
+      expect(text.match(/Z, evidence 0x\w{64}/g)).to.have.length.at.least(3)
+      expect(text).to.include(`${measuring.lastSignature?.aepId ?? 'operator-1 none yet'}`)
+    })
+
+    it('names the files to remove after a restart of the chain, and then deploys anew', async () => {
+      await reader.close()
+      await stopChain()
+      await startChain()
+      const { status, stdout } = reader.type('nexus deploy apply --dry-run')
+      expect(status).to.equal(2)
+      expect(stdout).to.include('remove manifest.json, network.lock.json, node, site from')
+      await follow('Start again')
+      expect(reader.type('nexus deploy apply --yes').stdout).to.include('Applied network.json.')
+    })
   })
 })

@@ -41,7 +41,7 @@ export async function openReader(folder: string, env: NodeJS.ProcessEnv, withinM
     const script = `. ./.shell; exec 2>&1; set -e\n${withPorts(text)}`
     const { status, stdout } = spawnSync('bash', ['-c', script], options)
     appendFileSync(at('transcript.txt'), `$ ${text}\n${stdout}\n`)
-    const [lasting] = /^(?:(?:\. |\w+=).*|as \w+)/s.exec(text) ?? []
+    const [lasting] = /^(?:(?:\. |export |\w+=).*|as \w+)/s.exec(text) ?? []
     if (lasting) appendFileSync(at('.shell'), `${withPorts(lasting)}\n`)
     return { status, stdout }
   }
