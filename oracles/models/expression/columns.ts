@@ -7,7 +7,7 @@ import { fromRanges, hull, isKnown, rangeAt, rising, type Values } from './range
 import { runs } from './spells.ts'
 import { argument, type Call, integerArgument, listNodes, type Node } from './syntax.ts'
 import { readsOtherYears } from './v2/check.ts'
-import { compute, type Frame, openFrame } from './v2/evaluate.ts'
+import { compute, type Frame, openFrame } from './v3/evaluate.ts'
 import type { Variable } from './variables.ts'
 
 /** A value is unknown where `low` and `high` differ. */

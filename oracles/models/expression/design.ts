@@ -6,9 +6,9 @@ import { add, compare, type Exact, ONE, round } from './exact.ts'
 import { load } from './load.ts'
 import type { Rule } from './rule.ts'
 import { argument, listNodes, listVariables, type Node } from './syntax.ts'
-import { decide } from './v2/decide.ts'
 import { findNeeds } from './v2/needs.ts'
 import type { Table } from './v2/table.ts'
+import { decide } from './v3/decide.ts'
 
 /** Without data every outcome is possible, so this finds each stretch that can leave the season. @throws Refusal */
 export function checkPeriod(rule: Rule, window: Window): void {
@@ -32,7 +32,8 @@ function findDirection(rule: Rule, node: Node): number {
   if (name === 'sum')
     return first.kind === 'variable' && compare(rule.variables.get(first.name)?.min ?? 0, 0) < 0 ? 0 : 1
   if (args.length === 1 && (name === 'min' || name === 'max')) return name === 'max' ? 1 : -1
-  if (!['+', '-', '*', '/', 'neg', 'min', 'max', 'clip', '>', '>=', '<', '<=', 'and', 'or'].includes(name)) return 0
+  if (!['+', '-', '*', '/', 'neg', 'exp', 'min', 'max', 'clip', '>', '>=', '<', '<=', 'and', 'or'].includes(name))
+    return 0
   const lowers = (n: number) => (n === 0 ? ['neg', '<', '<='] : ['-', '/', '>', '>=']).includes(name)
   const directions = args.flatMap((arg, n) =>
     listVariables(arg).length === 0 ? [] : [findDirection(rule, arg) * (lowers(n) ? -1 : 1)],

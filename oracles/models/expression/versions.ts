@@ -1,12 +1,13 @@
-/** Reads feeds of every version of the model. The newest evaluator gives the first version's results on its texts. Not sealed. */
+/** Reads feeds of every version of the model. The newest evaluator gives the earlier versions' results on their texts. Not sealed. */
 import { Refusal } from '../../shared/refusal.ts'
 import type { Params } from '../../types.ts'
 import { type Data, readData as readRounded } from './data.ts'
 import { type Rule as FirstRule, readRule as readFirst } from './rule.ts'
 import { listNodes } from './syntax.ts'
 import { readData } from './v2/data.ts'
-import { type Rule, readRule } from './v2/rule.ts'
+import type { Rule } from './v2/rule.ts'
 import { listSteps } from './v2/steps.ts'
+import { readRule } from './v3/rule.ts'
 
 export const FIRST_VERSION = '1.0.0'
 

@@ -1,7 +1,7 @@
 /** Bounds the index of a feed, whatever its source publishes. A bound may be too wide, but never too narrow. */
 import type { Params, Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
-import { decide } from '../../../../oracles/models/expression/v2/decide.ts'
+import { decide } from '../../../../oracles/models/expression/v3/decide.ts'
 import { readAnyRule } from '../../../../oracles/models/expression/versions.ts'
 import { periodsOf } from '../../../../oracles/models/series/periods.ts'
 import { amount, readSettings } from '../../../../oracles/models/series/settings.ts'

@@ -64,6 +64,24 @@ const THRESHOLD_YIELD = [
   step('share', '100 * sum(yield) / usual_yield', '%', "We compare this year's yield with it."),
 ]
 
+/** The estimate of the Australian Bureau of Meteorology, for moderate sun and light wind. */
+export const HUMID_HEAT = [
+  step('air', 'tmax / 1 °C', '', 'We take the highest temperature of the day.'),
+  step(
+    'vapour',
+    'humidity / 100 % * 6.105 * exp(17.27 * air / (237.7 + air))',
+    '',
+    'Temperature and humidity give the pressure of the water vapour in the air.',
+  ),
+  step(
+    'wbgt',
+    '0.567 * air + 0.393 * vapour + 3.94',
+    '°C',
+    'Both give an estimate of the wet-bulb globe temperature, which measures heat stress.',
+  ),
+  step('hot days', 'count(wbgt >= 35)', 'days', 'We count the days on which work is dangerous.'),
+]
+
 const perils = (...names: string[]) => names.map(peril => ({ peril }))
 
 /** For each phase. A short index keeps its one line, whose generated words are translated. */
@@ -76,6 +94,7 @@ export const exampleSteps: Readonly<Record<string, readonly { peril: string; ind
   'storm-wind': perils('storm'),
   shaking: perils('earthquake'),
   'heat-spell': perils('heat'),
+  'humid-heat': [{ peril: 'humid heat', index: HUMID_HEAT }],
   'degree-days': perils('cold'),
   'dry-fortnight': perils('dry spell'),
 }

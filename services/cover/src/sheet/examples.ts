@@ -1,12 +1,12 @@
 /** Term sheets of the kinds that are sold around the world. Their numbers are examples, and fit no real place. */
 import { type Template, wholeTemplate } from '../design/template.ts'
-import { exampleSteps } from './example-steps.ts'
+import { exampleSteps, HUMID_HEAT } from './example-steps.ts'
 import { indexText, type TermSheet } from './schema.ts'
 
 const example = (title: string, design: TermSheet): Template => {
   // With one variable, the studio can fetch its past.
   const [variable, second] = new Set(
-    design.phases.flatMap(({ index }) => indexText(index).match(/\b(?:rain|tmax|tmin|pet)\b/g) ?? []),
+    design.phases.flatMap(({ index }) => indexText(index).match(/\b(?:rain|tmax|tmin|pet|humidity)\b/g) ?? []),
   )
   return { ...wholeTemplate(`example: ${title}`, design), ...(variable && !second && { variable }) }
 }
@@ -121,6 +121,10 @@ const RELEASED: Readonly<Record<string, Template>> = {
         pays: 'from 5 days: 1500 INR, from 10 days: 3000 INR',
       },
     ],
+  }),
+  'humid-heat': example('days too hot and humid to work', {
+    limit: '3000 INR',
+    phases: [{ season: '04-01..06-30', index: indexText(HUMID_HEAT), pays: '10 days: 0 INR, 40 days: 3000 INR' }],
   }),
   'degree-days': example('a month with many heating degree days', {
     limit: '4000 USD',

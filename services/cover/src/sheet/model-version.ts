@@ -1,14 +1,18 @@
 import type { Versions } from '@nexus/evidence/packs/versions'
+import { listNodes } from '../../../../oracles/models/expression/syntax.ts'
 import { FIRST_VERSION, readFirstRule } from '../../../../oracles/models/expression/versions.ts'
 import type { DesignPhase } from '../design/phase.ts'
 import { refuse } from '../design/problems.ts'
 import { isLongTable } from './long-table.ts'
+import { compile } from './rule.ts'
 import { EXPRESSION } from './schema.ts'
 
 /** The first with named steps. Stored files without versions rely on it, so it never changes. */
 const WITH_STEPS = '2.0.0'
 /** The reader that came with it. */
 const EXACT_READER = '2.0.0'
+/** The first with `exp`. It never changes either. */
+const WITH_EXP = '2.1.0'
 
 /** Whether a design has `variables` 2.1.0 or later. Only those get newer checks and sentences, so stored ones keep their documents. */
 export const hasNewerReader = (versions: Versions | undefined): boolean =>
@@ -33,6 +37,18 @@ export function chooseVersions(
   phases: readonly Partial<DesignPhase>[],
 ): Versions | undefined {
   const version = named?.models?.[EXPRESSION]
+  if (
+    indexes.some(({ params }) =>
+      listNodes(compile(params).root).some(node => node.kind === 'call' && node.name === 'exp'),
+    )
+  ) {
+    if (version === FIRST_VERSION || version === WITH_STEPS)
+      throw refuse(`versions: exp needs a newer model: write "${EXPRESSION}": "${WITH_EXP}"`)
+    return {
+      models: { [EXPRESSION]: WITH_EXP, ...named?.models },
+      sources: { variables: EXACT_READER, ...named?.sources },
+    }
+  }
   if (version !== undefined && version !== FIRST_VERSION) return named
   const hasLongTable = phases.some(({ formula }) => formula && isLongTable(formula))
   if (!hasLongTable && indexes.every(({ params }) => readFirstRule(params))) return named
@@ -56,7 +72,7 @@ const WIND_READER = '4.0.0'
  */
 export function withWindReader(named: Versions | undefined): Versions {
   const versions = {
-    models: { [EXPRESSION]: WITH_STEPS, ...named?.models },
+    ...named,
     sources: { variables: WIND_READER, ...named?.sources },
   }
   if (hasFourthReader(versions)) return versions

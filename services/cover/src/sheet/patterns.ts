@@ -83,6 +83,7 @@ const PATTERNS: readonly (readonly [phrase: Phrase, pattern: string])[] = [
   ['floored', 'max(a, x)'],
   ['clip', 'clip(x, a, b)'],
   ['abs', 'abs(x)'],
+  ['exp', 'exp(x)'],
   ['where', 'where(c, y, z)'],
   ['onlyWith', 'c * y'],
   ['onlyWith', 'y * c'],

@@ -41,6 +41,8 @@ export function operatorFormula({ name, args }: Call): (a: string, b: string, c:
       return a => `-${a}`
     case 'abs':
       return a => `ABS(${a})`
+    case 'exp':
+      return a => `EXP(${a})`
     case 'min':
     case 'max':
       return (a, b) => `${name.toUpperCase()}(${a},${b})`

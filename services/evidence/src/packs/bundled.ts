@@ -19,6 +19,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/expression/index.ts'),
   '0x0bf964cc317a7e2d8c73735a70ab1b7981edf00c75721ae7a11a638d27662239': () =>
     import('../../../../oracles/models/expression/v2/index.ts'),
+  '0x38e63cb25099f8d15104ed8632f033f9017be0718fd6c5035d4d360a6e0cd17c': () =>
+    import('../../../../oracles/models/expression/v3/index.ts'),
   '0x9bc5e06eba43e806f9d3d7736e88dc068846a6310c24363f50517624744de725': () =>
     import('../../../../oracles/models/hot-days/index.ts'),
   '0xa5c4fc6063e03f85d7ab163eebcf543f26acf20a12fa9859e04a13b23f096ed1': () =>

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { run as runFirst } from '../../../../oracles/models/expression/index.ts'
 import { clamp, findLowest, formatPayout, readPayout } from '../../../../oracles/models/expression/payout.ts'
 import { exactNumber, traceDataset } from '../../../../oracles/models/expression/trace.ts'
-import { run } from '../../../../oracles/models/expression/v2/index.ts'
+import { run } from '../../../../oracles/models/expression/v3/index.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { dataset, days, firstDays, RAIN } from './support.ts'
 
@@ -57,6 +57,8 @@ const OF_BOTH_VERSIONS = Object.entries<(rain: number[]) => number>({
 const NORMALS = Array.from({ length: 20 }, (_, n) => n)
 const EXPRESSIONS = OF_BOTH_VERSIONS.concat(
   Object.entries<(rain: number[]) => number>({
+    'sum(exp(-rain / 7 mm)) + exp(mean(rain) / 9 mm)': x =>
+      sum(x.map(mm => Math.exp(-mm / 7))) + Math.exp(sum(x) / 180),
     'last(rain > 20) - first(rain > 20)': x => x.findLastIndex(mm => mm > 20) - x.findIndex(mm => mm > 20),
     'e = last(rain >= 25, 9); sum(slice(rain, e + 1, 4))': x =>
       sum(x.slice(x.slice(0, 9).findLastIndex(mm => mm >= 25) + 1).slice(0, 4)),

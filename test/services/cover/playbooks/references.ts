@@ -38,6 +38,8 @@ const spells = (holds: boolean[]) =>
     .split('0')
     .map(run => run.length)
 const longest = (holds: boolean[]) => Math.max(...spells(holds))
+export const wbgt = (air: number, humidity: number) =>
+  0.567 * air + 0.00393 * humidity * 6.105 * Math.exp((17.27 * air) / (237.7 + air)) + 3.94
 const column = (rows: Row[], n: number) => rows.map(({ values }) => Number(values[n]))
 
 function dekads(rows: Row[], n: number): number[] {
@@ -288,6 +290,14 @@ export const REFERENCES: Readonly<Record<string, Reference>> = {
     'day',
     [celsius('tmax', 38, 50)],
     ['04-01..06-30', values => ramp(Math.floor(longest(values.map(value => value > 43.7)) / 5), 0, 2)],
+  ),
+  'humid-heat': example(
+    'day',
+    [celsius('tmax', 30, 42), ['humidity (%)', 30, 60, 0, 100]],
+    [
+      '04-01..06-30',
+      (_, rows) => ramp(rows.filter(({ values: [air = 0, humidity = 0] }) => wbgt(air, humidity) >= 35).length, 10, 40),
+    ],
   ),
   'degree-days': example(
     'day',

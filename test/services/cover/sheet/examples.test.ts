@@ -5,6 +5,7 @@ import { expect } from 'chai'
 import { exampleSheets } from '../../../../services/cover/src/sheet/examples.ts'
 import { LANGUAGES, WORDS } from '../../../../services/cover/src/sheet/language.ts'
 import { sheetWording } from '../../../../services/cover/src/sheet/wording.ts'
+import { wbgt } from '../playbooks/references.ts'
 import { type Day, makeWeather, seeded, weatherTable } from './weather.ts'
 
 const YEARS = Array.from({ length: 10 }, (_, n) => 2011 + n)
@@ -28,6 +29,8 @@ const dekads = (year: number, what: 'rain' | 'pet') =>
 /** In whole cents. */
 const ramp = (value: number, trigger: number, exit: number, cents: number) =>
   Math.min(cents, Math.max(0, Math.floor((cents * (value - trigger)) / (exit - trigger))))
+
+const humidity = ({ pet }: Day) => pet - 27
 
 const green = days
   .filter(({ date }) => /[012]1$/.test(date))
@@ -127,6 +130,16 @@ const REFERENCES: Record<string, [history: string, cents: (year: number) => numb
     weather,
     year => 150_000 * Math.min(2, Math.floor(longest(season(year, '04-01', '06-30'), day => day.tmax > 437) / 5)),
   ],
+  'humid-heat': [
+    `date,tmax (°C),humidity (%)\n${days.map(day => `${day.date},${day.tmax / 10},${humidity(day)}\n`).join('')}`,
+    year =>
+      ramp(
+        season(year, '04-01', '06-30').filter(day => wbgt(day.tmax / 10, humidity(day)) >= 35).length,
+        10,
+        40,
+        300_000,
+      ),
+  ],
   'degree-days': [
     weather,
     year =>
@@ -168,7 +181,7 @@ describe('the example term sheets', () => {
         expect(sheetWording(report, language).join(' ')).not.to.match(/[{}<>=×÷]|\w\(|undefined/)
     })
 
-  for (const name of ['crop-weather', 'sowing-phases', 'water-balance', 'threshold-yield'])
+  for (const name of ['crop-weather', 'sowing-phases', 'water-balance', 'threshold-yield', 'humid-heat'])
     it(`${name} equals them as named steps too`, async () => {
       const named = await backtest(name, 'namedDesign')
       const { years, design } = named

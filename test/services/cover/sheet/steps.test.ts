@@ -118,6 +118,10 @@ describe('a term sheet with steps', () => {
       [{ index: [wet] }, /step "wet day".*one number/],
       [{ index: [{ name: '3-day', formula: 'sum(rain)' }] }, 'begins with a letter'],
       [{ index: [{ name: 'n', formula: 'sum(rain)', unit: 'days' }] }, 'is in mm, not in days'],
+      [
+        { index: 'exp(sum(rain) / 99 mm)', versions: { models: { expression: '2.0.0' } } },
+        'write "expression": "2.1.0"',
+      ],
       [{ index: 'last(rain > 1)', versions: { models: { expression: '1.0.0' } } }, 'write "expression": "2.0.0"'],
       [{ index: 'sum(hours(rain, 6, 9))', variables: { rain: { calendar: 'hour' } } }, 'utcOffset is missing'],
       [{ pays: rule(101, n => `from ${n}: ${n} %`) }, '1 to 100 knots'],

@@ -90,6 +90,7 @@ export const ar: SheetWords = {
     floored: '{x} بحد أدنى {a}',
     clip: '{x} ضمن الحدين {a} و{b}',
     abs: '{x} دون إشارة',
+    exp: 'الدالة الأسية لـ {x}',
     runs: 'طول كل سلسلة من {periods} فيها {c}',
     first: 'ترتيب أول {periods} التي فيها {c}، أو 0',
     firstAmong: 'أول ترتيب فيه {c} خلال {n:periods}، أو 0',

@@ -90,6 +90,7 @@ export const en = {
     floored: '{x}, counted as at least {a}',
     clip: '{x}, kept between {a} and {b}',
     abs: '{x} without its sign',
+    exp: 'the exponential of {x}',
     runs: 'length of each run of {periods} with {c}',
     first: 'position of the first of the {periods} with {c}, or 0',
     firstAmong: 'first position with {c} within {n:periods}, or 0',

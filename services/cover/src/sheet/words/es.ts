@@ -90,6 +90,7 @@ export const es: SheetWords = {
     floored: '{x}, con un mínimo de {a}',
     clip: '{x}, entre los límites {a} y {b}',
     abs: '{x} sin signo',
+    exp: 'la exponencial de {x}',
     runs: 'duración de cada racha de {periods} con {c}',
     first: 'primera posición entre {periods} con {c}, o 0',
     firstAmong: 'primera posición con {c} dentro de {n:periods}, o 0',

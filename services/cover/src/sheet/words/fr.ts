@@ -90,6 +90,7 @@ export const fr: SheetWords = {
     floored: '{x}, au moins {a}',
     clip: '{x}, dans les bornes {a} et {b}',
     abs: '{x} sans signe',
+    exp: 'l’exponentielle de {x}',
     runs: 'durée de chaque suite de {periods} avec {c}',
     first: 'premier rang parmi les {periods} avec {c}, ou 0',
     firstAmong: 'premier rang avec {c} en {n:periods}, ou 0',

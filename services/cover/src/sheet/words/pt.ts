@@ -91,6 +91,7 @@ export const pt: SheetWords = {
     floored: '{x}, com um mínimo de {a}',
     clip: '{x}, entre os limites {a} e {b}',
     abs: '{x} sem sinal',
+    exp: 'a exponencial de {x}',
     runs: 'duração de cada sequência de {periods} com {c}',
     first: 'primeira posição entre {periods} com {c}, ou 0',
     firstAmong: 'primeira posição com {c} dentro de {n:periods}, ou 0',

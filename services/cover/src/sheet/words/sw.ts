@@ -90,6 +90,7 @@ export const sw: SheetWords = {
     floored: '{x}, angalau {a}',
     clip: '{x}, ndani ya mipaka {a} na {b}',
     abs: '{x} bila ishara',
+    exp: 'kipeo asilia cha {x}',
     runs: 'urefu wa kila mfululizo wa {periods} ambapo {c}',
     first: 'nafasi ya kwanza kati ya {periods} ambapo {c}, au 0',
     firstAmong: 'nafasi ya kwanza ambapo {c} ndani ya {n:periods}, au 0',
