@@ -19,7 +19,7 @@ const here = (file: string) => fileURLToPath(new URL(file, import.meta.url))
 
 /** The pages explain the errors of these contracts, such as why a proposal would fail. */
 const WITH_ERRORS =
-  /ArbiterRegister|Grievance|RespondentBonds|NexusValidationModule|SeasonPool|Constitution|CommonsFund|ComponentRegistry|EvidenceHearings|Facilities|PoolCompensation|Rail(Book|Treasury|Timelock)|EffectsGuard|TestStablecoin/
+  /ArbiterRegister|Grievance|RespondentBonds|NexusValidationModule|SeasonPool|Constitution|CommonsFund|ComponentRegistry|EvidenceHearings|Facilities|SharedLimits|PoolCompensation|Rail(Book|Treasury|Timelock)|EffectsGuard|TestStablecoin/
 
 /** The pages only read. Errors and Solidity's own names of types are a third of the ABIs. */
 const readingAbis = {

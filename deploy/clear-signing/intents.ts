@@ -133,6 +133,12 @@ export const intents: Readonly<Record<string, Readonly<Record<string, string>>>>
     roll: 'Carry out a standing order',
     setOrder: 'Give or withdraw your standing order',
   },
+  SharedLimits: {
+    allot: 'Divide the payout of a cover among its members',
+    collect: 'Collect the money of a member from a shared limit',
+    join: 'Pay the premium of a member of a shared limit',
+    open: 'Fix the members who share the limit of a cover',
+  },
   PolicyBook: {
     ...cover,
     hold: 'Keep a cover open while its evidence is disputed',

@@ -17,11 +17,11 @@ export function deployProducts(m: IgnitionModuleBuilder, { access, registry, ter
   return coverProducts
 }
 
-/** Pools with fixed offers, their covers, and facilities of them. They hold no role, and anyone opens a pool. Roles can only brake them. */
+/** Pools with fixed offers, their covers, facilities and shared limits. They hold no role, and anyone opens a pool. Roles can only brake them. */
 export function deployPools(m: IgnitionModuleBuilder, ground: PoolDeps) {
   const coverProducts = deployProducts(m, ground)
   const coverPools = m.contract('CoverPools', [coverProducts])
   const facilities = m.contract('Facilities', [coverPools])
   if (ground.access) assignFunctions(m, ground.access, facilities, 'Facilities')
-  return { coverProducts, coverPools, facilities }
+  return { coverProducts, coverPools, facilities, sharedLimits: m.contract('SharedLimits', [coverPools]) }
 }

@@ -14,6 +14,7 @@ import type { Address, LocalAccount, PublicClient } from 'viem'
 import { easArtifact } from '../eas.ts'
 import { createManifest } from '../manifest.ts'
 import { listLayers } from '../modules/layers.ts'
+import { withoutSharedLimits } from '../upgrade/shared-limits.ts'
 import { chooseAttestations, withAttestations } from './attestations.ts'
 import { carryOut, contractsThere } from './carry-out.ts'
 import { readEarlierRelease } from './earlier-release.ts'
@@ -167,7 +168,8 @@ async function begun(
   // A finished manifest is in use, whatever became of its roles.
   if (release === 'unfinished' && earlier !== file)
     return { manifest: { ...manifest, deployedAtBlock: known.deployedAtBlock }, isOfRelease: false }
-  return { manifest: withNewContracts(known, manifest), isOfRelease: release !== null }
+  const isOfRelease = release !== null
+  return { manifest: withNewContracts(known, isOfRelease ? withoutSharedLimits(manifest) : manifest), isOfRelease }
 }
 
 /** A later version deploys more contracts. They belong to a deployment if they read its evidence and terms. */

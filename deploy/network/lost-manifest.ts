@@ -10,6 +10,7 @@ import { readChain } from '@nexus/runtime/chain/chain'
 import { isDeployed, ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, decodeDeployData, type PublicClient, toFunctionSelector } from 'viem'
+import { withoutSharedLimits } from '../upgrade/shared-limits.ts'
 import { contractsThere } from './carry-out.ts'
 import type { WrittenParameters } from './parameters.ts'
 import { initCodeOf } from './plan.ts'
@@ -58,10 +59,12 @@ export async function recoverManifest(
   const planned = railFactory ? planWith(railFactory) : today
   const { plan } = planned.settings
   const there = railFactory ? await contractsThere(client, plan) : present
-  if (there.size === plan.contracts.length) return planned.manifest
-  const recovered = planned.written.version === 1 ? withFrozenContracts(planned) : undefined
+  const missing = plan.contracts.filter(({ address }) => !there.has(address)).map(({ name }) => name)
+  const manifest = missing.includes('SharedLimits') ? withoutSharedLimits(planned.manifest) : planned.manifest
+  if (missing.every(name => name === 'SharedLimits')) return manifest
+  const recovered = planned.written.version === 1 ? withFrozenContracts({ ...planned, manifest }) : undefined
   const bonds = recovered?.operatorBonds
-  const isRestThere = plan.contracts.every(({ name, address }) => name === 'OperatorBonds' || there.has(address))
+  const isRestThere = missing.every(name => name === 'OperatorBonds' || name === 'SharedLimits')
   if (bonds && isRestThere && (await readChain(() => isDeployed({ client }, bonds)))) return recovered
   throw inputError(
     'manifest-missing',

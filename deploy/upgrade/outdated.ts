@@ -16,6 +16,7 @@ const ALWAYS_REPLACED: readonly ContractName[] = [
   'CoverProducts',
   'CoverPools',
   'Facilities',
+  'SharedLimits',
   'PoolCompensation',
   'OperatorBonds',
   'DisputeBond',
@@ -67,6 +68,8 @@ export async function listOutdated({ client, manifest }: Readable): Promise<Outd
     const address = addressAt(manifest, place)
     const isReplaced = ALWAYS_REPLACED.includes(name) || REPLACED_IF_OUTDATED.includes(name)
     if (!isReplaced && (isFrozen(name) || (!address && place.startsWith('governance.')))) return []
+    // Apply adds it beside today's pools, and older pools are named themselves.
+    if (!address && name === 'SharedLimits') return []
     if (!address && !listLayers(manifest.systems).has(findLayer(name))) return []
     if (!address) return [{ name, release: 'missing', isReplaced: true }]
     let release = await readRelease(address)

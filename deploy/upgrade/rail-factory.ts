@@ -44,7 +44,7 @@ export const findNextRailFactory = ({ railSuccessor }: WithRailSuccessor): Addre
 
 let recognise: ReturnType<typeof codeBook> | undefined
 
-async function hasTodaysCode({ client }: Readable, address: Address): Promise<boolean> {
+export async function hasTodaysCode({ client }: Readable, address: Address): Promise<boolean> {
   recognise ??= codeBook()
   const found = recognise((await client.getCode({ address })) ?? '0x')
   return found !== null && found.release === undefined

@@ -8,6 +8,7 @@ const openToAll = listFunctions({
   functions: {
     CoverPools: 'compensate deposit multicall open openPool openWithin permit refund setApprovalForAll',
     Facilities: 'deposit roll setOrder',
+    SharedLimits: 'join',
     ComponentRegistry: 'propose proposeTemplate',
     CommonsFund: 'deposit',
     DistributionFactory: 'open',

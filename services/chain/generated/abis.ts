@@ -67,6 +67,7 @@ import { roundFactoryAbi } from './abi/RoundFactory.ts'
 import { seasonPoolAbi } from './abi/SeasonPool.ts'
 import { seatOwnerAbi } from './abi/SeatOwner.ts'
 import { seatOwnerFactoryAbi } from './abi/SeatOwnerFactory.ts'
+import { sharedLimitsAbi } from './abi/SharedLimits.ts'
 import { slhDsaVerifierAbi } from './abi/SlhDsaVerifier.ts'
 import { tellerResultsAbi } from './abi/TellerResults.ts'
 import { termsStoreAbi } from './abi/TermsStore.ts'
@@ -144,6 +145,7 @@ export const abis = {
   SeasonPool: seasonPoolAbi,
   SeatOwner: seatOwnerAbi,
   SeatOwnerFactory: seatOwnerFactoryAbi,
+  SharedLimits: sharedLimitsAbi,
   SlhDsaVerifier: slhDsaVerifierAbi,
   TellerResults: tellerResultsAbi,
   TermsStore: termsStoreAbi,

@@ -22,6 +22,7 @@ export const contracts = {
   CoverPools: { folder: 'contracts/cover', at: 'contracts.CoverPools' },
   CoverProducts: { folder: 'contracts/cover', at: 'contracts.CoverProducts' },
   Facilities: { folder: 'contracts/cover', at: 'contracts.Facilities' },
+  SharedLimits: { folder: 'contracts/cover', at: 'contracts.SharedLimits' },
   CoverStore: { folder: 'contracts/capital/covers', at: 'covers.store', frozen: true },
   CoverBook: { folder: 'contracts/capital/covers', at: 'covers.book', frozen: true },
   NipRegistry: { folder: 'contracts/governance/nip', at: 'registries.nip', frozen: true },

@@ -322,6 +322,11 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Account ${account} has no standing order. It gives one with \`nexus pool roll\`.`,
   Facilities_NotOwner: account =>
     `Only ${account} itself can collect while its standing order can roll, or name another receiver.`,
+  Limits_NotManager: (_, caller) => `Only the seller of this pool can open its group, and ${caller} is not its seller.`,
+  Limits_SalesEnded: (_, until) => `Members could join this group until ${at(until)}. An unpaid seat pays the seller.`,
+  Limits_NotHeld: () => 'The seller has not bought the whole shared limit for this group. Join once it has.',
+  Limits_NotHolder: (holder, caller) =>
+    `Only ${holder}, who holds this seat, can name another receiver, and ${caller} is not that account.`,
   Pools_NoDeposits: (_, startsAt) =>
     `This pool took deposits until ${at(startsAt)}. Put your money into one that has not started: nexus pool audit lists them.`,
   Pools_TooMuchSenior: (assets, max) =>

@@ -15,6 +15,7 @@ import { withFrozenContracts } from '@nexus/deploy/network/lost-manifest'
 import { parseParameters, presetParameters } from '@nexus/deploy/network/parameters'
 import { type Plan, planOf } from '@nexus/deploy/network/plan'
 import { resolveParameters, settingsOf } from '@nexus/deploy/network/settings'
+import { withoutSharedLimits } from '@nexus/deploy/upgrade/shared-limits'
 import { roleId } from '@nexus/governance/powers/roles'
 import { readJsonFile } from '@nexus/kit/read-file'
 import { identifyChain } from '@nexus/runtime/chain/identity'
@@ -81,7 +82,7 @@ describe('a stored network', () => {
         const today = createManifest(settings, attestations, { chainId, genesis, deployedAtBlock })
         const planned = written.version === 1 ? withFrozenContracts({ written, settings, manifest: today }) : today
         const { checkpoint: _, publicStores: __, ...addresses } = manifest
-        expect(planned).to.deep.equal(addresses)
+        expect(withoutSharedLimits(planned)).to.deep.equal(addresses)
       })
     })
 })
@@ -106,7 +107,7 @@ describe('a network that a release deployed with the frozen contracts (long)', (
       const fromRelease = () => ({ ...today, address: addressOf(name), data: data[name], needs })
       return kept.has(name) ? fromRelease() : (plan.contracts.find(one => one.name === name) ?? today)
     })
-    return { ...plan, contracts }
+    return { ...plan, contracts: contracts.filter(({ name }) => name !== 'SharedLimits') }
   }
   let chain: SimulatedChain
   let client: PublicClient<Transport, Chain>

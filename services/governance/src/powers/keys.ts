@@ -119,8 +119,8 @@ export const keys = {
     name: 'seller of a pool',
     term: "Named in the pool's terms, until the pool ends",
     worst:
-      'Withhold its consent, or end the sales at any time; sold covers stay. Where the terms reserve buying to it, it chooses all holders. It cannot change a price or move a deposit',
-    functions: { CoverPools: 'accept buy buyMany end' },
+      'Withhold its consent, or end the sales at any time; sold covers stay. Where the terms reserve buying to it, it chooses all holders. It fixes the members and premiums of a shared limit once, before any member pays. It cannot change a price or move a deposit',
+    functions: { CoverPools: 'accept buy buyMany end', SharedLimits: 'open' },
   },
   sponsor: {
     name: 'sponsor of an offer',
@@ -253,6 +253,7 @@ export const keys = {
     functions: {
       CoverPools: 'cancel collect safeBatchTransferFrom safeTransferFrom',
       Facilities: 'collect',
+      SharedLimits: 'collect',
       CommonsFund: 'redirect redirectFor',
       RoundFactory: 'reportProgress',
       QuadraticRound: 'acceptRecipient collectContributed collectMatch collectOwed endRecipientProposal leaveRound',

@@ -48,6 +48,8 @@ export const deadlines: Deadlines = {
   'PayoutRuns.releaseBond': { harmless: 'As for FiatOrders.' },
   'PayoutRuns.take': { duties: ['payments.recover'] },
 
+  'SharedLimits.join': OWN_CHOICE,
+
   'PasskeyAccounts._setKey': { duties: ['payments.stopRecovery'] },
   'PasskeyAccounts.execute': { harmless: 'An order that has expired does nothing.' },
   'PasskeyAccounts.support': { duties: ['payments.stopRecovery'] },
