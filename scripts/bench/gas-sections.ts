@@ -13,6 +13,12 @@ export const GAS_SECTIONS: readonly { title: string; keys: RegExp; method: strin
       'A pool holds the capital, and sells covers to wallets or groups. Each purchase is for a holder that the chain has never seen. The compensated cover has one window, with a false evidence pack and a true one.',
   },
   {
+    title: 'Shared limits',
+    keys: /^shared limit:/,
+    method:
+      'The members of a group share the limit of one cover. The figures of `settle` and `allot` are for the end of a season: every window has an evidence pack, and every member is credited for the first time.',
+  },
+  {
     title: 'Lists of households',
     keys: /^distribution /,
     method:

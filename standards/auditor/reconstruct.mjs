@@ -224,6 +224,10 @@ const EVENT = {
   paused: topic('Paused(address,uint40)'),
   stopped: topic('Stopped(uint40)'),
   pauseExtended: topic('PauseExtended(address,uint40,bytes32)'),
+  groupOpened: topic('GroupOpened(uint256,address,address,uint256,(address,uint96)[])'),
+  allotted: topic('Allotted(uint256,uint8,uint256,(bytes32,uint256,uint256)[])'),
+  seatCredited: topic('SeatCredited(uint256,uint256,uint256)'),
+  seatCollected: topic('SeatCollected(uint256,uint256,address,uint256)'),
   part: topic('PartAnnounced(bytes32,uint8,uint8,bytes32)'),
   logger: topic('LoggerInstalled(bytes32,bytes32,uint8,bytes32,bytes)'),
   checked: topic('SensorChecked(bytes32,uint8,bool,address,address,uint40,int64,int64,uint64,bytes32)'),
@@ -1703,13 +1707,18 @@ function unitsIn({ topics: [event], data }, coverId) {
   return ids.includes(coverId) ? total(values.filter((_, n) => ids[n] === coverId)) : null
 }
 
-/** A cover that a pool sold. @param mine the events of the transaction about it */
-function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
+/**
+ * A cover that a pool sold.
+ * @param mine the events of the transaction about it
+ * @param account the address of the group that holds it, as a topic
+ */
+function poolCoverOf({ chain, chainId, store, pinnedBook }, mine, account) {
   const [{ address: pools, topics }, last] = [mine[0], mine.at(-1)]
   const coverId = BigInt(topics[1])
   const index = Number(coverId & 0xffffn)
   const poolId = hex(word(coverId - BigInt(index)))
   const holders = new Set(mine.filter(log => log.topics[0] === EVENT.collected).map(log => log.topics[2]))
+  if (account) holders.add(account)
   const all = once(async () => {
     const logs = await (chain.coverLogs?.(pools, coverId, holders) ?? chain.logs(pools, [], last.block))
     return logs.filter(log => !before(last, log))
@@ -1737,6 +1746,7 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
       productId: hex(offer[0]),
       from,
       to,
+      block: log.block,
       at: await chain.timeOf(log.block),
     }
   })
@@ -1939,10 +1949,10 @@ async function firstVersionSteps(f) {
   return steps
 }
 
-async function poolCoverSteps(f, mine, logs) {
+async function poolCoverSteps(f, mine, logs, seen = new Set()) {
   const steps = await f
     .isFirstVersion()
-    .then(isFirst => (isFirst ? firstVersionSteps(f) : secondVersionSteps(f)))
+    .then(isFirst => (isFirst ? firstVersionSteps(f) : secondVersionSteps(f, seen)))
     .catch(error =>
       isOfStep(error) ? [{ step: 'terms', derive: () => Promise.reject(error) }] : Promise.reject(error),
     )
@@ -2276,7 +2286,26 @@ function outcomesOf(known, pool, cover) {
   return { outcome, chosen, productAt, formulaOf }
 }
 
-async function secondVersionSteps(f) {
+/** The registry's hash of all windows, and that of the packs which its events list. */
+const historiesIn = due =>
+  ['kept', 'listed'].map(name => {
+    const hashes = due.hashes.map(one => one[name])
+    return hex(hashes.length === 1 ? hashes[0] : keccak256(concat(...hashes)))
+  })
+
+/** A pack has its steps once, where it first counts. */
+function newPackSteps(known, cover, results, seen) {
+  return results.flatMap(({ product, reading }, part) => {
+    const key = `${part} ${product.id} ${reading?.aepId}`
+    if (!reading || seen.has(key)) return []
+    seen.add(key)
+    const evidence = evidenceOf(known, reading.aepId, async () => product)
+    return PACK_STEPS.map(step => ({ step, ...(cover.basket && { part }), derive: () => STEPS[step](evidence) }))
+  })
+}
+
+/** @param seen gets the packs that have their steps */
+async function secondVersionSteps(f, seen) {
   const [pool, known] = [await f.pool(), await f.knownAt(f.last)]
   const cover = await partsOf(known, pool)
   const calls = callsOf(await f.all(), f, cover)
@@ -2287,10 +2316,7 @@ async function secondVersionSteps(f) {
     const choice = await chosen(call)
     if (choice) return [{ objections: [], isDisputed }, choice]
     const due = await outcome(call)
-    const [kept, listed] = ['kept', 'listed'].map(name => {
-      const hashes = due.hashes.map(one => one[name])
-      return hex(hashes.length === 1 ? hashes[0] : keccak256(concat(...hashes)))
-    })
+    const [kept, listed] = historiesIn(due)
     const ids = readings => readings.map(({ aepId }) => aepId)
     const isOver = Boolean(call.isClosed) || isReplaced
     return [
@@ -2330,23 +2356,201 @@ async function secondVersionSteps(f) {
     { poolId: pool.name, products: texts.map(({ name }) => name) },
   ]
   const steps = [{ step: 'terms', derive: terms }]
-  const seen = new Set()
   for (const call of calls) {
     steps.push({ step: 'history', derive: () => history(call) })
     const { results } = cover.basket
       ? await outcome(call).catch(error => (isOfStep(error) ? { results: [] } : Promise.reject(error)))
       : { results: [{ product: productAt(call), reading: call.readings[0] }] }
-    for (const [part, { product, reading }] of results.entries()) {
-      const key = `${part} ${product.id} ${reading?.aepId}`
-      if (!reading || seen.has(key)) continue
-      seen.add(key)
-      const evidence = evidenceOf(known, reading.aepId, async () => product)
-      for (const step of PACK_STEPS)
-        steps.push({ step, ...(cover.basket && { part }), derive: () => STEPS[step](evidence) })
-    }
+    steps.push(...newPackSteps(known, cover, results, seen))
     if (call.readings.length > 0) steps.push({ step: 'formula', derive: () => formula(call) })
   }
   return steps
+}
+
+// —— members who share a limit (standards/shared-limits.md) ————————————————————————————————————————————————————————————————————————
+
+const STAGES = ['guarantees', 'claims', 'remainder']
+const OF_GROUP = [EVENT.allotted, EVENT.seatCredited, EVENT.seatCollected]
+
+/** Adds one allotment to the seats, of which the last is the seller's. */
+function allot(seats, due, { stage, cash, refund }) {
+  const [members, seller] = [seats.slice(0, -1), seats.at(-1)]
+  let left = cash
+  function give(seat, field, assets) {
+    seat[field] += assets
+    left -= assets
+  }
+  /** Raises a field of each member towards its target, in proportion to what is lacking. */
+  function fill(field, targets, money) {
+    const gaps = members.map((seat, n) => greatest(0n, targets[n] - seat[field]))
+    const [all, paid] = [total(gaps), least(money, total(gaps))]
+    for (const [n, seat] of members.entries()) give(seat, field, all === 0n ? 0n : (paid * gaps[n]) / all)
+  }
+  fill(
+    'claim',
+    due.map(({ claim, guarantee }) => least(claim, guarantee)),
+    left,
+  )
+  if (stage >= 1)
+    fill(
+      'claim',
+      due.map(({ claim }) => claim),
+      left,
+    )
+  if (stage < 2) return
+  const returned = least(left, greatest(0n, refund - total(seats.map(seat => seat.refund))))
+  const rest = left - returned
+  fill(
+    'refund',
+    due.map(one => one.refund),
+    returned,
+  )
+  give(seller, 'refund', left - rest)
+  const premiums = total(due.map(({ premium }) => premium))
+  for (const [n, seat] of members.entries())
+    give(seat, 'other', premiums === 0n ? 0n : (rest * due[n].premium) / premiums)
+  give(seller, 'other', left)
+}
+
+/** The steps that follow those of the pool. @param own the group's events in the transaction */
+async function groupSteps(f, { own, mine, account, seen }, receiptLogs) {
+  const [pool, known] = [await f.pool(), await f.knownAt(f.last)]
+  const { chain } = known
+  const scan = chain.scan ?? chain.logs
+  const [{ address, topics }, last] = [own[0], own.at(-1)]
+  const history = (await scan(address, [null, topics[1]], last.block, pool.block)).filter(log => !before(last, log))
+  const [opening] = history
+  if (opening?.topics[0] !== EVENT.groupOpened || hashAt(opening.data, 0) !== account)
+    throw mismatch('not-on-chain', `group ${topics[1]} is not on this chain`)
+  const limit = numberAt(opening.data, 1)
+  const premiums = pieces(dynamicAt(opening.data, 2, 64), 64).map(member => numberAt(member, 1))
+  const cover = await partsOf(known, pool)
+  const limits = cover.parts.map(part => (limit * part.limit) / cover.limit)
+  const { outcome } = outcomesOf(known, pool, cover)
+  const outcomeAt = onceEach(log => outcome({ log, replacements: [] }))
+  const ofCover = (await f.all()).filter(log => log.topics[1] === topics[1])
+  const payments = ofCover.filter(log => log.topics[0] === EVENT.collected && log.topics[2] === account)
+  const allotments = history.filter(log => log.topics[0] === EVENT.allotted)
+  const creditOf = ({ claim, refund, other }) => claim + refund + other
+
+  /** The token's events are scanned only if the pool's payments do not explain what the group has received. */
+  async function receivedBy(at, stated) {
+    const fromPool = total(payments.filter(log => before(log, at)).map(paidIn))
+    if (fromPool === stated) return fromPool
+    const transfers = await scan(pool.asset, [EVENT.transfer, null, account], at.block)
+    return total(transfers.filter(log => before(log, at)).map(paidIn))
+  }
+  /** The share of the premium that went back, and what the seller had paid for the group's units. */
+  async function refundBy(at) {
+    const logs = (await f.all()).filter(log => before(log, at))
+    const refunded = ofCover.find(log => log.topics[0] === EVENT.refunded && before(log, at))
+    const moved = side =>
+      total(logs.filter(log => log.topics[side] === account).map(log => unitsIn(log, f.coverId) ?? 0n))
+    if (!refunded || moved(3) === moved(2)) return { wad: 0n, paid: 0n }
+    const [sold, premium] = (await ask(chain, f.pools, 'coverOf(uint256)', f.coverId)).slice(10).map(number)
+    const sponsored = number((await ask(chain, f.pools, 'coverLedgerOf(uint256)', f.coverId))[6])
+    return { wad: numberAt(refunded.data, 0), paid: ((premium - sponsored) * (moved(3) - moved(2))) / sold }
+  }
+  async function seatsAt(at) {
+    const previous = allotments.findLast(log => before(log, at))
+    if (previous) return (await allotted(previous)).seats
+    return [...premiums, 0n].map(() => ({ claim: 0n, refund: 0n, other: 0n }))
+  }
+  const allotted = onceEach(async log => {
+    const [earlier, found, back] = [await seatsAt(log), await outcomeAt(log), await refundBy(log)]
+    const isClosed = ofCover.some(one => one.topics[0] === EVENT.poolClosed && before(one, log))
+    const isMeasured = found.results.every(
+      ({ isOver, product, measured }, n) =>
+        isOver || (product === cover.parts[n].products[0] && !product.length && measured.at(-1)),
+    )
+    const [statedStage, statedCash] = [Number(numberAt(log.data, 0)), numberAt(log.data, 1)]
+    // a call may stop at an earlier stage, which only delays credits
+    const stage = Math.min(statedStage, isClosed && found.isOver ? 2 : Number(isMeasured))
+    const due = found.results.map((result, n) => ({
+      premium: premiums[n],
+      claim: (limits[n] * (result.reading?.wad ?? 0n)) / WAD,
+      guarantee: (limit * limits[n]) / greatest(total(limits), limit),
+      refund: result.isOver
+        ? least(premiums[n], (back.paid * limits[n] * unmeasuredIn(result, 3n)) / (total(limits) * WAD))
+        : 0n,
+    }))
+    const credited = total(earlier.map(creditOf))
+    const cash = (await receivedBy(log, credited + statedCash)) - credited
+    const seats = earlier.map(seat => ({ ...seat }))
+    allot(seats, due, { stage, cash, refund: (back.paid * back.wad) / WAD })
+
+    const credits = seats.map(() => 0n)
+    for (const next of history.slice(history.indexOf(log) + 1)) {
+      if (next.topics[0] !== EVENT.seatCredited) break
+      credits[Number(next.topics[2])] += paidIn(next)
+    }
+    const claims = pieces(dynamicAt(log.data, 2, 96), 96)
+    const [kept, listed] = historiesIn(found)
+    const comparison = [
+      {
+        stage: STAGES[statedStage] ?? statedStage,
+        cashAssets: statedCash,
+        credits,
+        claims: claims.map(one => numberAt(one, 1)),
+        counted: claims.map(one => hashAt(one, 0)),
+        history: kept,
+      },
+      {
+        stage: STAGES[stage],
+        cashAssets: cash,
+        credits: seats.map((seat, n) => creditOf(seat) - creditOf(earlier[n])),
+        claims: due.map(({ claim }) => claim),
+        counted: found.results.map(({ reading }) => reading?.aepId ?? topicOf(0)),
+        history: listed,
+      },
+    ]
+    return { seats, comparison }
+  })
+  async function payment(log) {
+    const seat = Number(log.topics[2])
+    const isEarlier = one =>
+      one.topics[0] === EVENT.seatCollected && one.topics[2] === log.topics[2] && before(one, log)
+    const assets = creditOf((await seatsAt(log))[seat]) - total(history.filter(isEarlier).map(paidIn))
+    return [
+      { seat, assets: paidIn(log) },
+      { seat, assets },
+    ]
+  }
+  const fromGroup = { pool: f.pool, pools: account }
+
+  const steps = []
+  for (const log of allotments) {
+    const { results } = await outcomeAt(log).catch(error => (isOfStep(error) ? { results: [] } : Promise.reject(error)))
+    steps.push(...newPackSteps(known, cover, results, seen))
+  }
+  for (const log of payments.filter(
+    one => !mine.some(({ block, index }) => block === one.block && index === one.index),
+  ))
+    steps.push({ step: 'amount', derive: () => POOL_STEPS.amount(f, log) })
+  for (const log of allotments) steps.push({ step: 'amount', derive: async () => (await allotted(log)).comparison })
+  for (const log of own.filter(one => one.topics[0] === EVENT.seatCollected))
+    steps.push(
+      { step: 'amount', derive: () => payment(log) },
+      { step: 'transfer', derive: () => POOL_STEPS.transfer(fromGroup, log, receiptLogs) },
+    )
+  return steps
+}
+
+/** All steps of a transaction that credits or pays a group. It takes the events of the group's cover out of `ofPools`. */
+async function groupCoverSteps(context, own, ofPools, logs) {
+  const [{ address, topics }] = own
+  const askGroup = async (...question) => (await ask(context.chain, address, ...question).catch(nullIfReverted))?.[0]
+  const pools = addressOf((await askGroup('pools()')) ?? bytesOf(address))
+  const account = hex((await askGroup('accountOf(uint256)', topics[1])) ?? word(0))
+  const mine = ofPools.get(`${pools} ${topics[1]}`) ?? []
+  ofPools.delete(`${pools} ${topics[1]}`)
+  const events = [...mine, { ...own.at(-1), address: pools }].sort((a, b) => (before(a, b) ? -1 : 1))
+  const [f, seen] = [poolCoverOf(context, events, account), new Set()]
+  const ofPool = await poolCoverSteps(f, mine, logs, seen)
+  const ofGroup = await groupSteps(f, { own, mine, account, seen }, logs).catch(error =>
+    isOfStep(error) ? [{ step: 'terms', derive: () => Promise.reject(error) }] : Promise.reject(error),
+  )
+  return [...ofPool, ...ofGroup]
 }
 
 // —— a line of a payout run —————————————————————————————————————————————————————————————————————————————————————————————————————————
@@ -2611,7 +2815,11 @@ async function audit(tx, { rpc, store: place, proof: proofAt, book, fromBlock })
     (topics[0] === EVENT.settled && topics.length === 4) || (topics[0] === EVENT.coverSettled && topics.length === 3)
   const settlements = logs.filter(isSettlement)
   const ofPools = Map.groupBy(logs.filter(isOfPoolCover), ({ address, topics }) => `${address} ${topics[1]}`)
-  if (settlements.length + ofPools.size === 0) {
+  const ofGroups = Map.groupBy(
+    logs.filter(({ topics }) => OF_GROUP.includes(topics[0]) && topics.length > 1),
+    ({ address, topics }) => `${address} ${topics[1]}`,
+  )
+  if (settlements.length + ofPools.size + ofGroups.size === 0) {
     const isOther = logs.some(({ topics }) => topics[0] === EVENT.collected)
     const what = isOther ? 'pays depositors or premium shares, which is not a payout' : 'settles no policy or cover'
     throw wrong('no-settlement', `${tx} ${what}`)
@@ -2640,10 +2848,13 @@ async function audit(tx, { rpc, store: place, proof: proofAt, book, fromBlock })
         : await coverSteps(coverOf(known, logs), logs)
     await derive(`${known.policyId}`, named)
   }
-  for (const mine of ofPools.values()) {
-    const cover = poolCoverOf({ chain, chainId, store, pinnedBook }, mine)
-    await derive(mine[0].topics[1], await poolCoverSteps(cover, mine, logs))
-  }
+  const context = { chain, chainId, store, pinnedBook }
+  const groups = []
+  for (const own of ofGroups.values())
+    groups.push([own[0].topics[1], await groupCoverSteps(context, own, ofPools, logs)])
+  for (const mine of ofPools.values())
+    await derive(mine[0].topics[1], await poolCoverSteps(poolCoverOf(context, mine), mine, logs))
+  for (const [coverId, named] of groups) await derive(coverId, named)
   return {
     payoutTx: tx,
     chainId: Number(chainId),

@@ -37,7 +37,8 @@ export async function readPayoutTransaction(suite: Suite, tx: string): Promise<P
   const pools = suite.manifest.contracts?.['CoverPools']
   // Any contract can emit these events, also within a real payout.
   const own = ofPools.filter(({ book }) => pools && isAddressEqual(book, pools))
-  if (own.length + settlements.length === 0) throw inputError('another-book', `${hash} is a payout of another contract`)
+  if (own.length + settlements.length === 0)
+    throw inputError(ofPools.length > 0 ? 'another-book' : 'no-settlement', `${hash} is a payout of another contract`)
   return {
     covers: await Promise.all(own.map(settlement => readCoverPayout(suite, hash, settlement))),
     policies: settlements.length > 0 ? await (await import('./read.ts')).readPayouts(suite, hash) : [],

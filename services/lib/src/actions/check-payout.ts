@@ -149,6 +149,12 @@ async function findHash(
   const account = holder === undefined ? undefined : parseRecipient(holder, 'holder')
   const own = await findOwnManifest({ client: chain.client, manifest }, { coverId: pad(coverId) })
   const wanted = { address: coverPoolsOf(own).address, coverId: BigInt(coverId), holder: account }
+  const groups = own.contracts?.['SharedLimits']
+  if (groups && account) {
+    const { findSeatPayout } = await import('@nexus/payout/reconstruct/group/open')
+    const paid = await findSeatPayout(chain, { address: groups, coverId: wanted.coverId, holder: account })
+    if (paid) return paid
+  }
   const client = scan ? undefined : await chain.indexed?.()
   // Only a scan may say that there is no payout.
   const indexed = client && (await findPayout({ ...chain, client }, wanted).catch(() => undefined))

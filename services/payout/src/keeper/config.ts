@@ -70,6 +70,8 @@ export const keeperSchema = payingServiceSchema.extend({
     poolCompensation: address.optional(),
     /** The Facilities contract. With it, the keeper rolls standing orders and pays the other investors. */
     facilities: address.optional(),
+    /** The SharedLimits contract. With it, the keeper credits and pays the members who share the limit of a cover. */
+    sharedLimits: address.optional(),
     /** The FeedFees contract. With it, the keeper pays operators from sponsors' budgets; with `poolCompensation` too, their share of premiums. */
     feedFees: address.optional(),
     /** The DisputeBond contract, whose bonds and rewards are paid out. */

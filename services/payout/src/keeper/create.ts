@@ -71,6 +71,7 @@ export function configurationOf({ rpcUrls, manifest, port, relayers, network }: 
       // The first release has OperatorBonds, which pays no compensation.
       bonds: hasEvidenceBonds(manifest) ? operatorBonds : undefined,
       facilities: contracts?.['Facilities'],
+      sharedLimits: contracts?.['SharedLimits'],
       poolCompensation: contracts?.['PoolCompensation'],
       feedFees: manifest.feedFees,
       disputeBond: manifest.disputeBond,

@@ -41,6 +41,7 @@ function contractsOf(chain: KeeperConfig['chain']): Record<string, Hex | undefin
     nvm: chain.nvm,
     bonds: chain.bonds,
     facilities: chain.facilities,
+    sharedLimits: chain.sharedLimits,
     poolCompensation: chain.poolCompensation,
     feedFees: chain.feedFees,
     disputeBond: chain.disputeBond,

@@ -119,7 +119,7 @@ function narrowToCover(
   const ofPools = transaction.ofPools.filter(
     one => one.coverId === BigInt(coverId) && isAddressEqual(one.book, address),
   )
-  return { ...transaction, settlements: [], ofPools }
+  return { ...transaction, settlements: [], ofPools, ofGroups: [] }
 }
 
 function requireAgreedChain({ chainId }: Manifest, agreement: LoanAgreement): void {

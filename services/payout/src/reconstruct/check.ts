@@ -19,7 +19,12 @@ import type { CheckDeps, Reconstruction, StepResult } from './types.ts'
 /** All contracts of a deployment that pay on evidence. */
 export const trustedBooks = (manifest: Manifest): Address[] =>
   listGenerations(manifest)
-    .flatMap(({ policyBook, covers, contracts }) => [policyBook, covers?.book, contracts?.['CoverPools']])
+    .flatMap(({ policyBook, covers, contracts }) => [
+      policyBook,
+      covers?.book,
+      contracts?.['CoverPools'],
+      contracts?.['SharedLimits'],
+    ])
     .filter(address => address !== undefined)
 
 export interface CheckedPayout {
@@ -57,10 +62,15 @@ export async function checkTransaction(deps: CheckDeps, source: EventSource): Pr
 export async function checkSettlements(deps: CheckDeps): Promise<CheckedPayout> {
   const { chain, transaction } = deps
   const { chainId } = chain
+  const groups = transaction.ofGroups.length > 0 ? await (await import('./group/open.ts')).openGroups(deps) : undefined
+  const ofPools = transaction.ofPools.filter(settlement => !groups?.included.includes(settlement))
   const covers = [
     ...transaction.settlements.map(settlement => openLegacySettlement(deps, settlement)),
-    ...transaction.ofPools.map(settlement => openPoolSettlement(deps, settlement)),
+    ...ofPools.map(settlement => openPoolSettlement(deps, settlement)),
+    ...(groups?.covers ?? []),
   ]
+  // Without a step, every step would hold.
+  if (covers.length === 0) throw inputError('no-settlement', `${transaction.hash} settles no policy or cover`)
   const steps: StepResult[] = []
   for (const cover of covers)
     for (const { compare, ...step } of await cover.steps())

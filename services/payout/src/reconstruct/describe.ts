@@ -41,6 +41,8 @@ export interface PaidCover {
   /** The sum of `payments`. Null if the transaction only settled the cover of a pool: see `settlement`. */
   paidAssets: bigint | null
   payments: readonly { to: Address; assets: bigint }[]
+  /** Only for a group that shares the cover: what each step of the transaction credited to a seat. */
+  credits?: readonly { seat: number; assets: bigint }[]
   /** Null if the transaction only paid a holder, if the cover is of an earlier contract, or if its terms could not be read. */
   settlement: CoverSettlement | null
   /** The evidence that counted. A refund of premiums has none. */
@@ -83,7 +85,7 @@ export interface PaidReading {
 }
 
 /** A cover in a transaction, whichever contract settled it. Its functions read the chain once. */
-export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | 'paidAssets' | 'payments'> {
+export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | 'paidAssets' | 'payments' | 'credits'> {
   steps(): Promise<NamedStep[]>
   asset(): Promise<Address>
   settlement(): Promise<CoverSettlement | null>
@@ -139,6 +141,7 @@ async function describeCover(
     asset,
     paidAssets,
     payments,
+    ...(cover.credits && { credits: cover.credits }),
     settlement: await cover.settlement().catch(nullIfFailed),
     readings: readings ?? [],
     ...(refundExplanation && { refundExplanation }),

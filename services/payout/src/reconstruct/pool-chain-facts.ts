@@ -68,7 +68,7 @@ export function poolChainFactsOf<F extends ChainFacts>(
   const { client, ask } = chain
   const pools = { address: book, abi: coverPoolsAbi } as const
   const poolId = poolIdOf(coverId)
-  const last = events.at(-1) ?? { ...settlement, logIndex: 0 }
+  const last = settlement.until ?? events.at(-1) ?? { ...settlement, logIndex: 0 }
 
   /** `CoverProducts` reads the evidence, and names its registry as other books do. */
   const products = once(async () => {
@@ -122,6 +122,7 @@ export function poolChainFactsOf<F extends ChainFacts>(
   const allEvents = once(async () => {
     const known = await knownAt(last.blockNumber)
     const holders = new Set(events.flatMap(event => (event.eventName === 'Collected' ? event.args.account : [])))
+    if (settlement.holder) holders.add(settlement.holder)
     if (chain.hinted) return chain.hinted.coverEvents({ book, coverId, blockNumber: last.blockNumber, holders })
     return known.logs('events of the pools', range => readEvents(client, { ...pools, strict: true, ...range }))
   })

@@ -36,7 +36,7 @@ export async function poolStepsWith<F extends ChainFacts>(
   ]
   for (const event of facts.settlement.events) {
     if (event.eventName === 'PremiumRefunded' || event.eventName === 'CoverClosed' || event.eventName === 'Collected')
-      steps.push({ step: 'amount', compare: () => amount(facts, event) })
+      steps.push({ step: 'amount', compare: () => compareAmount(facts, event) })
     if (event.eventName === 'Collected')
       steps.push({ step: 'transfer', compare: () => transfer(facts, event, transaction) })
   }
@@ -112,7 +112,7 @@ async function formula(
 }
 
 /** Follows all units and payments of the pool, as `nexus pool audit` does, up to this event. */
-async function amount(facts: PoolChainFacts, event: PoolEvent): Promise<Comparison> {
+export async function compareAmount(facts: PoolChainFacts, event: PoolEvent): Promise<Comparison> {
   const logs = await facts.eventsUpTo(event)
   const pools = await auditPools(logs, facts.timeOf, 0)
   const faults = pools

@@ -1,6 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { isCoverId } from '@nexus/cover/onchain/pools/read'
 import { type Address, type GetContractEventsReturnType, getAddress, type Log, parseEventLogs } from 'viem'
+import type { Position } from './reader.ts'
 
 const names = ['ReadingCounted', 'ProductReplaced', 'PremiumRefunded', 'CoverClosed', 'Collected'] as const
 export type PoolEvent = GetContractEventsReturnType<typeof coverPoolsAbi, (typeof names)[number], true>[number]
@@ -13,6 +14,9 @@ export interface PoolSettlement {
   blockNumber: bigint
   /** In order. */
   events: readonly PoolEvent[]
+  /** For the cover of a group: the group's last event, if that comes later, and its address. */
+  until?: Position
+  holder?: Address
 }
 
 export const tokenOf = (event: PoolEvent): bigint =>

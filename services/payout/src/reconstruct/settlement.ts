@@ -49,7 +49,12 @@ export interface SettlementTransaction {
   settlements: readonly (Settlement | CoverSettlement)[]
   /** Covers of `CoverPools` that it settled or paid. */
   ofPools: readonly PoolSettlement[]
+  /** Its events of `SharedLimits` that credit or pay members. */
+  ofGroups: readonly Log<bigint, number, false>[]
 }
+
+/** The first bytes of the topics of `Allotted`, `SeatCredited` and `SeatCollected`. Pages load the ABI only if they meet one. */
+const GROUP_TOPICS = /^0x(a699472a478d|55b316bbf594|6f338f19784e)/
 
 export const isOfCover = (settlement: Settlement | CoverSettlement): settlement is CoverSettlement =>
   'counted' in settlement
@@ -89,7 +94,8 @@ export async function settlementsOf(
   )
   const settlements = [...ofPolicies, ...coverSettlementsIn(logs)].sort((a, b) => a.logIndex - b.logIndex)
   const ofPools = poolSettlementsIn(logs)
-  if (settlements.length + ofPools.length === 0)
+  const ofGroups = logs.filter(({ topics }) => GROUP_TOPICS.test(`${topics[0]}`))
+  if (settlements.length + ofPools.length + ofGroups.length === 0)
     throw inputError(
       'no-settlement',
       paysCapitalOrShares(logs)
@@ -97,7 +103,7 @@ export async function settlementsOf(
         : `${hash} settles no policy or cover. For a household of a list, check the payout to the list: "nexus pool audit" prints its transaction`,
       { hash },
     )
-  return { hash, blockNumber, logs, settlements, ofPools }
+  return { hash, blockNumber, logs, settlements, ofPools, ofGroups }
 }
 
 /** A cover book says first which packs count, then what it pays, then whether the cover is closed. */

@@ -76,11 +76,12 @@ export const reasonsFor = ({ readings, refundExplanation }: PaidCover): string[]
 ]
 
 function summary(cover: PaidCover): string[] {
-  const { asset, payments, paidAssets, settlement, verdict } = cover
+  const { asset, payments, paidAssets, credits = [], settlement, verdict } = cover
   if (!asset) return []
   const to = payments.length === 1 ? payments[0]?.to : `${payments.length} accounts`
   const effects = [
     ...(settlement ? [settlementText(settlement, asset)] : []),
+    ...credits.map(({ seat, assets }) => `credited ${amountText(assets, asset)} to seat ${seat}`),
     ...(paidAssets ? [`paid ${amountText(paidAssets, asset)} to ${to}`] : []),
   ]
   return [

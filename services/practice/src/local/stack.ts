@@ -126,6 +126,7 @@ export function configureStack(
         termsStore: manifest.termsStore,
         covers: manifest.covers,
         coverPools: manifest.contracts?.['CoverPools'],
+        sharedLimits: manifest.contracts?.['SharedLimits'],
         seasonPools: Object.keys(manifest.seasonPools ?? {}).map(name => manifest.pools[name]),
       },
       ...(manifest.operatorBonds ? { accuse: { bonds: manifest.operatorBonds, packs: relayerUrls } } : {}),

@@ -49,30 +49,39 @@ const toMarker = (packs: History): ListedPack[] =>
  * @param products in the order of the cover's full history
  * @throws NexusError retryable
  */
-export async function shortenHistory(
+export async function shortenHistory(...args: Parameters<typeof shortenWindows>): Promise<Shortened> {
+  const { step, windows } = await shortenWindows(...args)
+  return step ? { step } : { packs: windows.flat(2) }
+}
+
+type ShortWindows<Windows> = { windows: Windows; step?: undefined } | { step: CheckpointCall; windows?: undefined }
+
+/** Does the same, and keeps apart the packs of each product and of each of its windows. */
+export async function shortenWindows(
   reader: BatchReader,
   { productsAt, query }: { productsAt: Hex; query: Query },
   products: readonly ProductHistory[],
-): Promise<Shortened> {
+): Promise<ShortWindows<(readonly History[])[]>> {
   const all = products.flatMap(({ windows }) => windows.flat())
-  if (all.length <= MAX_PACKS || (await readRulesVersion(reader, productsAt)) < 3) return { packs: all }
+  if (all.length <= MAX_PACKS || (await readRulesVersion(reader, productsAt)) < 3)
+    return { windows: products.map(({ windows }) => windows) }
 
-  const packs: ListedPack[] = []
+  const result: (readonly History[])[] = []
   /** Undefined at a fallback that does not count. */
   let minDeadline: number | undefined
   for (const [index, { productId, from, to, isFallback, windows }] of products.entries()) {
     if (!isFallback) minDeadline = query.minDeadline
     if (minDeadline === undefined) {
-      packs.push(...windows.flatMap(toMarker)) // the contract compares only their hashes
+      result.push(windows.map(toMarker)) // the contract compares only their hashes
       continue
     }
     const own: Query = { ...query, productId, from, to, minDeadline }
     const quota = (MAX_PACKS * windows.flat().length) / all.length
     const shortened = await shortenProduct({ reader, productsAt, query: own }, windows, quota)
     if (shortened.step) return shortened
-    packs.push(...shortened.packs)
+    result.push(shortened.windows)
     if (!products[index + 1]?.isFallback) continue
-    const args = [own, shortened.packs]
+    const args = [own, shortened.windows.flat()]
     const answer = await reader.ask<Outcome>({
       address: productsAt,
       abi: coverProductsAbi,
@@ -81,7 +90,7 @@ export async function shortenHistory(
     })
     minDeadline = answer.ok && answer.result.insteadId !== zeroHash ? answer.result.insteadDeadline : undefined
   }
-  return { packs }
+  return { windows: result }
 }
 
 interface Context {
@@ -91,7 +100,11 @@ interface Context {
 }
 
 /** Replaces the longest histories by markers, until `quota` packs are left. */
-async function shortenProduct(context: Context, windows: readonly History[], quota: number): Promise<Shortened> {
+async function shortenProduct(
+  context: Context,
+  windows: readonly History[],
+  quota: number,
+): Promise<ShortWindows<History[]>> {
   const { reader, productsAt, query } = context
   const longest: History[] = []
   let left = windows.flat().length
@@ -119,7 +132,7 @@ async function shortenProduct(context: Context, windows: readonly History[], quo
     const decided = batch.filter((_, n) => answers[n]?.ok)
     if (decided.length > 0) return { step: checkpointCall(productsAt, query, decided) }
   }
-  return { packs: windows.flatMap(history => resume(history, Infinity)) }
+  return { windows: windows.map(history => resume(history, Infinity)) }
 }
 
 /** How many of a window's first packs have a checkpoint. Steps end at multiples of `MAX_PACKS`, and at the last pack. */

@@ -15,6 +15,7 @@ import { countWaiting } from '../facilities/invest.ts'
 import { describeFacility, facilitiesContract, hasFacilities, readHolding } from '../facilities/read.ts'
 import { readReceivedTokens } from '../pools/holdings.ts'
 import { coverIdOf, coverPoolsOf, isCoverId, poolIdOf } from '../pools/read.ts'
+import { allotToMembers, collectFromGroup } from '../shared-limits/declared.ts'
 import { collectFromFacility, collectFromPool, depositCapital, payHouseholds, stopStandingOrder } from './declared.ts'
 import { say } from './messages.ts'
 
@@ -204,4 +205,6 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
 
 const kinds = [collect, collectCapital, checkOrder, fund, pay]
 
-export const holderArea: DutyArea = { title: say('title'), kinds, actions: kinds.map(kind => kind.action), findDuties }
+const actions = [...kinds.map(kind => kind.action), allotToMembers, collectFromGroup]
+
+export const holderArea: DutyArea = { title: say('title'), kinds, actions, findDuties }

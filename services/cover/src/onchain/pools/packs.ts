@@ -121,7 +121,7 @@ export const incompleteHistoryError = () =>
     "the chain's events do not list all evidence of the cover: try again, or use another RPC endpoint",
   )
 
-function explainWrongHistory(error: unknown): never {
+export function explainWrongHistory(error: unknown): never {
   throw error instanceof NexusError && error.details['reason'] === 'Covers_WrongHistory'
     ? incompleteHistoryError()
     : error

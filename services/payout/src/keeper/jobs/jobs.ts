@@ -11,6 +11,7 @@ import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { payoutRunsAbi } from '@nexus/chain/abi/PayoutRuns'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { sharedLimitsAbi } from '@nexus/chain/abi/SharedLimits'
 import { tellerResultsAbi } from '@nexus/chain/abi/TellerResults'
 import { locateGateway } from '@nexus/cover/onchain/gateway'
 import type { Hex } from '@nexus/kit/canonical'
@@ -59,6 +60,7 @@ import { createRailJobs } from './rails.ts'
 import { ROUND } from './round-events.ts'
 import { createRunsJob } from './runs.ts'
 import { createSettlements, SETTLE, wakeCover } from './settlements.ts'
+import { createSharedLimitsJob } from './shared-limits.ts'
 import { createSubsidiesJob } from './subsidies.ts'
 import { createTokens } from './tokens.ts'
 
@@ -101,6 +103,7 @@ export const jobErrors = [
   grievanceRailAbi,
   payoutRunsAbi,
   quadraticRoundAbi,
+  sharedLimitsAbi,
   tellerResultsAbi,
 ].flatMap((abi: Abi) => abi.filter(({ type }) => type === 'error'))
 
@@ -111,7 +114,7 @@ export function createJobs(deps: JobsDeps) {
   const { config, chain, store, calls, transport, officers, postedResultOf, isDoubted, log } = deps
   const { chainId, fromBlock, coverPools: pools, distributions: factory, fiatOrders, payoutRuns } = config.chain
   const { grievance, hearings, fundingRounds, bonds, disputeBond, poolCompensation: book } = config.chain
-  const { feedFees: fees, registry } = config.chain
+  const { feedFees: fees, registry, sharedLimits } = config.chain
   const { gas } = config
   const tasks = openTasks(store)
   const follower = createSharedFollower(chain, store, { fromBlock, tasks, isDoubted, log })
@@ -140,6 +143,8 @@ export function createJobs(deps: JobsDeps) {
       createHoldersJob(paying, sharesToken(pools)),
       createSubsidiesJob(paying),
     )
+    if (sharedLimits)
+      jobs.push(createSharedLimitsJob({ ...paying, client: chain.client, store, sharedLimits, valuesOf: tasks.values }))
     if (fees && book)
       jobs.push(
         createFeesJob({ ...paying, client: chain.client, store, fees, book, registry, deployedAtBlock: fromBlock }),

@@ -45,6 +45,8 @@ export interface ProductResult {
   isOver: boolean
   deadline: number
   unmeasuredWad: bigint
+  /** The window that spans the whole period has a reading. */
+  hasClosingReading: boolean
   windows: WindowPacks[]
   /** What became of each pack, in words. */
   fates: string[]
@@ -126,7 +128,17 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
     else if (!counted) fates.push('no evidence counts')
     const deadline = Math.max(...results.map(result => result.deadline))
     const unmeasuredWad = unmeasuredShare(rules.version, product.windows, readings)
-    return { product, counted, isOver, deadline, unmeasuredWad, windows, fates } satisfies ProductResult
+    const hasClosingReading = !product.windows?.lengthSeconds && Boolean(readings.at(-1))
+    return {
+      product,
+      counted,
+      isOver,
+      deadline,
+      unmeasuredWad,
+      hasClosingReading,
+      windows,
+      fates,
+    } satisfies ProductResult
   }
 
   /** A part of a basket goes on to its fallbacks at once. */

@@ -80,7 +80,8 @@ function canContinue(outcome: StatedOutcome, { eventName }: PoolLog, isBasket: b
   return eventName !== 'PaidDuringDispute' && eventName !== 'ProductReplaced'
 }
 
-function nextOutcome(before: StatedOutcome | undefined, { blockNumber, logIndex }: Position): StatedOutcome {
+/** Returns a settlement that has stated nothing yet. */
+export function nextOutcome(before: StatedOutcome | undefined, { blockNumber, logIndex }: Position): StatedOutcome {
   const payoutWad = before?.payoutWad ?? 0n
   return {
     blockNumber,

@@ -7,14 +7,15 @@ import { max, WAD } from '@nexus/kit/bigint'
 import { payoutAt } from '@nexus/kit/formula'
 import { DAY } from '@nexus/kit/time'
 import { concat, type Hex, keccak256, toHex } from 'viem'
-import { once } from '../book.ts'
+import { once, onceEach } from '../book.ts'
 import type { ChainFacts } from '../chain-facts.ts'
 import type { NamedStep, SharedSteps } from '../named-step.ts'
 import type { PoolChainFacts } from '../pool-chain-facts.ts'
+import type { Position } from '../reader.ts'
 import { type BasketPart, explainBasket, explainPayout } from '../sentence.ts'
 import { type Comparison, nullIfFailed } from '../step.ts'
-import { type Deriver, openDeriver, productAt } from './derive.ts'
-import { groupOutcomes, type StatedOutcome } from './stated.ts'
+import { type DerivedOutcome, type Deriver, openDeriver, productAt } from './derive.ts'
+import { groupOutcomes, nextOutcome, type StatedOutcome } from './stated.ts'
 
 /** A pack that a payout rests on. */
 interface CountedPack<F> {
@@ -28,6 +29,12 @@ export interface Outcomes<F extends ChainFacts> {
   packs(): Promise<CountedPack<F>[]>
   /** The parts, from 0, whose premium went back because no evidence counted for them. */
   unmeasured(): Promise<number[]>
+  cover: CoverParts
+  /** What a basket was due at any event, and on which packs. */
+  derive(at: Position): Promise<DerivedOutcome>
+  packsAt(at: Position): Promise<CountedPack<F>[]>
+  /** The steps of the packs that counted at these events, and at no settlement. */
+  stepsAt(events: readonly Position[], shared: SharedSteps<F>): Promise<NamedStep[]>
 }
 
 /** @throws NexusError if the cover's terms or events cannot be read */
@@ -63,7 +70,7 @@ export async function readOutcomes<F extends ChainFacts>(facts: PoolChainFacts<F
   /** A pack is recomputed once, at the first settlement in which it counted. */
   const newPacks = once(async () => {
     const seen = new Set<string>()
-    const found = new Map<StatedOutcome, CountedPack<F>[]>()
+    const found = new Map<StatedOutcome, Awaited<ReturnType<typeof packsAt>>>()
     for (const outcome of stated) {
       const packs = (await packsAt(outcome)).filter(({ key }) => !seen.has(key))
       for (const { key } of packs) seen.add(key)
@@ -87,7 +94,24 @@ export async function readOutcomes<F extends ChainFacts>(facts: PoolChainFacts<F
     }
   }
 
+  const asOutcome = onceEach(async (at: Position) => nextOutcome(undefined, at))
+  const stepsOf = ({ facts: pack, part }: CountedPack<F>, shared: SharedSteps<F>): NamedStep[] =>
+    shared.map(([step, compare]) => ({ step, ...(part && { part: part.index }), compare: () => compare(pack) }))
+
   return {
+    cover,
+    derive: async at => deriver.outcome(await asOutcome(at)),
+    packsAt: async at => packsAt(await asOutcome(at)),
+    async stepsAt(events, shared) {
+      const seen = new Set([...(await newPacks()).values()].flat().map(({ key }) => key))
+      const steps: NamedStep[] = []
+      for (const at of events)
+        for (const pack of await packsAt(await asOutcome(at))) {
+          if (!seen.has(pack.key)) steps.push(...stepsOf(pack, shared))
+          seen.add(pack.key)
+        }
+      return steps
+    },
     packs: async () => [...(await newPacks()).values()].flat(),
     async unmeasured() {
       const closing = stated.find(({ isClosed, refundWad }) => isClosed && refundWad > 0n)
@@ -110,9 +134,7 @@ export async function readOutcomes<F extends ChainFacts>(facts: PoolChainFacts<F
       const steps: NamedStep[] = []
       for (const [outcome, packs] of await newPacks()) {
         steps.push({ step: 'history', compare: () => history(cover, deriver, outcome) })
-        for (const { facts: pack, part } of packs)
-          for (const [step, compare] of shared)
-            steps.push({ step, ...(part && { part: part.index }), compare: () => compare(pack) })
+        steps.push(...packs.flatMap(pack => stepsOf(pack, shared)))
         if (outcome.readings.length > 0) steps.push({ step: 'formula', compare: () => formula(outcome) })
       }
       return steps
@@ -130,7 +152,7 @@ function hashProduct({ productId, product, windows }: PartProduct): Hex {
 const hashBasket = ({ combine, limit, parts }: CoverParts): Hex =>
   basketIdOf({ combine: combineModes.indexOf(combine), limit, parts })
 
-const joinHashes = (hashes: readonly Hex[]) => (hashes.length === 1 ? hashes[0] : keccak256(concat(hashes)))
+export const joinHashes = (hashes: readonly Hex[]) => (hashes.length === 1 ? hashes[0] : keccak256(concat(hashes)))
 
 /** No pack is missing, the packs that counted are those that count, and the cover closes only when no other can. */
 async function history(cover: CoverParts, deriver: Deriver, stated: StatedOutcome): Promise<Comparison> {

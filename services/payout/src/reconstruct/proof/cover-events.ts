@@ -18,7 +18,7 @@ function movedUnits(log: PoolLog, coverId: bigint): { from: Address; to: Address
   return { from, to, units: ids.reduce((sum, id, n) => (id === coverId ? sum + (values[n] ?? 0n) : sum), 0n) }
 }
 
-function balanceFrom(logs: readonly PoolLog[], coverId: bigint, account: Address): bigint {
+export function balanceFrom(logs: readonly PoolLog[], coverId: bigint, account: Address): bigint {
   let balance = 0n
   for (const log of logs) {
     const moved = movedUnits(log, coverId)

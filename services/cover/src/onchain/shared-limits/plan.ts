@@ -1,0 +1,65 @@
+/** Plans the calls that bring a cover's payout to the members of its group. */
+
+import type { ActionContext, ActionPlan } from '@nexus/actions/action'
+import { assetAt } from '@nexus/actions/asset'
+import { createClientReader } from '@nexus/actions/client-reader'
+import { amountValue, refusal } from '@nexus/actions/message'
+import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
+import { say } from '../holders/messages.ts'
+import { readHistories, readQuery } from '../pools/packs.ts'
+import { readCoverParts } from '../pools/parts.ts'
+import { shortenParts } from './histories.ts'
+import { holderOf, sharedLimitsOf } from './read.ts'
+import { describeGroup, requireGroup } from './report.ts'
+
+/** @throws Refusal `nothing-due`; NexusError `no-shared-limits`, `no-such-group`, `history-incomplete` */
+export async function planAllotment({ chain }: ActionContext, coverId: Hex): Promise<ActionPlan> {
+  const [{ group }, report] = await Promise.all([requireGroup(chain, coverId), describeGroup(chain, coverId)])
+  const { allottableAssets: assets, asset, members } = report
+  if (assets === 0n)
+    throw refusal('nothing-due', say(members.some(one => one.dueAssets > 0n) ? 'allotUnsettled' : 'allotNothing'))
+  const [parts, query] = await Promise.all([readCoverParts(chain, group.cover.offer), readQuery(chain, coverId)])
+  const context = { productsAt: parts.products, query }
+  const { step, histories } = await shortenParts(
+    createClientReader(chain.client),
+    context,
+    await readHistories(chain, parts),
+  )
+  if (step) return { calls: [{ ...step, sentence: say('allotStep') }], effects: { assets: 0n, isStep: true } }
+  const call = {
+    ...sharedLimitsOf(chain.manifest),
+    label: 'credit the members',
+    functionName: 'allot',
+    args: [BigInt(coverId), histories],
+    sentence: say('allotCall', { amount: amountValue(assets, asset) }),
+  }
+  return { calls: [call], effects: { assets } }
+}
+
+/** @throws Refusal `no-such-seat`, `not-holder`, `bad-receiver`, `nothing-due`; NexusError `no-shared-limits`, `no-such-group` */
+export async function planSeatCollection(
+  { chain, account }: ActionContext,
+  { coverId, seat, receiver }: { coverId: Hex; seat: number; receiver?: Address | undefined },
+): Promise<ActionPlan> {
+  const { group } = await requireGroup(chain, coverId)
+  const contract = sharedLimitsOf(chain.manifest)
+  const stored = group.seats[seat]
+  if (!stored) throw refusal('no-such-seat', say('seatUnknown', { last: group.seats.length - 1 }))
+  const holder = holderOf(group, stored)
+  const to = receiver ?? holder
+  if (!isAddressEqual(to, holder) && !isAddressEqual(account, holder))
+    throw refusal('not-holder', say('seatNotHolder', { holder: { account: holder } }))
+  if ([zeroAddress, group.account, contract.address].some(one => isAddressEqual(one, to)))
+    throw refusal('bad-receiver', say('seatBadReceiver'))
+  const assets = stored.creditedAssets - stored.collectedAssets
+  if (assets === 0n) throw refusal('nothing-due', say('nothing'))
+  const amount = amountValue(assets, await assetAt(chain, group.asset))
+  const call = {
+    ...contract,
+    label: `pay seat ${seat}`,
+    functionName: 'collect',
+    args: [BigInt(coverId), BigInt(seat), to],
+    sentence: say('collectCall', { amount, owner: { account: to } }),
+  }
+  return { calls: [call], effects: { assets, seat, holder, to } }
+}

@@ -1,0 +1,122 @@
+/** The state of a group whose members share one limit, as `SharedLimits` keeps it. */
+
+import type { PlannedCall } from '@nexus/actions/planned-call'
+import { type Readable, withChainErrors } from '@nexus/actions/reading'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { sharedLimitsAbi } from '@nexus/chain/abi/SharedLimits'
+import type { Manifest } from '@nexus/chain/manifest'
+import { max, WAD } from '@nexus/kit/bigint'
+import { inputError } from '@nexus/kit/errors'
+import { type Allotment, allotStages } from '@nexus/kit/shared-limit'
+import { readEvents } from '@nexus/runtime/events/read'
+import { type Address, type ContractFunctionReturnType, type Hex, zeroAddress } from 'viem'
+import { tokenIdText } from '../pools/read.ts'
+import type { PoolCover } from '../pools/settle.ts'
+
+type Answer<Name extends 'groupOf' | 'seatsOf' | 'claimsOf'> = ContractFunctionReturnType<
+  typeof sharedLimitsAbi,
+  'view',
+  Name
+>
+type CoverLedger = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'coverLedgerOf'>
+export type GroupSeat = Answer<'seatsOf'>[number]
+export type GroupClaims = Answer<'claimsOf'>
+
+/** Reads one of the network's own contracts, always at the same block. */
+export type ReadCall = <T>(call: Omit<PlannedCall, 'label'>) => Promise<T>
+
+export type StoredGroup = Answer<'groupOf'> & {
+  /** The address that holds the group's cover and money. */
+  account: Address
+  /** One for each member, and last the seller's own. */
+  seats: readonly GroupSeat[]
+  cover: PoolCover
+  /** The sum insured that the group holds. */
+  heldAssets: bigint
+  /** What the pool owes the group's address. */
+  collectableAssets: bigint
+  /** The part of the pool's refund that no seat has been credited. */
+  openRefundAssets: bigint
+}
+
+/** @throws NexusError `no-shared-limits` */
+export function sharedLimitsOf({ contracts }: Pick<Manifest, 'contracts'>) {
+  const address = contracts?.['SharedLimits']
+  if (address) return { address, abi: sharedLimitsAbi } as const
+  throw inputError(
+    'no-shared-limits',
+    'the manifest has no SharedLimits: the admin adds that contract with `nexus deploy apply`, and publishes the new manifest',
+  )
+}
+
+/** Returns whether the members of a group share this cover. A network without the contract has no groups. */
+export async function hasGroup({ client, manifest }: Readable, coverId: Hex): Promise<boolean> {
+  if (!manifest.contracts?.['SharedLimits']) return false
+  const { seller } = await withChainErrors(() =>
+    client.readContract({ ...sharedLimitsOf(manifest), functionName: 'groupOf', args: [BigInt(coverId)] }),
+  )
+  return seller !== zeroAddress
+}
+
+/** Lists all groups, the oldest first. Anybody can open one, and name any account as a member. */
+export async function listGroups({ client, manifest }: Readable) {
+  if (!manifest.contracts?.['SharedLimits']) return []
+  const opened = await withChainErrors(() =>
+    readEvents(client, {
+      ...sharedLimitsOf(manifest),
+      eventName: 'GroupOpened',
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      strict: true,
+    } as const),
+  )
+  return opened.map(({ args }) => ({ ...args, coverId: tokenIdText(args.coverId) }))
+}
+
+/** It asks no token, which may be a stranger's. @returns null if the cover has no group */
+export async function readStoredGroup(
+  read: ReadCall,
+  at: { sharedLimits: Address; pools: Address },
+  coverId: bigint,
+): Promise<StoredGroup | null> {
+  const askGroups = <T>(functionName: string) =>
+    read<T>({ address: at.sharedLimits, abi: sharedLimitsAbi, functionName, args: [coverId] })
+  const askPools = <T>(functionName: string, ...args: unknown[]) =>
+    read<T>({ address: at.pools, abi: coverPoolsAbi, functionName, args })
+  const [group, seats, account] = await Promise.all([
+    askGroups<Answer<'groupOf'>>('groupOf'),
+    askGroups<Answer<'seatsOf'>>('seatsOf'),
+    askGroups<Address>('accountOf'),
+  ])
+  if (group.seller === zeroAddress) return null
+  const [cover, { refundWad, subsidy }, heldAssets, collectableAssets] = await Promise.all([
+    askPools<PoolCover>('coverOf', coverId),
+    askPools<CoverLedger>('coverLedgerOf', coverId),
+    askPools<bigint>('balanceOf', account, coverId),
+    askPools<bigint>('collectable', coverId, account),
+  ])
+  const premium = heldAssets === 0n ? 0n : ((cover.premiumAssets - subsidy.paidAssets) * heldAssets) / cover.soldAssets
+  const openRefundAssets = max(0n, (premium * refundWad) / WAD - group.refundedAssets)
+  return { ...group, account, seats, cover, heldAssets, collectableAssets, openRefundAssets }
+}
+
+/** Returns who is paid for a seat: the member once its premium is paid, and otherwise the seller. */
+export const holderOf = ({ seller }: Pick<StoredGroup, 'seller'>, seat: GroupSeat): Address =>
+  seat.hasJoined ? seat.account : seller
+
+/** Returns what `allot` could credit. @param balanceAssets the token's balance of the group's address */
+export const cashOf = (group: StoredGroup, balanceAssets: bigint): bigint =>
+  max(0n, balanceAssets + group.collectableAssets - (group.creditedAssets - group.collectedAssets))
+
+export function toAllotment(group: StoredGroup, [stageNumber, claims]: GroupClaims, cashAssets: bigint): Allotment {
+  const stage = allotStages[stageNumber]
+  if (!stage) throw new Error(`SharedLimits names the unknown stage ${stageNumber}`)
+  const members = group.seats.slice(0, -1).map((seat, n) => ({
+    premiumAssets: seat.premiumAssets,
+    guaranteeAssets: seat.guaranteedAssets,
+    claimAssets: claims[n]?.claimAssets ?? 0n,
+    claimedAssets: seat.claimedAssets,
+    refundAssets: claims[n]?.refundAssets ?? 0n,
+    refundedAssets: seat.refundedAssets,
+  }))
+  return { stage, cashAssets, openRefundAssets: group.openRefundAssets, members }
+}

@@ -1,0 +1,174 @@
+import { planDeclared } from '@nexus/actions/action'
+import { allotToMembers, collectFromGroup } from '@nexus/cover/onchain/shared-limits/declared'
+import { describeGroup } from '@nexus/cover/onchain/shared-limits/report'
+import { expect } from 'chai'
+import { createPublicClient, custom, encodeFunctionData, toHex } from 'viem'
+import { hardhat } from 'viem/chains'
+import {
+  allot,
+  anchorReading,
+  creditsOf,
+  deployLimits,
+  type Group,
+  goToDeadline,
+  type LimitsWorld,
+  measureStep,
+  memberAt,
+  sellGroup,
+  settleAndAllot,
+  settleGroup,
+  toManifest,
+} from '../../../contracts/cover/shared-limits-world.ts'
+import {
+  CHALLENGE,
+  DAY,
+  ethers,
+  HOUR,
+  networkHelpers,
+  people,
+  REPORT,
+  whole,
+  ZeroHash,
+} from '../../../contracts/cover/world.ts'
+import { connection } from '../../../contracts/evidence/world.ts'
+import { eventually } from '../../../support/process.ts'
+import { receives, useKeeper } from './running.ts'
+
+const { time } = networkHelpers
+const client = createPublicClient({
+  chain: hardhat,
+  transport: custom(connection.provider, { retryCount: 0 }),
+  cacheTime: 0,
+})
+/** Each of the four members is guaranteed 250. */
+const four = { limits: Array(4).fill(whole(1_000)), shared: whole(1_000) }
+
+describe('a shared limit', () => {
+  const keeper = useKeeper()
+  let w: LimitsWorld
+  beforeEach(async () => {
+    w = await deployLimits()
+  })
+  const start = (chain = {}, others = {}) =>
+    keeper.start(
+      {
+        registry: w.registry.target,
+        termsStore: w.store.target,
+        coverPools: w.pools.target,
+        sharedLimits: w.limits.target,
+        ...chain,
+      },
+      others,
+    )
+  const network = () => ({ client, manifest: toManifest(w, ZeroHash) })
+  const idOf = ({ cover }: Group) => toHex(cover, { size: 32 })
+  const gets = (seat: number, units: number) => receives(w.token, memberAt(seat), whole(units))
+
+  /** Plans a declared action, and sends its calls from that account. */
+  async function act(account: string, action, fields: Record<string, string>) {
+    const { calls } = await planDeclared({ chain: network(), account }, action, fields)
+    await networkHelpers.setBalance(account, 10n ** 18n)
+    const signer = await ethers.getImpersonatedSigner(account)
+    for (const call of calls) await signer.sendTransaction({ to: call.address, data: encodeFunctionData(call) })
+  }
+  const refusalOf = (...args: Parameters<typeof act>) => act(...args).catch(error => error.code)
+
+  it('is paid by a keeper alone, once, and a blocked member stops no other', async () => {
+    const { manager } = await people()
+    const group = await sellGroup(w, four, [3])
+    await (await ethers.getContractAt('BlacklistToken', w.token)).setBlacklisted(memberAt(0), true, 0)
+    const sellerHad = await w.token.balanceOf(manager)
+    await start()
+    await measureStep(w, group, 1, { 0: 1_000, 1: 500, 2: 100, 3: 150 })
+    await gets(1, 250)
+    await gets(2, 100)
+    await receives(w.token, manager.address, sellerHad + whole(150))
+
+    await time.increase(2 * HOUR)
+    const { message } = await keeper.alarm('payout-late')
+    expect(message).to.include(memberAt(0)).and.include('--receiver')
+    const report = await describeGroup(network(), idOf(group))
+    expect(report).to.include({ stage: 'guarantees', restFrom: group.to + CHALLENGE, restBy: group.to + REPORT })
+    const amounts = report.members.map(one =>
+      [one.claimAssets, one.paidAssets, one.collectableAssets, one.waitingAssets, one.cutAssets].map(
+        n => Number(n) / 1e6,
+      ),
+    )
+    expect(amounts).to.deep.equal([
+      [1_000, 0, 250, 187.5, 562.5],
+      [500, 250, 0, 62.5, 187.5],
+      [100, 100, 0, 0, 0],
+      [150, 150, 0, 0, 0],
+    ])
+    const fields = { cover: idOf(group), seat: '0', receiver: memberAt(9) }
+    expect(await refusalOf(manager.address, collectFromGroup, fields)).to.equal('not-holder')
+    await act(memberAt(0), collectFromGroup, fields)
+    await gets(9, 250)
+    await keeper.noAlarm('payout-late')
+
+    // The last readings add no payout, so no event of the pool says that the season is measured.
+    for (const seat of [0, 1, 2, 3]) await anchorReading(w, group, seat, 4, 0)
+    await keeper.settled()
+    await time.increase(CHALLENGE + HOUR)
+    await gets(1, 312.5)
+    await keeper.stop()
+    const fromBlock = await ethers.provider.getBlockNumber()
+    await start()
+    await keeper.settled()
+    expect((await keeper.spent(fromBlock + 1)).transactions).to.equal(0)
+  })
+
+  it("costs a keeper no gas for a stranger's token, and only spare gas for money that is sent round", async () => {
+    const group = await sellGroup(w, four)
+    await measureStep(w, group, 4, { 0: 100, 1: 0, 2: 0, 3: 0 })
+    await goToDeadline(group)
+    await settleGroup(w, group)
+    const fromBlock = await ethers.provider.getBlockNumber()
+    await start({ assets: [memberAt(9)] })
+    await keeper.shows('the group', ({ skipped }) => skipped.find(({ what }) => what.startsWith('pay the members')))
+    await keeper.stop()
+    expect((await keeper.spent(fromBlock)).transactions).to.equal(0)
+
+    await allot(w, group)
+    await w.token.mint(group.account, whole(1_000_000))
+    // Half of this budget is less than an allotment, and more than a payment.
+    await start({}, { gas: { maxPerDay: 700_000 } })
+    await gets(0, 100)
+    await keeper.shows('the allotment', ({ skipped }) => skipped.find(({ what }) => what.startsWith('credit')))
+    expect((await creditsOf(w, group))[1]).to.equal(0n)
+    await keeper.stop()
+    await start()
+    await time.increase(DAY)
+    await gets(1, 250_000)
+  })
+
+  it('is paid by hand, with a refusal that says what comes first', async () => {
+    const { stranger } = await people()
+    const group = await sellGroup(w, four)
+    const cover = idOf(group)
+    await measureStep(w, group, 1, { 2: 300 })
+    const refusal = await act(stranger.address, allotToMembers, { cover }).catch(String)
+    expect(refusal).to.include('Settle it first')
+    await settleGroup(w, group)
+    await act(stranger.address, allotToMembers, { cover })
+    expect(await refusalOf(stranger.address, allotToMembers, { cover })).to.equal('nothing-due')
+    expect(await refusalOf(stranger.address, collectFromGroup, { cover, seat: '5' })).to.equal('no-such-seat')
+    await act(stranger.address, collectFromGroup, { cover, seat: '2' })
+    expect(await w.token.balanceOf(memberAt(2))).to.equal(whole(250))
+    expect(
+      await refusalOf(stranger.address, allotToMembers, { cover: toHex(group.cover + 1n, { size: 32 }) }),
+    ).to.equal('no-such-group')
+  })
+
+  it('is paid after the season although its evidence needs checkpoints (long)', async () => {
+    const group = await sellGroup(w, { limits: Array(7).fill(whole(1_000)), shared: whole(700), steps: 37 })
+    const readings = { 0: 500, 1: 0, 2: 0, 3: 0, 4: 0, 5: 0, 6: 0 }
+    for (let step = 1; step <= 36; step++) await measureStep(w, group, step, readings)
+    await settleAndAllot(w, group)
+    // A revision makes the last window the longest, which a checkpoint would hide.
+    await anchorReading(w, group, 1, 37, 0)
+    await measureStep(w, group, 37, readings)
+    await start()
+    await eventually('the rest', async () => (await w.token.balanceOf(memberAt(0))) === whole(500) || undefined)
+  })
+})
