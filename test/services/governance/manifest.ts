@@ -22,6 +22,7 @@ export const manifest: Manifest = {
     CoverProducts: at(0x124),
     EvidenceHearings: at(0x125),
     Facilities: at(0x126),
+    SharedLimits: at(0x1f6),
   },
   funding: { factory: at(0x111), posts: at(0x112), attestations: at(0x113) },
   grievance: {

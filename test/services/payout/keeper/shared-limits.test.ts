@@ -62,7 +62,7 @@ describe('a shared limit', () => {
     )
   const network = () => ({ client, manifest: toManifest(w, ZeroHash) })
   const idOf = ({ cover }: Group) => toHex(cover, { size: 32 })
-  const gets = (seat: number, units: number) => receives(w.token, memberAt(seat), whole(units))
+  const gets = (seat: number, units: number) => receives(w.token, memberAt(seat), BigInt(units * 1e6))
 
   /** Plans a declared action, and sends its calls from that account. */
   async function act(account: string, action, fields: Record<string, string>) {
