@@ -281,6 +281,28 @@ function fhir({ url, query, today, isEmpty }: Request): Reply {
   }
 }
 
+/**
+ * Three years of storms: one in the Indian Ocean begins every fourth day. On 5 September of the year
+ * before last, one of 130 kn goes west through 15° N 61° W.
+ */
+function ibtracs({ today }: Request): Reply {
+  const year = Number(dayText(today).slice(0, 4))
+  const storm = (first: number, count: number, lat: number, lon: number, knots: number) =>
+    range(0, count - 1).map(n => {
+      const time = new Date((first + n / 8) * DAY_MS).toISOString().slice(0, 19).replace('T', ' ')
+      const agency = n % 2 === 0 ? 'tcvitals' : ' '
+      return `${first}N${lat},${time.slice(0, 4)},UNNAMED,${time}, ,${agency},${lat},${lon - n / 2},${knots}`
+    })
+  const others = range(dayNumber(`${year - 3}-01-01`), today - 10).filter(day => day % 4 === 0)
+  const rows = [
+    `SID,SEASON,NAME,ISO_TIME,WMO_WIND,USA_AGENCY,USA_LAT,USA_LON,USA_WIND`,
+    ` ,Year, , ,kts, ,degrees_north,degrees_east,kts`,
+    ...storm(dayNumber(`${year - 2}-09-05`), 9, 15, -59, 130),
+    ...others.flatMap(day => storm(day, 3, -15, 90, 50)),
+  ]
+  return { body: `${rows.join('\n')}\n` }
+}
+
 const SERVICES: Record<string, (request: Request) => Reply> = {
   'nasa-power': nasaPower,
   'open-meteo': openMeteo,
@@ -291,6 +313,7 @@ const SERVICES: Record<string, (request: Request) => Reply> = {
   wfp,
   dhis2,
   fhir,
+  ibtracs,
 }
 
 export interface Publishers {

@@ -301,6 +301,83 @@ describe('nexus with a named source', () => {
     expect(error.message).to.include('the same feed as other places')
   })
 
+  it('sells the wind of storms on ibtracs, closes a quiet season, and none in a file that has stopped', async () => {
+    const past = Array.from({ length: 30 }, (_, n) => YEAR - 33 + n).flatMap(year => {
+      const lat = year % 10 === 0 ? '15.0N' : '30.0N'
+      return [
+        `AL01${year}, ADA, 2,`,
+        `${year}0905, 0000, , HU, ${lat}, 60.0W, 130,`,
+        `${year}0905, 1200, , HU, ${lat}, 62.0W, 130,`,
+      ]
+    })
+    writeFileSync(join(cwd, 'hurdat2.txt'), past.join('\n'))
+    const cover = ['--station', 'hurdat2.txt', '--season', '06-01..11-30', '--limit', '100000 USD']
+    const box = ['south=14.9', 'north=15.9', 'west=-61.8', 'east=-60.9']
+    expect(await refusal('cover', 'new', 'a.json', '--template', 'storm', ...box, ...cover)).to.include('is HURDAT2')
+    await run(
+      'cover',
+      'new',
+      'wind.json',
+      'points=15.2 -61',
+      '--template',
+      'storm-wind',
+      '--source',
+      'ibtracs',
+      ...cover,
+    )
+    const pool = await sell('wind.json')
+    const [{ terms, document }] = pool.offers
+    const { feed } = terms
+    expect([document.source, document.backtest.years, document.backtest.paidYears]).to.deep.equal([
+      'IBTrACS of NOAA',
+      30,
+      3,
+    ])
+    expect(feed.source.options).to.include({
+      'wind.dataset': 'ibtracs',
+      'wind.points': '15.2 -61',
+      'wind.finalAfterDays': '3',
+    })
+
+    const season = (year: number) => ({ from: Date.UTC(year, 5) / 1000, to: Date.UTC(year, 11) / 1000 })
+    const access = { kind: 'http', baseUrl: publishers.at('ibtracs'), licence: 'public-domain' } as const
+    async function measure(year: number, daysLater: number) {
+      const window = season(year)
+      const clock = { nowSeconds: () => window.to + daysLater * 86_400 }
+      const { inputs } = await obtainSource({ catalogue, feed, window, access, clock })
+      const { index } = (await computeIndex({ catalogue, feed, window, inputs })).result
+      return { value: index.value && Number(index.value), bytes: inputs[0]?.bytes.length }
+    }
+    const [hit, quiet] = [await measure(YEAR - 2, 10), await measure(YEAR - 3, 10)]
+    expect([hit.value, quiet.value]).to.deep.equal([40, 0])
+    // The real file has many more columns, and 12 MB.
+    publishers.alter = reply => ({ ...reply, body: reply.body.replaceAll('\n', `${', '.repeat(7_000)}\n`) })
+    const large = await measure(YEAR - 2, 10)
+    expect([large.value, Number(large.bytes) > 10_000_000]).to.deep.equal([40, true])
+    publishers.reset()
+
+    const [rehearsal] = await rehearseOffers({
+      catalogue,
+      offers: [[{ feed, ...season(YEAR + 2), windows: null, product: { minEql: 1, acceptsProvisional: false } }]],
+      sources: { ibtracs: publishers.at('ibtracs') },
+      histories: await readPoolHistories(join(cwd, 'pool-wind.json'), pool),
+      times: [Math.floor(Date.now() / 1000)],
+      readStations: () => Promise.reject(new Error('this feed has no stations')),
+    })
+    expect(rehearsal?.feeds[0], JSON.stringify(rehearsal)).to.include({ status: 'passed', data: 'service' })
+    const check = ['source', 'check', 'ibtracs', '--mirror', publishers.at('ibtracs')]
+    expect((await run(...check)).ok).to.equal(true)
+
+    const { today } = publishers
+    publishers.today = Date.UTC(YEAR - 3, 10, 20) / 86_400_000
+    publishers.alter = reply => ({ ...reply, body: reply.body.replace(/^\d+N15,.*\n/gm, '') })
+    expect([(await measure(YEAR - 3, 10)).value, (await measure(YEAR - 3, 200)).value]).to.deep.equal([null, null])
+    expect((await nexus(check)).status).to.equal(3)
+    publishers.today = today
+    publishers.alter = () => ({ status: 503, body: '' })
+    expect(await measure(YEAR - 3, 200).catch(error => error.code)).to.equal('source-unavailable')
+  })
+
   it('lists and shows the sources, and checks one', async () => {
     const { sources } = await run('source', 'list')
     expect(sources.map(({ name }: { name: string }) => name)).to.include.members(['nasa-power', 'wfp', 'fhir'])

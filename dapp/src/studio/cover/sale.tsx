@@ -85,6 +85,17 @@ export function SaleStep({ state, history, change, price }: StepProps & { price:
                 changed={dataset => change({ dataset })}
               />
             )}
+            {price.priced?.readsOwnEvents && (
+              <label className="tick">
+                <input
+                  type="checkbox"
+                  required
+                  checked={state.hasClosingRows === true}
+                  onChange={() => change({ hasClosingRows: !state.hasClosingRows })}
+                />
+                {say('sale.closing-rows')}
+              </label>
+            )}
             <datalist id={stationsId}>
               {sources?.stations.map(name => (
                 <option key={name} value={name} />

@@ -69,6 +69,7 @@ const typed = {
     .exactOptional(),
   isPricedAlone: z.boolean().exactOptional(),
   hasOwnFiles: z.boolean().exactOptional(),
+  hasClosingRows: z.boolean().exactOptional(),
   asset: text,
   limit: decimal,
   phases: z

@@ -82,6 +82,8 @@ export interface CoverDraft {
   places?: readonly PlaceDraft[] | null
   /** Operators read a file for each station, and not one with all. */
   hasOwnFiles?: boolean
+  /** The table of events gets a closing row after each season. */
+  hasClosingRows?: boolean
   /** No place borrows from the years of the others. */
   isPricedAlone?: boolean
   /** The symbol of the token. */
@@ -232,6 +234,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
           }),
           ...(!isZero(maxMissingDays) && { maxMissingDays: Number(maxMissingDays) }),
         }),
+    ...(draft.hasClosingRows && { closingRows: true }),
     ...NEW_DESIGN,
     ...(draft.isPricedAlone && { pricing: { ...NEW_DESIGN.pricing, neighbours: false } }),
     loadings: {

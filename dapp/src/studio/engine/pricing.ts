@@ -1,6 +1,7 @@
 import { offerWording } from '@nexus/cover/backtest/documents/wording'
 import { burningCostAssets, premiumPercent } from '@nexus/cover/backtest/price'
 import type { Place, Report } from '@nexus/cover/backtest/report'
+import { listOwnEventTables } from '@nexus/cover/design/closing-rows'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { MAX_OFFERS } from '@nexus/cover/design/offers'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
@@ -47,6 +48,8 @@ export interface PricedPlace extends PlaceDraft {
 /** The figures are those of one place. */
 export interface Priced extends PriceCoverReturnType {
   design: WrittenDesign
+  /** It reads the user's own table of events, which needs closing rows. */
+  readsOwnEvents: boolean
   /** Of each phase, also where the draft has none. */
   rules: Rule[]
   /** The mean payout of the years as they were. */
@@ -155,6 +158,7 @@ export function openHistory(history: HistoryFile) {
     return {
       ...priced,
       design,
+      readsOwnEvents: listOwnEventTables(report.design).length > 0,
       rules: rules[results.indexOf(shown)] ?? [],
       burningCost: unscaleDecimal(burningCostAssets(report), priced.backtest.limit.decimals),
       buyerPays: unscaleDecimal(premium - subsidy, priced.backtest.limit.decimals),

@@ -1,9 +1,11 @@
 /** The commands on named sources. */
 import { checkDrift } from '@nexus/evidence/conformance/drift'
+import { checkTracks } from '@nexus/evidence/conformance/track-drift'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import {
   bindSource,
   exampleChoices,
+  isTrackSource,
   type NamedSource,
   namedSource,
   namedSources,
@@ -70,6 +72,7 @@ export const check = action({
     const source = namedSource(catalogue, input.name)
     const choices = await readChoices(source, (input.settings ?? []).map(splitSetting))
     const { findings, isComplete } = await withFlagNames(checkOptions, async () => {
+      if (isTrackSource(source)) return checkTracks(source, askingOf(catalogue, input, await readPracticeClock(input)))
       if (!source.service.isGrid)
         return checkDrift(source, choices, askingOf(catalogue, input, await readPracticeClock(input)))
       const { checkGrid } = await import('../grid/check.ts')
@@ -90,11 +93,12 @@ function describe(source: NamedSource): Row[] {
     ([key, choice]) =>
       `${key}=: ${choice.description}, ${choice.default === undefined ? `such as ${choice.example}` : `by default ${choice.default}`}`,
   )
+  const isTracks = isTrackSource(source)
   const optionally = (title: string, value: unknown): Row[] => (value === undefined ? [] : [[title, `${value}`]])
   return [
     ...listed('Variables', variables),
     ...listed('You name', choices),
-    ['Step', `${service.step}${since === null ? '' : `, since ${since}`}`],
+    ['Step', isTracks ? 'one event for each storm' : `${service.step}${since === null ? '' : `, since ${since}`}`],
     ...optionally('Missing', options['missing']),
     [
       'Delay',
@@ -106,7 +110,7 @@ function describe(source: NamedSource): Row[] {
       ].join('; '),
     ],
     ['Revisions', revisions === null ? 'none known' : `${revisions.days} days. ${revisions.note}`],
-    ['Keeps', retentionDays === null ? 'all of its past' : `${retentionDays} days`],
+    ['Keeps', isTracks ? 'the last seasons' : retentionDays === null ? 'all of its past' : `${retentionDays} days`],
     ['Rate limit', `${rateLimit.requests} in ${rateLimit.seconds} s. ${rateLimit.note}`],
     ['Pages', paging === null ? 'none' : `by ${paging.kind}`],
     ['Login', login === null ? 'none' : `${login.required ? 'needed' : 'optional'}. ${login.note}`],

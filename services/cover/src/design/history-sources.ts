@@ -1,6 +1,7 @@
 import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { listDatasets } from '@nexus/evidence/packs/feed-sources'
+import { TRACKS } from '@nexus/evidence/packs/named-sources'
 import { defaultAccess, type FeedDataset } from '../rehearsal/access.ts'
 import type { PricedHistory } from '../rehearsal/result.ts'
 import { parseTerms } from '../terms/terms.ts'
@@ -32,7 +33,9 @@ export function listPricedHistories(
   const hasOwnTable = ({ part = '' }: FeedDataset) => Object.hasOwn(design.written.tables ?? {}, part)
   const ofFeed = basis.flatMap(({ place, phases }, n) => {
     const data = design.station ?? design.places.find(({ name }) => name === place)?.station
-    const dataset = listTables(offers.slice(n, n + 1)).find(one => !hasOwnTable(one))?.dataset
+    const { adapter, dataset } = listTables(offers.slice(n, n + 1)).find(one => !hasOwnTable(one)) ?? {}
+    // A publisher's provisional tracks differ from an archive's, and a place can have no storm in the years that both have.
+    if (adapter === TRACKS) return []
     const feedIds = [...new Set(phases.map(({ feedId }) => feedId))]
     return data === undefined || dataset === undefined ? [] : { dataset, data, feedIds, reader: readers[n] }
   })

@@ -5,6 +5,7 @@ import {
   type BoundSource,
   bindSource,
   type Datasets,
+  isTrackSource,
   type NamedSource,
   namedSource,
 } from '@nexus/evidence/packs/named-sources'
@@ -45,7 +46,9 @@ export function bindFeed(
 ): BoundSource & { adapter: string } {
   const source = namedSource(catalogue, name)
   const refuse = (problem: string) => inputError('wrong-source', problem, { source: name })
-  if (source.adapter !== SERIES || source.options['address'] === undefined)
+  if (isTrackSource(source) && reading.model !== EXPRESSION)
+    throw refuse(`${name} gives only the wind of storms, for a term sheet such as the template storm-wind`)
+  if (!isTrackSource(source) && (source.adapter !== SERIES || source.options['address'] === undefined))
     throw refuse(`${name} is a grid, of which operators cut a table: remove feed from the design`)
   const isPoint = takesPoint(catalogue, name)
   if (isPoint && point === undefined) throw refuse(`${name} needs the coordinates of the place`)
@@ -93,7 +96,9 @@ export function feedOfDesign(catalogue: Catalogue, { name, written, index }: Des
   const listed = Array.isArray(places) ? places.find(place => place.name === name) : undefined
   const point = isOneOfMany ? listed?.coordinates : written.coordinates
   const source = `${feed.source}`
-  if (isOneOfMany && (point === undefined || !takesPoint(catalogue, source)))
+  // Tracks are the same for all places. Each has its own site in them.
+  const needsPoint = isOneOfMany && !isTrackSource(namedSource(catalogue, source))
+  if (needsPoint && (point === undefined || !takesPoint(catalogue, source)))
     throw inputError(
       'wrong-source',
       `${name} would be measured by the same feed as other places: give each place its coordinates, or a design of its own`,

@@ -4,6 +4,7 @@ import type { Windows } from '@nexus/runtime/pools/windows'
 import { offerWording } from '../backtest/documents/wording.ts'
 import { burningCostAssets } from '../backtest/price.ts'
 import type { Report } from '../backtest/report.ts'
+import { listTrackVariables } from '../sheet/storm-words.ts'
 import { DETAILS, sheetWording } from '../sheet/wording.ts'
 import {
   MAX_DOCUMENT_BYTES,
@@ -14,6 +15,7 @@ import {
   renderPart,
 } from '../terms/offer-document.ts'
 import type { TermsDocument } from '../terms/terms.ts'
+import { listOwnEventTables } from './closing-rows.ts'
 import type { Design } from './design.ts'
 import { gridOfReport } from './grid.ts'
 
@@ -40,7 +42,7 @@ export function draftDocument(
     version: 1,
     name: whole.name,
     place: { ...place, coordinates: place.coordinates ?? ofGrid },
-    source: design.source ?? (grid ? describeProduct(grid) : `the station whose data are in ${report.source}`),
+    source: design.source ?? (grid ? describeProduct(grid) : describeTable(report)),
     combine: design.combination,
     limit: `${design.limit.assets}`,
     parts: parts.map(part => renderPart(part.name, part, part.windows ?? null)),
@@ -49,6 +51,14 @@ export function draftDocument(
     ...(price && { price }),
   }
   return { ...draft, wording: design.sheet ? fitWording(report, draft) : offerWording(report) }
+}
+
+/** Names the source of a design that states none. */
+function describeTable(report: Report): string {
+  const { design, source } = report
+  if (design.index.model === 'storm-pressure' || listTrackVariables(report).length > 0)
+    return `the tracks of storms in ${design.written.feed?.source ?? source}`
+  return listOwnEventTables(design).length > 0 ? `the events in ${source}` : `the station whose data are in ${source}`
 }
 
 /** For the seller, the hash of the clauses and the rehearsal, which are added when the pool opens. */

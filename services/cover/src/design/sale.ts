@@ -1,6 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Report } from '../backtest/report.ts'
 import { isSheet } from '../sheet/schema.ts'
+import { requireClosingRows } from './closing-rows.ts'
 import type { Design } from './design.ts'
 
 /** How a design is sold in one year. */
@@ -23,11 +24,12 @@ export const DEFAULT_WAITING_DAYS = 14
 
 /**
  * Fills in the defaults, and refuses a cover that could never pay: its source has ended, or its evidence cannot reach the level.
- * @throws NexusError `usage`, `source-ends`, `eql-out-of-reach`
+ * @throws NexusError `usage`, `source-ends`, `no-closing-rows`, `eql-out-of-reach`
  */
 export function checkSale(design: Design, options: SaleOptions): CheckedSale {
   const year = requireWhole('year', options.year, 1970, 9999)
   requireSource(design, year)
+  requireClosingRows(design)
   // evidence on a series reaches more only if a pack lists the source
   const isDescribed =
     ((['series', 'learned'].includes(`${design.index.model}`) || isSheet({ ...design.written, gaps: undefined })) &&
@@ -59,6 +61,12 @@ export function reportForSale(report: Report, { minEql, withoutFallback }: Check
     throw inputError(
       'eql-out-of-reach',
       `${report.source} has readings that its own service calls weaker, and evidence on them reaches level 2: leave out \`minEql\``,
+    )
+  const { windMinutes = 1, feed } = report.design.written
+  if (windMinutes !== 1 && (feed || Object.values(report.readers ?? {}).some(({ options }) => options['points'])))
+    throw inputError(
+      'wrong-source',
+      `${feed?.source ?? 'the model of the wind at points'} has winds of 1 minute, and ${report.source} of ${windMinutes}: use a history such as HURDAT2 or IBTrACS`,
     )
   return withoutFallback ? { ...report, design: { ...report.design, fallback: null } } : report
 }

@@ -94,6 +94,9 @@ export const schema = z.strictObject({
   format: words.optional(),
   gauges: gauges.optional(),
   feed: feed.optional(),
+  closingRows: z.boolean().optional().describe('Its own table of events gets a closing row after each season.'),
+  /** Over how many minutes the winds in its own table of tracks are averaged. */
+  windMinutes: z.int().min(1).max(60).optional(),
   settings,
   variables: variablesSchema.optional(),
   /** The variables that are not in the design's own history, each with its own. */

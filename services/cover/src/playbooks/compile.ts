@@ -84,6 +84,7 @@ export function compileDesign(book: Playbooks, name: string, context: DesignCont
     format: signal.format,
     feed:
       signal.feed && signal.variable && !isSheet(terms) ? { variable: signal.variable, ...signal.feed } : signal.feed,
+    ...(listSignalNames(playbook).some(one => findSignal(book, one).closingRows) && { closingRows: true }),
     fallback: signal.fallback,
     gauges: compileGauges(signalName, signal, context),
     uncertainty: signal.uncertainty,

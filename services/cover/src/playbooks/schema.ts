@@ -50,6 +50,7 @@ export const signalSchema = design
     coordinates: true,
     source: true,
     feed: true,
+    closingRows: true,
     fallback: true,
     format: true,
     settings: true,

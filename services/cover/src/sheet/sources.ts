@@ -3,12 +3,13 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type FeedDataset, type VariableSource, variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { editionWithGrids } from '@nexus/evidence/packs/grid-origin'
-import { namedSource, namedSources } from '@nexus/evidence/packs/named-sources'
+import { namedSource, namedSources, TRACKS } from '@nexus/evidence/packs/named-sources'
 import { sourceDelaySeconds } from '@nexus/evidence/packs/source-delay'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { listNodes, listVariables } from '../../../../oracles/models/expression/syntax.ts'
 import { readsOtherYears } from '../../../../oracles/models/expression/v2/check.ts'
+import { SITE_OPTIONS } from '../../../../oracles/sources/variables/v5/storms/site.ts'
 import type { Report } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { feedOfDesign } from '../design/named-feed.ts'
@@ -18,6 +19,7 @@ import { datasetOfFile, slug } from '../design/slug.ts'
 import { UNPUBLISHED, withDesignPack } from '../marketplace/design.ts'
 import { DEFAULT_GAP_DAYS } from './feed-words.ts'
 import { lookUp } from './language.ts'
+import { hasFourthReader } from './model-version.ts'
 import { compile } from './rule.ts'
 import { EXPRESSION, type Reader } from './schema.ts'
 
@@ -60,7 +62,7 @@ function ownTableSource(catalogue: Catalogue, { design, readers }: Priced, name:
   const { feed, history, coordinates = design.written.coordinates } = table
   const written = { ...design.written, coordinates, feed: feed && { variable: name, ...feed } }
   const bound = feedOfDesign(catalogue, { ...design, written })
-  if (bound) return { adapter: bound.adapter, dataset: bound.dataset, options: bound.options }
+  if (bound) return atSite(bound, design, readers?.[name])
   return tableSource(readers?.[name], datasetOfFile(`${history}`))
 }
 
@@ -75,7 +77,7 @@ export function mainSource(catalogue: Catalogue, { design, source, readers }: Pr
   }
   // Operators know a dataset either as gauges or as a table.
   return (
-    bindNamed(catalogue, design, written.feed, name) ??
+    bindNamed(catalogue, { design, readers }, written.feed, name) ??
     tableSource(readers?.[name], gauges ? `${dataset}-table` : dataset)
   )
 }
@@ -95,7 +97,9 @@ function fallbackSource(catalogue: Catalogue, { design, readers }: Priced, name:
     return { ...own, options: { ...shared, ...written.fallback?.settings } }
   }
   const { variables } = namedSource(catalogue, `${feed.source}`).service
-  return 'variable' in feed || Object.hasOwn(variables, name) ? bindNamed(catalogue, design, feed, name) : undefined
+  return 'variable' in feed || Object.hasOwn(variables, name)
+    ? bindNamed(catalogue, { design, readers }, feed, name)
+    : undefined
 }
 
 function tableSource(reader: Reader | undefined, dataset: string): VariableSource {
@@ -105,13 +109,39 @@ function tableSource(reader: Reader | undefined, dataset: string): VariableSourc
   return { adapter: reader.adapter, dataset, options: Object.fromEntries(lasting) }
 }
 
-function bindNamed(catalogue: Catalogue, design: Design, feed: WrittenDesign['feed'], variable: string) {
+function bindNamed(
+  catalogue: Catalogue,
+  { design, readers }: { design: Design; readers: Priced['readers'] },
+  feed: WrittenDesign['feed'],
+  variable: string,
+) {
   if (feed === undefined) return undefined
   const served = Object.keys(design.sheet?.variables ?? {}).filter(name => !lookUp(design.written.tables ?? {}, name))
   if ('variable' in feed && served.length > 1)
     throw inputError('wrong-source', 'feed: remove "variable", and name each variable of the design as the source does')
   const bound = feedOfDesign(catalogue, { ...design, written: { ...design.written, feed: { variable, ...feed } } })
-  return bound ? { adapter: bound.adapter, dataset: bound.dataset, options: bound.options } : undefined
+  return bound ? atSite(bound, design, readers?.[variable]) : undefined
+}
+
+/** A publisher of tracks is read at the site at which the history was. Any other source stays as it is. @throws NexusError `wrong-source` */
+function atSite(
+  { adapter, dataset, options }: FeedDataset,
+  design: Design,
+  history: Reader | undefined,
+): VariableSource {
+  if (adapter !== TRACKS) return { adapter, dataset, options }
+  if (!hasFourthReader(design.versions))
+    throw inputError(
+      'wrong-source',
+      `${dataset} needs a newer reader: write "variables": "4.0.0" in the sources of "versions"`,
+    )
+  if (history?.adapter !== TRACKS)
+    throw inputError(
+      'wrong-source',
+      `${dataset} gives tracks, so the history must be tracks too: give the design points, a circle or a box`,
+    )
+  const site = Object.entries(history.options).filter(([name]) => name === 'at' || SITE_OPTIONS.includes(name))
+  return { adapter, dataset, options: { ...options, ...Object.fromEntries(site) } }
 }
 
 /** A publisher may be so much later than usual before its values count as gaps. */

@@ -25,6 +25,7 @@ import { hasNewerReader } from './model-version.ts'
 import { positionWords } from './position-words.ts'
 import { lastingMinutes } from './sources.ts'
 import { describeWorking } from './statement.ts'
+import { listTrackVariables, stormParagraphs, stormSentence } from './storm-words.ts'
 
 /** From the longest to the shortest: with a worked year, without it, and with each index on one line. */
 export const DETAILS = ['example', 'steps', 'brief'] as const
@@ -48,8 +49,11 @@ export function sheetWording(
   const gapRules = Map.groupBy(phases.keys(), n =>
     gapWords(phases[n]?.params ?? {}, fallback && phases[n]?.hasFallback ? fallback.source : null, language).join(' '),
   )
+  const storms = stormParagraphs(report, language)
+  const where = { place: placeWords(report), source: [sourceWords(report), ...others].join('; ') }
   return [
-    sentence(language, 'where', { place: placeWords(report), source: [sourceWords(report), ...others].join('; ') }),
+    storms.length > 0 ? stormSentence(language, 'where', where) : sentence(language, 'where', where),
+    ...storms,
     sentence(language, 'amounts', { limit }),
     ...phases.flatMap((phase, n) => {
       const steps = detail === 'brief' ? [] : stepParagraphs(phase.params, language)
@@ -74,12 +78,10 @@ export function sheetWording(
 function placeWords({ design, station, readers = {} }: Report): string {
   const isOneOfMany = design.name !== `${design.written.name}`
   const name = isOneOfMany ? design.name : (design.place ?? station ?? design.name)
-  const storms = Object.values(readers).find(({ adapter }) => adapter === 'storms')?.options ?? {}
-  const { south, north, west, east, area, gate } = storms
-  const region = south === undefined ? (area ?? gate) : `${south}°…${north}° N, ${west}°…${east}° E`
-  const point = isOneOfMany ? undefined : design.written.coordinates
-  const where = region ?? (point && `${point.latitude}°, ${point.longitude}°`)
-  return where ? `${name} (${where})` : name
+  // The trigger of a storm has a paragraph of its own.
+  const point =
+    isOneOfMany || listTrackVariables({ design, readers }).length > 0 ? undefined : design.written.coordinates
+  return point ? `${name} (${point.latitude}°, ${point.longitude}°)` : name
 }
 
 function sourceWords(report: Report): string {

@@ -37,7 +37,7 @@ const listPublishers = ({ catalogue, listed }: PublisherDeps) =>
 
 export function describeSources(deps: PublisherDeps): StudioAnswer<'sources'> {
   const { catalogue, listed } = deps
-  const services = namedSources(catalogue).filter(isSeriesService)
+  const services = namedSources(catalogue).filter(({ options }) => options['address'] !== undefined)
   return {
     stations: Object.keys(listed).filter(name => !services.some(({ id }) => id === name)),
     publishers: listPublishers(deps).map(

@@ -34,6 +34,12 @@ export function namedSource(catalogue: Datasets, name: string): NamedSource {
   throw inputError('unknown-source', `unknown source "${name}"; use one of: ${known.join(', ')}`, { known })
 }
 
+/** The reader of storm tracks, which only the source `variables` has. */
+export const TRACKS = 'storms'
+
+/** Whether a source publishes the tracks of all storms, in which each feed names its own site. */
+export const isTrackSource = ({ adapter }: DatasetEntry): boolean => adapter === TRACKS
+
 /** The publisher's address. Null for a source that has no public server. */
 export const publisherUrl = ({ access }: DatasetEntry): string | null =>
   access.kind === 'http' ? access.baseUrl : null

@@ -3,7 +3,14 @@ import type { Dataset, Window } from '@nexus/kit/observation'
 import { type NamedInput, parseInputs } from './compute.ts'
 import { feedSpecFor } from './feed-spec.ts'
 import { type ObtainOptions, obtainSource } from './fetch.ts'
-import { bindSource, type Choices, hasOwnServer, type NamedSource, publisherUrl } from './named-sources.ts'
+import {
+  bindSource,
+  type Choices,
+  hasOwnServer,
+  isTrackSource,
+  type NamedSource,
+  publisherUrl,
+} from './named-sources.ts'
 
 /** How an analyst asks a named source. */
 export interface Asking extends Pick<ObtainOptions, 'catalogue' | 'clock' | 'interactive'> {
@@ -90,8 +97,9 @@ function requirePlace(id: string, { bytes }: NamedInput, { latitude, longitude }
   )
 }
 
-/** Whether `readNamed` can ask it. A grid is cut into a table first. */
-export const isSeriesService = ({ options }: NamedSource): boolean => options['address'] !== undefined
+/** Whether `readNamed` can ask it. A grid is cut into a table first, and tracks are no series. */
+export const isSeriesService = (source: NamedSource): boolean =>
+  source.options['address'] !== undefined && !isTrackSource(source)
 
 /** Unix seconds of an observation's time: an instant, a day or a month. */
 export const secondsAt = (time: string): number => Date.parse(time) / 1000

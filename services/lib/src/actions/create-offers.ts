@@ -23,6 +23,7 @@ export type CreateOffersErrorCode =
   | 'eql-out-of-reach'
   | 'fallback'
   | 'limit-too-large'
+  | 'no-closing-rows'
   | 'source-ends'
 
 /**

@@ -17,6 +17,7 @@ import {
   namedSource,
   namedSources,
 } from '@nexus/evidence/packs/named-sources'
+import { isSeriesService } from '@nexus/evidence/packs/read-named'
 import { scopeOf } from '@nexus/evidence/scope/scope'
 import { expect } from 'chai'
 import { dayNumber, type Publishers, startPublishers, TOKEN } from '../../../support/publishers.ts'
@@ -251,7 +252,7 @@ describe('named sources', () => {
   })
 
   describe('descriptions', () => {
-    const series = namedSources(catalogue).filter(({ options }) => options['address'] !== undefined)
+    const series = namedSources(catalogue).filter(isSeriesService)
 
     it('give valid options for each variable, from which the choices can be read back', () => {
       expect(series.map(({ id }) => id)).to.include.members(firstOfEach.map(({ name }) => name))

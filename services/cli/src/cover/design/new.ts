@@ -8,6 +8,7 @@ import { nodeHost } from '@nexus/cover/backtest/node/host'
 import { designSources, loadStudy } from '@nexus/cover/backtest/node/load-study'
 import { backtestSinglePlace } from '@nexus/cover/backtest/run'
 import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
+import { explainClosingRows } from '@nexus/cover/design/closing-rows'
 import { NEW_DESIGN } from '@nexus/cover/design/defaults'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { listNumberFields } from '@nexus/cover/design/describe-series'
@@ -27,6 +28,7 @@ import {
   type Template,
   templateSettings,
 } from '@nexus/cover/design/templates'
+import { refuseNhcFormat, withTrackFeed } from '@nexus/cover/design/track-feed'
 import { designVersions } from '@nexus/cover/design/versions'
 import { designText } from '@nexus/cover/design/write'
 import { gridSources } from '@nexus/cover/grid/products'
@@ -41,6 +43,7 @@ import { readTemplateFile } from '@nexus/cover/sheet/template-file'
 import { askForTime, askForWeeks } from '@nexus/cover/sheet/weeks'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { isTrackSource, namedSources } from '@nexus/evidence/packs/named-sources'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
@@ -89,7 +92,13 @@ export async function newDesign(file: string, settings: readonly string[], given
       chosen: {},
       isOwnFile: named === null && ofPack === null,
     }
-    const drafted = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
+    const onTable = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
+    const tracks = namedSources(catalogue).find(source => source.id === options.source && isTrackSource(source))
+    const drafted = tracks ? withTrackFeed(tracks, onTable) : onTable
+    if (tracks)
+      notes.push(
+        `The price rests on ${printable(`${drafted.station}`)}, and the payout on ${tracks.id}, which operators fetch without any configuration`,
+      )
     // A pack's author has chosen its model.
     const own = ofPack && !ofPack.template.design ? drafted : await fitted({ ...drafted, ...ofPack?.design }, asked)
     const whole = {
@@ -106,7 +115,8 @@ export async function newDesign(file: string, settings: readonly string[], given
         `Operators must add it: nexus pack add ${ofPack.design.pack.name}@${ofPack.design.pack.version}`,
       )
     const text = designText(design)
-    readDesign(text, file, designSources(file, catalogue)) // what is wrong with it shows now
+    const lack = explainClosingRows(readDesign(text, file, designSources(file, catalogue))) // what is wrong with it shows now
+    if (lack) notes.push(`Before you sell: ${printable(lack)}`)
     await writeFileDurably(file, new TextEncoder().encode(text))
     removeCheckpoints([historyBeside(file)])
     emit(options.json === true, { file, design, notes }, () =>
@@ -380,6 +390,7 @@ async function fromTemplate(
     catalogue,
     design: { settings: ofReader.map(([key, value]) => `${key}=${value}`), index },
   })
+  if (model === 'storm-pressure' && existsSync(station)) refuseNhcFormat(station, (await readPast()).bytes)
   const isOwnSeries = model === SERIES && asked.isOwnFile === true && existsSync(station)
   const code = isOwnSeries ? await chooseCode(await readPast(), seasons) : catalogue
   if (code !== catalogue)
