@@ -6,15 +6,15 @@ import type { Design } from './design.ts'
 const EVENTS = 'events'
 
 /** The user's own tables of events that a design reads. An answer of the USGS states itself how far it reaches. */
-export function listOwnEventTables({ sheet, index, settings, written, station, places }: Design): string[] {
-  const own = written.feed === undefined ? [station ?? places[0]?.station ?? written.name] : []
+export function listOwnEventTables({ name, sheet, index, settings, written, station, places }: Design): string[] {
+  const own = written.feed === undefined ? [station ?? places[0]?.station ?? name] : []
   const isSeries = settings.includes(`step=${EVENTS}`)
   if (sheet === undefined) return isSeries || index.model === 'storm-pressure' ? own : []
-  const tables = Object.entries(sheet.variables).flatMap(([name, variable]) => {
+  const tables = Object.entries(sheet.variables).flatMap(([key, variable]) => {
     if (variable.calendar !== 'event' && variable.settings?.['step'] !== EVENTS && !isSeries) return []
-    const table = lookUp(written.tables ?? {}, name)
+    const table = lookUp(written.tables ?? {}, key)
     if (table === undefined) return own
-    return table.feed === undefined ? [table.history] : []
+    return table.feed === undefined ? [`${table.history}`] : []
   })
   return [...new Set(tables)]
 }

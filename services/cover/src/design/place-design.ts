@@ -1,17 +1,10 @@
 /** A design at each of its places. */
+import { TRACKS } from '@nexus/evidence/packs/named-sources'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import type { Design, DesignPlace } from './design.ts'
 import { EDGES } from './region-schema.ts'
-import {
-  canBeTracks,
-  listSharedRegion,
-  PRESSURE_MODEL,
-  QUAKE_MODEL,
-  readsEvents,
-  TRACK_REGION,
-  TRACKS,
-} from './regions.ts'
+import { canBeTracks, listSharedRegion, PRESSURE_MODEL, QUAKE_MODEL, readsEvents, TRACK_REGION } from './regions.ts'
 
 /** The design as it holds at one of its places. */
 export function designAt(design: Design, { name, phases, limit, region }: DesignPlace): Design {

@@ -1,11 +1,11 @@
 /** Gives each place its own region in a table of events. */
+import { TRACKS } from '@nexus/evidence/packs/named-sources'
 import { fileName } from '../backtest/history/file-name.ts'
 import type { Sheet, Variable } from '../sheet/schema.ts'
 import { refuse } from './problems.ts'
 import { EDGES } from './region-schema.ts'
 import type { WrittenDesign, WrittenPlace } from './schema.ts'
 
-export const TRACKS = 'storms'
 export const [QUAKE_MODEL, PRESSURE_MODEL] = ['quake-max-magnitude', 'storm-pressure']
 
 /** The options that give the region in a table of storm tracks. */

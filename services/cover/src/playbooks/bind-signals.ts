@@ -1,6 +1,7 @@
 /** Gives the design of a cover its signals, as the variables of its index. It serves rail files with `describesSignals`. */
+
+import { TRACKS } from '@nexus/evidence/packs/named-sources'
 import { inputError } from '@nexus/kit/errors'
-import { TRACKS } from '../design/regions.ts'
 import type { WrittenDesign } from '../design/schema.ts'
 import { EVENT_MODELS } from '../pricing/variables.ts'
 import { monthlyWaitDays } from '../sheet/calendar.ts'

@@ -9,11 +9,11 @@ import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { listNodes, listVariables } from '../../../../oracles/models/expression/syntax.ts'
 import { readsOtherYears } from '../../../../oracles/models/expression/v2/check.ts'
-import { SITE_OPTIONS } from '../../../../oracles/sources/variables/v5/storms/site.ts'
 import type { Report } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { feedOfDesign } from '../design/named-feed.ts'
 import type { DesignPhase } from '../design/phase.ts'
+import { TRACK_REGION } from '../design/regions.ts'
 import type { WrittenDesign, WrittenGauges } from '../design/schema.ts'
 import { datasetOfFile, slug } from '../design/slug.ts'
 import { UNPUBLISHED, withDesignPack } from '../marketplace/design.ts'
@@ -140,7 +140,7 @@ function atSite(
       'wrong-source',
       `${dataset} gives tracks, so the history must be tracks too: give the design points, a circle or a box`,
     )
-  const site = Object.entries(history.options).filter(([name]) => name === 'at' || SITE_OPTIONS.includes(name))
+  const site = Object.entries(history.options).filter(([name]) => name === 'at' || TRACK_REGION.includes(name))
   return { adapter, dataset, options: { ...options, ...Object.fromEntries(site) } }
 }
 

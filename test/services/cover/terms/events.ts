@@ -54,6 +54,7 @@ export async function offersOnOneFeed(year: number) {
     name: 'Islands',
     limit: '1000 USD',
     index: 'storm-pressure',
+    closingRows: true,
     settings: { south: 16.8, north: 17.8, west: -63.2, east: -62.2 },
     season: '06-01..11-30',
     pays: '980 hPa: 0 %, 930 hPa: 100 %',
