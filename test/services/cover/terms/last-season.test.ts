@@ -18,6 +18,7 @@ const wind = {
   ...base,
   settings,
   variables: { wind: { unit: 'kn', calendar: 'event' } },
+  closingRows: true,
   index: 'sum(50 * (wind >= 64) + 50 * (wind >= 96))',
   pays: '0: 0 %, 100: 100 %',
   versions: { models: { expression: '2.0.0' }, sources: { variables: '3.0.0' } },

@@ -30,11 +30,18 @@ const wind = {
   ...base,
   station: 'tracks.csv',
   variables: { wind: { unit: 'kn', calendar: 'event' } },
+  closingRows: true,
   index: 'sum(100 * (wind >= 96))',
   pays: '0: 0 %, 100: 100 %',
   versions: { models: { expression: '2.0.0' }, sources: { variables: '3.0.0' } },
 }
-const pressure = { ...base, station: 'tracks.csv', index: 'storm-pressure', pays: '980 hPa: 0 %, 930 hPa: 100 %' }
+const pressure = {
+  ...base,
+  station: 'tracks.csv',
+  closingRows: true,
+  index: 'storm-pressure',
+  pays: '980 hPa: 0 %, 930 hPa: 100 %',
+}
 const quake = { ...base, station: 'quakes.geojson', index: 'quake-max-magnitude', pays: 'from 6.5: 100 %' }
 
 const study = (design: object, places: string) =>

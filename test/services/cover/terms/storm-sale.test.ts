@@ -52,6 +52,22 @@ describe('the sale of a cover on a table of events', () => {
     )
   })
 
+  it('gives each place its own site in the tracks of ibtracs, which need no closing rows', async () => {
+    const places = [
+      { name: 'Grenada', region: { points: '12.05 -61.75' } },
+      { name: 'Carriacou', coordinates: { latitude: 12.48, longitude: -61.46 }, region: { radiusKm: 80 } },
+    ]
+    const design = { ...WIND, settings: {}, places, feed: { source: 'ibtracs' } }
+    const { offers } = await createOffers({ design: JSON.stringify(design), history: TRACKS, year: 2030 })
+    const [first, second] = offers.map(({ terms }) => terms?.feed.source.options)
+    expect(first).to.include({ 'wind.dataset': 'ibtracs', 'wind.points': '12.05 -61.75' })
+    expect(second).to.include({ 'wind.dataset': 'ibtracs', 'wind.circle': '12.48 -61.46 80' })
+    expect(offers[1]?.document.wording.join(' ')).to.include('a mean of 1 minute')
+    const versions = { ...WIND.versions, sources: { variables: '3.0.0' } }
+    const error = await sell({ ...WIND, feed: design.feed, versions }).catch(cause => cause)
+    expect(error.message).to.include('ibtracs needs a newer reader')
+  })
+
   it('closes a quiet season by either form of a closing row, and by nothing else', async () => {
     const feed = (await sell({ ...WIND, closingRows: true })).terms?.feed
     const window = { from: Date.UTC(2030, 5) / 1000, to: Date.UTC(2030, 11) / 1000 }
