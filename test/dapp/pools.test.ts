@@ -30,6 +30,7 @@ import { phone } from './support/screens.ts'
 import { lookUp } from './support/search.ts'
 import { type Session, startSession } from './support/session.ts'
 import { fitsPhone } from './support/slow-phone.ts'
+import { depositDespitePrice } from './support/underpriced.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 const USD = 10n ** 6n
@@ -400,6 +401,11 @@ describe('the pages of pools and their covers', () => {
       pools: [{ poolId }],
       maxAssets: 900n * USD,
     })
+    const cheapOffers = offers.map(offer => ({ ...offer, premiumPercent: 10 }))
+    const cheap = await openPool(curator, { manifest, pool: { ...definition, offers: cheapOffers } })
+    const losing = await openFacility(curator, { manifest, pools: [{ poolId: cheap.poolId }], maxAssets: 900n * USD })
+    await visit(`/facility/${losing.facility}`, depositor.privateKey)
+    await depositDespitePrice(page)
     await visit(`/pool/${poolId}`, accounts.underwriter.privateKey)
     await press('Show it with Test Wallet')
     await press('End the sales')

@@ -141,6 +141,15 @@ describe("the reviewer's lists on a round's page, on a phone", () => {
     expect(effects.attestations).to.have.length(1)
   })
 
+  it('remove no wallet whose person has a new one', async () => {
+    const person = `${BigInt(donorAt(1)) % 10n ** 12n}` // as `world.give` numbers her
+    await world.act(reviewer, 'round', 'attest', gate, accounts.holders[0].address, '--person', person)
+    await organise('Remove donors')
+    await openTable('Or a table of many donors', `account\n${donorAt(1)}`)
+    await says('The same person is now attested as')
+    expect(await page.getByText(/To take out: [1-9]/).count()).to.equal(0)
+  })
+
   it('leave the removed donors out of an old table of residents', async () => {
     const { day } = world
     const times = { applyUntil: day(16), contributeFrom: day(17), contributeUntil: day(24), reviewUntil: day(32) }

@@ -9,7 +9,7 @@ import { checkListCases } from '../support/list-cases.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { readerOf } from './support/keyboard.ts'
-import { confirmReview, readReviews } from './support/review.ts'
+import { confirmReview, REVIEW_BUTTON, readReviews } from './support/review.ts'
 import { city, USD } from './support/rounds.ts'
 import { desktop, phone as phoneScreen } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
@@ -36,7 +36,10 @@ describe('the page of a funding round', () => {
     const { browser, run } = session
     town = city(run)
     euro = await town.deployToken('EURT')
-    open = await town.open({ milestoneBps: [6_000, 4_000], others: [{ token: euro, unitsWad: 2n * 10n ** 18n }] })
+    open = await town.open({
+      milestoneBps: [3_000, 3_000, 4_000],
+      others: [{ token: euro, unitsWad: 2n * 10n ** 18n }],
+    })
     await town.accept(open.round, wells, await town.apply(open.round, wells, '# Wells for three villages\nWe dig.'))
     await town.accept(open.round, roof, await town.apply(open.round, roof, ROOF, 'https://roof.example/plan.md'))
     await town.accept(open.round, seed, await town.apply(open.round, seed, 'Seed <img src=x onerror=alert(1)>'))
@@ -221,12 +224,28 @@ describe('the page of a funding round', () => {
     await says(phone, 'Do not rely on this page')
   })
 
-  it('has the reviewer stop the share of a project that does not do what it promised', async () => {
+  it('releases no further milestone if the same one was released during the review', async () => {
     await town.clock.moveTo(open.reviewUntil)
     await town.rpc.send(accounts.sponsor, { ...town.on(open.round), functionName: 'tally', args: [100n] })
     wallet.privateKey = accounts.reviewer.privateKey
     await office.reload()
     await office.getByRole('link', { name: 'Wells for three villages' }).click()
+    const stopReading = await readReviews(office)
+    await office.getByRole('button', { name: 'Release the next milestone' }).click()
+    await office.getByRole('dialog').getByRole('textbox').fill('The wells are marked')
+    await confirm()
+    await office.locator(REVIEW_BUTTON).waitFor()
+    const before = sent()
+    const args = [0, keccak256(stringToHex('The wells are marked'))]
+    await town.rpc.send(accounts.reviewer, { ...town.on(open.round), functionName: 'release', args })
+    await confirmReview(office)
+    await says(office, 'The next milestone of this project is number 3')
+    expect(sent()).to.equal(before)
+    await close()
+    await stopReading()
+  })
+
+  it('has the reviewer stop the share of a project that does not do what it promised', async () => {
     await office.getByRole('button', { name: 'Pay out what is due' }).click()
     await confirm()
     await says(office, 'The payment is made.')

@@ -9,6 +9,7 @@ import { getAddress } from 'viem'
 import { saleCases } from '../services/cover/sale/cases.ts'
 import { type Market, openMarket } from '../services/cover/sale/market.ts'
 import { openSeller, type Seller } from '../services/payments/premiums/seller.ts'
+import { rainHistory } from '../support/rain-history.ts'
 import { readerOf } from './support/keyboard.ts'
 import { builtPages } from './support/recorded-run.ts'
 import { phone } from './support/screens.ts'
@@ -91,6 +92,23 @@ describe("the checks of a sale on the household's page", () => {
     await pay()
     await page.locator('.sending .done').waitFor()
     expect(await market.insured(buyer.address, coverId)).to.equal(80n * USD)
+  })
+
+  it('let a seller publish an unmeasured cover in the studio only once she has ticked its box', async () => {
+    await open('studio/cover')
+    const buffer = Buffer.from(rainHistory(2010, 2017).csv)
+    await page.getByLabel('Past measurements').setInputFiles({ name: 'rain.csv', mimeType: 'text/csv', buffer })
+    await page.locator('.figures[aria-busy=false]').waitFor()
+    await page.getByRole('button', { name: 'Continue to publish' }).first().click()
+    await page.getByLabel('Name', { exact: true }).fill('Rain')
+    await page.getByLabel('Place').fill('Meru')
+    await page.getByRole('button', { name: 'Rehearse and review' }).first().click()
+    const box = page.getByLabel('Go on, although the cover may never pay')
+    await box.waitFor()
+    expect(await page.getByRole('button', { name: 'Continue with Test Wallet' }).count()).to.equal(0)
+    await box.check()
+    await pay()
+    await page.getByText('Your pool is published').first().waitFor()
   })
 
   it('are not contradicted by the list', async () => {

@@ -16,7 +16,7 @@ import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { type OpenDecision, type Seats, seats } from '@nexus/practice/local/nvm'
 import { expect } from 'chai'
 import type { Browser, FrameLocator, Page } from 'playwright-core'
-import { type Address, encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
+import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, stringToHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, SEAT_NAMES, startGovernedSite } from '../../dapp/support/governed-site.ts'
@@ -393,6 +393,28 @@ describe('the seats of the NVM', function () {
     await write('Why do you propose this?', 'Wages')
     await press('See what it does')
     await says('The same payment is open already, or was proposed in the last 21 days.')
+    await toGovernance()
+  })
+
+  it('tell a seat whose twin was opened while its wallet asked', async () => {
+    const wallet = await arrive(seat(0))
+    await follow('Treasury')
+    await follow('Pay a table of payees')
+    const buffer = Buffer.from(`Wallet,Amount\n${north.address},77`)
+    await view.getByLabel('Table of payees').setInputFiles({ name: 'bonus.csv', mimeType: 'text/csv', buffer })
+    await write('Why do you propose this?', 'Bonus')
+    await press('See what it does')
+    const data = encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [north.address, 77n * USD] })
+    wallet.meanwhile = async () => {
+      wallet.meanwhile = undefined
+      await nvm.open(1, 'Bonus', [{ to: token(), value: 0n, data }])
+    }
+    await press('Continue with Test Wallet')
+    await view
+      .locator('.sending')
+      .getByText(/which is still open: 1\. If both pass, they are made twice/)
+      .waitFor()
+    await inspectPage(page, 'nvm-late-twin')
     await toGovernance()
   })
 

@@ -10,7 +10,17 @@ import { listDuties } from '@nexus/lib/duties/list'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Browser, Locator, Page } from 'playwright-core'
-import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, stringToHex } from 'viem'
+import {
+  type Address,
+  decodeFunctionData,
+  encodeFunctionData,
+  erc20Abi,
+  getAddress,
+  type Hex,
+  keccak256,
+  stringToHex,
+} from 'viem'
+import { planNextCommittee } from '../../../services/governance/src/committee/next.ts'
 import { stakingArea } from '../../../services/governance/src/committee/staking-area.ts'
 import { launchChromium } from '../../dapp/support/chromium.ts'
 import { type GovernedSite, inspectPage, startGovernedSite } from '../../dapp/support/governed-site.ts'
@@ -293,9 +303,20 @@ describe('staking in the browser', function () {
     for (const n of [0, 1, 2, 3]) await vote(n, 'yes')
     await site.clock.moveBy(4 * DAY)
     expect(await deadlines(seat(0), 'announce'), 'a bond is missing').to.deep.equal([])
-    await doDuty(east, 'bond')
+    expect(await deadlines(east, 'bond')).to.deep.equal([executeBy])
+    await site.mint(accuser.address, BOND)
+    await act(accuser, 'staking.bond', { decision: decisionId, operator: east.address })
     expect(await deadlines(seat(0), 'announce')).to.deep.equal([executeBy])
-    await doDuty(north, 'announce')
+    // Nobody can tell a new member's other wallet from a stranger's.
+    const refused = await doDuty(north, 'announce').catch(error => error)
+    expect([refused.code, refused.details.payer]).to.deep.equal(['unknown-payer', getAddress(accuser.address)])
+    const chain = { client: site.rpc.client, manifest: site.manifest }
+    const operators = secondCommittee().map(({ address }) => address)
+    const { data } = await planNextCommittee(chain, { operators, activeFrom: startsAt + 30 * DAY })
+    expect(decodeFunctionData({ abi: evidenceBondsAbi, data }).args[3], 'a new proposal is rid of that bond').to.equal(
+      3n,
+    )
+    await act(north, 'staking.announce', { decision: decisionId, payers: accuser.address })
 
     const registry = { address: site.manifest.registry, abi: evidenceRegistryAbi } as const
     const [members, quorum, from] = await site.rpc.client.readContract({

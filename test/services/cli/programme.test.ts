@@ -86,8 +86,10 @@ describe('a programme of several designs', () => {
     await settleCover(client, { manifest, coverId })
     await collect(client, { manifest, poolId })
     // 500 paid for a premium of 400, of which operators got 8.
-    expect(poolText(await getPool(client, { manifest, poolId }))).to.match(
-      /loss ratio +125\.0 %.*\n.*a return of -5\.4 %/,
+    const settled = poolText(await getPool(client, { manifest, poolId }))
+    expect(settled).to.match(/loss ratio +125\.0 %.*\n.*a return of -5\.4 %/)
+    expect(settled.replaceAll(' nxUSD', '')).to.include(
+      '2000 of deposits, plus 400 of premiums, less 8 of premium shares, less 500 of payouts, make 1892 for depositors',
     )
     await connection.close()
   })

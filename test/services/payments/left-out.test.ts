@@ -221,7 +221,7 @@ describe('people whom a run leaves out (long)', () => {
   })
 })
 
-/** The first phase of maize owes Ann 1,830.33 KES. The provider pays from 10. */
+/** The first phase of maize owes Ann 1,830.33 KES, and the others nothing. The provider pays from 10. */
 describe('payouts that fail (long)', () => {
   let w: Awaited<ReturnType<typeof startRunOrders>>
   let desk: ReturnType<typeof openDesk>
@@ -236,7 +236,7 @@ describe('payouts that fail (long)', () => {
     expect(desk.errors).to.deep.equal([])
   })
 
-  it('are under To do, lead to their correction, and say why a remainder waits', async () => {
+  it('are under To do, lead to their correction, and leave no remainder unpaid', async () => {
     await w.addBuyer('ann', '+254712345030')
     await w.rates.fix({ cover: w.maize, rate: '129' }, w.terms.asset)
     await w.sellInGroup('ann', w.maize, 5_491, '129')
@@ -283,5 +283,15 @@ describe('payouts that fail (long)', () => {
     expect(await order()).to.equal(183_000n)
     expect(await page('/failed-payouts')).to.contain('No failed payout waits')
     expect((await officer.post('/payouts')).body).to.contain('Whole units leave 0.33 KES unpaid')
+
+    const cover = { manifest: w.manifest, coverId: w.maize }
+    for (const part of [1, 2]) await anchorReading(w.client, { ...cover, value: '1000', part })
+    await settleCover(w.client, cover)
+    expect(await order()).to.equal(1_000n)
+    const [last = expect.fail()] = eachOrder(w.store, 4)
+    expect(
+      await w.askBridge([{ orderId: last.orderId, order: last.order }], { readMinAmount: () => 1_000n }),
+    ).to.deep.equal(['markSent'])
+    expect(await page('/payouts')).to.contain('Nobody waits for an order')
   })
 })

@@ -1,8 +1,10 @@
 import { canBeVetoed } from '@nexus/governance/decisions'
 import { needsCaution } from '@nexus/governance/effects/caution'
 import { proposing } from '@nexus/governance/nvm/propose'
+import { safeTreasury } from '@nexus/governance/treasury/safe'
 import type { Address, Log } from 'viem'
 import { usePlanner } from '../../actions/calls.ts'
+import { useSuite } from '../../chain/suite.tsx'
 import { useProposeWords } from '../../rail/propose/words.ts'
 import { titleOf } from '../../rail/titles.ts'
 import { useRailWords } from '../../rail/words.ts'
@@ -17,6 +19,7 @@ import { AssessmentView } from '../assessment.tsx'
 import { useNamedCalls } from '../calls/names.ts'
 import { Changes, Exact } from '../changes.tsx'
 import { decisionIn } from '../decision-in.ts'
+import { Proposed } from '../proposed.tsx'
 import { RationaleText } from '../rationale.tsx'
 import type { DecisionDraft } from './draft.ts'
 
@@ -25,6 +28,7 @@ export function Review({ draft, edit }: { draft: DecisionDraft; edit: () => void
   const { say, locale } = useProposeWords()
   const words = useRailWords()
   const planner = usePlanner()
+  const suite = useSuite()
   const { calls, rule, proposal, isAssessmentMissing } = draft
   const title = titleOf(words, useNamedCalls(calls))
 
@@ -33,7 +37,7 @@ export function Review({ draft, edit }: { draft: DecisionDraft; edit: () => void
   }
   function result(logs: readonly Log[]) {
     const id = decisionIn(logs)
-    return <p>{id && <a href={`#/decision/${id}`}>{say('confirm.done')}</a>}</p>
+    return id && <Proposed id={id} href={`#/decision/${id}`} treasury={safeTreasury(suite)} />
   }
   return (
     <div className={needsCaution(draft) || isAssessmentMissing ? 'cautious' : ''}>

@@ -2,12 +2,14 @@ import { checkAgain } from '@nexus/actions/check-again'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { needsCaution } from '@nexus/governance/effects/caution'
 import type { RailView } from '@nexus/governance/rail/read'
+import { railTreasury } from '@nexus/governance/treasury/rail'
 import { NexusError } from '@nexus/kit/errors'
 import { isRevert } from '@nexus/lib/errors'
 import { type Address, type Log, parseEventLogs } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
 import { useNamedCalls } from '../../decision/calls/names.ts'
 import { Changes, Exact } from '../../decision/changes.tsx'
+import { Proposed } from '../../decision/proposed.tsx'
 import { RationaleText } from '../../decision/rationale.tsx'
 import { discardDraft } from '../../ui/draft.ts'
 import { Refused, refusalIn } from '../../wallet/refusals/refused.ts'
@@ -42,7 +44,8 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
   }
   function result(logs: readonly Log[]) {
     const [created] = parseEventLogs({ abi: railGovernorAbi, eventName: 'ProposalCreated', logs: [...logs] })
-    return <p>{created && <a href={`#/proposal/${rail.id}/${created.args.proposalId}`}>{say('confirm.done')}</a>}</p>
+    const id = created && `${created.args.proposalId}`
+    return id && <Proposed id={id} href={`#/proposal/${rail.id}/${id}`} treasury={railTreasury(suite, rail)} />
   }
   return (
     <div className={needsCaution({ calls: content.calls, effects }) ? 'cautious' : ''}>

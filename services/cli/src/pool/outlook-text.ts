@@ -1,5 +1,6 @@
 import { amountText } from '@nexus/actions/asset'
 import { backingText } from '@nexus/cover/onchain/pools/backing-text'
+import type { SeasonSum } from '@nexus/cover/onchain/pools/season-report'
 import { statedReplayText, underpricingText } from '@nexus/cover/sale/check-price'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
 import type { Row } from '../shared/output.ts'
@@ -7,10 +8,25 @@ import type { Row } from '../shared/output.ts'
 const percent = (wad: bigint) => `${(Number(wad) / 1e16).toFixed(1)} %`
 const signed = (wad: bigint) => `${wad > 0n ? '+' : ''}${percent(wad)}`
 
+function sumText({ asset, capitalAssets, freeAssets }: GetPoolReturnType, sum: SeasonSum): string {
+  const terms = [
+    ['plus', sum.premiumAssets, 'premiums'],
+    ['plus', sum.cancelFeeAssets, 'fees for cancelling'],
+    ['less', sum.sharedAssets, 'premium shares'],
+    ['less', sum.payoutAssets, 'payouts'],
+    ['plus', sum.repaidAssets, 'repayments'],
+  ] as const
+  return [
+    `${amountText(capitalAssets, asset)} of deposits`,
+    ...terms.flatMap(([sign, assets, what]) => (assets > 0n ? `${sign} ${amountText(assets, asset)} of ${what}` : [])),
+    `make ${amountText(freeAssets, asset)} for depositors`,
+  ].join(', ')
+}
+
 /** What depositors can expect, and what they got. */
 export function outlookRows(pool: GetPoolReturnType): Row[] {
   if (!pool.outlook) return []
-  const { underpriced, replay, losses, layers, backing, season, capital } = pool.outlook
+  const { underpriced, replay, losses, layers, backing, season, capital, sum } = pool.outlook
   const lines = underpriced.map((one): Row => ['WARNING', underpricingText(one)])
   if (replay) lines.push([replay.isLosing ? 'WARNING' : 'price test', statedReplayText(replay)])
   if (losses)
@@ -24,6 +40,7 @@ export function outlookRows(pool: GetPoolReturnType): Row[] {
       `${signed(expectedReturnWad)} on average over ${years.length} ${years.length === 1 ? 'year' : 'years'}; worst ${signed(worst.returnWad)} in ${worst.year}`,
     ])
   if (backing) lines.push(['listed', backingText(backing)])
+  if (sum) lines.push(['adds up', sumText(pool, sum)])
   if (capital)
     lines.push([
       'collected',

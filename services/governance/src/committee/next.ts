@@ -118,7 +118,7 @@ export async function planNextCommittee(network: GovernedNetwork, next: NextComm
   const { operatorBonds, registry } = network.manifest
   const ledger = await readBondLedger(network)
   let committee = committeeOf(members, choices.version)
-  while ((await readProposedPayers(network, ledger, committee)).some(one => !one.isKnown && !one.isNewMember))
+  while ((await readProposedPayers(network, ledger, committee)).some(one => !one.isKnown))
     committee = committeeOf(members, Number(committee[3]) + 1)
   const [operators, keys, quorum, number] = committee
   const data = operatorBonds

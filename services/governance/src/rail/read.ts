@@ -41,7 +41,10 @@ export async function findRail({ client, manifest }: GovernedNetwork, text: stri
   const factories = { address: listRailFactories(rails), abi: railFactoryAbi } as const
   const opened = (filter: { governor?: Address; railId?: bigint }) =>
     readEvents(client, {
-      ...{ ...factories, eventName: 'RailOpened', strict: true, args: filter },
+      ...factories,
+      eventName: 'RailOpened',
+      strict: true,
+      args: filter,
       fromBlock: BigInt(manifest.deployedAtBlock),
     })
   const isNumber = /^[1-9]\d{0,9}$/.test(text)

@@ -68,15 +68,18 @@ export const warnOfTwins = async (treasury: Treasury, calls: readonly Call[], ow
     .slice(0, MAX_WARNINGS)
     .map(({ id, count, isExecuted }) => ({ kind: isExecuted ? 'repeats-paid' : 'repeats-open', count, earlier: id }))
 
-/** Two proposers can pass their checks within one block. This tells each of them afterwards, and never throws: the vote is open by then. */
+/** Two proposers can pass their checks within one block, so each looks for twins again once its vote is open. */
+export async function readOwnTwins(treasury: Treasury, id: string): Promise<Warning[]> {
+  const votes = await treasury.readVotes()
+  const own = votes.find(one => one.id === id)
+  if (!own) throw new Error(`the endpoint does not show ${id} yet`)
+  return own.isMarked ? [] : warnOfTwins({ ...treasury, readVotes: async () => votes }, own.calls, id)
+}
+
+/** `readOwnTwins` in words. It never throws, because the vote is open by then. */
 export async function readLateWarnings(openTreasury: () => Promise<Treasury>, id: string): Promise<string[]> {
   try {
-    const treasury = await openTreasury()
-    const votes = await treasury.readVotes()
-    const own = votes.find(one => one.id === id)
-    if (!own || own.isMarked) return []
-    const twins = await warnOfTwins({ ...treasury, readVotes: async () => votes }, own.calls, id)
-    return twins.map(statementText)
+    return (await readOwnTwins(await openTreasury(), id)).map(statementText)
   } catch {
     return [`Nexus could not read whether somebody has just proposed the same payments. Look at the warnings of ${id}.`]
   }

@@ -9,8 +9,6 @@ export interface BondPayer {
   operator: Address
   payer: Address
   isKnown: boolean
-  /** No announced committee has had this member, so its own wallet cannot be told from a stranger's. */
-  isNewMember: boolean
 }
 
 /**
@@ -26,10 +24,8 @@ export function listBondPayers(
   const sponsors = operators.map(one => bonds.findLast(bond => isOf(bond, one) && bond.version !== undefined)?.payer)
   const known = new Set([...operators, ...sponsors, ...accepted].map(account => account?.toLowerCase()))
   const posted = bonds.filter(bond => bond.committeeId === committeeId && bond.state === 'posted')
-  return operators.flatMap((operator, n) => {
+  return operators.flatMap(operator => {
     const payer = posted.find(bond => isOf(bond, operator))?.payer
-    return payer
-      ? [{ operator, payer, isKnown: known.has(payer.toLowerCase()), isNewMember: sponsors[n] === undefined }]
-      : []
+    return payer ? [{ operator, payer, isKnown: known.has(payer.toLowerCase()) }] : []
   })
 }

@@ -7,7 +7,14 @@ import { canListPools } from './listing.ts'
 import { findUnderpriced, type PoolLosses, poolLosses } from './losses.ts'
 import { readOpening } from './read.ts'
 import { type LayerReturns, replayYears, soldOutPortfolio } from './returns.ts'
-import { type CapitalReport, readCapitalReport, readSeasonReport, type SeasonReport } from './season-report.ts'
+import {
+  type CapitalReport,
+  readCapitalReport,
+  readSeasonReport,
+  readSeasonSum,
+  type SeasonReport,
+  type SeasonSum,
+} from './season-report.ts'
 
 /** What an investor asks about a pool. `underpriced`, `replay`, `losses` and `layers` rest on the seller's figures. */
 export interface PoolOutlook {
@@ -24,6 +31,8 @@ export interface PoolOutlook {
   season: SeasonReport | null
   /** What depositors have collected, and what is left for them. Left out until the sales have ended. */
   capital?: CapitalReport
+  /** How the deposits became what depositors get back. Left out until the season is over. */
+  sum?: SeasonSum
 }
 
 export async function readOutlook(
@@ -38,6 +47,7 @@ export async function readOutlook(
     readSeasonReport(network, whole),
     readCapitalReport(network, pool),
   ])
+  const sum = await readSeasonSum(network, whole, season)
   return {
     underpriced: findUnderpriced(offers),
     replay: findWorstReplay(offers),
@@ -47,5 +57,6 @@ export async function readOutlook(
     backing,
     season,
     ...(capital && { capital }),
+    ...(sum && { sum }),
   }
 }
