@@ -103,6 +103,7 @@ function Recomputed({ view: { state, applicants }, names, changed }: PostProps) 
       {differences.length > 0 && (
         <Table
           label={say('post.title')}
+          isStacked
           rows={differences}
           rowKey={({ projectId }) => projectId}
           columns={[
