@@ -1,5 +1,6 @@
 import type { Dataset } from '@nexus/kit/observation'
 import type { Trace } from '../../../../oracles/models/expression/trace.ts'
+import type { Yearly } from '../pricing/statistics.ts'
 import type { PhaseWeather } from '../pricing/weather.ts'
 import type { Past } from '../sheet/past.ts'
 import type { BacktestInput } from './backtest.ts'
@@ -17,6 +18,8 @@ export interface Measured {
   replay(transform: (dataset: Dataset) => Dataset): Promise<BacktestInput>
   /** Of each phase, for a technical price. */
   weather(): PhaseWeather[]
+  /** Only on storm tracks: the indexes of each phase, for each of `LATITUDE_SHIFTS`. */
+  shiftTracks?(): Yearly[][]
   facts: Pick<
     Report,
     | 'design'
@@ -36,5 +39,6 @@ export interface Measured {
     | 'sparseSource'
     | 'tableHashes'
     | 'example'
+    | 'storms'
   >
 }

@@ -12,8 +12,10 @@ import type { ReplayedYear } from '../pricing/replay.ts'
 import type { SharedCover } from '../pricing/shared-cover.ts'
 import type { Risk } from '../pricing/simulate.ts'
 import type { TechnicalPrice } from '../pricing/technical-price.ts'
+import { LATITUDE_SHIFTS, SHIFTS_TEXT } from '../pricing/track-shifts.ts'
 import type { VariableSummary } from '../pricing/variables.ts'
 import type { PhaseWeather } from '../pricing/weather.ts'
+import type { PaidStorm } from '../sheet/paid-storm.ts'
 import type { GapResult, Reader } from '../sheet/schema.ts'
 import type { WorkedYear } from '../sheet/worked-year.ts'
 import type { Coordinates } from '../terms/offer-document.ts'
@@ -56,6 +58,8 @@ export interface Report extends Backtest {
   tableHashes?: Readonly<Record<string, string>>
   /** The past year that its wording works through. */
   example?: WorkedYear | null
+  /** Only on storm tracks: the storms that paid, from the first year that a price counts, oldest first. */
+  storms?: readonly PaidStorm[]
   /** What its design must name to keep this result. */
   versions?: Versions
   /** Known weaknesses of that code, a sentence each. */
@@ -217,9 +221,11 @@ export function methodText(report: Report, isPortfolio = false): string[] {
       : `${index.title}, ${phases.map(({ when }) => when).join(' and ')} (month and day, both included), in ${index.unit}.${named}`,
     `${missing} Seasons without a result are ${report.price ? 'not in the burning cost' : 'in none of the figures'}.`,
     `Payout: ${rules}. ${together === null ? '' : `It pays ${together}. `}Exact, then rounded down to the smallest unit of ${limit.currency}, as a policy with this formula pays.`,
-    report.price
-      ? 'Expected loss: gaps are filled from the same days of similar years. The measurements of each phase are moved along their trend to the year of the cover, and paid again. Each pair of these years gives a simulated year (a smoothed bootstrap), and four places or more borrow weather from each other (credibility). The range in brackets is 1.645 standard errors to each side. The table of years shows them as they were.'
-      : 'Expected loss: the mean payout of all years with a result. The range in brackets holds the true mean in 9 of 10 cases, if years are independent and the climate stays the same. It is a bootstrap that also considers one year without a payout, or with a full one, that has not been seen yet (Gaffke 2005). It gives the same range each time.',
+    report.price?.isShifted
+      ? `Expected loss: the mean payout of the shifted seasons. Each past season counts ${LATITUDE_SHIFTS.length} times, ${SHIFTS_TEXT} in steps of 0.1°. The range in brackets is 1.645 standard errors of the real seasons to each side. The table of years shows them as they were.`
+      : report.price
+        ? 'Expected loss: gaps are filled from the same days of similar years. The measurements of each phase are moved along their trend to the year of the cover, and paid again. Each pair of these years gives a simulated year (a smoothed bootstrap), and four places or more borrow weather from each other (credibility). The range in brackets is 1.645 standard errors to each side. The table of years shows them as they were.'
+        : 'Expected loss: the mean payout of all years with a result. The range in brackets holds the true mean in 9 of 10 cases, if years are independent and the climate stays the same. It is a bootstrap that also considers one year without a payout, or with a full one, that has not been seen yet (Gaffke 2005). It gives the same range each time.',
     report.price
       ? 'The 1-in-20 loss is the value at risk at 95 %. It and the exceedance curve come from the same simulated years as the expected loss.'
       : 'Value at risk at 95 %: 95 % of the years pay no more than this. Expected shortfall: the mean of the worst 5 %. Both are taken from the years as they were, and need at least 20 years, or 100 years at 99 %.',

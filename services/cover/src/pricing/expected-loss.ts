@@ -1,6 +1,6 @@
 /** From the past of one place to its expected loss. All losses are shares of its limit. */
 import type { PricingSettings } from './settings.ts'
-import { createPayer, createSimulator, pairYears, type Risk, type RiskPhase } from './simulate.ts'
+import { createPayer, createSimulator, isShifted, listSimulatedYears, type Risk, type RiskPhase } from './simulate.ts'
 import { clamp, returnLevel, sumNumbers, type Weighted, weightedMean, type Yearly } from './statistics.ts'
 import { weighYears } from './weights.ts'
 
@@ -10,6 +10,8 @@ export interface LossEstimate {
   simulated: number
   /** 0 if the index allows no simulation. */
   simulatedYears: number
+  /** Only if the simulated years are the past ones with their storm tracks shifted. */
+  isShifted?: true
   /** The weight of the place's own years. The rest goes to the weather of its region. */
   credibility: number
   expectedLoss: number
@@ -24,7 +26,7 @@ export function simulateLosses(risk: Sample, settings: PricingSettings): Weighte
   const years = [...risk.weights.keys()]
   const simulate = createSimulator(risk, settings)
   const pay = simulate ?? createPayer(risk)
-  const pairs = simulate ? pairYears(years, settings.seed ?? 1) : years.map(year => ({ year, partner: year }))
+  const pairs = listSimulatedYears(years, simulate ? [risk] : [], settings.seed)
   return pairs.map(pair => ({ value: pay(pair), weight: risk.weights.get(pair.year) ?? 0 }))
 }
 
@@ -65,6 +67,7 @@ export function explainLoss(
     weighted: summarise(payouts, weights).weighted,
     simulated: borrowed > 0 ? findExpectedLoss(alone, settings) : estimate.expectedLoss,
     simulatedYears: losses.length > payouts.size ? losses.length : 0,
+    ...(isShifted(risk) && { isShifted: true }),
     credibility: 1 - borrowed,
     ...estimate,
     oneIn20: returnLevel(losses, 20),

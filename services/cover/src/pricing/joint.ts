@@ -1,6 +1,6 @@
 /** The losses of several places in the same simulated years. */
 import type { PricingSettings } from './settings.ts'
-import { createSimulator, pairYears, type Risk, type SimulatedYear } from './simulate.ts'
+import { createSimulator, isShifted, listSimulatedYears, type Risk, type SimulatedYear } from './simulate.ts'
 import { returnLevel, sumNumbers, type Weighted } from './statistics.ts'
 
 export interface Exposure {
@@ -25,9 +25,8 @@ export function simulateTogether(exposures: readonly Exposure[]) {
     }
   const past = [...known].flatMap(([year, total]) => (2 * total.limit > limit ? year : [])).sort((a, b) => a - b)
   const simulators = exposures.map(({ risk, settings }) => createSimulator(risk, settings))
-  const pairs = simulators.some(Boolean)
-    ? pairYears(past, exposures[0]?.settings.seed ?? 1)
-    : past.map(year => ({ year, partner: year }))
+  const simulated = exposures.flatMap(({ risk }, n) => (simulators[n] ? risk : []))
+  const pairs = listSimulatedYears(past, simulated, exposures[0]?.settings.seed)
   const ownLosses = (pair: SimulatedYear) =>
     exposures.map((one, n) => {
       const paid = one.risk.payouts.get(pair.year)
@@ -36,17 +35,25 @@ export function simulateTogether(exposures: readonly Exposure[]) {
   const years = pairs.map((pair): JointYear => {
     const total = known.get(pair.year) ?? { limit, weight: 0 }
     const value = (sumNumbers(ownLosses(pair).map(loss => loss ?? 0)) * limit) / total.limit
-    return { year: pair.year, partner: pair.partner, value, weight: total.weight / total.limit }
+    return { ...pair, value, weight: total.weight / total.limit }
   })
   const lossesByPlace = (year: JointYear): number[] =>
     ownLosses(year).map((loss, n) => loss ?? (year.value * (exposures[n]?.limit ?? 0)) / limit)
-  return { limit, pastYears: past.length, years, lossesByPlace }
+  return {
+    limit,
+    pastYears: past.length,
+    years,
+    lossesByPlace,
+    isShifted: exposures.every(({ risk }) => isShifted(risk)),
+  }
 }
 
 /** Losses are shares of all limits together. */
 export interface JointRisk {
   pastYears: number
   simulatedYears: number
+  /** Only if they are shifted seasons. */
+  isShifted?: true
   oneIn20: number
   oneIn200: number
   /** The mean of the worst 5 % of years. */
@@ -56,7 +63,7 @@ export interface JointRisk {
 /** `shares` is each place's part of the expected shortfall. Null for one place, or without common years. */
 export function allocateWorstYears(exposures: readonly Exposure[]): { together: JointRisk; shares: number[] } | null {
   if (exposures.length < 2) return null
-  const { limit, pastYears, years, lossesByPlace } = simulateTogether(exposures)
+  const { limit, pastYears, years, lossesByPlace, ...joint } = simulateTogether(exposures)
   const weigh = (some: readonly Weighted[]) => sumNumbers(some.map(({ weight }) => weight))
   const tail = weigh(years) / 20
   if (tail === 0) return null
@@ -73,6 +80,7 @@ export function allocateWorstYears(exposures: readonly Exposure[]): { together: 
     together: {
       pastYears,
       simulatedYears: years.length > pastYears ? years.length : 0,
+      ...(joint.isShifted && { isShifted: true }),
       oneIn20: edge / limit,
       oneIn200: returnLevel(years, 200) / limit,
       expectedShortfall: shortfall / limit,

@@ -90,12 +90,17 @@ export function priceRegion(places: readonly MovedPlace[], basis: Basis) {
         unit: phaseIndex(design, design.phases[n]).unit,
         hasEvents: phases[n]?.hasEvents ?? false,
         // The slightest trend parts equal values, so they are counted as they were.
-        phase: { ...phase, hasPointMass: hasPointMass(counted(phases[n]?.indexes ?? phase.indexes, basis)) },
+        phase: {
+          ...phase,
+          hasPointMass: hasPointMass(counted(phases[n]?.indexes ?? phase.indexes, basis)),
+          ...(phases[n]?.shifted && { shifted: phases[n].shifted }),
+        },
         moves: [...(moves[n] ?? [])],
       }),
     )
   })
-  const measured = drafts.flat().filter(({ phase }) => phase.indexes.size > 0)
+  // Shifted seasons already have the storms of the neighbours, and all places must weigh them alike.
+  const measured = drafts.flat().filter(({ phase }) => phase.indexes.size > 0 && !phase.shifted)
   for (const same of Map.groupBy(measured, ({ key }) => key).values()) {
     if (basis.detrend !== false) followIndexTrends(same, basis)
     if (settings.neighbours !== false) borrowWeather(same.map(({ phase }) => phase))

@@ -13,6 +13,8 @@ export interface PhasePast {
   /** Those that can move. */
   variables: readonly PhaseVariable[]
   hasEvents: boolean
+  /** Only on storm tracks: the indexes for each of `LATITUDE_SHIFTS`. */
+  shifted?: readonly Yearly[]
 }
 
 /** What one price asks of a place: the moves of each phase, for the years before `before`. */

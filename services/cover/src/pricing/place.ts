@@ -32,7 +32,9 @@ export async function backtestForPrice(study: Study, measured: Measured) {
   const seasons = counted.map(({ year, first, end }) => ({ year, first: first - earlier, end }))
   const variables = listSeries(measured).map(series => summariseSeries(series, seasons, waitingDays))
   const weather = study.pricingMethod === 1 ? [] : measured.weather()
-  const past = await Promise.all(weather.map(summarisePhase))
+  const summaries = await Promise.all(weather.map(summarisePhase))
+  const shifted = design.written.pricing?.simulate === false ? undefined : measured.shiftTracks?.()
+  const past = summaries.map((phase, n) => (shifted?.[n] ? { ...phase, shifted: shifted[n] } : phase))
   return { cover: measured.cover, found: { ...asItWas, variables, past, ...(study.keepsWeather && { weather }) } }
 }
 

@@ -101,7 +101,8 @@ export async function priceReports(
   const basis: Basis = { year, before: null, detrend, kind: settings.trend, shifts, settings }
 
   const regions = splitRegions(places)
-  const sample = sampleRegions(regions)
+  // A replay has the premiums of own limits, so it would flatter the lower ones of a shared limit.
+  const sample = study.design.shared ? [] : sampleRegions(regions)
   const replays = listReplays(
     sample.flat().map(place => listOutcomes(place, settings.fromYear)),
     basis,

@@ -14,6 +14,8 @@ export interface SharedCover {
   /** The number of seasons that the price rests on, and of those whose claims exceed the limit. */
   seasons: number
   cutSeasons: number
+  /** Whether these are the real seasons with their storm tracks shifted. */
+  isShifted: boolean
   /** The real years among those that count whose claims exceed the limit. */
   cutYears: number[]
   /** The share of all payouts that lies within the guarantees, and so is paid at once. */

@@ -1,5 +1,5 @@
 /** The price of a limit that the places of a design share. Amounts are in the smallest unit of the design's currency. */
-import { max, sum, sumBy } from '@nexus/kit/bigint'
+import { max, min, sum, sumBy } from '@nexus/kit/bigint'
 import { inputError } from '@nexus/kit/errors'
 import { guaranteesOf, splitSharedLimit } from '@nexus/kit/shared-limit'
 import type { Place, Report } from '../backtest/report.ts'
@@ -71,12 +71,14 @@ export function priceSharedLimit(wanted: SharedLimit, places: readonly Place[]):
     members: priced,
     own,
     seasons: seasons.length,
+    isShifted: joint.isShifted,
     cutSeasons: cutSeasons.length,
     cutYears: listCutYears(reports, limitAssets),
     paidAtOnce: rounded(meanPaid === 0 ? 1 : meanOf(({ early }) => early) / meanPaid),
     lowestShareOfClaim: rounded(paidShares.reduce((lowest, share) => Math.min(lowest, share), 1)),
   }
   for (const report of reports) report.shared = shared
+  splitStormClaims(reports, shared)
 }
 
 /** One member without a price would change the guarantees and premiums of all others. */
@@ -89,10 +91,16 @@ function requirePriced({ name, report, problem }: Place) {
   )
 }
 
-function estimateLimit({ years, pastYears }: ReturnType<typeof simulateTogether>, oneInYears: number): bigint {
+/** Shifts add near misses, but no stronger storms and no busier seasons. So they reach only this many times beyond the record. */
+const SHIFTED_REACH = 5
+
+function estimateLimit(
+  { years, pastYears, isShifted }: ReturnType<typeof simulateTogether>,
+  oneInYears: number,
+): bigint {
   const refuse = (problem: string) =>
     inputError('no-result', `shared.limit: ${problem}: write an amount, or another return period`)
-  if (oneInYears > pastYears)
+  if (oneInYears > pastYears * (isShifted ? SHIFTED_REACH : 1))
     throw refuse(`${pastYears} years cannot tell a 1-in-${oneInYears} loss, which can be far above the worst of them`)
   const assets = BigInt(Math.round(returnLevel(years, oneInYears)))
   if (assets === 0n) throw refuse(`the 1-in-${oneInYears} loss is 0`)
@@ -111,4 +119,32 @@ function listCutYears(reports: readonly Report[], limitAssets: bigint): number[]
   return [...Map.groupBy(results, ({ year }) => year)]
     .flatMap(([year, claims]) => (sumBy(claims, ({ payout }) => payout?.assets ?? 0n) > limitAssets ? year : []))
     .sort((a, b) => a - b)
+}
+
+/** A member's first storms use its guarantee. Its late payment goes to its storms by what each of them lacks. */
+function splitStormClaims(reports: readonly Report[], { limitAssets, members }: SharedCover): void {
+  const paymentsIn = (year: number) =>
+    splitSharedLimit(
+      limitAssets,
+      members.map(({ guaranteeAssets }, n) => ({
+        guaranteeAssets,
+        claimAssets: reports[n]?.years.find(one => one.year === year)?.payout?.assets ?? 0n,
+      })),
+    )
+  for (const [n, report] of reports.entries()) {
+    if (!report.storms) continue
+    report.storms = [...Map.groupBy(report.storms, ({ year }) => year)].flatMap(([year, storms]) => {
+      let { earlyAssets: early = 0n, lateAssets: late = 0n } = paymentsIn(year)[n] ?? {}
+      let lacking = sumBy(storms, ({ claimAssets }) => claimAssets) - early
+      return storms.map(storm => {
+        const earlyAssets = min(early, storm.claimAssets)
+        const lacks = storm.claimAssets - earlyAssets
+        const lateAssets = lacks === 0n ? 0n : (late * lacks) / lacking
+        early -= earlyAssets
+        late -= lateAssets
+        lacking -= lacks
+        return { ...storm, payment: { earlyAssets, lateAssets } }
+      })
+    })
+  }
 }

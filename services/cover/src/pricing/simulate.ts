@@ -1,12 +1,14 @@
 /**
  * Simulated years, by a smoothed bootstrap. Each is a past year whose indexes are nudged by the anomalies of a second past year. That keeps
- * the mean, the variance and the dependence of phases and places, and it reaches beyond the worst year on record.
+ * the mean, the variance and the dependence of phases and places, and it reaches beyond the worst year on record. A cover on
+ * storm tracks has shifted seasons instead.
  */
 
 import type { Formula } from '@nexus/kit/formula'
 import type { CoverLimits } from '../terms/covers/formula.ts'
 import type { PricingSettings } from './settings.ts'
 import { evenFraction, mean, variance, type Yearly } from './statistics.ts'
+import { LATITUDE_SHIFTS } from './track-shifts.ts'
 
 /** One place's cover, with its past in the climate of the cover's year. */
 export interface Risk {
@@ -28,11 +30,15 @@ export interface RiskPhase {
   hasPointMass?: boolean
   /** This share of the simulated years takes its index from the places of the region, among which this one has `position`. */
   borrowed?: { share: number; region: readonly Yearly[]; position: number }
+  /** Only on storm tracks: the indexes for each of `LATITUDE_SHIFTS`. Such an index is neither nudged nor borrowed. */
+  shifted?: readonly Yearly[]
 }
 
 export interface SimulatedYear {
   year: number
   partner: number
+  /** The position of its shift in `LATITUDE_SHIFTS`. */
+  shift?: number
 }
 
 const MAX_PARTNERS = 64
@@ -51,10 +57,26 @@ export function pairYears(years: readonly number[], seed: number): SimulatedYear
   return pairs
 }
 
+export const isShifted = ({ phases }: Pick<Risk, 'phases'>): boolean => phases.some(({ shifted }) => shifted)
+
+/** The years to simulate for risks that share them. `simulated` are those risks that have a simulator. */
+export function listSimulatedYears(
+  years: readonly number[],
+  simulated: readonly Pick<Risk, 'phases'>[],
+  seed = 1,
+): SimulatedYear[] {
+  if (simulated.length === 0) return years.map(year => ({ year, partner: year }))
+  if (simulated.every(isShifted))
+    return years.flatMap(year => LATITUDE_SHIFTS.map((_, shift) => ({ year, partner: year, shift })))
+  const pairs = pairYears(years, seed)
+  // Beside other covers, those on tracks take their shifts in turn.
+  return simulated.some(isShifted) ? pairs.map((pair, n) => ({ ...pair, shift: n % LATITUDE_SHIFTS.length })) : pairs
+}
+
 /** The index of a simulated year. Undefined: that of its past year stands. */
 type Draw = (pair: SimulatedYear) => number | undefined
 
-/** Gives the payout of a simulated year, as a share of the limit. Null if no index of this risk is nudged or borrowed. */
+/** Gives the payout of a simulated year, as a share of the limit. Null if no index of this risk is nudged, borrowed or shifted. */
 export function createSimulator(
   risk: Pick<Risk, 'phases' | 'combination'>,
   { simulate = true }: PricingSettings,
@@ -63,7 +85,8 @@ export function createSimulator(
   return draws.every(draw => draw === null) ? null : createPayer(risk, draws)
 }
 
-function createDraw({ indexes, borrowed }: RiskPhase, toNudge: (indexes: Yearly) => Draw | null): Draw | null {
+function createDraw({ indexes, borrowed, shifted }: RiskPhase, toNudge: (indexes: Yearly) => Draw | null): Draw | null {
+  if (shifted) return ({ year, shift }) => (shift === undefined ? undefined : shifted[shift]?.get(year))
   const own = toNudge(indexes)
   if (!borrowed) return own
   const { share, region, position } = borrowed

@@ -4,6 +4,7 @@ import { premiumParts, type Report } from '../backtest/report.ts'
 import { simulateTogether } from './joint.ts'
 import { listExposures } from './price-report.ts'
 import { sumNumbers } from './statistics.ts'
+import { LATITUDE_SHIFTS } from './track-shifts.ts'
 
 export const YLT_START = 'Period,PeriodWeight,PastYear,PartnerYear,Loss'
 export const PRICES_START = 'place,burn 10,burn 20,burn all'
@@ -16,7 +17,7 @@ const MAX_COLUMNS = 100
 /** The year loss table: a row for each simulated year, also without a loss, and a column for each place. */
 export function yearLossTable(all: readonly Report[]): string {
   const reports = all.filter(({ risk }) => risk)
-  const { years, lossesByPlace } = simulateTogether(listExposures(reports))
+  const { years, lossesByPlace, isShifted } = simulateTogether(listExposures(reports))
   const decimals = reports[0]?.design.limit.decimals ?? 0
   const money = (assets: number) => (assets / 10 ** decimals).toFixed(decimals)
   const names = reports.length > 1 && reports.length <= MAX_COLUMNS ? reports.map(({ design }) => design.name) : []
@@ -27,9 +28,10 @@ export function yearLossTable(all: readonly Report[]): string {
     `${year.year}`,
     `${year.partner}`,
     money(year.value),
+    ...(isShifted ? [`${LATITUDE_SHIFTS[year.shift ?? 0]}`] : []),
     ...(names.length > 0 ? lossesByPlace(year).map(money) : []),
   ])
-  return csvLines([[...YLT_START.split(','), ...names], ...rows])
+  return csvLines([[...YLT_START.split(','), ...(isShifted ? ['LatitudeShift'] : []), ...names], ...rows])
 }
 
 /** The premium table, with a header and a row for each place. Empty without a technical price. */

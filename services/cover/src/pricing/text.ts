@@ -1,10 +1,12 @@
 /** A technical price in sentences, for the terminal and the pages. */
 import { percent, type Report } from '../backtest/report.ts'
+import { warnOfOnePoint } from '../sheet/one-point.ts'
 import type { JointRisk } from './joint.ts'
 import { findLoading } from './premium-table.ts'
 import { type LossRatio, MIN_REPLAY_HISTORY } from './replay.ts'
 import { DEFAULT_CAPITAL_PERCENT, DEFAULT_UNCERTAINTY_PERCENT, yearTable } from './settings.ts'
 import type { TechnicalPrice } from './technical-price.ts'
+import { SHIFTS_TEXT } from './track-shifts.ts'
 
 const burningCostNote = ({ design, counted }: Report): string[] =>
   design.sheet && design.file !== null && counted > 0
@@ -93,7 +95,8 @@ function stepsText({ design }: Report, price: TechnicalPrice): string[] {
       `${percent(price.weighted)} with weights that halve every ${price.halfLifeYears} years, since the index still has a trend`,
     )
   else if (yearTable(pricing).weight) steps.push(`${percent(price.weighted)} with the weights of years`)
-  if (price.simulatedYears > 0) steps.push(`${percent(price.simulated)} in simulated years`)
+  if (price.simulatedYears > 0)
+    steps.push(`${percent(price.simulated)} ${price.isShifted ? SHIFTS_TEXT : 'in simulated years'}`)
   if (price.credibility < 1)
     steps.push(
       `${percent(price.expectedLoss)} with a weight of ${percent(1 - price.credibility)} for its neighbours' weather`,
@@ -101,22 +104,31 @@ function stepsText({ design }: Report, price: TechnicalPrice): string[] {
   return steps
 }
 
-function tailText({ oneIn20, oneIn200, pastYears, simulatedYears }: Omit<JointRisk, 'expectedShortfall'>): string {
+function tailText({
+  oneIn20,
+  oneIn200,
+  pastYears,
+  simulatedYears,
+  isShifted,
+}: Omit<JointRisk, 'expectedShortfall'>): string {
+  if (isShifted)
+    return `1-in-20 loss ${percent(oneIn20)} of ${limit}, 1-in-200 loss about ${percent(oneIn200)}. That is an estimate from ${simulatedYears.toLocaleString('en')} seasons: the ${pastYears} real ones, ${SHIFTS_TEXT}. Other years give another figure, and a storm can be stronger than any on record`
   const basis =
     simulatedYears > 0
       ? `${simulatedYears.toLocaleString('en')} years simulated from ${pastYears} real ones`
       : `the ${pastYears} real ${pastYears === 1 ? 'year' : 'years'} alone`
   const caution = pastYears < 200 ? `. A loss that is rarer than 1 in ${pastYears} can be far higher` : ''
-  return `1-in-20 loss ${percent(oneIn20)} of the limit, 1-in-200 loss ${percent(oneIn200)}, from ${basis}${caution}`
+  return `1-in-20 loss ${percent(oneIn20)} of ${limit}, 1-in-200 loss ${percent(oneIn200)}, from ${basis}${caution}`
 }
 
-export const togetherText = (together: JointRisk): string =>
-  `Together: the worst 5 % of years cost ${percent(together.expectedShortfall)} on average; ${tailText(together)}`
+export const togetherText = (together: JointRisk, limit?: string): string =>
+  `Together: the worst 5 % of years cost ${percent(together.expectedShortfall)} on average; ${tailText(together, limit)}`
 
 /** Reasons not to sell at this price. */
 export const priceWarnings = (report: Report): string[] => [
   ...replayWarnings(report.price ?? {}),
   ...placeWarnings(report),
+  ...warnOfOnePoint(report.design),
 ]
 
 function placeWarnings({ price, premium, design, trends }: Report): string[] {
@@ -137,7 +149,8 @@ function placeWarnings({ price, premium, design, trends }: Report): string[] {
   }
   // A clear trend explains why the past cost more. A weak one, which the price also follows, does not.
   const isExplained = price.trends.length > 0 && trends.some(trend => trend?.isSignificant)
-  if (!isExplained && burningCost.last20 !== null && burningCost.last20 > rate)
+  // Whether a storm hit one place in twenty years is mostly chance.
+  if (!isExplained && !price.isShifted && burningCost.last20 !== null && burningCost.last20 > rate)
     warnings.push(
       `The last 20 years cost ${percent(burningCost.last20)}, which is more than the premium. If the climate has changed, set "fromYear" in the design's "pricing"`,
     )
@@ -159,13 +172,15 @@ function placeWarnings({ price, premium, design, trends }: Report): string[] {
 /** What a portfolio's price says beyond the rows of its places. */
 export function portfolioPriceText(reports: readonly Report[]): string[] {
   const price = reports.find(report => report.price)?.price
-  if (!price) return reports.slice(0, 1).flatMap(burningCostNote)
+  const points = reports.flatMap(({ design }) => warnOfOnePoint(design))
+  if (!price) return [...reports.slice(0, 1).flatMap(burningCostNote), ...points]
   const moved = reports.filter(report => report.price?.trends.length).length
   return [
-    `Technical price for ${price.year}, with a trend at ${moved} of ${reports.length} places`,
-    ...(price.together ? [togetherText(price.together)] : []),
-    ...replayText(price),
+    `Technical price for ${price.year}, ${price.isShifted ? 'from shifted seasons' : `with a trend at ${moved} of ${reports.length} places`}`,
+    ...(price.together ? [togetherText(price.together, reports[0]?.shared && "the members' own limits")] : []),
+    ...(reports[0]?.shared ? ['Walk-forward test: not run for a shared limit'] : replayText(price)),
     ...replayWarnings(price),
     ...reports.flatMap(report => placeWarnings(report).map(text => `${report.design.name}: ${text}`)),
+    ...points,
   ]
 }

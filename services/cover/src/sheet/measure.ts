@@ -28,7 +28,7 @@ import { requireCalendar } from './calendar.ts'
 import { warnOfNeverFinal } from './finality.ts'
 import { warnOfUnreadFlags } from './flags.ts'
 import { warnOfMisreading } from './misread.ts'
-import { hasNewerReader, hasThirdReader } from './model-version.ts'
+import { hasFourthReader, hasNewerReader, hasThirdReader } from './model-version.ts'
 import { type Past, readPast } from './past.ts'
 import { compile, sealed, toWindow } from './rule.ts'
 import { EXPRESSION, type GapResult, type Sheet } from './schema.ts'
@@ -36,6 +36,7 @@ import { decideSeasons, fillParams, listYears, triggerFillParams, withDate } fro
 import { SERIES_INDEX } from './series-index.ts'
 import { chooseGapDays, phaseSource } from './sources.ts'
 import { explainDeadVariable, explainSparseSource } from './sparse-source.ts'
+import { isOnTracks, listPaidStorms, shiftSeasons, type TrackedCover } from './tracks.ts'
 import { inUsualUnit, warnOfUnstatedUnits } from './units.ts'
 import { warnOfAssumedWeeks } from './weeks.ts'
 import { workYear } from './worked-year.ts'
@@ -119,7 +120,20 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
     if (!phase || !season) throw new RangeError(`the back-test has no phase ${n + 1} in ${year}`)
     return sealed(() => traceSeason(compile(phase.params), ownData(phase), toWindow(season)))
   }
+  // A design that names an earlier reader keeps the price that it had.
+  const tracked: TrackedCover | undefined =
+    hasFourthReader({ sources: { [VARIABLES]: source.version } }) && isOnTracks(past)
+      ? {
+          bytes: study.bytes,
+          past,
+          cover,
+          phases: filled,
+          fromYear: design.written.pricing?.fromYear ?? 0,
+          dataOf: observations => dataReader(past, { coverage: past.dataset.coverage, observations }, version),
+        }
+      : undefined
   return {
+    ...(tracked && { shiftTracks: () => shiftSeasons(tracked) }),
     trace,
     parts: past.parts,
     cover,
@@ -151,6 +165,7 @@ export async function measureSheet(study: Study, sheet: Sheet): Promise<Measured
       gaps,
       ...(past.hasTables && { tableHashes: past.tableHashes }),
       ...(sparseSource && { sparseSource }),
+      ...(tracked && { storms: listPaidStorms(tracked) }),
       example: workYear(cover, trace),
     },
   }

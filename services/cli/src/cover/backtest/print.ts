@@ -27,6 +27,7 @@ import {
   spanText,
 } from '@nexus/cover/backtest/report'
 import { phaseIndex } from '@nexus/cover/design/phase'
+import { memberRows, savingsRows, sharedText } from '@nexus/cover/pricing/shared-text'
 import { PRICES_CAPTION, priceRows } from '@nexus/cover/pricing/tables'
 import { portfolioPriceText, priceBasisText, priceWarnings } from '@nexus/cover/pricing/text'
 import { gapsText } from '@nexus/cover/sheet/gap-report'
@@ -137,18 +138,37 @@ export function priceText(report: Report, premium: Premium): string {
   ].join('\n')
 }
 
+/** A table whose first column has names, and whose others have numbers. */
+function alignRows(cells: readonly string[][]): string[] {
+  const rows = cells.map(row => row.map(printable))
+  const widths = rows[0]?.map((_, n) => rows.reduce((max, row) => Math.max(max, row[n]?.length ?? 0), 0)) ?? []
+  const pad = (text: string, n: number) => (n === 0 ? text.padEnd(widths[n] ?? 0) : text.padStart(widths[n] ?? 0))
+  return rows.map(row => row.map(pad).join('  '))
+}
+
+function sharingText([first]: readonly Report[]): string[] {
+  if (!first?.shared) return []
+  const [shared, limit] = [first.shared, first.design.limit]
+  return [
+    '',
+    ...alignRows(memberRows(shared, limit)),
+    '',
+    ...alignRows(savingsRows(shared, limit)),
+    ...sharedText(shared, limit),
+  ]
+}
+
 /** The premium table of each place. Null without a technical price. */
 export function pricesText(places: readonly Place[]): string | null {
   const reports = places.flatMap(({ report }) => report ?? [])
-  const rows = priceRows(reports).map(row => row.map(printable))
-  const widths = rows[0]?.map((_, n) => rows.reduce((max, row) => Math.max(max, row[n]?.length ?? 0), 0))
-  if (!widths) return null
-  const pad = (text: string, n: number) => (n === 0 ? text.padEnd(widths[n] ?? 0) : text.padStart(widths[n] ?? 0))
+  const rows = priceRows(reports)
+  if (rows.length === 0) return null
   return [
     ...implausiblePlacesText(places),
-    ...rows.map(row => row.map(pad).join('  ')),
+    ...alignRows(rows),
     PRICES_CAPTION,
     ...portfolioPriceText(reports),
+    ...sharingText(reports),
     ...places.flatMap(({ name, report, problem }) =>
       report?.price
         ? doubtsText(report).map(text => `${name}: ${text}`)
@@ -214,6 +234,7 @@ export function placesText(
         ]),
     ...(portfolio === null ? [] : portfolioText(portfolio)),
     ...portfolioPriceText(places.flatMap(({ report }) => report ?? [])).map(printable),
+    ...sharingText(places.flatMap(({ report }) => report ?? [])),
     ...filesText(files).map(printable),
   ].join('\n')
 }

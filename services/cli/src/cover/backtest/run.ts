@@ -71,8 +71,9 @@ export async function backtest(input: BacktestInput): Promise<void> {
   }
   if (retain !== null) throw inputError('usage', '--retain has no effect on a cover of one place: leave it out')
   const { report } = result
+  const outlines = report.storms?.length ? await readOutlines() : null
   const files = await write([report], () => [
-    { ending: '.html', text: backtestPage(report), mark: PAGE_MARK },
+    { ending: '.html', text: backtestPage(report, outlines), mark: PAGE_MARK },
     { ending: '-years.csv', text: yearsTable(report), mark: TABLE_START },
   ])
   emit(json, backtestDocument(report, files), () => backtestText(report, files))

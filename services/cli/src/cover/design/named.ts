@@ -7,6 +7,7 @@ import { fetchHistoryFile, isFromInterruptedRun } from '@nexus/cover/design/hist
 import { bindFeed, describeFeed, takesPoint } from '@nexus/cover/design/named-feed'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/templates'
+import { withTrackFeed } from '@nexus/cover/design/track-feed'
 import { gridSources } from '@nexus/cover/grid/products'
 import { applyTemplate, listSheetVariables } from '@nexus/cover/sheet/from-template'
 import { variableColumns } from '@nexus/cover/sheet/named-history'
@@ -17,6 +18,7 @@ import {
   choiceNames,
   defaultExtras,
   exampleChoices,
+  isTrackSource,
   type NamedSource,
   namedSources,
   needsNoSetup,
@@ -69,6 +71,16 @@ export function seriesSource(catalogue: Catalogue, name: string): NamedSource | 
   ])
   if (known.has(name)) return null
   throw inputError('usage', `invalid --source "${name}"; use one of: ${[...known].join(', ')}`)
+}
+
+/** Gives a design the feed of `--source`, if that is a publisher of tracks. */
+export function onTracks(design: WrittenDesign, { catalogue, options, notes }: Asked): WrittenDesign {
+  const tracks = namedSources(catalogue).find(source => source.id === options.source && isTrackSource(source))
+  if (!tracks) return design
+  notes.push(
+    `The price rests on ${printable(`${design.station}`)}, and the payout on ${tracks.id}, which operators fetch without any configuration`,
+  )
+  return withTrackFeed(tracks, design)
 }
 
 /** The options that do not say how the source is asked. */

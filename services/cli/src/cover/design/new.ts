@@ -19,6 +19,7 @@ import { phasesOfTable } from '@nexus/cover/design/from-table'
 import { draftPublishers } from '@nexus/cover/design/publishers'
 import { requireAnswers } from '@nexus/cover/design/questions'
 import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
+import { STORM_POOL } from '@nexus/cover/design/storm-pool'
 import { seasonWarnings, wholeTemplate } from '@nexus/cover/design/template'
 import {
   templates as builtInTemplates,
@@ -28,7 +29,7 @@ import {
   type Template,
   templateSettings,
 } from '@nexus/cover/design/templates'
-import { refuseNhcFormat, withTrackFeed } from '@nexus/cover/design/track-feed'
+import { refuseNhcFormat } from '@nexus/cover/design/track-feed'
 import { designVersions } from '@nexus/cover/design/versions'
 import { designText } from '@nexus/cover/design/write'
 import { gridSources } from '@nexus/cover/grid/products'
@@ -43,7 +44,6 @@ import { readTemplateFile } from '@nexus/cover/sheet/template-file'
 import { askForTime, askForWeeks } from '@nexus/cover/sheet/weeks'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
-import { isTrackSource, namedSources } from '@nexus/evidence/packs/named-sources'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
@@ -58,8 +58,9 @@ import { readCoverFile } from '../../shared/terms-file.ts'
 import { splitSetting } from '../../source/asking.ts'
 import { removeCheckpoints } from '../many-places.ts'
 import { fetchGridHistory, gridFields, gridOfHistory } from './grid.ts'
-import { type Asked, historyBeside, namedDesign, seriesSource, withoutSource } from './named.ts'
+import { type Asked, historyBeside, namedDesign, onTracks, seriesSource, withoutSource } from './named.ts'
 import type { NewOptions } from './options.ts'
+import { stormPoolDesign } from './storm-pool.ts'
 
 /** Writes a design that is ready for a backtest. */
 export async function newDesign(file: string, settings: readonly string[], given: NewOptions): Promise<void> {
@@ -74,8 +75,9 @@ export async function newDesign(file: string, settings: readonly string[], given
   const chosen = ownTemplate(given) ?? ofPack
   const templates = chosen ? { [chosen.name]: chosen.template } : { ...builtInTemplates, ...modelTemplates }
   const options = chosen ? { ...given, template: chosen.name, source: ofPack?.template.source ?? given.source } : given
-  const named = seriesSource(catalogue, options.source)
-  requireEffect(named === null ? options : withoutSource(options))
+  const isStormPool = !chosen && options.template === STORM_POOL
+  const named = isStormPool ? null : seriesSource(catalogue, options.source)
+  if (!isStormPool) requireEffect(named === null ? options : withoutSource(options))
   if (options.table !== undefined && settings.length > 0)
     throw inputError('usage', `${settings.join(' ')} has no effect with --table: leave out one of them`)
   const questions = terminalQuestions(process.stdin, process.stderr)
@@ -92,13 +94,8 @@ export async function newDesign(file: string, settings: readonly string[], given
       chosen: {},
       isOwnFile: named === null && ofPack === null,
     }
-    const onTable = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
-    const tracks = namedSources(catalogue).find(source => source.id === options.source && isTrackSource(source))
-    const drafted = tracks ? withTrackFeed(tracks, onTable) : onTable
-    if (tracks)
-      notes.push(
-        `The price rests on ${printable(`${drafted.station}`)}, and the payout on ${tracks.id}, which operators fetch without any configuration`,
-      )
+    if (isStormPool) return await saveDesign(await stormPoolDesign(asked), asked)
+    const drafted = onTracks(await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom)), asked)
     // A pack's author has chosen its model.
     const own = ofPack && !ofPack.template.design ? drafted : await fitted({ ...drafted, ...ofPack?.design }, asked)
     const whole = {
@@ -114,22 +111,26 @@ export async function newDesign(file: string, settings: readonly string[], given
         `The pack's author gets ${ofPack.authorPercent} % of each premium`,
         `Operators must add it: nexus pack add ${ofPack.design.pack.name}@${ofPack.design.pack.version}`,
       )
-    const text = designText(design)
-    const lack = explainClosingRows(readDesign(text, file, designSources(file, catalogue))) // what is wrong with it shows now
-    if (lack) notes.push(`Before you sell: ${printable(lack)}`)
-    await writeFileDurably(file, new TextEncoder().encode(text))
-    removeCheckpoints([historyBeside(file)])
-    emit(options.json === true, { file, design, notes }, () =>
-      [
-        text.trimEnd(),
-        '',
-        ...notes,
-        `Written to ${printable(file)}. Try it: nexus cover backtest ${printable(file)}`,
-      ].join('\n'),
-    )
+    await saveDesign(design, asked)
   } finally {
     questions.close()
   }
+}
+
+async function saveDesign(design: WrittenDesign, { file, catalogue, options, notes }: Asked): Promise<void> {
+  const text = designText(design)
+  const lack = explainClosingRows(readDesign(text, file, designSources(file, catalogue))) // what is wrong with it shows now
+  if (lack) notes.push(`Before you sell: ${printable(lack)}`)
+  await writeFileDurably(file, new TextEncoder().encode(text))
+  removeCheckpoints([historyBeside(file)])
+  emit(options.json === true, { file, design, notes }, () =>
+    [
+      text.trimEnd(),
+      '',
+      ...notes,
+      `Written to ${printable(file)}. Try it: nexus cover backtest ${printable(file)}`,
+    ].join('\n'),
+  )
 }
 
 /** Prices a design of one place. Several places share their trends, which makes one by chance rare. */
@@ -216,6 +217,7 @@ function requireEffect(options: NewOptions): void {
     { name: 'losses', value: losses, beside: pays === undefined ? null : '--pays' },
     { name: 'payout', value: payout, beside: losses === undefined ? null : '--losses' },
     { name: 'name-field', value: options.nameField, beside: places === undefined ? 'no --places' : null },
+    { name: 'shared', value: options.shared, beside: `any template but ${STORM_POOL}` },
     { name: 'sites', value: sites, beside: source === 'stations' ? null : `--source ${source}` },
   ].find(({ value, beside }) => value !== undefined && beside !== null)
   if (useless)

@@ -1,3 +1,4 @@
+import { STORM_POOL } from '@nexus/cover/design/storm-pool'
 import { modelTemplates, shapes, templates } from '@nexus/cover/design/templates'
 import { inputError } from '@nexus/kit/errors'
 import { encodingOption } from '../../shared/encoding.ts'
@@ -9,7 +10,7 @@ export const newOptions = {
   ...networkOptions,
   template: optional(
     'name',
-    `What the cover is against: ${Object.keys({ ...templates, ...modelTemplates }).join(', ')}; or your term sheet as a .json file`,
+    `What the cover is against: ${Object.keys({ ...templates, ...modelTemplates }).join(', ')}, ${STORM_POOL}; or your term sheet as a .json file`,
   ),
   index: optional('expression', 'Instead of --template: your own index, such as "max(runs(tmax > 43.7))"'),
   pack: optional('pack', 'Take the template from a marketplace pack: NAME@VERSION, its ID, or a folder to try'),
@@ -17,6 +18,10 @@ export const newOptions = {
   station: optional('file', 'File with the measurements of past years'),
   season: repeated('days', 'First and last day, such as 03-01..05-31; repeat it for several phases'),
   limit: optional('amount', 'The most that the cover pays in a year, such as "200 USD"'),
+  shared: optional(
+    'limit',
+    `With ${STORM_POOL}: the limit that all members share, as an amount or a return period (default: "1 in 200")`,
+  ),
   payout: optional('shape', `How the payout grows: ${shapes.join(', ')} (default: ramp)`),
   pays: optional('rule', 'The payout itself, such as "60 mm: 0 %, 20 mm: 100 %" (default: from the past)'),
   losses: optional(
@@ -37,7 +42,7 @@ export const newOptions = {
   ),
   places: optional(
     'file',
-    'As --place, for a table with the columns place, lat and lon, or a GeoJSON file with districts',
+    'As --place, for a table with the columns place, lat and lon, or a GeoJSON file with districts. With storm-pool: the table of islands',
   ),
   ...encodingOption,
   nameField: optional('name', 'With --places: the column or property that names them'),

@@ -58,6 +58,14 @@ export function describeBacktest(report: Report) {
     })),
     /** Only for a term sheet: the years in which a phase needed each step of the rule for gaps. */
     ...(report.gaps && { gaps: yearsByStep(report.gaps), gapSummary: gapsText([report]).join('') }),
+    /** Only on storm tracks: the storms that paid. Under a shared limit, each has what is paid at once and after the season. */
+    ...(report.storms && {
+      storms: report.storms.map(({ claimAssets, payment, track: _, ...storm }) => ({
+        ...storm,
+        claim: money(claimAssets),
+        ...(payment && { paidAtOnce: money(payment.earlyAssets), paidLater: money(payment.lateAssets) }),
+      })),
+    }),
     counted,
     paid: report.paid,
     /** Only for a learned model: `inSample` and `outOfSample`. */

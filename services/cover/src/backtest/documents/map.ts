@@ -3,6 +3,7 @@ import { html, nothing } from '@nexus/kit/markup'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { percent } from '../report.ts'
 import { tickStep } from './chart.ts'
+import { placeTrackLabels, type TextBox, unwrapTrack } from './track-labels.ts'
 
 type Line = readonly (readonly [longitude: number, latitude: number])[]
 
@@ -21,6 +22,14 @@ export interface MapPlace extends Coordinates {
   text: string
 }
 
+/** The way of a storm. */
+export interface MapTrack {
+  name: string
+  line: Line
+  /** Shown on pointing at it. */
+  text: string
+}
+
 /** From light to dark, so that their order shows without colour too. */
 const COLOURS = ['#fff1c9', '#fdc877', '#f28c3b', '#c9451a', '#76180c']
 
@@ -29,6 +38,7 @@ export const MAP_STYLE = `
 .map .frame{fill:none;stroke:var(--rule)}.map .scale{stroke:var(--ink);stroke-width:2}
 .map circle{stroke:var(--soft);stroke-width:.75}.map circle.unknown{fill:none;stroke-width:1.5}
 .map .name{fill:var(--ink);paint-order:stroke;stroke:var(--card);stroke-width:3}
+.map .track polyline{fill:none;stroke:var(--line);stroke-opacity:.45;stroke-width:1.5}.map .track:hover polyline{stroke-opacity:1;stroke-width:3}.map .storm{font-size:10px;fill:var(--line)}
 ${COLOURS.map((colour, n) => `.map .class-${n}{fill:${colour}}`).join('')}
 `
 
@@ -37,13 +47,15 @@ const SIZE = { width: 960, height: 580 }
 /** In degrees. Outlines are off by tens of kilometres, so a map of less has none. */
 const MIN_OUTLINED = 4
 const MIN_SPAN = 0.02
+/** A map with storms shows where they came from. */
+const MIN_SPAN_WITH_TRACKS = 10
 const KM_PER_DEGREE = 111.2
 const MAX_NAMES = 60
 
 const round = (value: number): number => Math.round(value * 10) / 10
 
 /** An equirectangular projection that is true to scale in the middle. */
-function viewOf(places: readonly Coordinates[]) {
+function viewOf(places: readonly Coordinates[], minSpan: number) {
   // the map is cut at the widest gap between places, which need not be at 180°
   const longitudes = places.map(({ longitude }) => longitude).sort((a, b) => a - b)
   const gaps = longitudes.map((longitude, n) => longitude - (longitudes[n - 1] ?? (longitudes.at(-1) ?? 0) - 360))
@@ -54,8 +66,8 @@ function viewOf(places: readonly Coordinates[]) {
   const latitude = (south + north) / 2
   const narrowing = Math.max(0.1, Math.cos((latitude * Math.PI) / 180))
   const perDegree = Math.min(
-    (0.82 * FRAME.height) / Math.max(north - south, MIN_SPAN),
-    (0.82 * FRAME.width) / Math.max((360 - gap) * narrowing, MIN_SPAN),
+    (0.82 * FRAME.height) / Math.max(north - south, minSpan),
+    (0.82 * FRAME.width) / Math.max((360 - gap) * narrowing, minSpan),
   )
   const [across, up] = [FRAME.width / perDegree / narrowing / 2, FRAME.height / perDegree / 2]
   return {
@@ -71,12 +83,13 @@ function viewOf(places: readonly Coordinates[]) {
 }
 type View = ReturnType<typeof viewOf>
 
-/** The places of a portfolio, coloured by expected loss. It needs nothing from outside the page. @param places at least one */
+/** The places of a portfolio, coloured by expected loss. It needs nothing from outside the page. @param places at least one @param tracks the first get room for their names first */
 export function placesMap(
   places: readonly MapPlace[],
   outlines: Outlines | null,
+  tracks: readonly MapTrack[] = [],
 ): { svg: Markup; isOutlined: boolean } {
-  const view = viewOf(places)
+  const view = viewOf(places, tracks.length > 0 ? MIN_SPAN_WITH_TRACKS : MIN_SPAN)
   const background = view.north - view.south < MIN_OUTLINED ? null : outlines
   const highest = places.reduce((max, { share }) => Math.max(max, share ?? 0), 0)
   const step = highest === 0 ? 1 : Math.max(0.1, tickStep(100 * highest))
@@ -93,15 +106,17 @@ export function placesMap(
     })),
     ...(places.some(({ share }) => share === null) ? [{ style: 'unknown', text: 'no result' }] : []),
   ]
+  const taken = dots.map(({ x, y }): TextBox => ({ left: x - radius, right: x + radius, y }))
+  const names = dots.length > MAX_NAMES ? nothing : labels(dots, radius, taken)
   const svg = html`<svg class="map" viewBox="0 0 ${SIZE.width} ${SIZE.height}" role="img" aria-label="${`Map of ${places.length} places by expected loss. The table below has the same figures.`}">
 <svg x="${FRAME.left}" y="${FRAME.top}" width="${FRAME.width}" height="${FRAME.height}">
 <rect class="${background === null ? 'land' : 'sea'}" width="${FRAME.width}" height="${FRAME.height}"/>
-${background === null ? nothing : html`<path class="land" fill-rule="evenodd" d="${pathOf(background.land, view)}"/><path class="border" d="${pathOf(background.edges, view)}"/>`}
+${background === null ? nothing : html`<path class="land" fill-rule="evenodd" d="${pathOf(background.land, view)}"/><path class="border" d="${pathOf(background.edges, view)}"/>`}${trackLines(tracks, view, taken)}
 </svg>
 <g transform="translate(${FRAME.left} ${FRAME.top})">
 ${graticule(view)}<rect class="frame" width="${FRAME.width}" height="${FRAME.height}"/>
 ${dots.map(({ name, text, share, x, y }) => html`<circle class="${share === null ? 'unknown' : `class-${classOf(share)}`}" cx="${x}" cy="${y}" r="${radius}"><title>${`${name}: ${text}`}</title></circle>`)}
-${dots.length > MAX_NAMES ? nothing : labels(dots, radius)}${scaleBar(view)}
+${names}${scaleBar(view)}
 </g>
 <g transform="translate(${FRAME.left} ${SIZE.height - 16})"><text y="4">Expected loss</text>${key.map(({ style, text }, n) => html`<circle class="${style}" cx="${120 + 128 * n}" r="8"/><text x="${134 + 128 * n}" y="4">${text}</text>`)}</g>
 </svg>`
@@ -149,9 +164,8 @@ function scaleBar({ perDegree, north, south }: View): Markup {
 
 const [CHARACTER_WIDTH, LINE_HEIGHT] = [7, 14]
 
-/** Each name stands right or left of its place, where it covers nothing else. The costliest places choose first. */
-function labels(dots: readonly { name: string; x: number; y: number }[], radius: number): Markup {
-  const taken = dots.map(({ x, y }) => ({ left: x - radius, right: x + radius, y }))
+/** Each name stands right or left of its place, where it covers nothing else. The costliest places choose first, and add to `taken`. */
+function labels(dots: readonly { name: string; x: number; y: number }[], radius: number, taken: TextBox[]): Markup {
   return html`${dots.toReversed().map(({ name, x, y }) => {
     const width = CHARACTER_WIDTH * name.length
     const box = [x + radius + 3, x - radius - 3 - width]
@@ -167,4 +181,26 @@ function labels(dots: readonly { name: string; x: number; y: number }[], radius:
     const isRight = box.left > x
     return html`<text class="name" x="${round(isRight ? box.left : box.right)}" y="${round(y + 4)}" text-anchor="${isRight ? 'start' : 'end'}">${name}</text>`
   })}`
+}
+
+function trackLines(tracks: readonly MapTrack[], view: View, taken: readonly TextBox[]): Markup {
+  const drawn = tracks.map(track => ({
+    ...track,
+    points: unwrapTrack(track.line, (view.west + view.east) / 2).map(([lon, lat]) => ({
+      x: view.x(lon),
+      y: view.y(lat),
+    })),
+  }))
+  const scale = { left: 0, right: FRAME.width / 2.5, y: FRAME.height - 18 }
+  const spots = placeTrackLabels(drawn, { ...FRAME, characterWidth: 6.6, lineHeight: 12, taken: [...taken, scale] })
+  const lines = drawn.map(
+    ({ name, text, points }) =>
+      html`<g class="track"><title>${`${name}: ${text}`}</title><polyline points="${points.map(({ x, y }) => `${x},${y}`).join(' ')}"/></g>`,
+  )
+  const names = spots.map((spot, n) =>
+    spot
+      ? html`<text class="name storm" x="${round(spot.x)}" y="${round(spot.y + 3)}" text-anchor="middle">${drawn[n]?.name ?? ''}</text>`
+      : nothing,
+  )
+  return html`${lines}${names}`
 }

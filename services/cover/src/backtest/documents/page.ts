@@ -8,10 +8,14 @@ import { type BasisRisk, basisRisk } from '../basis-risk.ts'
 import { implausibleText } from '../implausible.ts'
 import { exactText, moneyText } from '../money.ts'
 import { indexText, methodText, percent, premiumParts, type Report, shareText, spanText, yearName } from '../report.ts'
+import { findSiteCentre } from '../storms.ts'
 import { barChart } from './chart.ts'
 import { exceedanceSection } from './exceedance-curve.ts'
 import { findings, rulesText } from './findings.ts'
+import { MAP_STYLE, type Outlines } from './map.ts'
+import { mapFigure } from './map-figure.ts'
 import { payoutCurve } from './payout-curve.ts'
+import { stormsSection } from './storm-sections.ts'
 import { yearsSection } from './years-section.ts'
 import { yearNote } from './years-table.ts'
 
@@ -69,7 +73,7 @@ ${main}`,
   )
 }
 
-export function backtestPage(report: Report): string {
+export function backtestPage(report: Report, outlines: Outlines | null = null): string {
   const { design, source, understood, years, expectedLoss, premium } = report
   const { limit, phases, name: title } = design
   const isOne = phases.length === 1
@@ -81,6 +85,10 @@ export function backtestPage(report: Report): string {
   const losses = report.risk
     ? simulateLosses(report.risk, design.written.pricing ?? {})
     : past.map(({ share }) => ({ value: share, weight: 1 }))
+  const coordinates = report.storms?.length ? findSiteCentre(report) : undefined
+  const stormMap = coordinates
+    ? mapFigure([{ name: design.place ?? title, coordinates, report, problem: '' }], outlines)
+    : nothing
   const main = html`<main>
 <section><h2>Cover</h2><ul>${rulesText(report).map(line => html`<li>${line}</li>`)}</ul></section>
 ${phases.map(
@@ -126,7 +134,7 @@ ${
       )}</tbody></table></section>`
 }
 ${exceedanceSection({ losses, past, limit })}
-${yearsSection(report)}
+${stormMap}${stormsSection([report])}${yearsSection(report)}
 <section><h2>Data</h2><p>${`${source}: ${understood}`}</p></section>
 <section><h2>Method</h2><ul>${methodText(report).map(line => html`<li>${line}</li>`)}</ul></section>
 </main>`
@@ -138,6 +146,7 @@ ${yearsSection(report)}
       loss: moneyText(expectedLoss.assets, limit),
       most: moneyText(limit.assets, limit),
       basisRisk: report.losses && basisRisk([report.losses]),
+      ...(coordinates && { style: MAP_STYLE }),
     },
     main,
     [...implausibleText(report), ...replayWarnings(report.price ?? {})],

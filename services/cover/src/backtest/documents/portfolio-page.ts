@@ -10,13 +10,15 @@ import { basisRisk, type PortfolioBasisRisk } from '../basis-risk.ts'
 import { implausiblePlacesText } from '../implausible.ts'
 import { amountText, exactText, moneyText } from '../money.ts'
 import { type Portfolio, portfolioText } from '../portfolio.ts'
-import { methodText, type Place, percent, type Report, shareAmountText } from '../report.ts'
-import { basisRiskText, portfolioBasisRiskText } from './basis-risk.ts'
+import { methodText, type Place, type Report, shareAmountText } from '../report.ts'
+import { portfolioBasisRiskText } from './basis-risk.ts'
 import { barChart } from './chart.ts'
 import { exceedanceSection } from './exceedance-curve.ts'
-import { MAP_STYLE, type MapPlace, type Outlines, placesMap } from './map.ts'
+import { MAP_STYLE, type Outlines } from './map.ts'
+import { mapFigure } from './map-figure.ts'
 import { renderPage } from './page.ts'
 import { attachmentAndExhaustion, placeNote } from './places.ts'
+import { sharedSection, stormsSection } from './storm-sections.ts'
 
 /** All places of a cover on one page that can be sent. */
 export function portfolioPage(
@@ -54,7 +56,7 @@ export function portfolioPage(
   })
   const { years, limit } = portfolio ?? { years: [], limit: null }
   const main = html`<main>
-${
+${sharedSection(reports)}${
   portfolio === null || limit === null
     ? nothing
     : html`<section><h2>All places together</h2><ul>${portfolioText(portfolio).map(line => html`<li>${line}</li>`)}</ul></section>
@@ -78,7 +80,7 @@ ${
 ${mapFigure(places, outlines)}
 <div class="plot" tabindex="0" role="group" aria-label="Places"><table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${[...new Set(first.design.phases.map(phase => phaseIndex(first.design, phase).unit))].join(', ')})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}${risk === null ? nothing : [head('losses unpaid'), head('payouts without loss')]}<th scope="col">note</th></tr></thead>
 <tbody>${rows}</tbody></table></div></section>
-${priceSection(reports)}<section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
+${stormsSection(reports)}${priceSection(reports)}<section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
 <section><h2>Method</h2><ul>${methodText(reports.find(({ losses }) => losses !== null) ?? first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
 }
 </main>`
@@ -92,7 +94,9 @@ ${priceSection(reports)}<section><h2>Data</h2><p>${`${first.source}, first place
         portfolio && years.length > 0
           ? moneyText(portfolio.expectedLoss, portfolio.limit)
           : sumOf(({ expectedLoss }) => expectedLoss.assets),
-      most: sumOf(({ design }) => design.limit.assets),
+      most: first?.shared
+        ? moneyText(first.shared.limitAssets, first.design.limit)
+        : sumOf(({ design }) => design.limit.assets),
       basisRisk: risk,
       style: `${MAP_STYLE}.years tbody th{min-width:8rem}`,
     },
@@ -101,14 +105,19 @@ ${priceSection(reports)}<section><h2>Data</h2><p>${`${first.source}, first place
   )
 }
 
-function jointExceedance(reports: readonly Report[], { years, limit }: Portfolio): Markup {
+function jointExceedance(reports: readonly Report[], { years, limit, shared }: Portfolio): Markup {
   const past = years.map(({ name, assets }) => ({ name, share: Number(assets) / Number(limit.assets) }))
   const exposures = listExposures(reports)
   if (exposures.length === 0)
     return exceedanceSection({ losses: past.map(({ share }) => ({ value: share, weight: 1 })), past, limit })
   const joint = simulateTogether(exposures)
   const losses = joint.years.map(({ value, weight }) => ({ value: value / joint.limit, weight }))
-  return exceedanceSection({ losses, past, limit: { ...limit, assets: BigInt(joint.limit) } })
+  return exceedanceSection({
+    losses,
+    past,
+    limit: { ...limit, assets: BigInt(joint.limit) },
+    sharedAssets: shared?.limitAssets,
+  })
 }
 
 /** What each phase paid at all places, before the limit that phases share. */
@@ -140,25 +149,4 @@ function priceSection(reports: readonly Report[]): Markup {
   return html`<section><h2>Price</h2><ul>${portfolioPriceText(reports).map(line => html`<li>${line}</li>`)}</ul><p>${PRICES_CAPTION}.</p>
 <div class="plot" tabindex="0" role="group" aria-label="Price"><table class="years"><thead><tr>${header.map(name => html`<th scope="col">${name}</th>`)}</tr></thead>
 <tbody>${rows.map(([place = '', ...cells]) => html`<tr><th scope="row">${place}</th>${cells.map(text => html`<td class="number">${text}</td>`)}</tr>`)}</tbody></table></div></section>`
-}
-
-function mapFigure(places: readonly Place[], outlines: Outlines | null): Markup {
-  const located = places.flatMap(({ name, coordinates, report }): MapPlace[] => {
-    if (coordinates === undefined) return []
-    if (report === null || report.counted === 0) return [{ ...coordinates, name, share: null, text: 'no result' }]
-    const { expectedLoss, design, losses } = report
-    const risk = losses === null ? '' : `. ${basisRiskText(basisRisk([losses]))}`
-    const text = `expected loss ${moneyText(expectedLoss.assets, design.limit)}, ${percent(expectedLoss.share)} of the limit${risk}`
-    return [{ ...coordinates, name, share: expectedLoss.share, text }]
-  })
-  if (located.length === 0)
-    return html`<p class="kind">There is no map, because the table of places or of measurements has no columns lat and lon.</p>`
-  const { svg, isOutlined } = placesMap(located, outlines)
-  const others = places.length - located.length
-  const caption = [
-    'Expected loss of each place, as a share of its limit.',
-    ...(others === 0 ? [] : [`Not shown, without coordinates: ${others} ${others === 1 ? 'place' : 'places'}.`]),
-    ...(isOutlined ? ['Coasts and borders are approximate (Natural Earth).'] : []),
-  ]
-  return html`<figure><div class="plot" tabindex="0" role="group" aria-label="Map">${svg}</div><figcaption>${caption.join(' ')}</figcaption></figure>`
 }

@@ -1,0 +1,95 @@
+/** `nexus cover new --template storm-pool`. */
+import { basename, dirname, extname, relative, resolve } from 'node:path'
+import { amountText, moneyText } from '@nexus/cover/backtest/money'
+import { loadStudy } from '@nexus/cover/backtest/node/load-study'
+import { backtestReports } from '@nexus/cover/backtest/run'
+import { NEW_DESIGN } from '@nexus/cover/design/defaults'
+import type { WrittenDesign } from '@nexus/cover/design/schema'
+import { FIRST_RELIABLE_YEAR, STORM_POOL, stormPoolSheet, USUAL_RETURN_PERIOD } from '@nexus/cover/design/storm-pool'
+import { designVersions } from '@nexus/cover/design/versions'
+import { designText } from '@nexus/cover/design/write'
+import { applyTemplate } from '@nexus/cover/sheet/from-template'
+import { warnOfOnePoint } from '@nexus/cover/sheet/one-point'
+import { inputError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
+import { splitSetting } from '../../source/asking.ts'
+import { type Asked, onTracks } from './named.ts'
+
+const [OWN_TABLE, IBTRACS] = ['table', 'ibtracs']
+const UNUSED = [
+  'table',
+  'payout',
+  'losses',
+  'place',
+  'nameField',
+  'encoding',
+  'from',
+  'to',
+  'mirror',
+  'login',
+  'sites',
+] as const
+
+/** Prices the islands once, so that the design states its shared limit as an amount. */
+export async function stormPoolDesign(asked: Asked): Promise<WrittenDesign> {
+  const { file, options, catalogue, notes } = asked
+  const drafted = onTracks(await draftStormPool(asked), asked)
+  const study = await loadStudy(designText(drafted), file, catalogue)
+  const reports = await backtestReports(study)
+  const shared = reports[0]?.shared
+  if (!shared) throw new Error('a design with a shared limit has no price for it')
+  const { limit, places } = study.design
+  const { limitAssets, oneInYears, own } = shared
+  const basis = oneInYears === null ? '' : `, an estimate of the 1-in-${oneInYears} loss`
+  notes.push(
+    `${places.length} members share a limit of ${moneyText(limitAssets, limit)}${basis}. Their own limits add up to ${moneyText(own.limitAssets, limit)}`,
+    ...reports.flatMap(({ design }) => warnOfOnePoint(design)).map(printable),
+  )
+  if (places.some(({ account }) => account === undefined))
+    notes.push(`To sell it, give each member its address in a column "account" of ${printable(`${drafted.places}`)}`)
+  return { ...drafted, shared: { limit: `${amountText(limitAssets, limit).replaceAll(',', '')} ${limit.currency}` } }
+}
+
+async function draftStormPool({ file, settings, options, questions, catalogue }: Asked): Promise<WrittenDesign> {
+  const unused = UNUSED.find(name => options[name] !== undefined)
+  if (unused) {
+    const flag = unused.replace(/[A-Z]/, letter => `-${letter.toLowerCase()}`)
+    throw inputError('usage', `--${flag} has no effect with --template ${STORM_POOL}: leave it out`)
+  }
+  if (![OWN_TABLE, IBTRACS].includes(options.source))
+    throw inputError(
+      'wrong-source',
+      `${STORM_POOL} needs the tracks of storms: use --source ${IBTRACS}, or leave it out for a table of your own`,
+    )
+  function read(answer: string): string {
+    if (answer === '') throw inputError('usage', 'expected the name of a file')
+    return relative(dirname(resolve(file)), resolve(answer))
+  }
+  const places = await questions.ask(options.places, {
+    flag: '--places',
+    text: 'Which table lists the islands, with the columns place, lat and lon?',
+    read,
+  })
+  const station = await questions.ask(options.station, {
+    flag: '--station',
+    text: "Which file has the tracks of past storms, such as the National Hurricane Center's HURDAT2?",
+    read,
+  })
+  const sheet = applyTemplate(stormPoolSheet, {
+    limit: options.limit,
+    seasons: options.season,
+    pays: options.pays,
+    settings: Object.fromEntries(settings.map(splitSetting)),
+  })
+  return {
+    name: options.name ?? basename(file, extname(file)).replace(/[-_]+/g, ' '),
+    places,
+    station,
+    early: true,
+    ...sheet,
+    shared: { limit: options.shared ?? `1 in ${USUAL_RETURN_PERIOD}` },
+    ...NEW_DESIGN,
+    pricing: { fromYear: FIRST_RELIABLE_YEAR, ...NEW_DESIGN.pricing },
+    versions: designVersions(catalogue, sheet),
+  }
+}

@@ -1,0 +1,138 @@
+/** What a term sheet on storm tracks has beyond its years: the shifted seasons, and the storms that paid. */
+import type { Observation } from '@nexus/kit/observation'
+import { DAY } from '@nexus/kit/time'
+import type { Data } from '../../../../oracles/models/expression/data.ts'
+import { decide } from '../../../../oracles/models/expression/v2/decide.ts'
+import { findNeeds } from '../../../../oracles/models/expression/v2/needs.ts'
+import { parseInstant } from '../../../../oracles/shared/calendar.ts'
+import { listEvents, readStorms } from '../../../../oracles/sources/variables/v5/storms/parse.ts'
+import { readSite, SITE_OPTIONS } from '../../../../oracles/sources/variables/v5/storms/site.ts'
+import type { Track } from '../../../../oracles/sources/variables/v5/storms/track.ts'
+import { type BacktestInput, backtest, payoutOf, payoutTogether } from '../backtest/backtest.ts'
+import { createMemos } from '../backtest/memo.ts'
+import type { SeasonDays } from '../backtest/season.ts'
+import type { DesignPhase } from '../design/phase.ts'
+import type { Yearly } from '../pricing/statistics.ts'
+import { LATITUDE_SHIFTS } from '../pricing/track-shifts.ts'
+import type { PaidStorm } from './paid-storm.ts'
+import type { Past } from './past.ts'
+import { compile, sealed, toWindow } from './rule.ts'
+
+export interface TrackedCover {
+  /** The file of tracks. */
+  bytes: Uint8Array
+  past: Past
+  cover: BacktestInput
+  /** Those of `cover`, in the same order. */
+  phases: readonly DesignPhase[]
+  /** Earlier years are left out. */
+  fromYear: number
+  /** Gives the data of each phase, if these were all events. */
+  dataOf(events: readonly Observation[]): (phase: DesignPhase) => Data
+}
+
+/** Whether all variables come from one file of tracks, so that a shift moves all that the index reads. */
+export const isOnTracks = ({ parts, fallback, hasTables }: Past): boolean =>
+  fallback === null && !hasTables && parts.every(({ reader }) => reader.adapter === 'storms')
+
+/** All places of a design read the same file. */
+const filesOf = createMemos(2)
+/** The studio prices the same events again after each change of a payout. */
+const shiftsOf = createMemos(1)
+
+function readTracks(bytes: Uint8Array, { reader: { options } }: Past['parts'][number]) {
+  const ofFile = Object.fromEntries(Object.entries(options).filter(([name]) => !SITE_OPTIONS.includes(name)))
+  return filesOf(bytes)([ofFile], () => sealed(() => readStorms(bytes, ofFile)))
+}
+
+const shiftTrack = (track: Track, degrees: number): Track => ({
+  ...track,
+  fixes: track.fixes.map(fix => ({ ...fix, lat: Math.min(90, Math.max(-90, fix.lat + degrees)) })),
+})
+
+/** The events of all variables for each shift, by the operators' own reader. Tracks that end before `fromMs` are left out. */
+function listShiftedEvents(bytes: Uint8Array, { parts }: Past, fromMs: number): Observation[][] {
+  const variables = parts.map(part => {
+    const { tracks, unit } = readTracks(bytes, part)
+    const recent = tracks.filter(({ fixes }) => (fixes.at(-1)?.ms ?? 0) >= fromMs)
+    return { name: part.name, recent, unit, site: readSite(part.reader.options) }
+  })
+  return LATITUDE_SHIFTS.map(degrees =>
+    variables.flatMap(({ name, recent, unit, site }) =>
+      listEvents(
+        recent.map(track => shiftTrack(track, degrees)),
+        site,
+        unit,
+      ).map(event => ({ ...event, attributes: { ...event.attributes, variable: name } })),
+    ),
+  )
+}
+
+const decideSeason = (phase: DesignPhase, data: Data, season: SeasonDays) =>
+  sealed(() => decide(compile(phase.params), data, toWindow(season)))
+
+/** Returns the indexes of each phase for each of `LATITUDE_SHIFTS`, in units of their last decimal. */
+export function shiftSeasons({ bytes, past, cover, phases, fromYear, dataOf }: TrackedCover): Yearly[][] {
+  const seasons = cover.phases.map(phase => phase.seasons.filter(({ year, x }) => year >= fromYear && x !== null))
+  const windows = phases.flatMap((phase, n) =>
+    (seasons[n] ?? []).slice(0, 1).map(season => findNeeds(compile(phase.params), toWindow(season)).all),
+  )
+  // A day's margin covers a local time.
+  const fromMs = 1000 * (Math.min(...windows.map(({ from }) => from)) - DAY)
+  const shifted = shiftsOf(past)([fromMs], () => listShiftedEvents(bytes, past, fromMs)).map(dataOf)
+  return phases.map((phase, n) =>
+    shifted.map(data => {
+      const indexes = (seasons[n] ?? []).flatMap(season => {
+        const { measured } = decideSeason(phase, data(phase), season)
+        return measured === null ? [] : [[season.year, Number(measured)] as const]
+      })
+      return new Map(indexes)
+    }),
+  )
+}
+
+/** A storm's claim is what the year pays with it, less what it pays with only the storms before it. */
+export function listPaidStorms({ bytes, past, cover, phases, fromYear, dataOf }: TrackedCover): PaidStorm[] {
+  const [part] = past.parts
+  if (part === undefined) return []
+  const tracks = new Map(readTracks(bytes, part).tracks.map(track => [track.id, track]))
+  const events = past.dataset.observations
+    .map(event => ({ event, day: (parseInstant(event.time) ?? 0) / 1000 / DAY }))
+    .sort((a, b) => a.day - b.day)
+  const paidYears = backtest(cover).years.filter(({ year, payout }) => year >= fromYear && payout?.assets)
+  return paidYears.flatMap(({ year, first, end, phases: seasons }) => {
+    const earlier = events.filter(({ day }) => day < first - 1).map(({ event }) => event)
+    const inSeason = events.filter(({ day }) => day >= first - 1 && day < end + 1).map(({ event }) => event)
+    const payWith = (counted: readonly Observation[]) => {
+      const data = dataOf([...earlier, ...counted])
+      const payouts = phases.map((phase, n) => {
+        const season = seasons[n]
+        const x = season ? decideSeason(phase, data(phase), season).unclamped : null
+        return x === null ? { wad: 0n, assets: 0n } : payoutOf(phase, x)
+      })
+      return payoutTogether(cover, payouts).assets
+    }
+    const counted: Observation[] = []
+    let paid = payWith(counted)
+    // The reader writes the variable's name before the storm's ID.
+    return [...Map.groupBy(inSeason, ({ id }) => id.slice(id.indexOf(' ') + 1))].flatMap(([id, own]): PaidStorm[] => {
+      counted.push(...own)
+      const claimAssets = payWith(counted) - paid
+      const [event, track] = [own[0], tracks.get(id)]
+      if (claimAssets <= 0n || !event || !track) return []
+      paid += claimAssets
+      return [
+        {
+          year,
+          id,
+          name: /^(?:unnamed|not[ _]named|)$/i.test(track.name) ? id : track.name,
+          date: event.time.slice(0, 10),
+          wind: event.value,
+          unit: event.unit,
+          claimAssets,
+          track: track.fixes.map(({ lon, lat }) => [lon, lat]),
+        },
+      ]
+    })
+  })
+}
