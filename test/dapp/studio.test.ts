@@ -6,6 +6,7 @@ import { strToU8, zipSync } from 'fflate'
 import { parquetWriteBuffer } from 'hyparquet-writer'
 import type { Page } from 'playwright-core'
 import { districtHistory } from '../services/cover/studio/districts.ts'
+import { NORTH, SOUTH, TRACKS } from '../services/cover/terms/events.ts'
 import { rainHistory } from '../support/rain-history.ts'
 import { openWorkbook } from '../support/spreadsheet.ts'
 import { barriers } from './support/barriers.ts'
@@ -168,6 +169,27 @@ describe('the studio', () => {
     await button('Remove it').click()
     await page.getByLabel('Or open a saved design').setInputFiles(await saved.path())
     expect([await amounts(), await page.locator('.rows :checked').count()]).to.deep.equal([before, 1])
+    expect(await barriers(page)).to.deep.equal([])
+  })
+
+  it('prices islands that share a limit, and draws the storms that paid', async () => {
+    await button('New draft').click()
+    await button('Remove it').click()
+    await page.locator('[role=radiogroup] summary').click()
+    await page.getByText('Hurricanes on islands').click()
+    await open('tracks.csv', Buffer.from(TRACKS))
+    const islands = `place,lat,lon,radiusKm\nNorth,${NORTH.lat},${NORTH.lon},40\nSouth,${SOUTH.lat},${SOUTH.lon},40\n`
+    await page
+      .getByLabel('Table of districts')
+      .setInputFiles({ name: 'islands.csv', mimeType: 'text/csv', buffer: Buffer.from(islands) })
+    await page.getByRole('alert').getByText('20 years cannot tell a 1-in-200 loss').waitFor()
+    await page.getByLabel('Exceeded in one year out of').fill('50')
+    // Each storm claims 10 million, and no two come in one year.
+    const capital = page.getByRole('row', { name: 'Locked capital' })
+    expect((await capital.textContent()).match(/[\d,]{9,}/g)).to.deep.equal(['30,000,000', '10,000,000'])
+    expect(await page.locator('.prices polyline').count()).to.equal(5)
+    expect(await page.locator('.prices .storm').allTextContents()).to.include('Strong 2017')
+    expect(await button('Continue to publish').isDisabled()).to.equal(true)
     expect(await barriers(page)).to.deep.equal([])
   })
 })

@@ -1,4 +1,5 @@
 import { slug } from '@nexus/cover/design/slug'
+import { STORM_POOL } from '@nexus/cover/design/storm-pool'
 import { askNode } from '@nexus/cover/studio/client'
 import type { Publisher } from '@nexus/cover/studio/protocol'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
@@ -13,7 +14,7 @@ import { PlacePicker } from '../parts/map.tsx'
 import { Failure, useTask } from '../parts/task.tsx'
 import { useStudioWords } from '../words.ts'
 import { useSources } from './sources.ts'
-import { type CoverState, firstPhase, type StepProps, withSheet } from './state.ts'
+import { type CoverState, firstPhase, newCover, type StepProps, USUAL_SHARED, withSheet } from './state.ts'
 import { TemplateCard } from './template.tsx'
 
 const EXAMPLE = 'date,rain (mm)\n1990-03-01,0.0\n1990-03-02,12.5'
@@ -36,7 +37,13 @@ export function DataStep({ state, history, change, open, replace }: DataProps) {
     const start = chosen.design
       ? withSheet(chosen.namedDesign ?? chosen.design)
       : { sheet: null, phases: [firstPhase(chosen)] }
-    change({ template: chosen, needs: {}, ...start })
+    const pool = chosen.id === STORM_POOL && {
+      shared: USUAL_SHARED,
+      limit: `${Number.parseInt(chosen.design?.limit ?? '', 10)}`,
+    }
+    // The sum of a storm pool fits no other template.
+    const before = template.id === STORM_POOL && { shared: null, limit: newCover(state.asset).limit }
+    change({ template: chosen, needs: {}, ...start, ...before, ...pool })
   }
   /** All that was typed stays. The operators' name follows the file only until it is typed or reviewed. */
   function opened(file: HistoryFile, coordinates: Coordinates | null): void {

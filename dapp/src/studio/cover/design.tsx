@@ -7,6 +7,7 @@ import { useStudioWords } from '../words.ts'
 import { KeyFigures, LossBasis, PriceParts } from './figures.tsx'
 import { PhasesCard } from './phases.tsx'
 import { PlacesCard } from './places.tsx'
+import { SharedCard, StormsTable } from './shared.tsx'
 import { SheetCard } from './sheet.tsx'
 import type { StepProps } from './state.ts'
 import type { Price } from './use-price.ts'
@@ -24,6 +25,8 @@ export function DesignStep(props: DesignProps) {
       <button type="submit" disabled hidden />
       <div className="stack design">
         {(stations.length > 0 || hasEvents(props.state)) && <PlacesCard {...props} />}
+        {stations.length > 1 && <SharedCard {...props} />}
+        {priced && !error && <StormsTable {...priced} />}
         {priced?.place && (
           <h2 translate="no">
             <bdi>{priced.place}</bdi>
@@ -92,7 +95,8 @@ function PriceCard({ state, change, price: { priced, error } }: DesignProps) {
         changed={subsidy => change({ subsidy })}
       />
       <div translate="no">{priced && !error && <PriceParts {...priced} />}</div>
-      <button type="submit" className="main" disabled={!priced || error !== undefined}>
+      {priced?.shared && <p role="note">{say('shared.sell')}</p>}
+      <button type="submit" className="main" disabled={!priced || error !== undefined || priced.shared !== null}>
         {say('price.next')}
       </button>
     </Card>

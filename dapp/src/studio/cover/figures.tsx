@@ -64,7 +64,7 @@ export function LossBasis({ backtest: { technicalPrice }, burningCost, expectedL
   const sentences = [
     say('basis.mean', { amount: formats.money(locale, burningCost, currency) }),
     technicalPrice.trends.length > 0 && say('basis.trend', { year: `${technicalPrice.year}` }),
-    say('basis.simulated'),
+    say(technicalPrice.isShifted ? 'basis.shifted' : 'basis.simulated'),
   ]
   return <p className="source loss-basis">{sentences.filter(Boolean).join(' ')}</p>
 }

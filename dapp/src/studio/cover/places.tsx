@@ -70,25 +70,29 @@ export function PlacesCard(props: PlacesProps) {
           {dots.length > 0 && (
             <PriceMap
               dots={dots}
+              tracks={priced?.storms.tracks ?? []}
               shown={priced?.place}
               textOf={value => rateText(locale, value)}
               picked={shownPlace => change({ shownPlace })}
             />
           )}
           {unmapped > 0 && <p>{say('places.unmapped', { count: unmapped })}</p>}
-          {together && together.simulatedYears > 0 && (
+          {together && together.simulatedYears > 0 && !priced?.shared && (
             <Facts
               isAmounts
               rows={[
                 [say('places.bad-year', { years: 20 }), ofSum(together.oneIn20)],
-                [say('places.bad-year', { years: 200 }), ofSum(together.oneIn200)],
+                [
+                  say('places.bad-year', { years: 200 }),
+                  `${together.isShifted ? '≈\u00a0' : ''}${ofSum(together.oneIn200)}`,
+                ],
               ]}
             />
           )}
         </div>
         <div>
           <PlacesTable {...props} chosen={chosen} unused={unused} places={places} />
-          {chosen.length >= MIN_PLACES && (
+          {chosen.length >= MIN_PLACES && !priced?.backtest.technicalPrice?.isShifted && (
             <label className="tick borrow">
               <input
                 type="checkbox"

@@ -1,10 +1,13 @@
 import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
+import { USUAL_RETURN_PERIOD } from '@nexus/cover/design/storm-pool'
 import type { TermSheet } from '@nexus/cover/sheet/schema'
-import type { CoverDraft, HistoryFile, OfferedTemplate, PhaseDraft, SavedCover } from '../engine/draft.ts'
+import type { CoverDraft, HistoryFile, OfferedTemplate, PhaseDraft, SavedCover, SharedDraft } from '../engine/draft.ts'
 import type { CheckedPool } from '../engine/publishing.ts'
 import { builtInTemplates } from '../engine/templates.ts'
 
 export const STEPS = ['data', 'design', 'publish'] as const
+
+export const USUAL_SHARED: SharedDraft = { kind: 'period', value: `${USUAL_RETURN_PERIOD}` }
 
 export interface CoverState extends SavedCover {
   step: (typeof STEPS)[number]

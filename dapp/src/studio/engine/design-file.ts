@@ -72,6 +72,10 @@ const typed = {
   hasClosingRows: z.boolean().exactOptional(),
   asset: text,
   limit: decimal,
+  shared: z
+    .object({ kind: z.enum(['amount', 'period']), value: decimal })
+    .nullable()
+    .exactOptional(),
   phases: z
     .array(phase)
     .min(1)

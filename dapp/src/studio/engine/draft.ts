@@ -5,6 +5,7 @@ import { NEW_DESIGN } from '@nexus/cover/design/defaults'
 import type { Region } from '@nexus/cover/design/region-schema'
 import { readsEvents } from '@nexus/cover/design/regions'
 import type { WrittenDesign, WrittenFeed } from '@nexus/cover/design/schema'
+import { FIRST_RELIABLE_YEAR, STORM_POOL, STORM_POOL_SOURCE } from '@nexus/cover/design/storm-pool'
 import type { Template } from '@nexus/cover/design/template'
 import { templateSettings } from '@nexus/cover/design/templates'
 import type { CertifiedTemplates } from '@nexus/cover/marketplace/catalogue'
@@ -60,6 +61,12 @@ export interface HistoryFile {
   publisher: { title: string; feed: WrittenFeed; settings: Template['settings']; hasStopped: boolean } | null
 }
 
+/** One limit for all places: an amount, or the claims that one year in `value` exceeds. */
+export interface SharedDraft {
+  kind: 'amount' | 'period'
+  value: string
+}
+
 export interface CoverDraft {
   template: OfferedTemplate
   /** The values of the template's `needs`. */
@@ -89,6 +96,8 @@ export interface CoverDraft {
   /** The symbol of the token. */
   asset: string
   limit: string
+  /** It counts only while two places or more are chosen. */
+  shared?: SharedDraft | null
   phases: readonly PhaseDraft[]
   /** A table of losses, or of bad years. */
   losses: string | Uint8Array | null
@@ -178,6 +187,11 @@ export const ofPlace = <T>(
 export const typedRule = ({ rule, placeRules }: PhaseDraft, place: string | undefined): Rule | null =>
   ofPlace(placeRules, place) ?? rule
 
+/** The design's field `shared`. */
+export const toShared = (asset: string, { kind, value }: SharedDraft) => ({
+  limit: kind === 'period' ? `1 in ${value}` : moneyIn(asset, value),
+})
+
 /** An entry of the design's `places`. */
 export function toPlace(
   draft: CoverDraft,
@@ -208,6 +222,7 @@ export function toPlace(
 export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonly Rule[], unit: string): WrittenDesign {
   const { template, asset, place, coordinates, margin, commission, maxMissingDays } = draft
   const { publisher } = history
+  const isStormPool = template.id === STORM_POOL
   const limit = moneyIn(asset, draft.limit)
   parseMoney(limit, 'the sum insured')
   return {
@@ -215,6 +230,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
     ...(place.trim() !== '' && { place }),
     ...(coordinates && { coordinates }),
     ...(publisher && { source: publisher.title, feed: publisher.feed }),
+    ...(isStormPool && { feed: { source: STORM_POOL_SOURCE } }),
     station: stationFile(draft, history),
     ...(template.pack && { pack: template.pack.design.pack }),
     ...(draft.sheet
@@ -236,7 +252,11 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
         }),
     ...(draft.hasClosingRows && { closingRows: true }),
     ...NEW_DESIGN,
-    ...(draft.isPricedAlone && { pricing: { ...NEW_DESIGN.pricing, neighbours: false } }),
+    pricing: {
+      ...NEW_DESIGN.pricing,
+      ...(isStormPool && { fromYear: FIRST_RELIABLE_YEAR }),
+      ...(draft.isPricedAlone && { neighbours: false }),
+    },
     loadings: {
       ...(!isZero(margin) && { margin: `${margin} % of limit` }),
       ...(!isZero(commission) && { commission: `${commission} % of premium` }),

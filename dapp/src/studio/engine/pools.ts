@@ -37,6 +37,8 @@ export async function draftCoverPool(
   { draft, history, priced }: { draft: CoverDraft; history: HistoryFile; priced: Priced },
   sale: CoverSale,
 ): Promise<PoolDraft & { quotes: NamedQuote[] }> {
+  if (priced.shared)
+    throw inputError('bad-pool', 'the studio sells no shared limit: save the design, and give it to `nexus cover pool`')
   const { year, waitingDays, startsAt, complaintBond } = sale
   const { offers, operatorsPercent, basis, implausible, skipped } = await createOffers({
     ...(await asOperatorsRead(draft, history, priced)),

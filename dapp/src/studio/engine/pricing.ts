@@ -26,10 +26,12 @@ import {
   readSettings,
   toDesign,
   toPlace,
+  toShared,
   typedRule,
   type View,
 } from './draft.ts'
 import { listSeasons } from './seasons.ts'
+import { describeShared, describeStorms, type SharedFigures, type StormFigures } from './shared.ts'
 import { openStudies, withCode } from './studies.ts'
 
 export interface PricedPlace extends PlaceDraft {
@@ -62,6 +64,8 @@ export interface Priced extends PriceCoverReturnType {
   places: PricedPlace[]
   /** The past of each phase, at each place that has a price. */
   seasons: ReturnType<typeof listSeasons>
+  shared: SharedFigures | null
+  storms: StormFigures
 }
 
 /** Prices drafts on one history. The function throws NexusError `rule-reversed`, `bad-places`, and as `priceCover`. */
@@ -134,7 +138,8 @@ export function openHistory(history: HistoryFile) {
     const rules = fill(chosen)
     const written = write(draft, places, rules)
     if (year !== undefined) written.pricing = { ...written.pricing, year }
-    const fitted = withCode(await fit(draft, written))
+    const shared = draft.shared && places.length > 1 && { shared: toShared(draft.asset, draft.shared) }
+    const fitted = withCode({ ...(await fit(draft, written)), ...shared })
     const backtest = (one: WrittenDesign) => studies.backtest(one, draft.losses ?? undefined)
     const withTrend = await backtest(fitted)
     const design = withoutChanceTrend(
@@ -152,6 +157,7 @@ export function openHistory(history: HistoryFile) {
     const shown = sold.find(({ name }) => name === place) ?? sold[0] ?? results[0]
     if (!shown?.report) throw inputError('no-result', `no place has a price. ${shown?.name}: ${shown?.problem}`)
     const { report } = shown
+    const reports = sold.flatMap(one => one.report ?? [])
     const priced = describePrice(report)
     const premium = priced.premium.minorUnits
     const subsidy = subsidyOf(premium, Number(scaleDecimal(draft.subsidy || '0', 2)))
@@ -167,7 +173,9 @@ export function openHistory(history: HistoryFile) {
         : { language: 'en', paragraphs: offerWording(report) },
       place: places.length > 0 ? shown.name : undefined,
       places: places.map((one, n) => ({ ...one, rules: rules[n] ?? [], ...summarise(results[n]) })),
-      seasons: sold.flatMap(one => (one.report ? listSeasons(one.report) : [])),
+      seasons: reports.flatMap(one => listSeasons(one)),
+      shared: describeShared(reports),
+      storms: describeStorms(reports),
     }
   }
   return Object.assign(price, { listStations, workbook: studies.workbook })

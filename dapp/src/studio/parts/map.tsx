@@ -1,6 +1,7 @@
 import { tiles as cityTiles } from 'map:cities'
 import { tiles as coastTiles } from 'map:coasts'
 import { land } from 'map:world'
+import { placeTrackLabels, unwrapTrack } from '@nexus/cover/backtest/documents/track-labels'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
 import { type MouseEvent, useState } from 'react'
 import { addCities, citiesNear } from '../../index/places.ts'
@@ -47,13 +48,13 @@ const loadRegion = (centre: Point, size: Size) =>
     }),
   )
 
-function Region({ centre, size = CLOSE }: { centre: Point; size?: Size }) {
+function Region({ centre, size = CLOSE, hasCities = true }: { centre: Point; size?: Size; hasCities?: boolean }) {
   const { data: coasts } = useRead(`studio map ${centre.lat} ${centre.lon} ${size.width}`, () =>
     loadRegion(centre, size),
   )
   const box = [180 + centre.lon - size.width / 2, 90 - centre.lat - size.height / 2, size.width, size.height]
   const named: { name: string; x: number; y: number }[] = []
-  for (const city of citiesNear(centre, reachKm(size))) {
+  for (const city of hasCities ? citiesNear(centre, reachKm(size)) : []) {
     const { x, y } = inRegion(centre, city, size)
     const isFree = named.every(other => Math.abs(other.y - y) > 0.1 || Math.abs(other.x - x) > 0.25)
     if (isFree && x > 0 && x < 0.85 && y > 0.05 && y < 0.95) named.push({ name: city.name, x, y })
@@ -89,14 +90,14 @@ const SHADES = 5
 const MAX_REGION_DEGREES = 40
 
 /** The view around some points; null if they need the whole world. */
-function frame(points: readonly Point[]): { centre: Point; size: Size } | null {
+function frame(points: readonly Point[], minDegrees: number): { centre: Point; size: Size } | null {
   const first = points[0]?.lon ?? 0
   const range = (values: number[]) => ({
     middle: (Math.min(...values) + Math.max(...values)) / 2,
     span: Math.max(...values) - Math.min(...values),
   })
   const [lat, lon] = [range(points.map(one => one.lat)), range(points.map(one => wrap(one.lon - first)))]
-  const height = 1.3 * Math.max(0.5, lat.span, lon.span / PRICE_MAP_RATIO)
+  const height = 1.3 * Math.max(minDegrees, lat.span, lon.span / PRICE_MAP_RATIO)
   if (height > MAX_REGION_DEGREES) return null
   return {
     centre: { lat: lat.middle, lon: wrap(first + lon.middle) },
@@ -104,18 +105,81 @@ function frame(points: readonly Point[]): { centre: Point; size: Size } | null {
   }
 }
 
+interface Track {
+  name: string
+  line: readonly (readonly [longitude: number, latitude: number])[]
+}
+
+/** In pixels, on a phone. Names that have room there have it on every screen. */
+const NARROW = { width: 330, height: 330 / PRICE_MAP_RATIO }
+
+function Tracks({
+  tracks,
+  places,
+  centre,
+  size,
+}: {
+  tracks: readonly Track[]
+  places: readonly Point[]
+  centre: Point
+  size: Size
+}) {
+  const toSpot = (lon: number, lat: number) => ({
+    x: NARROW.width * (0.5 + lon / size.width),
+    y: NARROW.height * (0.5 - (lat - centre.lat) / size.height),
+  })
+  const drawn = tracks.map(({ name, line }) => ({
+    name,
+    points: unwrapTrack(line, centre.lon).map(([lon, lat]) => toSpot(lon - centre.lon, lat)),
+  }))
+  const taken = places
+    .map(({ lon, lat }) => toSpot(wrap(lon - centre.lon), lat))
+    .map(({ x, y }) => ({ left: x - 9, right: x + 9, y }))
+  const spots = placeTrackLabels(drawn, { ...NARROW, characterWidth: 6.6, lineHeight: 12, taken })
+  return (
+    <>
+      <svg viewBox={`0 0 ${NARROW.width} ${NARROW.height}`} aria-hidden="true">
+        {drawn.map(({ name, points }) => (
+          <polyline key={name} className="other" points={points.map(({ x, y }) => `${x},${y}`).join(' ')}>
+            <title>{name}</title>
+          </polyline>
+        ))}
+      </svg>
+      {drawn.map(({ name }, n) => {
+        const spot = spots[n]
+        return (
+          spot && (
+            <text
+              key={name}
+              className="place storm"
+              x={percent(spot.x / NARROW.width)}
+              y={percent(spot.y / NARROW.height)}
+              dy="0.35em"
+              textAnchor="middle"
+            >
+              {name}
+            </text>
+          )
+        )
+      })}
+    </>
+  )
+}
+
 interface PriceMapProps {
   dots: readonly { name: string; coordinates: Coordinates; value: number }[]
+  /** The storms that paid, the costliest first. */
+  tracks: readonly Track[]
   shown: string | undefined
   textOf(value: number): string
   picked(name: string): void
 }
 
 /** A dot for each place, shaded by its value. The table beside it does the same for a keyboard. */
-export function PriceMap({ dots, shown, textOf, picked }: PriceMapProps) {
+export function PriceMap({ dots, tracks, shown, textOf, picked }: PriceMapProps) {
   const { say } = useStudioWords()
   const points = dots.map(dot => ({ ...dot, lat: dot.coordinates.latitude, lon: dot.coordinates.longitude }))
-  const view = frame(points)
+  const view = frame(points, tracks.length > 0 ? HEIGHT : 0.5)
   const values = dots.map(({ value }) => value)
   const [min, max] = [Math.min(...values), Math.max(...values)]
   function pick({ target }: MouseEvent): void {
@@ -125,7 +189,8 @@ export function PriceMap({ dots, shown, textOf, picked }: PriceMapProps) {
   return (
     <figure className={view ? 'picker prices close' : 'picker prices'} translate="no">
       <svg role="img" aria-label={say('places.map')} onMouseUp={pick}>
-        {view ? <Region {...view} /> : <World />}
+        {view ? <Region {...view} hasCities={tracks.length === 0} /> : <World />}
+        {view && tracks.length > 0 && <Tracks tracks={tracks} places={points} {...view} />}
         {points.map(point => {
           const { name, value } = point
           const { x, y } = view ? inRegion(view.centre, point, view.size) : onWorld(point)

@@ -26,7 +26,7 @@ export function listStormTracks(reports: readonly Report[]): StormTrack[] {
     .flatMap(claims =>
       claims.slice(0, 1).map(({ id, name, date, track }) => ({
         id,
-        label: name === id ? id : `${name} ${date.slice(0, 4)}`,
+        label: name === id || name.includes(date.slice(0, 4)) ? name : `${name} ${date.slice(0, 4)}`,
         track,
         claimAssets: sumBy(claims, ({ claimAssets }) => claimAssets),
         places: claims.map(({ place }) => place),

@@ -2,6 +2,8 @@
 import type { TermSheet } from '../sheet/schema.ts'
 
 export const STORM_POOL = 'storm-pool'
+/** The publisher of tracks that its operators read, unless the seller has a table of its own. */
+export const STORM_POOL_SOURCE = 'ibtracs'
 
 /** A storm pays one step for each of the Saffir-Simpson categories 1 to 4 that its wind reaches. A year pays up to six steps. */
 export const stormPoolSheet: TermSheet = {

@@ -104,13 +104,10 @@ function stepsText({ design }: Report, price: TechnicalPrice): string[] {
   return steps
 }
 
-function tailText({
-  oneIn20,
-  oneIn200,
-  pastYears,
-  simulatedYears,
-  isShifted,
-}: Omit<JointRisk, 'expectedShortfall'>): string {
+function tailText(
+  { oneIn20, oneIn200, pastYears, simulatedYears, isShifted }: Omit<JointRisk, 'expectedShortfall'>,
+  limit = 'the limit',
+): string {
   if (isShifted)
     return `1-in-20 loss ${percent(oneIn20)} of ${limit}, 1-in-200 loss about ${percent(oneIn200)}. That is an estimate from ${simulatedYears.toLocaleString('en')} seasons: the ${pastYears} real ones, ${SHIFTS_TEXT}. Other years give another figure, and a storm can be stronger than any on record`
   const basis =

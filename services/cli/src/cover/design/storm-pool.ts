@@ -5,7 +5,13 @@ import { loadStudy } from '@nexus/cover/backtest/node/load-study'
 import { backtestReports } from '@nexus/cover/backtest/run'
 import { NEW_DESIGN } from '@nexus/cover/design/defaults'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
-import { FIRST_RELIABLE_YEAR, STORM_POOL, stormPoolSheet, USUAL_RETURN_PERIOD } from '@nexus/cover/design/storm-pool'
+import {
+  FIRST_RELIABLE_YEAR,
+  STORM_POOL,
+  STORM_POOL_SOURCE,
+  stormPoolSheet,
+  USUAL_RETURN_PERIOD,
+} from '@nexus/cover/design/storm-pool'
 import { designVersions } from '@nexus/cover/design/versions'
 import { designText } from '@nexus/cover/design/write'
 import { applyTemplate } from '@nexus/cover/sheet/from-template'
@@ -15,7 +21,6 @@ import { printable } from '@nexus/kit/printable'
 import { splitSetting } from '../../source/asking.ts'
 import { type Asked, onTracks } from './named.ts'
 
-const [OWN_TABLE, IBTRACS] = ['table', 'ibtracs']
 const UNUSED = [
   'table',
   'payout',
@@ -32,7 +37,7 @@ const UNUSED = [
 
 /** Prices the islands once, so that the design states its shared limit as an amount. */
 export async function stormPoolDesign(asked: Asked): Promise<WrittenDesign> {
-  const { file, options, catalogue, notes } = asked
+  const { file, catalogue, notes } = asked
   const drafted = onTracks(await draftStormPool(asked), asked)
   const study = await loadStudy(designText(drafted), file, catalogue)
   const reports = await backtestReports(study)
@@ -56,10 +61,10 @@ async function draftStormPool({ file, settings, options, questions, catalogue }:
     const flag = unused.replace(/[A-Z]/, letter => `-${letter.toLowerCase()}`)
     throw inputError('usage', `--${flag} has no effect with --template ${STORM_POOL}: leave it out`)
   }
-  if (![OWN_TABLE, IBTRACS].includes(options.source))
+  if (!['table', STORM_POOL_SOURCE].includes(options.source))
     throw inputError(
       'wrong-source',
-      `${STORM_POOL} needs the tracks of storms: use --source ${IBTRACS}, or leave it out for a table of your own`,
+      `${STORM_POOL} needs the tracks of storms: use --source ${STORM_POOL_SOURCE}, or leave it out for a table of your own`,
     )
   function read(answer: string): string {
     if (answer === '') throw inputError('usage', 'expected the name of a file')

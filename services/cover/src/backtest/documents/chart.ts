@@ -34,7 +34,7 @@ export function barChart({ title, unit, max, bars }: BarChart): Markup {
   const width = (PLOT.right - PLOT.left) / Math.max(1, bars.length)
   const every = Math.ceil(bars.length / MAX_NAMES)
   return html`<svg viewBox="0 0 ${SIZE.width} ${SIZE.height}" role="img" aria-label="${title}">
-<g class="grid">${ticks.map(tick => html`<line x1="${PLOT.left}" x2="${PLOT.right}" y1="${y(tick)}" y2="${y(tick)}"/><text x="${PLOT.left - 8}" y="${y(tick) + 4}" text-anchor="end">${`${Number(tick.toPrecision(6))}`}</text>`)}</g>
+<g class="grid">${ticks.map(tick => html`<line x1="${PLOT.left}" x2="${PLOT.right}" y1="${y(tick)}" y2="${y(tick)}"/><text x="${PLOT.left - 8}" y="${y(tick) + 4}" text-anchor="end">${tickText(tick, top)}</text>`)}</g>
 <text x="${PLOT.left}" y="${PLOT.top - 10}">${unit}</text>
 ${bars.map(({ name, value, text }, n) => {
   const x = PLOT.left + n * width
@@ -42,6 +42,12 @@ ${bars.map(({ name, value, text }, n) => {
 })}
 </svg>`
 }
+
+/** Seven digits do not fit beside the axis. */
+const tickText = (tick: number, top: number): string =>
+  top < 1e6
+    ? `${Number(tick.toPrecision(6))}`
+    : tick.toLocaleString('en', { notation: 'compact', maximumSignificantDigits: 3 })
 
 /** 1, 2 or 5 times a power of ten, so that there are at most five steps. */
 export function tickStep(highest: number): number {

@@ -78,7 +78,7 @@ ${
     ? nothing
     : html`<section><h2>Places</h2>
 ${mapFigure(places, outlines)}
-<div class="plot" tabindex="0" role="group" aria-label="Places"><table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${[...new Set(first.design.phases.map(phase => phaseIndex(first.design, phase).unit))].join(', ')})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}${risk === null ? nothing : [head('losses unpaid'), head('payouts without loss')]}<th scope="col">note</th></tr></thead>
+<div class="plot" tabindex="0" role="group" aria-label="Places"><table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${[...new Set(first.design.phases.map(phase => phaseIndex(first.design, phase).unit || 'index'))].join(', ')})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}${risk === null ? nothing : [head('losses unpaid'), head('payouts without loss')]}<th scope="col">note</th></tr></thead>
 <tbody>${rows}</tbody></table></div></section>
 ${stormsSection(reports)}${priceSection(reports)}<section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
 <section><h2>Method</h2><ul>${methodText(reports.find(({ losses }) => losses !== null) ?? first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
@@ -98,7 +98,7 @@ ${stormsSection(reports)}${priceSection(reports)}<section><h2>Data</h2><p>${`${f
         ? moneyText(first.shared.limitAssets, first.design.limit)
         : sumOf(({ design }) => design.limit.assets),
       basisRisk: risk,
-      style: `${MAP_STYLE}.years tbody th{min-width:8rem}`,
+      style: `${MAP_STYLE}.years tbody th{min-width:8rem}.years td.text{white-space:nowrap}.saves .plot:first-of-type :is(th,td){min-width:0;white-space:normal}`,
     },
     main,
     [...implausiblePlacesText(places), ...replayWarnings(reports.find(({ price }) => price)?.price ?? {})],

@@ -19,7 +19,7 @@ function table(label: string, [header = [], ...rows]: readonly string[][], texts
 export function sharedSection([first]: readonly Report[]): Markup {
   if (!first?.shared) return nothing
   const [shared, limit] = [first.shared, first.design.limit]
-  return html`<section><h2>What the shared limit saves</h2>${table('Savings', savingsRows(shared, limit))}
+  return html`<section class="saves"><h2>What the shared limit saves</h2>${table('Savings', savingsRows(shared, limit))}
 <ul>${sharedText(shared, limit).map(line => html`<li>${line}</li>`)}</ul>${table('Members', memberRows(shared, limit))}</section>`
 }
 

@@ -23,7 +23,7 @@ export interface LabelRoom {
 
 const SPOTS_PER_STEP = 4
 
-/** Returns the middle of each name, on its track and as near to the map's edge as it fits. Earlier tracks choose first. Null: no room is left. */
+/** Returns the middle of each name, on or beside its track and as near to the map's edge as it fits. Earlier tracks choose first. Null: no room is left. */
 export function placeTrackLabels(
   tracks: readonly { name: string; points: readonly Spot[] }[],
   { width, height, characterWidth, lineHeight, taken: others }: LabelRoom,
@@ -45,7 +45,12 @@ export function placeTrackLabels(
         y: from.y + ((to.y - from.y) * at) / SPOTS_PER_STEP,
       }))
     })
-    const [spot = null] = spots.filter(isFree).sort((a, b) => toEdge(a) - toEdge(b))
+    const findFree = (down: number) =>
+      spots
+        .map(({ x, y }) => ({ x, y: y + down }))
+        .filter(isFree)
+        .sort((a, b) => toEdge(a) - toEdge(b))[0]
+    const spot = findFree(0) ?? findFree(-lineHeight - 1) ?? findFree(lineHeight + 1) ?? null
     if (spot) taken.push({ left: spot.x - half, right: spot.x + half, y: spot.y })
     return spot
   })
