@@ -29,10 +29,12 @@ export function splitSharedLimit(
   sharedAssets: bigint,
   members: readonly { guaranteeAssets: bigint; claimAssets: bigint }[],
 ): MemberPayment[] {
-  const early = members.map(({ claimAssets, guaranteeAssets }) => min(claimAssets, guaranteeAssets))
-  const lacking = members.map(({ claimAssets, guaranteeAssets }) => max(0n, claimAssets - guaranteeAssets))
-  const late = fillProRata(sharedAssets - sum(early), lacking)
-  return early.map((earlyAssets, n) => ({ earlyAssets, lateAssets: late[n] ?? 0n }))
+  const unpaid = { premiumAssets: 0n, claimedAssets: 0n, refundAssets: 0n, refundedAssets: 0n }
+  const accounts = members.map(member => ({ ...unpaid, ...member }))
+  const creditAt = (stage: AllotStage) =>
+    allotCash({ stage, cashAssets: sharedAssets, openRefundAssets: 0n, members: accounts }).map(totalOf)
+  const [early, whole] = [creditAt('guarantees'), creditAt('claims')]
+  return members.map((_, n) => ({ earlyAssets: early[n] ?? 0n, lateAssets: (whole[n] ?? 0n) - (early[n] ?? 0n) }))
 }
 
 /** How far the contract's `allot` goes, in the order of its `AllotStage`. */
