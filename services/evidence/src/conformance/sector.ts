@@ -4,6 +4,7 @@ import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import { eqlOf } from '../aep/eql.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { codeClosure, codeHashOf } from '../packs/closure.ts'
+import { variablesSource } from '../packs/feed-sources.ts'
 import {
   type DatasetEntry,
   normalise,
@@ -12,7 +13,7 @@ import {
   schemaProblem,
   validateTemplate,
 } from '../packs/manifest.ts'
-import { bindSource, exampleChoices } from '../packs/named-sources.ts'
+import { bindSource, exampleChoices, isTrackSource } from '../packs/named-sources.ts'
 import { attempt, type Conformity } from './conformity.ts'
 import { standardsFindings } from './standards.ts'
 
@@ -87,6 +88,10 @@ function fileFindings({ terms, playbook }: PackManifest, folder: string): Findin
 function datasetFinding(dataset: DatasetEntry, { sources }: PackManifest, catalogue: Catalogue): Finding {
   const { id, adapter, service } = dataset
   const read = attempt(`data set ${id}`, 'Correct its options.', () => {
+    if (isTrackSource(dataset)) {
+      const parts = variablesSource({ wind: { adapter, dataset: id, options: dataset.options } })
+      return void normalise(catalogue.source(parts.adapter).optionSchema, parts.options, `options of ${id}`)
+    }
     const own = sources.findLast(one => one.adapter === adapter)
     const schema = own?.options ?? catalogue.source(adapter).optionSchema
     if (service === undefined) return void normalise(schema, dataset.options, `options of ${id}`)
