@@ -86,7 +86,7 @@ describe('a shared limit', () => {
 
     await time.increase(2 * HOUR)
     const { message } = await keeper.alarm('payout-late')
-    expect(message).to.include(memberAt(0)).and.include('--receiver')
+    expect(message).to.include(memberAt(0)).and.include('--member 0 --to')
     const report = await describeGroup(network(), idOf(group))
     expect(report).to.include({ stage: 'guarantees', restFrom: group.to + CHALLENGE, restBy: group.to + REPORT })
     const amounts = report.members.map(one =>

@@ -62,8 +62,7 @@ const MAX_COLLECT_GAS = 300_000
 export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
   const { client, store, sharedLimits: address, pools, tokens } = deps
   const call = (functionName: string, ...args: unknown[]) => ({ address, abi: sharedLimitsAbi, functionName, args })
-  const allotCommand = (id: Hex) => `nexus pool allot ${id}`
-  const collectCommand = (id: Hex, seat: number) => `nexus pool collect ${id} --seat ${seat}`
+  const allotCommand = (id: Hex) => `nexus pool settle ${id}`
 
   async function planAllotment({ id, view, group, token, budget }: Look, cash: bigint): Promise<KeeperCall[]> {
     const [parts, query] = await Promise.all([
@@ -103,7 +102,8 @@ export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
     for (const [seat, stored] of group.seats.entries()) {
       const [assets, holder] = [stored.creditedAssets - stored.collectedAssets, holderOf(group, stored)]
       const what = `pay ${token.text(assets)} to ${holder}, who holds seat ${seat} of cover ${id}`
-      const command = collectCommand(id, seat)
+      const member = seat === group.seats.length - 1 ? 'seller' : seat
+      const command = `nexus pool collect ${idText(poolIdOf(BigInt(id)))} --member ${member}`
       if (assets < token.minAssets) {
         // What rounding leaves is not worth a note.
         if (assets * 100n >= token.minAssets)
@@ -124,7 +124,7 @@ export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
       else
         plan.overdue.push({
           code: 'payout-late',
-          message: `the keeper cannot ${what}: the token refuses it. Only this holder can send its money elsewhere: ${command} --receiver ADDRESS`,
+          message: `the keeper cannot ${what}: the token refuses it. Only this holder can send its money elsewhere: ${command} --to ADDRESS`,
           afterSeconds: HOUR,
         })
     }
