@@ -5,11 +5,13 @@ import { type ParsedPool, type PoolDefinition, parsePool } from '@nexus/cover/on
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/read-seller'
 import { findOpenedStatements, withStatements } from '@nexus/cover/onchain/pools/rehearsed-pool'
+import { sharedLimitsOf } from '@nexus/cover/onchain/shared-limits/read'
 import { type Rehearsal, requireNoFailure, toStatement } from '@nexus/cover/rehearsal/result'
 import { checkTimes } from '@nexus/cover/sale/check-opening'
 import { type Overrides, requireNoRefusal } from '@nexus/cover/sale/findings'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { planPoolBond } from '@nexus/governance/grievance/seller-bond'
+import { inputError } from '@nexus/kit/errors'
 import { type Client, isAddressEqual } from 'viem'
 import { getCatalogue } from './catalogue.ts'
 import { rehearse } from './rehearse.ts'
@@ -34,6 +36,7 @@ export async function prepareRehearsedOpening(client: Client, parameters: Openin
   const sender = await connectSender(client, parameters)
   const { network } = sender
   const pool = await parseFor(sender, definition)
+  if (pool.group) requireSeller(sender, pool)
   let statements = await findOpenedStatements(network, pool)
   let rehearsals: Rehearsal[] = []
   if (statements === null) {
@@ -46,6 +49,17 @@ export async function prepareRehearsedOpening(client: Client, parameters: Openin
   const stated = await parseFor(sender, withStatements(definition, statements))
   const opening = await planChecked(() => plan(sender, stated, { allowUnmeasured }))
   return { ...opening, offers: opening.offers.map((offer, n) => ({ ...offer, rehearsal: rehearsals[n] ?? null })) }
+}
+
+/** Refuses a group that could not be opened, before the rehearsal and the pool. */
+function requireSeller({ network, account }: Sender, { terms: { manager } }: ParsedPool): void {
+  sharedLimitsOf(network.manifest)
+  if (isAddressEqual(manager, account.address)) return
+  throw inputError(
+    'not-seller',
+    `only the seller ${manager} can open this pool's group, and you are ${account.address}: send it from the seller's account`,
+    { seller: manager },
+  )
 }
 
 const parseFor = ({ network, account }: Sender, definition: PoolDefinition): Promise<ParsedPool> =>

@@ -33,7 +33,7 @@ const UNDECLARED: Record<string, string[]> = {
   ],
   'It runs the action of whichever duty it is given.': ['duty'],
   'It shares the planner of a function of the SDK, whose input is richer than the fields of an action.': [
-    ...under('pool', 'create', 'accept', 'facility', 'sponsor', 'buy', 'cancel', 'settle'),
+    ...under('pool', 'create', 'accept', 'facility', 'sponsor', 'cancel'),
     'round open',
     ...under('residents', 'load', 'vote'),
   ],

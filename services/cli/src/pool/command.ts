@@ -1,6 +1,8 @@
 import { collectFromFacility, collectFromPool, depositCapital } from '@nexus/cover/onchain/holders/declared'
 import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
-import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import { coverIdOf, isPoolId } from '@nexus/cover/onchain/pools/read'
+import { allotToMembers, buyForGroup, collectFromGroup } from '@nexus/cover/onchain/shared-limits/declared'
+import { hasGroup } from '@nexus/cover/onchain/shared-limits/read'
 import { listPoolAsAdmin } from '@nexus/governance/nvm/listing'
 import { inputError } from '@nexus/kit/errors'
 import type { Command } from 'commander'
@@ -16,6 +18,7 @@ import { transaction } from '../shared/transaction.ts'
 import { audit } from './audit.ts'
 import { planBuy } from './buy.ts'
 import { facility, findFacility, planFacilityCollection, planFacilityDeposit, roll } from './facility.ts'
+import { join, planAllotment, planBuyForGroup, planMemberCollection } from './group.ts'
 import { allowUnmeasured } from './hints.ts'
 import { list } from './list.ts'
 import { planCreatePool } from './open.ts'
@@ -153,14 +156,14 @@ export const poolCommands = {
   }),
   buy: transaction({
     description:
-      'Buy a cover from a pool with fixed offers: for one holder, a list of households, or a table of members',
+      'Buy a cover from a pool with fixed offers: for one holder, a list of households, a table of members, or as the seller for a group that shares its limit',
     example: '0x0f…0000 --offer 0 --amount "1000 nxUSD" --holder 0x70997970c51812dc3a010c7d01b50e0d17dc79c8',
     args: { pool },
     options: {
       offer: required('number', 'number of the offer, from 0', parseOffer),
       amount: optional(
         'amount',
-        'sum insured, with its token, such as "1000 nxUSD"; required unless the table of --members has the sums',
+        'sum insured, with its token, such as "1000 nxUSD"; required unless the table of --members has the sums, or a group shares the cover',
       ),
       holder: asPayee(optional('address', 'account that payouts go to (default: yours)', parseAddress)),
       list: { ...optional('file', 'buy for the households of this list, and open it on chain'), conflicts: 'holder' },
@@ -175,8 +178,16 @@ export const poolCommands = {
       beyondBonds,
       allowUnmeasured,
     },
-    plan: (input, deps) => planBuy(deps, input.pool, input),
+    actions: [buyForGroup],
+    async plan(input, deps) {
+      const { pool, offer, amount, holder, list, members } = input
+      const isWhole = [amount, holder, list, members].every(given => given === undefined)
+      const coverId = coverIdOf(pool, offer)
+      if (isWhole && (await hasGroup(deps.network, coverId))) return planBuyForGroup(deps, coverId, input)
+      return planBuy(deps, pool, input)
+    },
   }),
+  join,
   cancel: transaction({
     description: 'Give back a cover from a pool with fixed offers, or a part of it, while it is still sold',
     example: '0x0f…0002 "500 nxUSD"',
@@ -188,11 +199,12 @@ export const poolCommands = {
   }),
   settle: transaction({
     description:
-      'Settle a cover from a pool with fixed offers, for all its holders. Anyone can do this; keepers do it too.',
+      'Settle a cover from a pool with fixed offers, for all its holders. For a group, repeat it to credit the members. Anyone can do this; keepers do it too.',
     example: '0x0f…0002',
     args: { cover },
     sender: 'anyone',
-    plan: ({ cover }, deps) => planSettle(deps, cover),
+    actions: [allotToMembers],
+    plan: async (input, deps) => (await planAllotment(deps, input.cover, input)) ?? planSettle(deps, input.cover),
   }),
   collect: transaction({
     description:
@@ -205,10 +217,20 @@ export const poolCommands = {
         'only for facilities and pools with fixed offers: pay this account what is its own (default: yours)',
         parseAddress,
       ),
+      member: {
+        ...optional(
+          'name',
+          'for a group that shares a limit: pay this member, by its name, account or number, or the "seller"',
+        ),
+        conflicts: 'account',
+      },
+      to: optional('address', "with --member, from that member's account: pay this receiver instead", parseAddress),
     },
-    actions: [collectFromPool, collectFromFacility],
+    actions: [collectFromPool, collectFromFacility, collectFromGroup],
     async plan(input, deps) {
-      const { pool, account } = input
+      const { pool, account, member } = input
+      if (member !== undefined) return planMemberCollection(deps, parsePoolId(pool), { ...input, member })
+      if (input.to) throw inputError('usage', '--to is only for the member of a group: add --member')
       if (isPoolId(pool)) return planCollect(deps, pool, input)
       const address = await findFacility(deps.network, pool)
       if (address) return planFacilityCollection(deps, address, input)

@@ -1,5 +1,6 @@
 /** What `nexus pool create` shows before it sends. */
 
+import { amountArgument, amountText } from '@nexus/actions/asset'
 import { implausibleText } from '@nexus/cover/backtest/implausible'
 import { brakeText, readBrake } from '@nexus/cover/onchain/brake'
 import { combineModes } from '@nexus/cover/onchain/pools/basket'
@@ -113,6 +114,7 @@ async function toPlan(
       const rehearsed = rehearsals[n] ? rehearsalLines(rehearsals[n]) : []
       return [[`offer ${n}`, facts.join('; ')], ...rehearsed.map((line): Row => ['rehearsal', line])]
     }),
+    ...memberRows(parsed),
     ...calls.map(({ label }, n): Row => [`call ${n + 1}`, label]),
   ])
   const consent = `The pool sells nothing until its seller ${manager} runs: nexus pool accept ${poolId}`
@@ -121,6 +123,11 @@ async function toPlan(
   const text = [...implausible, table, ...(remarks.length > 0 ? ['', ...remarks] : [])]
   const next = seller ? [] : [consent]
   if (calls.length > 0 && canListPools(deps.network.manifest)) next.push(`Next: ${listingAdvice(opening)}`)
+  if (calls.length > 0 && parsed.group)
+    next.push(
+      `The group needs its whole limit as capital before ${formatUtcSeconds(startsAt)}: nexus pool deposit ${poolId} --amount "${amountArgument(parsed.group.limitAssets, parsed.asset)}"`,
+      `From then on, buy its cover: nexus pool buy ${poolId} --offer 0`,
+    )
   return {
     calls,
     notes: draftNotes(deps.network.manifest, [
@@ -136,6 +143,14 @@ async function toPlan(
     text: text.join('\n'),
     ...(next.length > 0 && { after: async () => next.join('\n') }),
   }
+}
+
+function memberRows({ group, offers: [offer], asset }: ParsedPool): Row[] {
+  const parts = offer?.publicDocument && decodeDocument(offer.publicDocument.bytes)?.parts
+  return (group?.members ?? []).map(({ account, premiumAssets }, n) => {
+    const name = parts?.[n] ? `${JSON.stringify(parts[n].name)}: ` : ''
+    return [`member ${n}`, `${name}pays ${amountText(premiumAssets, asset)}; its payouts go to ${account}`]
+  })
 }
 
 /** By the back-tests that their documents state. */

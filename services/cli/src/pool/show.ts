@@ -1,6 +1,8 @@
 import { type BrakeScope, readBrake } from '@nexus/cover/onchain/brake'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import { describeMembers } from '@nexus/cover/onchain/shared-limits/members'
+import { listGroups } from '@nexus/cover/onchain/shared-limits/read'
 import { checkSigners } from '@nexus/cover/sale/check-signers'
 import { readEndorsers } from '@nexus/governance/rail/dealings'
 import { printable } from '@nexus/kit/printable'
@@ -10,12 +12,13 @@ import { getFacilities } from '@nexus/lib/actions/get-facilities'
 import { getFacility } from '@nexus/lib/actions/get-facility'
 import { getPool } from '@nexus/lib/actions/get-pool'
 import { getPools } from '@nexus/lib/actions/get-pools'
-import type { Address, Hex } from 'viem'
+import { type Address, type Hex, isAddressEqual } from 'viem'
 import { showEarlierPool } from '../legacy/pool/show.ts'
 import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { showBrake } from './brake-text.ts'
 import { findFacility } from './facility.ts'
 import { facilityLine, facilityText } from './facility-text.ts'
+import { groupText } from './group-text.ts'
 import { findingWarnings } from './measurement-text.ts'
 import { coverText, poolLine, poolText } from './text.ts'
 
@@ -47,8 +50,10 @@ export async function show(
   const pool = await getPool(client, { manifest, poolId: name, depositor: account })
   const endorsedBy = await withChainErrors(() => readEndorsers(network, pool.poolId))
   const endorsements = endorsedBy.map(({ id, name }) => printable(`Rail ${id}, "${name}", endorses this pool.`))
-  const document = endorsedBy.length > 0 ? { ...pool, endorsedBy } : pool
-  const text = [poolText(pool, await readBrake(network, 'pools')), ...endorsements].join('\n')
+  const group = pool.offers[0] && (await describeMembers(network, pool.offers[0]))
+  const document = { ...pool, ...(endorsedBy.length > 0 && { endorsedBy }), ...(group && { group }) }
+  const summary = poolText(pool, await readBrake(network, 'pools'))
+  const text = [summary, ...(group ? [groupText(group)] : []), ...endorsements].join('\n')
   return withBrake(network, 'pools', { document, text })
 }
 
@@ -63,7 +68,8 @@ export async function showCover({ client, manifest }: CommandNetwork, coverId: H
   const feeds = cover.parts.flatMap(part => [part, ...part.fallbacks]).map(({ untrusted }) => untrusted?.feed)
   const findings = await checkSigners({ client, manifest }, 'this cover', feeds)
   const document = findings.length > 0 ? { ...cover, findings } : cover
-  return { document, text: [coverText(cover), ...findingWarnings(findings)].join('\n') }
+  const group = cover.group ? [groupText(cover.group)] : []
+  return { document, text: [coverText(cover), ...group, ...findingWarnings(findings)].join('\n') }
 }
 
 async function showPools({ client, manifest }: CommandNetwork): Promise<Shown> {
@@ -88,9 +94,16 @@ async function showPools({ client, manifest }: CommandNetwork): Promise<Shown> {
 
 async function showCovers({ client, manifest }: CommandNetwork, holder: Address): Promise<Shown> {
   const held = await getCovers(client, { manifest, holder })
+  const groupCoverIds = (await listGroups({ client, manifest }))
+    .filter(({ members }) => members.some(({ account }) => isAddressEqual(account, holder)))
+    .map(({ coverId }) => coverId)
   const texts = [
     ...held.covers.map(coverText),
+    ...groupCoverIds.map(
+      coverId => `A seller has named this account as a member of a group: nexus pool show ${coverId}`,
+    ),
     ...held.unreadable.map(({ coverId, message }) => printable(`Cover ${coverId} cannot be read: ${message}`)),
   ]
-  return { document: held, text: texts.join('\n') || `${holder} holds no cover of a pool.` }
+  const document = { ...held, ...(groupCoverIds.length > 0 && { groupCoverIds }) }
+  return { document, text: texts.join('\n') || `${holder} holds no cover of a pool.` }
 }

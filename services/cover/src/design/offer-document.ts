@@ -62,18 +62,22 @@ function describeTable(report: Report): string {
 }
 
 /** For the seller, the hash of the clauses and the rehearsal, which are added when the pool opens. */
-const RESERVED_BYTES = 512
+export const RESERVED_BYTES = 512
 /** As much as fits, up to the end of a sentence if there is one. */
 const PARAGRAPH = new RegExp(
   `\\S.{0,${MAX_PARAGRAPH_CHARACTERS - 2}}(?:$|\\.(?= ))|\\S.{0,${MAX_PARAGRAPH_CHARACTERS - 1}}`,
   'gs',
 )
 
+/** Splits the paragraphs that are too long for a document. */
+export const splitParagraphs = (paragraphs: readonly string[]): string[] =>
+  paragraphs.flatMap(text => text.match(PARAGRAPH) ?? [])
+
 /** The fullest wording that a document has room for. The feeds always have every step, and pages show them from there. */
 function fitWording(report: Report, draft: OfferDraft): string[] {
   let wording: string[] = []
   for (const detail of DETAILS) {
-    wording = sheetWording(report, undefined, detail).flatMap(text => text.match(PARAGRAPH) ?? [])
+    wording = splitParagraphs(sheetWording(report, undefined, detail))
     const bytes = canonicalBytes({ ...draft, wording }).length + RESERVED_BYTES
     if (wording.length <= MAX_PARAGRAPHS && bytes <= MAX_DOCUMENT_BYTES) break
   }

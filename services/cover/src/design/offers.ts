@@ -11,6 +11,7 @@ import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
 import { withDesignPack } from '../marketplace/design.ts'
 import { type Combine, combineBasket, type Windows } from '../onchain/pools/basket.ts'
+import type { GroupDefinition } from '../onchain/pools/offer-group.ts'
 import type { Exposure } from '../pricing/joint.ts'
 import { withSalePrice } from '../pricing/price.ts'
 import { listExposures } from '../pricing/price-report.ts'
@@ -25,6 +26,7 @@ import type { OfferDraft } from '../terms/offer-document.ts'
 import type { TermsDocument, TermsJson } from '../terms/terms.ts'
 import type { Design } from './design.ts'
 import { feedSource } from './feed-source.ts'
+import { type MemberOffer, offerGroup, requireAccounts } from './group-offer.ts'
 import { draftDocument } from './offer-document.ts'
 import { checkSale, reportForSale, type SaleOptions } from './sale.ts'
 import { createPhaseTerms, renderPhaseTerms } from './to-terms.ts'
@@ -44,6 +46,7 @@ interface Single {
   terms: TermsJson
   windows?: Windows
   parts?: never
+  group?: never
 }
 
 /** Limits are in the smallest unit of the design's currency. */
@@ -52,6 +55,8 @@ interface Basket {
   parts: { terms: TermsJson; limit: string; windows?: Windows }[]
   combine: Combine
   limit: string
+  /** Only for a design with `shared`, whose members have one part each. */
+  group?: GroupDefinition
 }
 
 /** What an offer was made from. Amounts are in the smallest unit of the design's currency. */
@@ -81,16 +86,20 @@ export interface DesignOffers {
   readers: NonNullable<PricedHistory['reader']>[]
   /** One for each offer, if they have a technical price. */
   exposures?: Exposure[]
-  /** Only for a design with `shared`. Its members are in the order of the offers, which must be sold together. */
+  /** Only for a design with `shared`, which has one offer. Its members are in the order of that offer's parts. */
   shared?: SharedCover
+  /** With `shared`: what each member's part was made from. */
+  members?: Pick<DesignOffers, 'offers' | 'basis' | 'readers'>
 }
 
 /**
- * Back-tests a design, and makes one offer for each place, with the terms and the price of the back-test.
- * @throws NexusError `no-result` if no place has a price; `wrong-calendar`, `limit-too-large`, `eql-out-of-reach`, `fallback`, `source-ends`
+ * Back-tests a design, and makes one offer for each place, with the terms and the price of the back-test. Places that share a limit get
+ * one offer together.
+ * @throws NexusError `no-result` if no place has a price; `no-account`, `wrong-calendar`, `limit-too-large`, `eql-out-of-reach`, `fallback`, `source-ends`
  */
 export async function offerDesign(study: Study, options: SaleOptions, onPlace?: OnPlace): Promise<DesignOffers> {
   const sale = checkSale(study.design, options)
+  if (study.design.shared) requireAccounts(study.design)
   // A missing day counts otherwise without the fallback, so the price and the published years must lack it too.
   const asSold = sale.withoutFallback ? { ...study, design: { ...study.design, fallback: null } } : study
   const priced = withSalePrice(asSold, sale.year)
@@ -102,6 +111,7 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
   result.exposures = listExposures(places.flatMap(({ report }) => report ?? []))
   const { operatorsPercent } = study.design.written
   if (operatorsPercent) result.operatorsPercent = operatorsPercent
+  const members: MemberOffer[] = []
   for (const { name: place, report, problem } of places) {
     if (report?.sparseSource) {
       const reason = `it can never pay: ${report.sparseSource}`
@@ -130,16 +140,16 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       premiumAssets: report.premium.assets,
     }
     const clauses = design.written.pack?.clauses
-    result.offers.push({
+    const offer: Offer = {
       ...coveredBy(design, parts),
       premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
       ...(report.price && { reportDays: reportingDays(withDesignPack(study.catalogue, design.written.pack), parts) }),
       document: draftDocument(study.design, sold, parts),
       ...(clauses && { clauses }),
-    })
+    }
     if (design.written.feed !== undefined)
       result.readers.push({ ...feedSource(sold, study.catalogue), codeHash: sold.code.source.codeHash })
-    result.basis.push({
+    const basis: OfferBasis = {
       place,
       feedId: first.terms.feedId,
       phases: parts.map(({ name, terms }) => ({ name, feedId: terms.feedId })),
@@ -147,13 +157,21 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       years: poolPayouts(report),
       doubts: [...doubtsText(report), ...priceDoubts(price), ...priceWarnings(report)],
       ...(report.price && { technicalPrice: report.price }),
-    })
+    }
+    result.offers.push(offer)
+    result.basis.push(basis)
+    if (report.shared) members.push({ report: sold, terms: first, offer, basis })
   }
   const { offers, skipped } = result
   const shared = places[0]?.report?.shared
   if (shared && skipped[0])
     throw inputError('no-result', `shared: ${skipped[0].place} cannot be a member: ${skipped[0].problem}`, { skipped })
-  if (shared) result.shared = shared
+  if (shared) {
+    const { exposures: _, basis, readers, ...review } = result
+    const group = offerGroup(study.design, shared, members)
+    const ofMembers = { offers, basis, readers }
+    return { ...review, offers: [group.offer], basis: [group.basis], readers: [], shared, members: ofMembers }
+  }
   if (offers.length > 0) return result
   const first = skipped.slice(0, 1).map(({ place, problem }) => `${place}: ${problem}`)
   throw inputError('no-result', ['no year has a result, so there is no price', ...first].join('. '), { skipped })
@@ -226,6 +244,7 @@ export function createPoolFile(pool: {
     version: 1,
     asset,
     manager,
+    ...(offers.some(({ group }) => group) && { isManagerSeller: true }),
     startsAt: formatUtcSeconds(startsAt),
     ...(complaintBond !== undefined && { complaintBond }),
     ...(operatorsPercent !== undefined && { operatorsPercent }),

@@ -12,9 +12,12 @@ import { listHistorySources, listPricedHistories } from '../design/history-sourc
 import { createPoolFile, type DesignOffers, type Offer, type OfferBasis, offerDesign } from '../design/offers.ts'
 import { describeFeedFaults, listOfferedFeeds, upgradeAdvice } from '../design/reader-faults.ts'
 import type { SaleOptions } from '../design/sale.ts'
+import { dividePrice } from '../onchain/pools/offer-group.ts'
+import { premiumOf, subsidyOf } from '../onchain/pools/shares.ts'
 import { allocateWorstYears, type Exposure, type JointRisk } from '../pricing/joint.ts'
 import { findLoading } from '../pricing/premium-table.ts'
 import { DAYS_BEFORE_SEASON } from '../pricing/settings.ts'
+import type { SharedCover, SharedMember } from '../pricing/shared-cover.ts'
 import type { PoolOrigin } from './origin.ts'
 import { numberedFile, poolCapacity, splitEvenly } from './split.ts'
 
@@ -34,6 +37,8 @@ export interface ProgrammeOffer extends OfferBasis {
   premiumPercent: number
   /** Of the whole pool's worst 5 % of years, if all offers sell the same sum. */
   shareOfWorstYears: number | null
+  /** Only for a design with `shared`. The premiums are what the members pay: they add up to the offer's price, less a sponsor's part. */
+  members?: SharedMember[]
 }
 
 export interface ProgrammePool {
@@ -51,7 +56,7 @@ export interface ProgrammeReview extends Pick<DesignOffers, 'implausible' | 'ski
 export interface Programme extends ProgrammeReview, Omit<ProgrammePool, 'file'> {}
 
 /** An offer that has no pool yet. */
-export interface PricedOffer {
+export interface PricedOffer extends Pick<DesignOffers, 'shared' | 'members'> {
   study: Study
   offer: Offer
   basis: OfferBasis
@@ -96,6 +101,12 @@ export async function priceOffers(
 ): Promise<ProgrammeReview & { priced: PricedOffer[] }> {
   // A pool has one share for operators, so every price must bear it.
   const operatorsPercent = Math.max(...studies.map(({ design }) => design.written.operatorsPercent ?? 0)) || undefined
+  const alone = studies.length > 1 && studies.find(({ design }) => design.shared)?.design
+  if (alone)
+    throw inputError(
+      'usage',
+      `the members of ${alone.file ?? alone.name} share a limit, so they need a pool of their own: give that design alone`,
+    )
   const parts = []
   for (const given of studies) {
     const design = { ...given.design, written: { ...given.design.written, operatorsPercent } }
@@ -107,11 +118,12 @@ export async function priceOffers(
     })
     parts.push({ study, design, offered })
   }
-  const priced = parts.flatMap(({ study, offered: { offers, basis, readers, exposures } }) =>
-    offers.flatMap((offer, n) =>
-      basis[n] ? { study, offer, basis: basis[n], reader: readers[n], exposure: exposures?.[n] } : [],
-    ),
-  )
+  const priced = parts.flatMap(({ study, offered: { offers, basis, readers, exposures, shared, members } }) => {
+    const group = shared && members && { shared, members }
+    return offers.flatMap((offer, n) =>
+      basis[n] ? { study, offer, basis: basis[n], reader: readers[n], exposure: exposures?.[n], ...group } : [],
+    )
+  })
   if (studies.length > 1) {
     requireDistinctNames(priced.map(({ offer }) => offer))
     listFiles(priced, path => relative('.', path)) // datasets must differ across pools too
@@ -152,15 +164,24 @@ export function buildPool(
   return {
     file,
     pool: { ...pool, origin },
-    offers: priced.map(({ study: { design }, offer, basis }, n) => ({
+    offers: priced.map(({ study: { design }, offer, basis, shared }, n) => ({
       ...basis,
       design: design.name,
       limit: design.limit,
       premiumPercent: offer.premiumPercent,
       shareOfWorstYears: joint?.shares[n] ?? null,
+      ...(shared && { members: listMembers(shared, offer, sponsor?.percent ?? 0) }),
     })),
     together: joint?.together ?? null,
   }
+}
+
+/** An offer's rate is rounded up, so its members pay a little more than their technical premiums. */
+function listMembers({ limitAssets, members }: SharedCover, offer: Offer, sponsorPercent: number): SharedMember[] {
+  const premium = premiumOf(limitAssets, BigInt(Math.round(offer.premiumPercent * 10_000)))
+  const weights = members.map(({ premiumAssets }) => premiumAssets)
+  const premiums = dividePrice(premium - subsidyOf(premium, Math.round(sponsorPercent * 100)), weights)
+  return members.map((member, n) => ({ ...member, premiumAssets: premiums[n] ?? 0n }))
 }
 
 /** The files that the rehearsal of these offers reads. */
@@ -172,7 +193,7 @@ function listFiles(priced: readonly PricedOffer[], toPath: (path: string) => str
     const standIns = [...listHistorySources(catalogue, design, offers)]
     return {
       sources: standIns.map(([dataset, name]) => ({ dataset, data: locate(name) })),
-      histories: listPricedHistories(design, offered).map(one => ({
+      histories: listPricedHistories(design, own[0]?.members ?? offered).map(one => ({
         ...one,
         data: locate(one.data),
         requireOverlap: true,
@@ -218,13 +239,9 @@ function joinSources(sources: readonly { dataset: string; data: string }[]): Rec
   return Object.fromEntries(files)
 }
 
-function listNotes(
-  design: Design,
-  { offers, basis: [basis] }: DesignOffers,
-  startsAt: number,
-  isOneOfMany: boolean,
-): string[] {
-  const [offer] = offers
+function listNotes(design: Design, offered: DesignOffers, startsAt: number, isOneOfMany: boolean): string[] {
+  const { offers } = offered
+  const [[offer], [basis]] = [offers, (offered.members ?? offered).basis]
   const { pricing = {}, operatorsPercent } = design.written
   const notes = operatorsPercent ? [`Operators get ${operatorsPercent} % of each premium`] : []
   for (const faults of describeFeedFaults(loadCatalogue(), listOfferedFeeds(offers)))

@@ -1,13 +1,12 @@
 /** The policy wording of a term sheet. */
 
 import { WAD } from '@nexus/kit/bigint'
-import { unscaleDecimal } from '@nexus/kit/decimal'
 import { payoutOf, payoutTogether } from '../backtest/backtest.ts'
-import type { Money } from '../backtest/money.ts'
 import { type Report, yearName } from '../backtest/report.ts'
 import type { Design } from '../design/design.ts'
 import { describeGrid, gridOfReport } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
+import { sharedWording } from '../wording/group/design.ts'
 import {
   capitalise,
   clockWords,
@@ -22,6 +21,7 @@ import {
 } from './feed-words.ts'
 import { dateText, type Language, sentence } from './language.ts'
 import { hasNewerReader } from './model-version.ts'
+import { moneyWords } from './money-words.ts'
 import { positionWords } from './position-words.ts'
 import { lastingMinutes } from './sources.ts'
 import { describeWorking } from './statement.ts'
@@ -54,7 +54,7 @@ export function sheetWording(
   return [
     storms.length > 0 ? stormSentence(language, 'where', where) : sentence(language, 'where', where),
     ...storms,
-    sentence(language, 'amounts', { limit }),
+    ...(report.shared ? sharedWording([report], language) : [sentence(language, 'amounts', { limit })]),
     ...phases.flatMap((phase, n) => {
       const steps = detail === 'brief' ? [] : stepParagraphs(phase.params, language)
       return [
@@ -148,13 +148,4 @@ function exampleWords(report: Report, language: Language): string[] {
     ...parts.map(({ text, payout }, n) => `(${n + 1}) ${text} ${sentence(language, 'wouldPay', money(payout))}`),
     sentence(language, 'wouldPayInAll', total),
   ]
-}
-
-function moneyWords(language: Language, assets: bigint, { decimals, currency }: Money): string {
-  const format = new Intl.NumberFormat(`${language}-u-nu-latn`, {
-    minimumFractionDigits: decimals,
-    trailingZeroDisplay: 'stripIfInteger',
-  })
-  // Decimal text keeps every digit.
-  return `${format.format(unscaleDecimal(assets, decimals) as `${number}`)} ${currency}`
 }

@@ -9,7 +9,8 @@ import type { PriceCoverErrorCode } from './price-cover.ts'
 
 export interface CreateOffersParameters extends CoverData, SaleOptions {}
 
-export interface CreateOffersReturnType extends Omit<DesignOffers, 'basis' | 'readers' | 'exposures'> {
+export interface CreateOffersReturnType
+  extends Omit<DesignOffers, 'basis' | 'readers' | 'exposures' | 'shared' | 'members'> {
   /** What each offer was made from, in the same order. */
   basis: (Pick<OfferBasis, 'place' | 'feedId' | 'phases' | 'years' | 'doubts' | 'technicalPrice'> & {
     sumInsured: PriceAmount
@@ -24,11 +25,14 @@ export type CreateOffersErrorCode =
   | 'fallback'
   | 'limit-too-large'
   | 'no-closing-rows'
+  | 'no-account'
+  | 'bad-document'
   | 'source-ends'
 
 /**
  * Prices a design and turns it into the offers of a pool for one year: one offer for each place. Each has the phases and the one limit
  * that the back-test assumed, its premium rate, and a public document.
+ * A design with `shared` gets one offer, for the group of its places.
  * `openPool` takes `offers` as they are. It needs no chain.
  * The feed's dataset is named after the design's `station`, or else its `name`. Operators must read a dataset of that name.
  * @throws NexusError with a {@link CreateOffersErrorCode}

@@ -2,6 +2,7 @@ import { type Backing, readBacking } from '@nexus/cover/onchain/pools/backing'
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { type CoverHolding, readCoverHolding } from '@nexus/cover/onchain/pools/holdings'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import { describeMembers, type GroupDescription } from '@nexus/cover/onchain/shared-limits/members'
 import { readCoverWording } from '@nexus/cover/wording/cover'
 import type { WordingDescription } from '@nexus/evidence/wording/describe'
 import type { Address, Client } from 'viem'
@@ -23,6 +24,8 @@ export interface GetCoverReturnType extends CoverDescription {
   wording: WordingDescription | null
   /** Whether operators' bonds can repay what false evidence costs it. `getCover` always sets it. */
   backing?: Backing
+  /** Only for a cover whose limit a group shares: each member's claim, what it was paid, and what waits until when. */
+  group?: GroupDescription
 }
 
 export type GetCoverErrorCode =
@@ -47,9 +50,11 @@ export async function getCover(client: Client, parameters: GetCoverParameters): 
   const network = await connect(client, parameters.manifest, parameters)
   const coverId = await resolveCoverId(network, parameters)
   const cover = await describeCover(network, coverId)
-  const [wording, backing] = await Promise.all([
+  const [wording, backing, group] = await Promise.all([
     readCoverWording(network, cover),
     readBacking(network, cover.pool, [cover]),
+    describeMembers(network, cover),
   ])
-  return { ...cover, wording, backing, holding: holder && (await readCoverHolding(network, coverId, holder)) }
+  const holding = holder && (await readCoverHolding(network, coverId, holder))
+  return { ...cover, wording, backing, holding, ...(group && { group }) }
 }

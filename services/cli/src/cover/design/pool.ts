@@ -56,17 +56,25 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
   await writePools(pools)
   removeCheckpoints([design, ...more])
   emit(json === true, reviewDocument(review, pools), () =>
-    reviewText(review, pools, ({ offers }) => offers.map((offer, n) => offerText(offer, n, more.length > 0))),
+    reviewText(review, pools, ({ offers }) =>
+      offers.flatMap((offer, n) => [offerText(offer, n, more.length > 0), ...memberLines(offer)]),
+    ),
   )
 }
 
 function offerText(offer: ProgrammeOffer, n: number, namesDesign: boolean): string {
   const { design, place, phases, premiumPercent, premiumAssets, sumInsuredAssets, limit, shareOfWorstYears } = offer
   const name = namesDesign && design !== place ? `${design}, ${place}` : place
-  const parts = phases.length > 1 ? ` (${phases.map(phase => phase.name).join(', ')})` : ''
+  const parts = phases.length > 1 && !offer.members ? ` (${phases.map(phase => phase.name).join(', ')})` : ''
   const share = shareOfWorstYears === null ? '' : `; ${percent(shareOfWorstYears)} of the worst years`
   return `offer ${n}: ${name}${parts}: premium ${premiumPercent} %, or ${moneyText(premiumAssets, limit)} for a sum insured of ${moneyText(sumInsuredAssets, limit)}${share}`
 }
+
+const memberLines = ({ members = [], limit }: ProgrammeOffer): string[] =>
+  members.map(
+    ({ name, premiumAssets, guaranteeAssets, limitAssets }) =>
+      `  ${name}: premium ${moneyText(premiumAssets, limit)}, guarantee ${moneyText(guaranteeAssets, limit)}, at most ${moneyText(limitAssets, limit)} a year`,
+  )
 
 export async function renewPoolFile(input: RenewInput): Promise<void> {
   const renewals = await planRenewals(input.pool, readPoolFile, input)
@@ -86,10 +94,11 @@ export async function renewPoolFile(input: RenewInput): Promise<void> {
   removeCheckpoints([...designs, ...(input.offline ? [] : studies.map(({ design }) => historyPath(design)))])
   review.notes.push(...fetched)
   emit(input.json === true, { ...reviewDocument(review, pools), changes: pools.flatMap(one => one.changes) }, () =>
-    reviewText(review, pools, ({ pool, changes, expiringFile }) => [
+    reviewText(review, pools, ({ pool, offers, changes, expiringFile }) => [
       ...(pools.length > 1 ? [`On the terms of ${expiringFile}`] : []),
       `From ${old} to ${year}; sales begin on ${pool.startsAt}. For the loss ratio and return of ${old}: nexus pool show POOL`,
       ...changes.map(changeText),
+      ...offers.flatMap(memberLines),
     ]),
   )
 }

@@ -14,6 +14,7 @@ import { SAID_SETTINGS, seriesWords } from '../../sheet/series-words.ts'
 import { sheetWording } from '../../sheet/wording.ts'
 import { reachOf } from '../../terms/reach.ts'
 import { partsOf } from '../../terms/trigger.ts'
+import { sharedWording } from '../../wording/group/design.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { moneyText } from '../money.ts'
 import {
@@ -114,6 +115,7 @@ function placeSection(report: Report, isOne: boolean): Markup {
 <p>${[
     ...(phases.some(isProportional) ? ['Between the values of the table, it pays in proportion.'] : []),
     ...(together === null ? [] : [`In all, it pays ${together}.`]),
+    ...sharedWording([report], 'en'),
   ].join(' ')}</p></section>`
 }
 
@@ -137,6 +139,7 @@ export function offerWording(report: Report): string[] {
         : missingText(design, true)
   return [
     `It pays when ${perilOf(design)}. You do not have to prove a loss.`,
+    ...sharedWording([report], 'en'),
     ...phases.map(phaseText),
     ...(design.gauges?.trustsOneSigner ? [sentence('en', 'oneSigner')] : []),
     ...[...gridRows(report), ...startOf(design), ...settingsOf(report)].map(([name, text]) => `${name}: ${text}.`),

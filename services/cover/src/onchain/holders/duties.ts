@@ -8,14 +8,14 @@ import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { sum } from '@nexus/kit/bigint'
 import { readEvents } from '@nexus/runtime/events/read'
-import { type Address, getContractAddress, type Hex, toHex } from 'viem'
+import { type Address, getContractAddress, type Hex, isAddressEqual, toHex } from 'viem'
 import { readClaimWindow } from '../distribution/claim-window.ts'
 import { moneyOf } from '../distribution/read.ts'
 import { countWaiting } from '../facilities/invest.ts'
 import { describeFacility, facilitiesContract, hasFacilities, readHolding } from '../facilities/read.ts'
 import { readReceivedTokens } from '../pools/holdings.ts'
 import { coverIdOf, coverPoolsOf, isCoverId, poolIdOf } from '../pools/read.ts'
-import { allotToMembers, collectFromGroup } from '../shared-limits/declared.ts'
+import { allotToMembers, buyForGroup, collectFromGroup, joinGroup } from '../shared-limits/declared.ts'
 import { collectFromFacility, collectFromPool, depositCapital, payHouseholds, stopStandingOrder } from './declared.ts'
 import { say } from './messages.ts'
 
@@ -23,6 +23,7 @@ const collect: DutyKind = { name: 'holder.collect', role: 'holder', action: coll
 const collectCapital: DutyKind = { name: 'holder.collectFromFacility', role: 'holder', action: collectFromFacility }
 const checkOrder: DutyKind = { name: 'holder.checkOrder', role: 'holder', action: stopStandingOrder }
 const fund: DutyKind = { name: 'holder.fundPool', role: 'holder', action: depositCapital }
+const buy: DutyKind = { name: 'holder.buyForGroup', role: 'holder', action: buyForGroup }
 const pay: DutyKind = { name: 'holder.payHouseholds', role: 'holder', action: payHouseholds, hasOwnForm: true }
 
 /** Anyone can give an account a cover in a false token, so only the manifest's tokens count. */
@@ -184,6 +185,33 @@ async function findUnfundedPools({ chain, account, now, readItem }: DutyContext)
   return (await Promise.all(found)).flat()
 }
 
+async function findUnboughtGroups({ chain, account, now, readItem }: DutyContext): Promise<Duty[]> {
+  if (!chain.manifest.contracts?.['SharedLimits']) return []
+  const { findGroup, listGroups } = await import('../shared-limits/read.ts')
+  const own = (await listGroups(chain)).filter(({ seller }) => isAddressEqual(seller, account))
+  const found = own.map(async ({ coverId }): Promise<Duty[]> => {
+    const args = [BigInt(poolIdOf(coverId))] as const
+    const pool = await chain.client.readContract({ ...coverPoolsOf(chain.manifest), functionName: 'poolOf', args })
+    // The pool has one offer, so it ends with that sale.
+    if (now < pool.startsAt || now >= pool.endsAt) return []
+    const group = await findGroup(chain, coverId)
+    if (!group || group.heldAssets >= group.limitAssets) return []
+    const name = await readItem(`the name of cover ${coverId}`, async () =>
+      (await import('./cover-name.ts')).readCoverName(chain, coverId),
+    )
+    return [
+      toDuty(buy, coverId, {
+        task: say('buyForGroupTask', { cover: nameValue(name, coverId) }),
+        ifSilent: say('buyForGroupSilent'),
+        deadline: pool.endsAt,
+        page: `#/cover/${coverId}`,
+        input: { cover: coverId },
+      }),
+    ]
+  })
+  return (await Promise.all(found)).flat()
+}
+
 async function findDuties(context: DutyContext): Promise<Duty[]> {
   const { chain, account, readItem } = context
   const hasPools = chain.manifest.contracts?.['CoverPools'] !== undefined
@@ -194,6 +222,7 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
   ])
   const found = await Promise.all([
     readItem('pools without capital', async () => (hasPools ? findUnfundedPools(context) : [])),
+    readItem('groups without their cover', () => findUnboughtGroups(context)),
     ...[...Map.groupBy(ids, poolIdOf)].map(([poolId, own]) =>
       readItem(`pool ${poolId}`, () => findInPool(context, poolId, own)),
     ),
@@ -203,8 +232,8 @@ async function findDuties(context: DutyContext): Promise<Duty[]> {
   return found.flatMap(duties => duties ?? [])
 }
 
-const kinds = [collect, collectCapital, checkOrder, fund, pay]
+const kinds = [collect, collectCapital, checkOrder, fund, buy, pay]
 
-const actions = [...kinds.map(kind => kind.action), allotToMembers, collectFromGroup]
+const actions = [...kinds.map(kind => kind.action), joinGroup, allotToMembers, collectFromGroup]
 
 export const holderArea: DutyArea = { title: say('title'), kinds, actions, findDuties }

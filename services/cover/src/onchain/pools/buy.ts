@@ -14,6 +14,7 @@ import { type Overrides, requireNoRefusal } from '../../sale/findings.ts'
 import type { DistributionTerms } from '../../terms/distribution/list.ts'
 import { preparation } from '../distribution/calls.ts'
 import { findDistribution } from '../distribution/read.ts'
+import { findGroup, hasGroup } from '../shared-limits/read.ts'
 import { buyCall, buyManyCall } from './calls.ts'
 import { compareWithHoldings, type Member, type MembersStanding } from './insured-members.ts'
 import { planPayment, requireAmount } from './payment.ts'
@@ -55,8 +56,8 @@ export interface PlannedPurchase extends Price, OfferCheck {
 }
 
 /**
- * There are no calls for a list of households that holds its sum already.
- * @throws NexusError `bad-amount`, `no-such-pool`, `no-such-cover`, `insufficient-balance`, `would-revert`, a finding's code; for a
+ * There are no calls for a list of households, or a group with a shared limit, that holds its sum already.
+ * @throws NexusError `bad-amount`, `shared-limit`, `no-such-pool`, `no-such-cover`, `insufficient-balance`, `would-revert`, a finding's code; for a
  * list also `no-distributions`, `other-asset`, `claims-end-early`, `pending-transaction`
  */
 export async function planPurchase(sender: Sender, purchase: Purchase): Promise<PlannedPurchase> {
@@ -68,7 +69,8 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
   const wanted = { holder, sumInsuredAssets: purchase.sumInsuredAssets }
-  const isDifference = typeof insured !== 'string' && !purchase.again
+  const isShared = await requireSharedPurchase(network, coverId, [wanted])
+  const isDifference = isShared || (typeof insured !== 'string' && !purchase.again)
   const [missing] = isDifference ? (await readStanding(sender, coverId, [wanted])).missing : [wanted]
   const sumInsuredAssets = missing?.sumInsuredAssets ?? 0n
   const checked = await checkSale(network, { coverId, sumInsuredAssets: sumInsuredAssets || null })
@@ -78,6 +80,23 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   requireNoRefusal(checked.findings, purchase.overrides)
   const buy = { ...buyCall(network.manifest, coverId, sumInsuredAssets, holder), ...(isDifference && { isDifference }) }
   return { calls: [...calls, ...(await planPayment(sender, buy, asset, price.priceAssets))], ...facts }
+}
+
+/**
+ * Refuses to sell a group's cover to anybody else, or in part: the group needs its whole limit.
+ * @returns whether the cover has a group
+ */
+async function requireSharedPurchase(network: Readable, coverId: Hex, wanted: readonly Member[]): Promise<boolean> {
+  const group = (await hasGroup(network, coverId)) && (await findGroup(network, coverId))
+  if (!group) return false
+  const [only, second] = wanted
+  if (only && !second && isAddressEqual(only.holder, group.account) && only.sumInsuredAssets === group.limitAssets)
+    return true
+  throw inputError(
+    'shared-limit',
+    'the members of a group share this cover, so it is sold only whole. Its seller buys it with `nexus pool buy` and no amount, and members pay with `nexus pool join`',
+    { coverId },
+  )
 }
 
 async function readPrice(network: Readable, coverId: Hex, premiumAssets: bigint): Promise<Price> {
@@ -116,7 +135,8 @@ export async function planGroupPurchase(sender: Sender, purchase: GroupPurchase)
       'not-supported',
       'this chain has pools of the first version, which sell to one holder at a time: buy for each member, or for a list of households',
     )
-  const dependsOnHoldings = !again || members.length > MAX_MEMBERS
+  const dependsOnHoldings =
+    (await requireSharedPurchase(network, coverId, members)) || !again || members.length > MAX_MEMBERS
   const standing = dependsOnHoldings
     ? await readStanding(sender, coverId, members)
     : await compareWithHoldings(network, { coverId, members, payer: sender.account.address })

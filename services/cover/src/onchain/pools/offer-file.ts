@@ -14,6 +14,7 @@ import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
 import { keepApplicable } from '../../wording/select.ts'
 import { type Combine, combineModes, type WindowedPeriod, type Windows } from './basket.ts'
 import { toOfferFacts } from './document.ts'
+import type { GroupDefinition } from './offer-group.ts'
 import type { OfferTerms } from './pool-terms.ts'
 import { type Basket, basketIdOf, type Product, productIdOf, productOf, windowedProductIdOf } from './product.ts'
 import { requireSharedLimit } from './shared-limit.ts'
@@ -40,6 +41,8 @@ export interface OfferDefinition {
   combine?: Combine | undefined
   /** The most that a basket pays, which stands for the sum insured: a whole number in any unit, such as cents. */
   limit?: number | string | bigint | undefined
+  /** Members who share the basket's limit. The pool then has no other offer. */
+  group?: GroupDefinition | undefined
   /** The premium, in per cent of the sum insured. */
   premiumPercent: number
   /** The part of the premium that the pool keeps if a holder cancels. Default: 100, so covers cannot be cancelled. */
@@ -96,6 +99,18 @@ const limitSchema = z
   .transform(text => BigInt(text))
   .refine(limit => limit < 2n ** 64n, LIMIT)
 
+const weightSchema = z
+  .preprocess(
+    value => (typeof value === 'bigint' || Number.isSafeInteger(value) ? `${value}` : value),
+    z.custom<string>(value => typeof value === 'string' && /^\d{1,30}$/.test(value), 'a whole number'),
+  )
+  .transform(text => BigInt(text))
+
+const groupSchema = z.strictObject({
+  limit: z.string(),
+  members: z.array(z.strictObject({ account: payeeSchema, premiumWeight: weightSchema })),
+})
+
 export const offerSchema = z.strictObject({
   terms: jsonOrFile.optional(),
   windows: windowsSchema.optional(),
@@ -106,6 +121,7 @@ export const offerSchema = z.strictObject({
     .optional(),
   combine: z.enum(combineModes).optional(),
   limit: limitSchema.optional(),
+  group: groupSchema.optional(),
   premiumPercent: percent(1_600),
   cancelFeePercent: percent(100).default(100),
   maxPercent: percent(100).default(100),

@@ -7,9 +7,10 @@ import { checkOpening, type OpeningCheck } from '../../sale/check-opening.ts'
 import { type Overrides, requireNoRefusal } from '../../sale/findings.ts'
 import { brakeError, readBrake } from '../brake.ts'
 import { isPublished, planFeedAndFormula } from '../publish.ts'
+import { planGroupOpening } from '../shared-limits/open.ts'
 import type { ParsedPool } from './pool-file.ts'
 import { encodeOpening } from './pool-terms.ts'
-import { coverPoolsOf, tokenIdText } from './read.ts'
+import { coverIdOf, coverPoolsOf, tokenIdText } from './read.ts'
 
 export interface PoolOpening extends OpeningCheck {
   /** The hash of the pool's terms. */
@@ -20,8 +21,9 @@ export interface PoolOpening extends OpeningCheck {
 }
 
 /**
- * Plans the calls that publish the feeds, formulas, products, baskets and documents that the chain lacks, and open the pool.
- * @throws NexusError `no-cover-pools`, `feed-unknown`, `sales-ended`, a finding's code
+ * Plans the calls that publish the feeds, formulas, products, baskets and documents that the chain lacks, and open the pool and its
+ * group.
+ * @throws NexusError `no-cover-pools`, `no-shared-limits`, `other-members`, `feed-unknown`, `sales-ended`, a finding's code
  */
 export async function planOpening(
   network: Readable,
@@ -36,6 +38,8 @@ export async function planOpening(
   const calls = await planProducts(network, pool)
   if (!isOpen)
     calls.push({ label: 'open the pool', ...pools, functionName, args, ...(calls.length > 0 && { afterOthers: true }) })
+  for (const call of await planGroupOpening(network, pool, coverIdOf(tokenIdText(id), 0)))
+    calls.push({ ...call, ...(calls.length > 0 && { afterOthers: true }) })
   const { offers, findings } = await checkOpening(network, pool, { poolId: id, isOpen })
   if (!isOpen) {
     requireNoRefusal(findings, overrides)

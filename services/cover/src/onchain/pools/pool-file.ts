@@ -26,10 +26,12 @@ import {
   payeeSchema,
   withPlace,
 } from './offer-file.ts'
+import { type PlannedGroup, parseGroup } from './offer-group.ts'
 import { type PoolTerms, type PremiumShare, shareKinds } from './pool-terms.ts'
 import { findPremiumFees } from './premium-fees.ts'
 
 export type { OfferDefinition, PartDefinition } from './offer-file.ts'
+export type { GroupDefinition } from './offer-group.ts'
 
 /** A share of the earned premium that does not go to depositors. */
 export interface ShareDefinition {
@@ -50,7 +52,7 @@ export interface PoolDefinition {
   offers: readonly OfferDefinition[]
   /** The seller, who can end sales early, and answers complaints. Unless it opens the pool, it must accept it. Default: the account that opens the pool. */
   manager?: Address | undefined
-  /** Only the manager buys covers, on behalf of their holders. Default: false. */
+  /** Only the manager buys covers, on behalf of their holders. Default: false, and true for an offer with a `group`. */
   isManagerSeller?: boolean | undefined
   /** The manager's min bond for complaints, such as `500 nxUSD`, or base units. The sender pays what is missing. */
   complaintBond?: string | bigint | undefined
@@ -106,7 +108,7 @@ const schema = z.strictObject({
   version: z.literal(1).optional(),
   asset: z.string().min(1),
   manager: addressSchema.optional(),
-  isManagerSeller: z.boolean().default(false),
+  isManagerSeller: z.boolean().optional(),
   complaintBond: z.preprocess(value => (typeof value === 'bigint' ? `${value}` : value), z.string()).optional(),
   // The upper bound refuses milliseconds.
   startsAt: z.union([
@@ -144,6 +146,8 @@ export interface ParsedPool {
   terms: PoolTerms
   asset: Asset
   offers: readonly PlannedOffer[]
+  /** The members who share the limit of its only offer. */
+  group?: PlannedGroup
   complaintBond: string | undefined
   isCapitalGift: boolean
   sources: Readonly<Record<string, RehearsalSource>>
@@ -174,6 +178,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
     )
   const context = { asset: asset.address, manager, catalogue: options.catalogue }
   const offers = pool.offers.map((offer, index) => withPlace('offer', index, () => parseOffer(offer, context)))
+  const group = parsePoolGroup(pool, offers, asset)
   const bonds = maxBondPercent > 0 ? network.manifest.operatorBonds : null
   // A test network has the contract for bonds, with a bond of zero.
   if (bonds === undefined || (bonds !== null && (await quorumOfBonds(network)) === null))
@@ -193,7 +198,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
     terms: {
       asset: asset.address,
       manager,
-      isManagerSeller: pool.isManagerSeller,
+      isManagerSeller: pool.isManagerSeller ?? group !== undefined,
       startsAt: typeof startsAt === 'string' ? parseUtcSeconds(startsAt) : startsAt,
       seniorPerJunior: pool.seniorPerJunior,
       juniorPremiumPercent: pool.juniorPremiumPercent,
@@ -205,11 +210,30 @@ export async function parsePool(network: Readable, definition: unknown, options:
     },
     asset,
     offers: planned,
+    ...(group && { group }),
     complaintBond: pool.complaintBond,
     isCapitalGift: pool.isCapitalGift,
     sources: pool.sources,
     histories: pool.histories,
   }
+}
+
+/** Refuses the terms of a pool with which a group could not get or keep its cover. */
+function parsePoolGroup(
+  pool: WrittenPool,
+  [offer]: readonly ReturnType<typeof parseOffer>[],
+  asset: Asset,
+): PlannedGroup | undefined {
+  const written = pool.offers.find(({ group }) => group)?.group
+  if (!written || !offer) return undefined
+  const refuse = (problem: string) => inputError('bad-pool', problem)
+  if (pool.offers.length > 1)
+    throw refuse("other offers could use up a group's capital: give the offer with `group` a pool of its own")
+  if (pool.isManagerSeller === false)
+    throw refuse("a stranger could buy one unit of the group's cover, and so block it: remove isManagerSeller")
+  if (pool.paysDuringDispute)
+    throw refuse("a payout during a dispute could use up the members' guarantees: remove paysDuringDispute")
+  return withPlace('offer', 0, () => parseGroup(written, offer, asset))
 }
 
 /** A design does not know its network, so its share for operators must not keep it from an earlier one. */

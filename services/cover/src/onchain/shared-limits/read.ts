@@ -10,7 +10,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Allotment, allotStages } from '@nexus/kit/shared-limit'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, type ContractFunctionReturnType, type Hex, zeroAddress } from 'viem'
-import { tokenIdText } from '../pools/read.ts'
+import { coverPoolsOf, tokenIdText } from '../pools/read.ts'
 import type { PoolCover } from '../pools/settle.ts'
 
 type Answer<Name extends 'groupOf' | 'seatsOf' | 'claimsOf'> = ContractFunctionReturnType<
@@ -97,6 +97,20 @@ export async function readStoredGroup(
   const premium = heldAssets === 0n ? 0n : ((cover.premiumAssets - subsidy.paidAssets) * heldAssets) / cover.soldAssets
   const openRefundAssets = max(0n, (premium * refundWad) / WAD - group.refundedAssets)
   return { ...group, account, seats, cover, heldAssets, collectableAssets, openRefundAssets }
+}
+
+/** Reads the network's contracts at one block, by default the newest. */
+export const readAt =
+  ({ client }: Readable, blockNumber?: bigint): ReadCall =>
+  <T>(call: Parameters<ReadCall>[0]) =>
+    withChainErrors(() => client.readContract({ ...call, blockNumber })) as Promise<T> // each caller names the result of its function
+
+/** Returns null for a cover without a group, as all are on a network without the contract. */
+export async function findGroup(network: Readable, coverId: Hex, blockNumber?: bigint): Promise<StoredGroup | null> {
+  const sharedLimits = network.manifest.contracts?.['SharedLimits']
+  if (!sharedLimits) return null
+  const at = { sharedLimits, pools: coverPoolsOf(network.manifest).address }
+  return readStoredGroup(readAt(network, blockNumber), at, BigInt(coverId))
 }
 
 /** Returns who is paid for a seat: the member once its premium is paid, and otherwise the seller. */

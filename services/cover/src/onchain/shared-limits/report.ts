@@ -9,15 +9,14 @@ import { type Address, erc20Abi, type Hex, zeroHash } from 'viem'
 import { readClock } from '../history.ts'
 import { explainWrongHistory, readHistories } from '../pools/packs.ts'
 import { type CoverParts, readCoverParts } from '../pools/parts.ts'
-import { coverPoolsOf } from '../pools/read.ts'
 import { coverStatuses } from '../pools/settle.ts'
 import { joinParts } from './histories.ts'
 import {
   cashOf,
+  findGroup,
   type GroupClaims,
   holderOf,
-  type ReadCall,
-  readStoredGroup,
+  readAt,
   type StoredGroup,
   sharedLimitsOf,
   toAllotment,
@@ -88,12 +87,10 @@ export interface GroupReport {
 }
 
 /** @throws NexusError `no-shared-limits`, `no-such-group` */
-export async function requireGroup({ client, manifest }: Readable, coverId: Hex, blockNumber?: bigint) {
-  const read: ReadCall = <T>(call: Parameters<ReadCall>[0]) =>
-    withChainErrors(() => client.readContract({ ...call, blockNumber })) as Promise<T> // each caller names the result of its function
-  const at = { sharedLimits: sharedLimitsOf(manifest).address, pools: coverPoolsOf(manifest).address }
-  const group = await readStoredGroup(read, at, BigInt(coverId))
-  if (group) return { group, read }
+export async function requireGroup(network: Readable, coverId: Hex, blockNumber?: bigint) {
+  sharedLimitsOf(network.manifest)
+  const group = await findGroup(network, coverId, blockNumber)
+  if (group) return { group, read: readAt(network, blockNumber) }
   throw inputError('no-such-group', `no group shares the cover ${coverId}: check the ID of the cover`, { coverId })
 }
 

@@ -1,0 +1,65 @@
+/** The field `group` of an offer in a pool file: the members who share the limit of its basket. */
+import { type Asset, amountText } from '@nexus/actions/asset'
+import { sum } from '@nexus/kit/bigint'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+import type { PlannedOffer, WrittenOffer } from './offer-file.ts'
+import type { OfferTerms } from './pool-terms.ts'
+import { premiumOf, subsidyOf } from './shares.ts'
+
+/** Members who share the limit of a basket. Only the seller buys it, for all of them together. */
+export interface GroupDefinition {
+  /** The basket's `limit` as an amount, such as `32500000 USD`. Its unit is the pool's token, or a currency that the token's symbol names. */
+  limit: string
+  /** One for each part of the basket, in the same order. */
+  members: readonly {
+    /** It gets the member's payouts. */
+    account: Address
+    /** The members divide the offer's price by these whole numbers. */
+    premiumWeight: number | string | bigint
+  }[]
+}
+
+/** Amounts are base units of the pool's token. */
+export interface PlannedGroup {
+  limitAssets: bigint
+  /** Their premiums add up to what the seller pays for the cover. */
+  members: { account: Address; premiumAssets: bigint }[]
+}
+
+/** @throws NexusError `bad-pool` */
+export function parseGroup(
+  { limit, members }: NonNullable<WrittenOffer['group']>,
+  { planned: { basket }, terms }: { planned: PlannedOffer; terms: OfferTerms },
+  asset: Asset,
+): PlannedGroup {
+  const refuse = (problem: string) => inputError('bad-pool', `group: ${problem}`)
+  if (basket?.combine !== 0) throw refuse('it needs a basket: give each member a part, and write "combine": "sum"')
+  if (members.length !== basket.parts.length)
+    throw refuse(`it has ${members.length} members, and the basket has ${basket.parts.length} parts: list one for each`)
+  const [, number, unit = ''] = /^(\d+(?:\.\d+)?) (\S+)$/.exec(limit) ?? []
+  if (number === undefined) throw refuse(`limit is "${limit}": write an amount, such as "1000000 ${asset.symbol}"`)
+  if (!asset.symbol.includes(unit))
+    throw refuse(
+      `limit is in ${unit}, and the pool pays ${asset.symbol}. Use a token in ${unit}, or write "${number} ${asset.symbol}" if one ${asset.symbol} is worth one ${unit}`,
+    )
+  const limitAssets = scaleDecimal(number, asset.decimals)
+  if (limitAssets % basket.limit !== 0n || !/^10*$/.test(`${limitAssets / basket.limit}`))
+    throw refuse(
+      `limit is ${amountText(limitAssets, asset)}, which is not the basket's limit of ${basket.limit}: change the limit in the design, and write the pool file again`,
+    )
+  const premium = premiumOf(limitAssets, BigInt(terms.premiumPpm))
+  const premiums = dividePrice(
+    premium - subsidyOf(premium, terms.subsidyBps),
+    members.map(({ premiumWeight }) => premiumWeight),
+  )
+  return { limitAssets, members: members.map(({ account }, n) => ({ account, premiumAssets: premiums[n] ?? 0n })) }
+}
+
+/** Divides a price by weights, without a remainder. Weights that are all 0 count as equal. */
+export function dividePrice(priceAssets: bigint, written: readonly bigint[]): bigint[] {
+  const weights = sum(written) > 0n ? written : written.map(() => 1n)
+  const upTo = (count: number) => (priceAssets * sum(weights.slice(0, count))) / sum(weights)
+  return weights.map((_, n) => upTo(n + 1) - upTo(n))
+}
