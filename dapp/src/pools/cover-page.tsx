@@ -1,6 +1,7 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
 import type { Suspension } from '@nexus/cover/onchain/pools/sale'
+import type { GroupDescription } from '@nexus/cover/onchain/shared-limits/members'
 import { findRefusal } from '@nexus/cover/sale/findings'
 import { findPayout } from '@nexus/payout/reconstruct/find-payout'
 import { useRef, useState } from 'react'
@@ -8,6 +9,7 @@ import type { Address, Hex } from 'viem'
 import { CoverWording } from '../clauses/cover-wording.tsx'
 import { progressText } from '../cover/part.tsx'
 import { readingValue } from '../evidence/reading-text.ts'
+import { Group, readGroup } from '../group/lazy.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
 import { useLocalMoney } from '../shop/local-money.ts'
 import { purchaseName } from '../shop/with-tokens.tsx'
@@ -89,15 +91,22 @@ function refundStat({ say, locale }: Words, { refundAssets, sumInsuredAssets, po
 
 /** A cover of a pool: people buy it here, follow it, and collect what it pays. */
 export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
-  const { data: cover, again, pending } = useLive(`pool cover ${id}`, suite => readCover(suite, id))
-  return cover ? (
-    <CoverView cover={cover} query={query} changed={again} />
-  ) : (
-    <EarlyFigures id={id}>{pending}</EarlyFigures>
-  )
+  const { data, again, pending } = useLive(`cover and group ${id}`, async suite => {
+    const cover = await readCover(suite, id)
+    return { cover, group: await readGroup(suite, cover) }
+  })
+  return data ? <CoverView {...data} query={query} changed={again} /> : <EarlyFigures id={id}>{pending}</EarlyFigures>
 }
 
-function CoverView({ cover, query, changed }: { cover: CoverDescription; query: string; changed: () => void }) {
+interface ViewProps {
+  cover: CoverDescription
+  /** The members of a group pay premiums and are paid in its own section, and nobody else buys. */
+  group: GroupDescription | null
+  query: string
+  changed: () => void
+}
+
+function CoverView({ cover, group, query, changed }: ViewProps) {
   const words = usePoolsWords()
   const { say, locale } = words
   const form = useRef<HTMLDivElement>(null)
@@ -115,25 +124,29 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
   const checked: CoverDescription = { ...cover, sale }
   const { name: title, place } = nameOffer(words, cover)
   const isClosed = sale === 'closed'
-  const hasForm = sale === 'on-sale' || sale === 'sold-out' || (!refusal && isInUse(purchaseName({ cover, proposed })))
+  const isBuying = sale === 'on-sale' || sale === 'sold-out' || (!refusal && isInUse(purchaseName({ cover, proposed })))
+  const hasForm = isBuying && !group
+  const names = group?.members.map(({ untrustedName, account }) => untrustedName ?? account)
   function goToForm(): void {
     form.current?.scrollIntoView()
     form.current?.querySelector('input')?.focus({ preventScroll: true })
   }
-  const mine = (
+  const mine = !group && (
     <Card title={say('mine.title')}>
       <Mine pool={pool} coverId={coverId} changed={changed}>
         {(holding, account, moved) => <Held cover={cover} holding={holding} account={account} changed={moved} />}
       </Mine>
     </Card>
   )
+  const signal = pool.readAt >= cover.windowStartsAt && <CoverSignal cover={cover} names={names} />
   return (
     <Page
       className="pool-page cover-page"
       banner={<Standing pool={pool} />}
       eyebrow={
         <>
-          <a href="#/offers">{say('offers.all')}</a> <CoverBadge offer={checked} isChecked={findings !== undefined} />
+          <a href="#/offers">{say('offers.all')}</a>{' '}
+          {(!group || isClosed) && <CoverBadge offer={checked} isChecked={findings !== undefined} />}
         </>
       }
       title={<bdi>{title}</bdi>}
@@ -154,17 +167,19 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
     >
       <Disputes cover={cover} />
       <Voided cover={cover} />
-      {pool.readAt >= cover.windowStartsAt && <CoverSignal cover={cover} />}
-      {isClosed && <Stats items={[resultStat(words, cover), refundStat(words, cover), price, past]} />}
+      {!group && signal}
+      {isClosed && !group && <Stats items={[resultStat(words, cover), refundStat(words, cover), price, past]} />}
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
       {suspension && <Suspended suspension={suspension} />}
       {!suspension && doubt && <Findings findings={[doubt]} />}
-      {canLift && cover.sale === 'on-sale' && (
+      {canLift && !group && cover.sale === 'on-sale' && (
         <RiskBox label={money.say('risk.unmeasured')} isTicked={allowUnmeasured} changed={setAllowUnmeasured} />
       )}
       {cover.documentStatus !== 'none' && <DocumentProblem offer={cover} />}
-      {!isClosed && <Essentials offer={cover} buy={sale === 'on-sale' ? goToForm : null} />}
+      {group && <Group offer={cover} group={group} changed={changed} />}
+      {group && signal}
+      {!isClosed && !group && <Essentials offer={cover} buy={sale === 'on-sale' ? goToForm : null} />}
       <Split
         isAsideFirst
         aside={
@@ -187,10 +202,10 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
             items={[past, !refusal && { label: say('stat.until'), value: formats.moment(locale, cover.saleEndsAt) }]}
           />
         )}
-        <Parts cover={cover} />
-        <Payouts offer={cover} />
+        {!group && <Parts cover={cover} />}
+        <Payouts offer={cover} names={names} sharedAssets={group?.limitAssets} />
         <History offer={cover} />
-        <About cover={checked} hasForm={hasForm} />
+        <About cover={checked} hasForm={hasForm} isShared={group !== null} />
       </Split>
       <CoverWording offer={cover} />
     </Page>
@@ -248,7 +263,7 @@ function PayoutLink({ coverId }: { coverId: Hex }) {
 }
 
 /** @param hasForm the page has the form to buy, which has its own warning about arbiters */
-function About({ cover, hasForm }: { cover: CoverDescription; hasForm: boolean }) {
+function About({ cover, hasForm, isShared }: { cover: CoverDescription; hasForm: boolean; isShared: boolean }) {
   const { say } = usePoolsWords()
   const { coverId, pool, parts } = cover
   const sources = new Set(
@@ -262,7 +277,7 @@ function About({ cover, hasForm }: { cover: CoverDescription; hasForm: boolean }
       {cover.documentStatus === 'none' && <DocumentProblem offer={cover} />}
       <p className="links">
         <a href={`#/pool/${pool.poolId}`}>{say('cover.pool')}</a>
-        {cover.sale === 'on-sale' && <a href={`#/studio/members/${coverId}`}>{say('cover.members')}</a>}
+        {cover.sale === 'on-sale' && !isShared && <a href={`#/studio/members/${coverId}`}>{say('cover.members')}</a>}
         <a href={`#/complaint/new?cover=${BigInt(coverId)}`}>{say('complaint.wrong')}</a>
       </p>
       {!hasForm && <ArbiterShortage />}

@@ -12,22 +12,35 @@ import * as formats from '../words/formats.ts'
 import { useExample } from './example.ts'
 import { usePoolsWords } from './words.ts'
 
+interface PayoutsProps {
+  offer: OfferDescription
+  /** For a group: the member of each part, and the limit that they share. */
+  names?: readonly string[] | undefined
+  sharedAssets?: bigint | undefined
+}
+
 /** "This much rain pays this much", from the formulas on chain. */
-export function Payouts({ offer }: { offer: OfferDescription }) {
+export function Payouts({ offer, names, sharedAssets }: PayoutsProps) {
   const { say, locale } = usePoolsWords()
   const { basket, parts } = offer
   return (
     <Card title={say('pays.title')} className="pays">
-      {basket && <p>{say(`basket.${basket.combine}`, { most: formats.percent(locale, offer.maxPayoutWad) })}</p>}
+      {basket && !names && (
+        <p>{say(`basket.${basket.combine}`, { most: formats.percent(locale, offer.maxPayoutWad) })}</p>
+      )}
       {basket ? (
         parts.map((part, n) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and keep their order
           <details key={n} open={n === 0}>
             <summary>
-              {say('basket.part', { number: n + 1, share: formats.percent(locale, (part.limit * WAD) / basket.limit) })}{' '}
+              {names ? (
+                <bdi>{names[n]},</bdi>
+              ) : (
+                say('basket.part', { number: n + 1, share: formats.percent(locale, (part.limit * WAD) / basket.limit) })
+              )}{' '}
               {formats.period(locale, part.windowStartsAt, part.windowEndsAt)}
             </summary>
-            <PayoutTable offer={offer} part={part} />
+            <PayoutTable offer={offer} part={part} sharedAssets={sharedAssets} />
           </details>
         ))
       ) : (
@@ -37,10 +50,11 @@ export function Payouts({ offer }: { offer: OfferDescription }) {
   )
 }
 
-function PayoutTable({ offer, part }: { offer: OfferDescription; part: PartDescription }) {
+function PayoutTable({ offer, part, sharedAssets }: PayoutsProps & { part: PartDescription }) {
   const words = usePoolsWords()
   const { say, locale } = words
-  const { insuredAssets, money } = useExample(offer)
+  const { insuredAssets: exampleAssets, money } = useExample(offer)
+  const insuredAssets = sharedAssets ?? exampleAssets
   const feed = part.untrusted?.feed
   const value = (x: bigint) => (feed ? indexValue(words, feed, x) : formats.scaled(locale, x, part.formula.xDecimals))
   function rangeText({ from, to }: PayoutStep): string {

@@ -22,8 +22,15 @@ import { WAD } from '@nexus/kit/bigint'
 const STALE_SECONDS = 2 * DAY
 const READ_EVERY_MS = 60_000
 
-/** @param isListed among other covers, where it needs its name */
-export function SignalCard({ cover, isListed = false }: { cover: CoverDescription; isListed?: boolean }) {
+interface SignalProps {
+  cover: CoverDescription
+  /** It stands among other covers, where it needs its name. */
+  isListed?: boolean
+  /** For a group: the member of each part. */
+  names?: readonly string[] | undefined
+}
+
+export function SignalCard({ cover, isListed = false, names }: SignalProps) {
   const words = useSignalWords()
   const { say, locale } = words
   const { coverId, pool, parts, windowStartsAt, windowEndsAt } = cover
@@ -50,7 +57,13 @@ export function SignalCard({ cover, isListed = false }: { cover: CoverDescriptio
       <div className="signal-grid">
         {isSold &&
           begun.map(part => (
-            <Part key={parts.indexOf(part)} cover={cover} part={part} payout={begun.length === 1 && payout} />
+            <Part
+              key={parts.indexOf(part)}
+              cover={cover}
+              part={part}
+              name={names?.[parts.indexOf(part)]}
+              payout={begun.length === 1 && payout}
+            />
           ))}
       </div>
     </Card>
@@ -105,10 +118,11 @@ function Latest({ part, isOver }: { part: FoundPart; isOver: boolean }) {
 interface PartProps {
   cover: CoverDescription
   part: CoverDescription['parts'][number]
+  name: string | undefined
   payout: ReactNode
 }
 
-function Part({ cover: { coverId, parts, partReadings, basket, pool }, part, payout }: PartProps) {
+function Part({ cover: { coverId, parts, partReadings, basket, pool }, part, name, payout }: PartProps) {
   const { say } = useSignalWords()
   const { relayers } = useSuite().config
   const { data, error } = useRead(
@@ -121,6 +135,7 @@ function Part({ cover: { coverId, parts, partReadings, basket, pool }, part, pay
   const counted = reading && reading.payoutWad !== null && !reading.isVoid ? reading : null
   return (
     <div>
+      {name && <h3 dir="auto">{name}</h3>}
       {(found || payout) && (
         <dl className="signal-figures">
           {found && <Latest part={found} isOver={found.checkedAt >= found.to} />}

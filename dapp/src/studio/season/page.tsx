@@ -1,6 +1,8 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import type { GroupDescription } from '@nexus/cover/onchain/shared-limits/members'
 import type { Hex } from 'viem'
+import { Group } from '../../group/lazy.tsx'
 import { Paged } from '../../lists/paged.tsx'
 import { coverTitle } from '../../pools/titles.ts'
 import { UnknownToken } from '../../pools/unknown-token.tsx'
@@ -32,7 +34,7 @@ export function SeasonPage({ poolId }: { poolId: Hex }) {
   const { say, locale } = words
   const { data, pending, again } = useLive(`season ${poolId}`, suite => readSeason(suite, poolId))
   if (!data) return pending
-  const { pool, covers, purchases } = data
+  const { pool, covers, group, purchases } = data
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   const total = (part: (cover: CoverDescription) => bigint) => covers.reduce((sum, cover) => sum + part(cover), 0n)
   const hasResult = covers.some(({ payoutAssets }) => payoutAssets !== null)
@@ -104,6 +106,7 @@ export function SeasonPage({ poolId }: { poolId: Hex }) {
           ]}
         />
       </div>
+      {group && covers[0] && <Group offer={covers[0]} group={group} changed={again} />}
       <Split aside={aside}>
         <Paged name="covers" rows={covers} findBy={cover => [coverTitle(words, cover), cover.coverId]}>
           {shown =>
@@ -111,6 +114,7 @@ export function SeasonPage({ poolId }: { poolId: Hex }) {
               <CoverCard
                 key={cover.coverId}
                 cover={cover}
+                group={group?.coverId === cover.coverId ? group : null}
                 asksNode={covers.flatMap(({ parts }) => parts).length <= MAX_ASKED_PARTS}
                 changed={again}
               />
@@ -122,13 +126,20 @@ export function SeasonPage({ poolId }: { poolId: Hex }) {
   )
 }
 
-function CoverCard({ cover, asksNode, changed }: { cover: CoverDescription; asksNode: boolean; changed(): void }) {
+interface CoverProps {
+  cover: CoverDescription
+  group: GroupDescription | null
+  asksNode: boolean
+  changed(): void
+}
+
+function CoverCard({ cover, group, asksNode, changed }: CoverProps) {
   const words = useStudioWords()
   const { say, locale } = words
   const { coverId, pool, subsidy, payoutAssets, refundAssets } = cover
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   const isOpen = cover.sale !== 'closed'
-  const isForSale = isOpen && !isPlan(cover)
+  const isForSale = isOpen && !isPlan(cover) && !group
   const shopEntry = { cover: coverId, name: coverTitle(words, cover).slice(0, 40), rate: '…' }
   return (
     <Card
@@ -142,6 +153,7 @@ function CoverCard({ cover, asksNode, changed }: { cover: CoverDescription; asks
         <PartProgress
           key={`${part.productId} ${part.windowStartsAt}`}
           part={part}
+          member={group?.members[n]?.untrustedName}
           reading={cover.partReadings[n] ?? null}
           now={pool.readAt}
           asksNode={asksNode}
@@ -164,7 +176,7 @@ function CoverCard({ cover, asksNode, changed }: { cover: CoverDescription; asks
         <p role="note">{say('plan.no-payees', { period: formats.period(locale, pool.startsAt, cover.saleEndsAt) })}</p>
       )}
       <div className="tabs">
-        {isOpen && (
+        {isOpen && !group && (
           <a className="button" href={`#/studio/members/${coverId}`}>
             {say(isPlan(cover) ? 'plan.payees' : 'task.members')}
           </a>

@@ -16,6 +16,8 @@ import { useStudioWords } from '../words.ts'
 
 interface ProgressProps {
   part: PartDescription
+  /** The name of the group's member whose part it is. */
+  member?: string | null | undefined
   reading: CoverReading | null
   /** The chain's time. */
   now: number
@@ -23,7 +25,7 @@ interface ProgressProps {
 }
 
 /** The anchored reading of a part; until there is one, a node's running figure. */
-export function PartProgress({ part, reading, now, asksNode }: ProgressProps) {
+export function PartProgress({ part, member, reading, now, asksNode }: ProgressProps) {
   const words = useStudioWords()
   const { say, locale } = words
   const { studioNodes } = useSuite().config
@@ -50,7 +52,8 @@ export function PartProgress({ part, reading, now, asksNode }: ProgressProps) {
   return (
     <div className="progress">
       <h3>
-        {indexName(words, feed)} <small>{formats.period(locale, part.windowStartsAt, part.windowEndsAt)}</small>
+        <bdi>{member ?? indexName(words, feed)}</bdi>{' '}
+        <small>{formats.period(locale, part.windowStartsAt, part.windowEndsAt)}</small>
       </h3>
       {figure()}
     </div>

@@ -4,6 +4,7 @@ import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { readEvents } from '@nexus/runtime/events/read'
 import type { Hex } from 'viem'
 import type { Suite } from '../../chain/open.ts'
+import { readGroup } from '../../group/lazy.tsx'
 import { cachedFeeds, keepingTerms } from '../../pools/read.ts'
 
 export async function readSeason(suite: Suite, poolId: Hex) {
@@ -19,5 +20,7 @@ export async function readSeason(suite: Suite, poolId: Hex) {
       strict: true,
     } as const),
   ])
-  return { pool, covers, purchases: purchases.length }
+  // A group's cover is the only offer of its pool.
+  const group = covers[0] ? await readGroup(suite, covers[0]) : null
+  return { pool, covers, group, purchases: purchases.length }
 }

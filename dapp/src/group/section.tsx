@@ -1,0 +1,158 @@
+/** A group that shares the limit of a cover: its terms, its members' money, and what they can do. */
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { allotToMembers, buyForGroup, collectFromGroup, joinGroup } from '@nexus/cover/onchain/shared-limits/declared'
+import type { GroupDescription, MemberDescription } from '@nexus/cover/onchain/shared-limits/members'
+import { soldGroupWording } from '@nexus/cover/wording/group/sold'
+import { ActionButton } from '../actions/action-form.tsx'
+import { Badge } from '../ui/badge.tsx'
+import { Choices } from '../ui/form.tsx'
+import { Card } from '../ui/layout.tsx'
+import { Stats } from '../ui/stats.tsx'
+import { type Column, Table } from '../ui/table.tsx'
+import { Who } from '../ui/who.tsx'
+import * as formats from '../words/formats.ts'
+import { useGroupWords } from './words.ts'
+
+interface GroupProps {
+  offer: OfferDescription
+  group: GroupDescription
+  changed(): void
+}
+
+/** A name is the seller's text, so it keeps its own direction inside a sentence. */
+const nameOf = ({ untrustedName, account }: MemberDescription) => `\u2068${untrustedName ?? account}\u2069`
+
+/** While members can pay, the terms come first. */
+export function GroupSection(props: GroupProps) {
+  const { say, locale } = useGroupWords()
+  const { offer, group } = props
+  const { members, asset } = group
+  const isClosed = offer.sale === 'closed'
+  const paid = members.filter(({ hasJoined }) => hasJoined).length
+  return (
+    <>
+      <Stats
+        items={[
+          { label: say('group.limit'), value: formats.about(locale, group.limitAssets, asset) },
+          { label: say('group.premiums'), value: say('group.count', { paid, all: members.length }) },
+          isClosed && {
+            label: say('group.claims'),
+            value: formats.about(locale, group.claimAssets, asset),
+            tone: 'warm',
+          },
+        ]}
+      />
+      {!isClosed && <Terms group={group} />}
+      <Members {...props} />
+      {isClosed && <Terms group={group} />}
+    </>
+  )
+}
+
+function Terms({ group }: { group: GroupDescription }) {
+  const { say, locale, language } = useGroupWords()
+  const money = (assets: bigint) => formats.amount(locale, assets, group.asset)
+  return (
+    <Card title={say('group.terms')}>
+      <ul>
+        {soldGroupWording(group, { language, money, name: nameOf }).map(paragraph => (
+          <li key={paragraph}>{paragraph}</li>
+        ))}
+      </ul>
+      <p>
+        {say('group.address')} <Who isFull address={group.account} />
+      </p>
+    </Card>
+  )
+}
+
+function Members({ offer, group, changed }: GroupProps) {
+  const { say, locale } = useGroupWords()
+  const { members, coverId, isHeld, restFrom, restBy } = group
+  const isClosed = offer.sale === 'closed'
+  const isSelling = offer.sale === 'on-sale' || offer.sale === 'sold-out'
+  const amounts = (title: string, amountOf: (member: MemberDescription) => bigint): Column<MemberDescription> => ({
+    title,
+    isNumeric: true,
+    cell: member => formats.about(locale, amountOf(member), group.asset),
+  })
+  const ifAny = (...column: Parameters<typeof amounts>) =>
+    members.some(member => column[1](member) > 0n) ? [amounts(...column)] : []
+  const standing = ({ hasJoined }: MemberDescription) =>
+    hasJoined ? null : (
+      <Badge tone={isClosed ? 'bad' : 'neutral'}>{say(isClosed ? 'group.uninsured' : 'group.unpaid')}</Badge>
+    )
+  const choose = (field: string, among: readonly MemberDescription[]) => ({
+    [field]: (
+      <Choices
+        name={field}
+        label={say('group.member')}
+        options={among.map(({ seat }) => seat)}
+        textOf={seat => (members[seat] ? nameOf(members[seat]) : `${seat}`)}
+      />
+    ),
+  })
+  const unpaid = members.filter(({ hasJoined }) => !hasJoined)
+  const credited = members.filter(({ collectableAssets }) => collectableAssets > 0n)
+  const form = { given: { cover: coverId }, changed }
+  return (
+    <Card title={say('group.members')}>
+      <Table
+        label={say('group.members')}
+        isStacked
+        rows={members}
+        rowKey={({ seat }) => seat}
+        columns={[
+          {
+            title: say('group.member'),
+            cell: member => (
+              <>
+                <bdi>{member.untrustedName}</bdi> {standing(member)}
+              </>
+            ),
+          },
+          { title: say('group.account'), cell: ({ account }) => <Who address={account} /> },
+          ...(isClosed
+            ? [
+                amounts(say('group.claim'), one => one.claimAssets),
+                amounts(say('group.paid'), one => one.paidAssets),
+                ...ifAny(say('group.due'), one => one.dueAssets + one.collectableAssets),
+                ...ifAny(say('group.waiting'), one => one.waitingAssets),
+                ...ifAny(say('group.cut'), one => one.cutAssets),
+                ...ifAny(say('group.refund'), one => one.refundAssets),
+              ]
+            : [
+                amounts(say('group.premium'), one => one.premiumAssets),
+                amounts(say('group.guarantee'), one => one.guaranteeAssets),
+              ]),
+        ]}
+      />
+      {restFrom !== null && restBy !== null && members.some(({ waitingAssets }) => waitingAssets > 0n) && (
+        <p role="note">
+          {say('group.waits', { from: formats.day(locale, restFrom), by: formats.day(locale, restBy) })}
+        </p>
+      )}
+      {!isHeld && <p role="note">{say(isClosed ? 'group.unsold' : 'group.not-held')}</p>}
+      {isHeld && isSelling && unpaid.length > 0 && (
+        <p>{say('group.pay-by', { time: formats.moment(locale, offer.saleEndsAt) })}</p>
+      )}
+      <div className="actions">
+        <ActionButton action={buyForGroup} {...form} isOffered={isSelling && !isHeld} />
+        <ActionButton
+          action={joinGroup}
+          {...form}
+          controls={choose('member', unpaid)}
+          isMain
+          isOffered={isSelling && isHeld && unpaid.length > 0}
+        />
+        <ActionButton action={allotToMembers} {...form} isOffered={group.allottableAssets > 0n} />
+        <ActionButton
+          action={collectFromGroup}
+          {...form}
+          controls={choose('seat', credited)}
+          isOffered={credited.length > 0}
+        />
+      </div>
+    </Card>
+  )
+}
