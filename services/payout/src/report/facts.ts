@@ -23,6 +23,7 @@ export interface CoverFact extends Subject {
   name?: string | undefined
   /** From the same document. */
   placeName?: string | undefined
+  partNames?: readonly string[] | undefined
   wording?: readonly string[] | undefined
   pool: string
   asset: Asset

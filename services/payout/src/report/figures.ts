@@ -16,7 +16,7 @@ export interface Figure {
   /** Empty for a number of things. */
   unit: string
   /** The rows that it is computed from. */
-  table: TableName | 'bonds'
+  table: TableName | 'bonds' | 'groups'
 }
 
 /** Enough for each token. */
@@ -39,7 +39,7 @@ const money = (id: string, title: string, table: Figure['table'], totals: Map<st
   [...totals].map(([token, total]) => ({ id, token, title, value: decimal(total), unit: token, table }))
 
 /** @param value NaN if a row's number is unknown */
-const count = (id: string, title: string, table: TableName, value: number): Figure => ({
+const count = (id: string, title: string, table: Figure['table'], value: number): Figure => ({
   id,
   token: null,
   title,
@@ -257,6 +257,20 @@ export const bondFigures = (rows: readonly Row[]): Figure[] => [
     sums(rows, undefined, 'could move'),
   ),
 ]
+
+/** Puts the members' own limits beside the limit that they share. There are no figures without a group. */
+export function groupFigures(rows: readonly Row[]): Figure[] {
+  if (rows.length === 0) return []
+  const column = (name: string, id: string, title: string) => money(id, title, 'groups', sums(rows, undefined, name))
+  const unpaid = rows.reduce((sum, row) => sum + Number(row['unpaid members']), 0)
+  return [
+    ...column('shared limit', 'shared limits', 'Limits that the members of groups share'),
+    ...column('own limits', 'own limits', "These members' own limits, added up"),
+    ...column('used', 'shared used', 'Of the shared limits, used by claims'),
+    ...column('reserved', 'shared reserved', 'Of the shared limits, reserved for guarantees that are not yet credited'),
+    count('unpaid members', 'Members whose premium is unpaid', 'groups', unpaid),
+  ]
+}
 
 /** Means are rounded down. */
 function resultFigures(covers: readonly Row[]): Figure[] {

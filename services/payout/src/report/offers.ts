@@ -91,6 +91,7 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
             id: tokenIdText(id),
             name: document?.name,
             placeName: document?.place.name,
+            partNames: document?.parts.map(({ name }) => name),
             wording: document?.wording,
             pool,
             asset,

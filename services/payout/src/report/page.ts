@@ -28,6 +28,8 @@ const tableTitles: Record<SheetName, string> = {
   orders: 'Payments to bank accounts and phones',
   bonds:
     'Bonds of a quorum of operators. Those that other accounts paid are slashed too, and cost the operators nothing',
+  groups: 'Groups that share a limit',
+  members: 'Members of these groups. Without its premium, a member’s payouts go to the seller',
   disputes: 'Disputed evidence',
   complaints: 'Complaints',
   wrong: 'Wrong payments',

@@ -12,8 +12,9 @@ import type { readRailAccounts } from './accounts.ts'
 import { blocksOf } from './blocks.ts'
 import { readBondRows } from './bonds.ts'
 import { type Blocks, type Chain, type Facts, type ReportVersion, readGenerations, UNKNOWN } from './facts.ts'
-import { type Audience, audiences, bondFigures, type Figure, figuresOf } from './figures.ts'
+import { type Audience, audiences, bondFigures, type Figure, figuresOf, groupFigures } from './figures.ts'
 import { asOfBlock } from './generations.ts'
+import { readGroupRows } from './groups.ts'
 import { factsOfOffers } from './offers.ts'
 import { readRailRows } from './rails.ts'
 import { withResults } from './results.ts'
@@ -46,12 +47,15 @@ export const reportSchema = z.strictObject({
       title: z.string(),
       value: z.string(),
       unit: z.string(),
-      table: z.enum([...tableNames, 'bonds']),
+      table: z.enum([...tableNames, 'bonds', 'groups']),
     }),
   ),
   tables: z.record(z.enum(tableNames), z.array(row)),
   /** The supervisor's: what a lying quorum would lose, and what it could move. Earlier reports lack it. */
   bonds: z.array(row).optional(),
+  /** The supervisor's, if members share a limit: each group, and each of its members. */
+  groups: z.array(row).optional(),
+  members: z.array(row).optional(),
   /** The comparison of rails, if it was asked for. */
   rails: z.array(row).optional(),
   /** Each rail's own accounts, with the payouts and dividends behind them. Earlier reports lack all three. */
@@ -63,10 +67,21 @@ export const reportSchema = z.strictObject({
 })
 export type Report = z.infer<typeof reportSchema>
 
-export const sheetNames = ['accounts', 'events', 'dividends', 'rails', ...tableNames, 'bonds'] as const
+export const sheetNames = [
+  'accounts',
+  'events',
+  'dividends',
+  'rails',
+  ...tableNames,
+  'bonds',
+  'groups',
+  'members',
+] as const
 export type SheetName = (typeof sheetNames)[number]
-export const sheetOf = ({ accounts, events, dividends, rails, bonds, tables }: Report, name: SheetName) =>
-  ({ accounts, events, dividends, rails, bonds, ...tables })[name] ?? []
+export const sheetOf = (
+  { accounts, events, dividends, rails, bonds, groups, members, tables }: Report,
+  name: SheetName,
+) => ({ accounts, events, dividends, rails, bonds, groups, members, ...tables })[name] ?? []
 
 export interface ReportRequest {
   audience: Audience
@@ -121,6 +136,8 @@ export const makeReport = (
     const version = stated ?? chooseVersion(audience, facts, blocks)
     const tables = await tablesOf(chain, blocks, facts, { version, isOfAllPools: pools === null })
     const bonds = withBonds ? await readBonds(chain, blocks, found) : undefined
+    const shared = audience === 'supervisor' ? await readGroups(chain, blocks, facts) : []
+    const groups = shared.map(({ group }) => group)
     const report: Report = {
       format: 'nexus-report',
       version,
@@ -131,9 +148,10 @@ export const makeReport = (
       pools: pools && [...pools],
       pages,
       ...(absent.length > 0 && { absent: [...absent] }),
-      figures: [...figuresOf(audience, tables, version), ...bondFigures(bonds ?? [])],
+      figures: [...figuresOf(audience, tables, version), ...bondFigures(bonds ?? []), ...groupFigures(groups)],
       tables,
       ...(bonds && { bonds }),
+      ...(groups.length > 0 && { groups, members: shared.flatMap(({ members }) => members) }),
       ...(withRails && { rails: await readRailRows(chain, blocks, facts, { from, to }) }),
       ...(await readAccounts?.(chain, blocks, facts, from)),
       ...(cards && { control: reportControl(await readControl(chain, blocks.last, cards), absent) }),
@@ -150,6 +168,9 @@ async function readBonds(chain: Chain, blocks: Blocks, found: readonly (readonly
   })
   return (await Promise.all(rows)).flat()
 }
+
+const readGroups = async (chain: Chain, blocks: Blocks, facts: Facts) =>
+  (await readGenerations(chain, one => readGroupRows(one, blocks, facts))).flat()
 
 /** Takes the lowest version that says everything, so that earlier releases can verify as many reports as possible. */
 function chooseVersion(audience: Audience, { covers, money }: Facts, { first }: Blocks): ReportVersion {
