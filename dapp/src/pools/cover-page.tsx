@@ -152,7 +152,7 @@ function CoverView({ cover, group, query, changed }: ViewProps) {
       title={<bdi>{title}</bdi>}
       lead={
         <>
-          {place && (
+          {place && !(group && place === title) && (
             <>
               <bdi>{place}</bdi>
               <br />
