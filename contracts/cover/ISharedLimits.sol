@@ -85,7 +85,7 @@ interface ISharedLimits {
     error Limits_PaysDuringDispute(uint256 coverId);
     /// @notice The offer is not a basket that pays the sum of its parts.
     error Limits_NotSumBasket(uint256 coverId);
-    /// @notice The shared limit must be the basket's limit, times a power of ten if the basket has a larger unit.
+    /// @notice The shared limit must be the basket's limit, which counts in millionths of a token.
     error Limits_NotWholeLimit(uint256 limitAssets, uint256 basketLimit);
     /// @notice There must be one member, or one history, for each part of the basket.
     error Limits_LengthMismatch(uint256 expected, uint256 given);

@@ -3,14 +3,15 @@ pragma solidity ^0.8.35;
 
 import {IERC1155} from "@openzeppelin/contracts/token/ERC1155/IERC1155.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Create2} from "@openzeppelin/contracts/utils/Create2.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
-import {AepId, Anchor, FeedId} from "../evidence/IEvidenceRegistry.sol";
-import {Pack} from "../evidence/IWindowHistory.sol";
+import {AepId, Anchor, AnchorState, FeedId} from "../evidence/IEvidenceRegistry.sol";
+import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 import {Checkpoints} from "./Checkpoints.sol";
 import {FacilityAccount} from "./FacilityAccount.sol";
 import {CoverLedger, CoverState, CoverStatus, ICoverPools, Offer, PoolState} from "./ICoverPools.sol";
@@ -26,6 +27,8 @@ contract SharedLimits is ISharedLimits, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
 
     uint256 private constant ONE = 1e18;
+    /// @dev A group's basket states its limits in millionths of a token.
+    uint256 private constant BASKET_UNITS = 1e6;
     uint256 private constant INDEX_MASK = type(uint16).max;
 
     /// @inheritdoc ISharedLimits
@@ -53,7 +56,7 @@ contract SharedLimits is ISharedLimits, ReentrancyGuardTransient {
         if (query.countsDisputed) revert Limits_PaysDuringDispute(coverId);
         Basket memory basket = _products.basketOf(query.productId);
         if (basket.parts.length == 0 || basket.combine != Combine.Sum) revert Limits_NotSumBasket(coverId);
-        if (limitAssets != basket.limit * 10 ** Math.log10(limitAssets / basket.limit))
+        if (limitAssets * BASKET_UNITS != basket.limit * 10 ** uint256(IERC20Metadata(address(pool.asset)).decimals()))
             revert Limits_NotWholeLimit(limitAssets, basket.limit);
         if (members.length != basket.parts.length) revert Limits_LengthMismatch(basket.parts.length, members.length);
 
@@ -155,8 +158,10 @@ contract SharedLimits is ISharedLimits, ReentrancyGuardTransient {
             claims[i].claimAssets = (limitAssets * part.limit * outcome.payoutWad) / (basket.limit * ONE);
             claims[i].refundAssets = uint256(part.limit) * outcome.refundWad; // a weight, until `_priceRefunds`
             // A proof of false evidence can open a part of a closed cover again. Its cash then waits for the true reading.
-            if (!outcome.isOver && stage != AllotStage.Guarantees)
-                stage = _hasClosingReading(query, histories[i]) ? AllotStage.Claims : AllotStage.Guarantees;
+            if (!outcome.isOver && stage != AllotStage.Guarantees) {
+                bool isKnown = _hasClosingReading(query, histories[i]) && !_hasOpenPack(histories[i]);
+                stage = isKnown ? AllotStage.Claims : AllotStage.Guarantees;
+            }
         }
         _priceRefunds(coverId, claims, _limitsOf(basket));
     }
@@ -263,6 +268,18 @@ contract SharedLimits is ISharedLimits, ReentrancyGuardTransient {
         } catch {
             return false;
         }
+    }
+
+    /// @dev An earlier window can pay more than a revised last one. A member must not keep its pack out by a dispute (INV-LIM-3).
+    /// @param history has no open pack behind a marker
+    function _hasOpenPack(Pack[] calldata history) private view returns (bool) {
+        IWindowHistory registry = _products.registry();
+        for (uint256 i = 0; i < history.length; ++i) {
+            if (history[i].listedAt == Checkpoints.MARKER) continue;
+            AnchorState state = registry.stateOf(history[i].aepId);
+            if (state == AnchorState.Anchored || state == AnchorState.Disputed) return true;
+        }
+        return false;
     }
 
     function _isClosingPack(Query memory query, FeedId feedId, Pack calldata pack) private view returns (bool) {

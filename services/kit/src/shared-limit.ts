@@ -1,6 +1,9 @@
 /** How members divide a limit that they share. The contract `SharedLimits` follows the same steps. All amounts are rounded down. */
 import { max, min, sum } from './bigint.ts'
 
+/** The basket of a group states its limits in millionths of a token. */
+export const GROUP_DECIMALS = 6
+
 /** A basket has no more parts. */
 export const MAX_MEMBERS = 32
 

@@ -113,7 +113,7 @@ describe('A limit that members share', () => {
     it('only for the whole limit, with one receiver for each part', async () => {
       const { cover, shared, members, account } = await offerBasket(w, three)
       const limits = w.limits.connect(who.manager)
-      for (const limit of [0n, shared / 2n, shared - 1n, shared + 1n, shared * 5n])
+      for (const limit of [0n, shared / 2n, shared - 1n, shared + 1n, shared * 5n, shared * 10n, shared / 10n])
         await refuses(limits.open(cover, limit, members), 'Limits_NotWholeLimit')
       await refuses(limits.open(cover, shared, members.slice(1)), 'Limits_LengthMismatch')
       for (const bad of [ZeroAddress, account, w.limits.target])
@@ -121,9 +121,8 @@ describe('A limit that members share', () => {
           limits.open(cover, shared, members.with(1, { account: bad, premiumAssets: 1n })),
           'Limits_BadReceiver',
         )
-      // A token with more decimals than the basket's unit.
-      await limits.open(cover, shared * 10n ** 12n, members)
-      expect((await limits.seatsOf(cover))[0].guaranteedAssets).to.equal(400n * 10n ** 18n)
+      await limits.open(cover, shared, members)
+      expect((await limits.seatsOf(cover))[0].guaranteedAssets).to.equal(whole(400))
     })
 
     for (const [title, options, error] of [
@@ -221,6 +220,18 @@ describe('A limit that members share', () => {
       expect(await pay(group)).to.deep.equal([400, 400, 0, 0])
       await measureStep(w, group, 4, { 2: 300 })
       expect(await pay(group)).to.deep.equal([450, 450, 300, 0])
+    })
+
+    it('while an earlier reading is disputed, which pays more than the last one', async () => {
+      const group = await sellGroup(w, three)
+      const { disputer, adjudicator } = await roles()
+      const pack = await anchorReading(w, group, 1, 3, 1_000)
+      await w.registry.connect(disputer).dispute(pack, WHY)
+      await measureStep(w, group, 4, { 0: 1_000, 1: 0, 2: 0 })
+      expect(await pay(group)).to.deep.equal([400, 0, 0, 0])
+      await w.registry.connect(adjudicator).rule(pack, true, WHY)
+      await time.increase(CHALLENGE)
+      expect(await pay(group)).to.deep.equal([600, 600, 0, 0])
     })
 
     it('while a last window can still be revised, or has only a reading of a fallback', async () => {

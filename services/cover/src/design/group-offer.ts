@@ -2,6 +2,7 @@
 import { min, sum, WAD } from '@nexus/kit/bigint'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { GROUP_DECIMALS } from '@nexus/kit/shared-limit'
 import type { Address } from 'viem'
 import { moneyText } from '../backtest/money.ts'
 import { premiumPercent } from '../backtest/price.ts'
@@ -50,16 +51,19 @@ export function offerGroup(
   const parts = withWindows(members.map(member => ({ ...member.terms, member })))
   const { limitAssets, expectedLossAssets, premiumAssets } = shared
   const { decimals, currency } = design.limit
+  if (decimals > GROUP_DECIMALS)
+    throw inputError('bad-design', `shared: write the limits with at most ${GROUP_DECIMALS} decimals`)
+  const inBasketUnit = (assets: bigint) => `${assets * 10n ** BigInt(GROUP_DECIMALS - decimals)}`
   const reportDays = Math.max(...members.map(({ offer }) => offer.reportDays ?? 0))
   const clauses = design.written.pack?.clauses
   const offer: Offer = {
     parts: parts.map(({ terms, formula, feed, windows }) => ({
       terms: renderTerms(terms, formula, feed),
-      limit: `${terms.coverAssets}`,
+      limit: inBasketUnit(terms.coverAssets),
       ...(windows && { windows }),
     })),
     combine: 'sum',
-    limit: `${limitAssets}`,
+    limit: inBasketUnit(limitAssets),
     group: {
       limit: `${trimDecimal(unscaleDecimal(limitAssets, decimals))} ${currency}`,
       members: accounts.map((account, n) => ({ account, premiumWeight: `${shared.members[n]?.premiumAssets}` })),

@@ -95,7 +95,7 @@ describe('the offer of a group', () => {
   it('is refused in another currency, with another limit, or without a member', () => {
     const withGroup = (changes: object) => () => parse({ ...offer, group: { ...offer.group, ...changes } })
     expect(() => parse(offer, { ...TOKEN, symbol: 'EURC' })).to.throw('limit is in USD, and the pool pays EURC')
-    expect(withGroup({ limit: '12000000 USD' })).to.throw("not the basket's limit")
+    for (const limit of ['12000000 USD', '1600000 USD']) expect(withGroup({ limit })).to.throw("not the basket's limit")
     expect(withGroup({ members: offer.group?.members.slice(1) })).to.throw('it has 1 members')
   })
 

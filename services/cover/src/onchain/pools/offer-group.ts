@@ -3,6 +3,7 @@ import { type Asset, amountText } from '@nexus/actions/asset'
 import { sum } from '@nexus/kit/bigint'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { GROUP_DECIMALS } from '@nexus/kit/shared-limit'
 import type { Address } from 'viem'
 import type { PlannedOffer, WrittenOffer } from './offer-file.ts'
 import type { OfferTerms } from './pool-terms.ts'
@@ -45,9 +46,9 @@ export function parseGroup(
       `limit is in ${unit}, and the pool pays ${asset.symbol}. Use a token in ${unit}, or write "${number} ${asset.symbol}" if one ${asset.symbol} is worth one ${unit}`,
     )
   const limitAssets = scaleDecimal(number, asset.decimals)
-  if (limitAssets % basket.limit !== 0n || !/^10*$/.test(`${limitAssets / basket.limit}`))
+  if (limitAssets * 10n ** BigInt(GROUP_DECIMALS) !== basket.limit * 10n ** BigInt(asset.decimals))
     throw refuse(
-      `limit is ${amountText(limitAssets, asset)}, which is not the basket's limit of ${basket.limit}: change the limit in the design, and write the pool file again`,
+      `limit is ${amountText(limitAssets, asset)}, which is not the basket's limit of ${basket.limit} millionths: change the limit in the design, and write the pool file again`,
     )
   const premium = premiumOf(limitAssets, BigInt(terms.premiumPpm))
   const premiums = dividePrice(

@@ -13,7 +13,7 @@ import {
   type StoredGroup,
   toAllotment,
 } from '@nexus/cover/onchain/shared-limits/read'
-import { sum } from '@nexus/kit/bigint'
+import { max, min, sum } from '@nexus/kit/bigint'
 import type { Hex } from '@nexus/kit/canonical'
 import { allotCash, allotStages, totalOf } from '@nexus/kit/shared-limit'
 import { DAY, HOUR } from '@nexus/kit/time'
@@ -58,13 +58,18 @@ const WATCH_SECONDS = 365 * DAY
 /** A payment in a plain token takes about 100,000 gas. */
 const MAX_COLLECT_GAS = 300_000
 
+/** Only what the group has insured has a weight, so a stranger gains no priority by sending her own group money. */
+const weigh = ({ group, token }: Look, assets: bigint, earlierAssets: bigint): number =>
+  token.wholeTokens(min(assets, max(0n, group.heldAssets - earlierAssets)))
+
 /** Credits what a cover has paid to the members who share its limit, and pays each of them. */
 export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
   const { client, store, sharedLimits: address, pools, tokens } = deps
   const call = (functionName: string, ...args: unknown[]) => ({ address, abi: sharedLimitsAbi, functionName, args })
   const allotCommand = (id: Hex) => `nexus pool settle ${id}`
 
-  async function planAllotment({ id, view, group, token, budget }: Look, cash: bigint): Promise<KeeperCall[]> {
+  async function planAllotment(look: Look, cash: bigint): Promise<KeeperCall[]> {
+    const { id, view, group, token, budget } = look
     const [parts, query] = await Promise.all([
       readCoverPartsAt(client, pools, group.cover.offer),
       view.read<Query>({ address: pools, abi: coverPoolsAbi, functionName: 'queryOf', args: [BigInt(id)] }),
@@ -77,7 +82,7 @@ export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
     const isDivided = view.values(KIND, id).includes('remainder')
     if (step) {
       const key = `checkpoint:${keccak256(encodeFunctionData(step))}`
-      const weight = isDivided ? 0 : token.wholeTokens(cash)
+      const weight = isDivided ? 0 : weigh(look, cash, group.creditedAssets)
       return [{ ...common, key, call: step, what: `${step.label} of cover ${id}`, weight }]
     }
     // It reads too much evidence to share a request with other tasks.
@@ -92,12 +97,13 @@ export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
         key: `allot:${id}:${group.creditedAssets}`,
         call: call('allot', BigInt(id), histories),
         what: `credit ${token.text(assets)} to the members of cover ${id}`,
-        weight: token.wholeTokens(isDivided ? sum(credits.map(one => one.claimAssets)) : assets),
+        weight: weigh(look, isDivided ? sum(credits.map(one => one.claimAssets)) : assets, group.creditedAssets),
       },
     ]
   }
 
-  async function planPayments({ id, view, group, token, budget }: Look) {
+  async function planPayments(look: Look) {
+    const { id, view, group, token, budget } = look
     const plan = { steps: [], skipped: [], overdue: [] } as Required<Omit<Plan, 'lookAt'>> // its lists are filled below
     for (const [seat, stored] of group.seats.entries()) {
       const [assets, holder] = [stored.creditedAssets - stored.collectedAssets, holderOf(group, stored)]
@@ -116,7 +122,7 @@ export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
         what,
         command,
         budget,
-        weight: token.wholeTokens(assets),
+        weight: weigh(look, assets, group.collectedAssets),
         maxGas: MAX_COLLECT_GAS,
       }
       // Each is tried alone: a transfer that burns all gas would make those after it fail.
@@ -151,7 +157,8 @@ export function createSharedLimitsJob(deps: SharedLimitsDeps): Job {
     const cash = cashOf(group, balance.result)
     const hasCash = cash >= token.minAssets
     const payments = await planPayments(look)
-    const steps = [...payments.steps, ...(hasCash ? await planAllotment(look, cash) : [])]
+    // Credits need no evidence, so they are paid first. Each payment wakes the task again.
+    const steps = payments.steps.length === 0 && hasCash ? await planAllotment(look, cash) : payments.steps
     const late = steps.slice(0, 1).map(({ what, command }) => ({
       code: 'payout-late',
       message: `nobody has yet been able to ${what}. Anyone can: ${command}`,
