@@ -1,3 +1,4 @@
+import { min } from '@nexus/kit/bigint'
 import type { SharedCover } from '../pricing/shared-cover.ts'
 import { yearsText } from './documents/findings.ts'
 import { inLimit, type Money, moneyText } from './money.ts'
@@ -67,7 +68,8 @@ export function aggregatePortfolio(
     amounts.length === 0 ? 0n : amounts.reduce((sum, assets) => sum + assets, 0n) / BigInt(amounts.length)
   const limit = { ...first.design.limit, assets: all }
   const retained = retain === null ? null : inLimit(retain, limit, '`retain`')
-  const ceded = years.map(({ assets }) => (retained && assets > retained.assets ? assets - retained.assets : 0n))
+  const paid = years.map(({ assets }) => (first.shared ? min(assets, first.shared.limitAssets) : assets))
+  const ceded = paid.map(assets => (retained && assets > retained.assets ? assets - retained.assets : 0n))
   return {
     years,
     yearsLeftOut: inOrder.filter(year => !isCounted(year)).map(({ name }) => name),

@@ -58,6 +58,11 @@ describe('a design with a shared limit', () => {
     expect(shared.paidAtOnce).to.be.closeTo(3600 / 5200, 1e-6)
   })
 
+  it('cedes to a reinsurer only what the shared limit pays', async () => {
+    const { portfolio } = await backtestPortfolio({ design, history, retain: '1000 USD' })
+    expect(portfolio?.above).to.include({ years: 1, expectedLoss: 200_00n / 20n })
+  })
+
   it('takes its limit from a return period that the years reach', async () => {
     const { portfolio } = await run({ shared: { limit: '1 in 10' } })
     expect(portfolio?.shared).to.include({ limitAssets: 1000_00n, oneInYears: 10 })
