@@ -1,7 +1,7 @@
 /**
  * Builds `dist/`, the content of the npm package; see prepare.mjs for when. Node runs no TypeScript below node_modules, so the sources that
- * `nexus` reaches become JavaScript: types are blanked out, which keeps lines and columns, and imports of workspaces become relative
- * paths. Folders stay as they are here. Only what browsers get is bundled: `dapp`, `cell`, `play`, and the SDK in `browser`.
+ * `nexus` reaches become JavaScript in `dist/code`: see bundle-sources.ts. Data files keep their places. Browsers get `dapp`, `cell`, `play`,
+ * and the SDK in `browser`.
  *
  * The npm package needs no others: what the sources import of them is built into `dist/node_modules`, where Node looks first. That is a
  * tenth of their size, and every user runs the versions in package-lock.json. `on-demand.ts` fetches the few that cannot be built in.
@@ -9,18 +9,17 @@
 
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, globSync, readFileSync, rmSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import path from 'node:path'
 import { bundledName } from '../services/runtime/src/bundled-name.ts'
 import { onDemand } from '../services/runtime/src/on-demand.ts'
 import { removeAbandonedBuilds } from './abandoned-builds.ts'
 import { BROWSER_ENTRY, bundleForBrowsers, findNodeImports } from './browser.ts'
 import { bundlePackages, packageOf, readPackage, write } from './bundle.ts'
+import { bundleSources } from './bundle-sources.ts'
 import { writeContractTypes } from './contract-types.ts'
 import { writeDeclarations } from './declarations.ts'
 import { readFileState, readSourceState } from './file-state.ts'
 import { replaceFiles } from './replace-files.ts'
-import { stripTypes } from './strip-types.ts'
 
 const { dirname, join, relative } = path.posix
 
@@ -29,7 +28,13 @@ const root = process.cwd()
 const isNodeOnly = process.argv.includes('--node-only')
 /** Its files move to `dist/` when all are built. */
 const next = `dist.${process.pid}`
-const ENTRY = 'services/cli/src/main.ts'
+/** Other processes start or import these by their paths. */
+const PROGRAMS = [
+  'services/cli/src/main.ts',
+  'services/cli/src/run.ts',
+  'services/practice/src/local/command-line.ts',
+  'services/runtime/src/on-demand.ts',
+]
 /** The exports of the package `nexus`. */
 const LIBRARY = 'services/lib/src/index.ts'
 const PAYMENTS = 'services/lib/src/payments.ts'
@@ -55,6 +60,7 @@ const DATA = [
   'services/kit/data/style.css',
   'services/payments/data/*.{json,css,js}',
   'services/payments/providers/**/*.json',
+  'services/runtime/src/install.mjs',
   'standards/*.{json,md}',
   'standards/vectors/*.json',
   'subgraph/generated/built/**/*.*',
@@ -83,20 +89,16 @@ const { version, devDependencies = {} } = readPackage('.')
 /** Packages that the sources import, such as `viem/accounts`. */
 const imported = new Set<string>()
 
-/** The file that an import leads to; undefined for modules of Node and of other packages. */
-function sourceOf(importer: string, specifier: string): string | undefined {
-  if (specifier.startsWith('.')) return join(dirname(importer), specifier)
-  // npm links workspaces into node_modules: this gives the file itself.
-  if (specifier.startsWith('@nexus/')) return relative(root, createRequire(join(root, importer)).resolve(specifier))
+/** Records an import of another's package. @returns the name under which the package has it */
+function onPackage(specifier: string, importer: string): string {
   const name = packageOf(specifier)
   const isCopied = existsSync(join(next, 'node_modules', name)) // as DATA says
-  if (specifier.startsWith('node:') || isCopied) return undefined
-  if (!devDependencies[name])
+  if (!isCopied && !devDependencies[name])
     throw new Error(
       `${importer} imports ${name}: add it to "devDependencies" in package.json, then run \`npm run lock\``,
     )
-  imported.add(specifier)
-  return undefined
+  if (!isCopied) imported.add(specifier)
+  return bundledName(specifier)
 }
 
 const toJs = (file: string) => file.replace(/\.ts$/, '.js')
@@ -116,23 +118,7 @@ write(
   `const byChain = ${JSON.stringify(Object.fromEntries(factories))}\nexports.getSingletonFactoryInfo = chainId => byChain[chainId]\n`,
 )
 
-const sources = new Set([ENTRY, LIBRARY, TESTING, PAYMENTS])
-for (const file of sources) {
-  const rewrite = (all: string, before: string, specifier: string) => {
-    const source = sourceOf(file, specifier)
-    if (!source) return `${before}'${bundledName(specifier)}'`
-    if (source.endsWith('.json')) {
-      if (!existsSync(join(next, source))) cpSync(source, join(next, source))
-      return all
-    }
-    sources.add(source) // the loop comes to it
-    return `${before}'./${relative(dirname(file), toJs(source))}'`
-  }
-  const code = stripTypes(readFileSync(file, 'utf8'))
-    .replace(/^((?:import|export)\b(?:[^'";]*?\bfrom)?\s*)'([^']+)'/gm, rewrite)
-    .replace(/\b(import(?:\.meta\.resolve)?\()'([^']+)'/g, rewrite)
-  write(join(next, toJs(file)), code)
-}
+await bundleSources({ programs: PROGRAMS, libraries: [LIBRARY, TESTING, PAYMENTS], folder: next, onPackage })
 
 if (!isNodeOnly) {
   writeDeclarations([LIBRARY, BROWSER_ENTRY, TESTING, PAYMENTS], join(next, 'types'))
@@ -146,7 +132,7 @@ if (!isNodeOnly) {
   write(join(next, 'browser/package.json'), JSON.stringify({ type: 'module', sideEffects: false }))
 }
 
-const bundled = await bundlePackages(imported, join(next, 'node_modules'))
+const bundled = await bundlePackages(new Set([...imported].sort()), join(next, 'node_modules'))
 
 // from the lock file, which has also the packages of other platforms
 const lock: { packages: Record<string, { version: string }> } = JSON.parse(readFileSync('package-lock.json', 'utf8'))

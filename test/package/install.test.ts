@@ -284,7 +284,7 @@ describe('the npm package, installed into an empty folder', () => {
     }
     expect(doctor(path.join(installed, '.bin', 'nexus'))).to.deep.equal({ status: 0, states: ['good', 'good'] })
     // in a copy: other tests run the installed package now
-    appendFileSync(at('package/dist/services/kit/src/feed.js'), '// \n')
+    appendFileSync(at('package/dist/services/lib/src/index.js'), '// \n')
     const changed = doctor(at('package/nexus'))
     expect(changed).to.deep.equal({ status: 3, states: ['bad', 'good'] })
   })

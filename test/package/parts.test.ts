@@ -24,9 +24,9 @@ function partsOf(dist: string): string[] {
   const packages = globSync('{*,@*/*}/package.json', { cwd: path.join(dist, 'node_modules') })
     .map(file => path.dirname(file))
     .filter(name => name !== 'shared')
-  const entries = globSync('{deploy,services}/**/*.js', { cwd: dist, exclude: [DEMO] }).flatMap(file =>
-    [...read(file).matchAll(/import\.meta\.resolve\('(\.[^']+)'\)/g)].map(([, entry = '']) =>
-      path.join(path.dirname(file), entry),
+  const entries = globSync('{deploy,services/*/src}/**/*.ts', { exclude: [DEMO, '**/node_modules'] }).flatMap(file =>
+    [...readFileSync(file, 'utf8').matchAll(/import\.meta\.resolve\('(\.[^']+)\.ts'\)/g)].map(([, entry]) =>
+      path.join(path.dirname(file), `${entry}.js`),
     ),
   )
   return [...new Set([...packages, ...Object.keys(JSON.parse(read('package.json')).fetched), ...entries])]
@@ -65,8 +65,13 @@ describe('the installed command', () => {
         this.skip()
       }
       const loaded = await runAsUser(installed, run)
+      // Some packages are built into our own code, where a comment names the source of each module.
+      const sources = [...new Set(loaded)]
+        .filter(url => url.includes('/nexus/dist/code/'))
+        .flatMap(url => readFileSync(new URL(url), 'utf8').match(/^\/\/#region .*/gm) ?? [])
       const isLoaded = (part: string) =>
-        loaded.some(url => url.endsWith(`/dist/${part}`) || url.includes(`/node_modules/${part}/`))
+        loaded.some(url => url.endsWith(`/dist/${part}`) || url.includes(`/node_modules/${part}/`)) ||
+        sources.some(source => source.includes(`node_modules/${part}/`))
       expect(
         loads.filter(part => !isLoaded(part)),
         'was not loaded',

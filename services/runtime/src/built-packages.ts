@@ -1,5 +1,5 @@
 /**
- * Finds the modules that Nexus imports, quickly. Import this before anything else.
+ * Finds the modules that a checkout imports, quickly. Import this before anything else. The npm package is built without it.
  *
  * - Node looks for a package and follows its link at each import, which is a quarter of a command's start. Here a path leads straight to its file.
  * - A checkout imports others' packages as the npm package does: from `dist/node_modules`, where `npm ci` has built each into few files.
@@ -9,9 +9,7 @@ import module, { type ResolveFnOutput } from 'node:module'
 import { bundledName } from './bundled-name.ts'
 
 const root = new URL('../../../', import.meta.url)
-const isCheckout = import.meta.url.endsWith('.ts')
-const own = isCheckout ? { ending: '.ts', format: 'module-typescript' } : { ending: '.js', format: 'module' }
-const built = new URL(isCheckout ? 'dist/package.json' : 'package.json', root)
+const built = new URL('dist/package.json', root)
 const isBuilt = existsSync(built)
 
 const SOURCES = /^(dapp|deploy|oracles|scripts|services|test)\/(?!.*\bnode_modules\/)/
@@ -31,7 +29,7 @@ function memoize<T>(compute: (key: string) => T): (key: string) => T {
 const findExport = (specifier: string) =>
   specifier.replace(/^@nexus\/([^/]+)\/(.*)/, (_, name, entry) => `${root.href}services/${name}/src/${entry}.ts`)
 
-const isOwnModule = memoize(url => url.endsWith(own.ending) && isSource(url) && existsSync(new URL(url)))
+const isOwnModule = memoize(url => url.endsWith('.ts') && isSource(url) && existsSync(new URL(url)))
 const packages = new Map<string, ResolveFnOutput>()
 
 // Node 20 lacks it, and is told later that it is too old.
@@ -40,7 +38,7 @@ module.registerHooks?.({
     const { parentURL = '' } = context // `next` writes its argument into `context`
     if (!context.conditions.includes('import') || !isSource(parentURL)) return next(specifier, context)
     const url = specifier.startsWith('.') ? new URL(specifier, parentURL).href : findExport(specifier)
-    if (url && isOwnModule(url)) return { url, format: own.format, shortCircuit: true }
+    if (url && isOwnModule(url)) return { url, format: 'module-typescript', shortCircuit: true }
     if (!isBuilt || !isPackage(specifier)) return next(specifier, context)
     try {
       const { url, format } =
