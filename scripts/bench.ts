@@ -11,6 +11,7 @@ import { measureMatching } from './bench/matching.ts'
 import { measureSlowPhone } from './bench/pages.ts'
 import { measurePaying } from './bench/payments.ts'
 import { measurePortfolio } from './bench/portfolio.ts'
+import { measureStarts } from './bench/start.ts'
 import { describeUsage } from './bench/usage.ts'
 
 const isRecording = !parseArgs({ options: { print: { type: 'boolean' } } }).values.print
@@ -40,6 +41,8 @@ const paying = await measure(() => measurePaying(400_000))
 add("Take 400,000 payments from a spreadsheet to the provider's files", describeUsage(paying))
 const matching = await measure(() => measureMatching(1_000_000))
 add('Match 1,000,000 donations to 1,000 projects', describeUsage(matching))
+if (isRecording) await requireQuiet()
+for (const [what, figure] of await measureStarts()) add(what, figure)
 // Chromium does not wait for all its processes, so their work would count as that of others.
 if (isRecording) await requireQuiet()
 for (const [what, figure] of await measureSlowPhone()) add(what, figure)
