@@ -102,6 +102,43 @@ describe('the reader storms of variables 4.0.0', () => {
     expect(observations.map(({ id, value }) => [id, value])).to.deep.equal([['wind AL012024', '95.0']])
   })
 
+  it('counts a storm once, under whatever IDs IBTrACS lists it', () => {
+    const [header = '', units = '', early = '', first = '', , second = '', , late = ''] = IBTRACS
+    const own = [first, second]
+    const as = (id: string, type: string, number = 'AL012024') =>
+      own.map(row => row.replace('N1', id).replace('PROVISIONAL', type).replace('AL012024', number))
+    const read = (...rows: string[]) => winds(bytesOf(header, units, early, ...rows, late), { points: '15.2 -61' })
+    const once = read(...own)
+    expect(once).to.have.length(1)
+    expect(read(...own, ...as('N2', 'PROVISIONAL'))).to.deep.equal(once)
+    expect(read(...as('N1', 'spur'), ...as('N2', 'spur'))).to.deep.equal(once)
+    expect(read(...as('N0', 'spur', ''), ...own)).to.deep.equal(once)
+    expect(read(first, ...as('N2', 'spur')), 'only the spur has the passage').to.deep.equal(once)
+  })
+
+  it('takes no cut, mistyped or interpolated rows of IBTrACS for quiet days', () => {
+    const last = IBTRACS.at(-1) ?? ''
+    expect(() => span(bytesOf(...IBTRACS).subarray(0, -2))).to.throw('cut off')
+    expect(() => span(bytesOf(...IBTRACS.with(-1, last.replace('2024-12', '2042-12'))))).to.throw('years after')
+    expect(span(bytesOf(...IBTRACS.with(-1, last.replace('tcvitals', ' '))))[1]).to.equal('2024-07-01')
+  })
+
+  it('closes no day on which a storm arrived that is still there', () => {
+    const stalled = ['11-30', '12-01', '12-02', '12-03', '12-04'].map(day => `Eve,2024-${day} 00:00,15,-60.7,60`)
+    const end = (...more: string[]) =>
+      parseStorms(bytesOf(TABLE[0] ?? '', ...stalled, ...more), { points: '15 -61', finalAfterDays: 3 }).coverage.to
+    expect(end()).to.equal('2024-11-30')
+    expect(end('Eve,2024-12-05 00:00,15,-70,60', 'Eve,2024-12-05 06:00,15,-72,60')).to.equal('2024-12-02')
+    expect(end(',2024-12-09,,,')).to.equal('2024-12-06')
+  })
+
+  it('dates a storm by its first known gale, also after a missing wind', () => {
+    const fixes = ['05-31 18:00,15,-57,', '06-01 00:00,15,-58,100', '06-01 12:00,15,-61,120']
+    const table = bytesOf(TABLE[0] ?? '', ...fixes.map(fix => `Ada,2024-${fix}`))
+    const [event] = parseStorms(table, { points: '15 -61' }).observations
+    expect([event?.time.slice(0, 10), event?.value]).to.deep.equal(['2024-06-01', null])
+  })
+
   it('is complete to the end of the year only for the back-test of HURDAT2', () => {
     const past = (lines: string[]) => {
       const bytes = bytesOf(...lines)

@@ -1,4 +1,4 @@
-import { formatInstant, parseDay } from '../../../../shared/calendar.ts'
+import { formatDay, formatInstant, parseDay } from '../../../../shared/calendar.ts'
 import { format, roundHalfAway } from '../../../../shared/decimal.ts'
 import type { Unit } from '../../../../shared/guards/units.ts'
 import { thousands } from '../../../../shared/intake/describe.ts'
@@ -34,7 +34,7 @@ export function parseStorms(bytes: Uint8Array, options: Params): ReadDataset {
   const where = site.kind === 'points' ? 'with a modelled gale at the points' : `in the ${site.kind}`
   return {
     observations,
-    coverage,
+    coverage: endBeforeRunning(coverage, tracks, site),
     understood: `${excerpt(column)} in ${unit.name}, ${thousands(observations.length)} storms ${where}`,
   }
 }
@@ -69,6 +69,17 @@ function findCoverage({ from, to, tracks }: TrackFile, stated: Completeness, ope
   const lastDays = tracks.map(({ fixes }) => dayOf(fixes.at(-1)?.ms ?? 0))
   const empty = coverEvents([], { from: [], until: [...ends, ...lastDays] }, openDays)
   return { ...empty, from: empty.to }
+}
+
+/** A storm that is still at the site when the file ends can grow, so the days from its arrival are not final. */
+function endBeforeRunning(coverage: Coverage, tracks: readonly Track[], site: Site): Coverage {
+  const [from, to] = [parseDay(coverage.from ?? ''), parseDay(coverage.to ?? '')]
+  if (from === null || to === null || from >= to) return coverage
+  const running = tracks.filter(
+    ({ fixes }) => dayOf(fixes.at(-1)?.ms ?? 0) >= to && findPassage(fixes.slice(-2), site) !== null,
+  )
+  const arrivals = running.map(({ fixes }) => dayOf(findPassage(fixes, site)?.arrivalMs ?? Infinity))
+  return { ...coverage, to: formatDay(Math.max(from, Math.min(to, ...arrivals))) }
 }
 
 /** The events of tracks at a site, in order of time. @param unit of a storm's own wind. Modelled wind is always in knots */

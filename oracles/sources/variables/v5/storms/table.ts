@@ -39,6 +39,9 @@ const IBTRACS = {
 } satisfies ColumnPatterns<string, string>
 const USA_WIND = { needed: { wind: IBTRACS.needed.wind }, optional: {}, example: 'USA_WIND' }
 
+/** Disturbances have numbers from 70, which come back within a season. */
+const NUMBERED_STORM = /^[A-Z]{2}[0-6]\d/i
+const LINE_FEED = 10
 const HEADER_BYTES = 65_536
 /** Names come back after some years, so a storm that nobody reported for this long is another one. */
 const MAX_SILENCE_MS = 48 * 3_600_000
@@ -73,17 +76,44 @@ function readOwnColumns(bytes: Uint8Array, wind: string) {
   }
 }
 
+interface IbtracsRow extends Row {
+  cells: Row['cells'] & { readonly type: string; readonly atcfId: string }
+}
+
+/** One storm can have several IDs, which share its ATCF number or a spur's fix. It keeps one fix for each time, a main track's first. */
+function joinStorms(rows: readonly IbtracsRow[]): Row[] {
+  const isSpur = ({ cells }: IbtracsRow) => /spur/i.test(cells.type)
+  const fixOf = ({ cells }: IbtracsRow) => `${cells.time} ${cells.lat} ${cells.lon}`
+  const numberOf = ({ cells }: IbtracsRow) => (NUMBERED_STORM.test(cells.atcfId) ? cells.atcfId : [])
+  const ordered = [...rows.filter(row => !isSpur(row)), ...rows.filter(isSpur)]
+  const owners = new Map<string, string>()
+  const timeOwners = new Map<string, string>()
+  const joined: Row[] = []
+  for (const [id, own] of Map.groupBy(ordered, ({ cells }) => cells.sid)) {
+    const numbers = own.flatMap(numberOf)
+    const shared = [...numbers, ...own.filter(isSpur).map(fixOf)].find(mark => owners.has(mark))
+    const sid = owners.get(shared ?? '') ?? id
+    for (const mark of [...numbers, ...own.map(fixOf)]) if (!owners.has(mark)) owners.set(mark, sid)
+    for (const { line, cells } of own) {
+      const time = `${sid} ${cells.time}`
+      if ((timeOwners.get(time) ?? id) !== id) continue
+      timeOwners.set(time, id)
+      joined.push({ line, cells: { ...cells, sid } })
+    }
+  }
+  return joined.sort((a, b) => a.line - b.line)
+}
+
 function readIbtracs(bytes: Uint8Array): TrackFile {
-  const rows = readColumns(bytes, IBTRACS).rows.filter(({ cells }) => cells.time !== '')
-  const isSpur = ({ cells }: (typeof rows)[number]) => /spur/i.test(cells.type)
-  const main = new Set(rows.flatMap(row => (isSpur(row) ? [] : row.cells.atcfId || [])))
-  // Rows without an agency are interpolated, and a spur can repeat a main track. Both only show how far the file reaches.
-  const reported = rows.map(row =>
-    row.cells.agency === '' || (isSpur(row) && main.has(row.cells.atcfId))
-      ? { line: row.line, cells: { ...row.cells, lat: '', lon: '' } }
-      : row,
-  )
-  const { tracks, to } = readRows(reported, KNOT)
+  // Its rows are in order of storm, so a long storm would vouch for later ones that a cut has lost.
+  if (bytes.at(-1) !== LINE_FEED)
+    throw new Refusal('bad-row', 'the file of IBTrACS ends within a row, so it was cut off: fetch it again')
+  // Rows without an agency are interpolated.
+  const rows = readColumns(bytes, IBTRACS).rows.filter(({ cells }) => cells.time !== '' && cells.agency !== '')
+  const late = rows.find(({ cells }) => Number.parseInt(cells.time, 10) > (Number(cells.season) || Infinity) + 1)
+  if (late !== undefined)
+    throw new Refusal('bad-row', `line ${late.line}: ${excerpt(late.cells.time)} lies years after its season`)
+  const { tracks, to } = readRows(joinStorms(rows), KNOT)
   // The file of active storms begins in mid-season, and a southern season begins in the year before its number.
   const firstMs = tracks.reduce((ms, { fixes }) => Math.min(ms, fixes[0]?.ms ?? ms), Infinity)
   const firstSeason = rows.reduce((year, { cells }) => Math.min(year, Number(cells.season) || year), Infinity)

@@ -118,16 +118,18 @@ function maxWindBeyond(km: number, a: Fix, b: Fix, motion: Vector): number {
 
 /** The highest modelled wind of one storm at any of the points. It is null if none of them gets a gale. */
 export function passageAtPoints(fixes: readonly Fix[], points: readonly Place[]): Passage | null {
-  const passage = { arrivalMs: Infinity, wind: 0, isKnown: true }
+  const passage = { arrivalMs: Infinity, wind: 0, unknownMs: Infinity }
   for (let n = 0; n < Math.max(1, fixes.length - 1); n++) {
     const a = fixes[n]
     if (a === undefined) break
     for (const point of points) addWay(passage, a, fixes[n + 1] ?? a, point)
   }
-  return passage.arrivalMs === Infinity ? null : passage
+  // A missing wind must not move a known gale into another season.
+  const arrivalMs = passage.arrivalMs === Infinity ? passage.unknownMs : passage.arrivalMs
+  return arrivalMs === Infinity ? null : { arrivalMs, wind: passage.wind, isKnown: passage.unknownMs === Infinity }
 }
 
-function addWay(passage: Passage, a: Fix, b: Fix, point: Place): void {
+function addWay(passage: Record<'arrivalMs' | 'wind' | 'unknownMs', number>, a: Fix, b: Fix, point: Place): void {
   const minKm = minDistanceKm(a, b, point, REACH_KM)
   if (minKm > REACH_KM) return
   const motion = motionBetween(a, b)
@@ -144,8 +146,7 @@ function addWay(passage: Passage, a: Fix, b: Fix, point: Place): void {
         passage.wind = Math.max(passage.wind, wind)
       }
     } else if (distanceKm(centre, point) <= REACH_KM) {
-      passage.arrivalMs = Math.min(passage.arrivalMs, ms)
-      passage.isKnown = false
+      passage.unknownMs = Math.min(passage.unknownMs, ms)
     }
     if (ms === b.ms) return
   }
