@@ -10,9 +10,10 @@ import { describeMachine, measureAlone, requireQuiet } from './bench/machine.ts'
 import { measureMatching } from './bench/matching.ts'
 import { measureSlowPhone } from './bench/pages.ts'
 import { measurePaying } from './bench/payments.ts'
-import { measurePortfolio } from './bench/portfolio.ts'
+import { measurePlaces } from './bench/places.ts'
+import { measurePortfolio, OTHER_FORMS } from './bench/portfolio.ts'
 import { measureStarts } from './bench/start.ts'
-import { describeUsage } from './bench/usage.ts'
+import { describeUsage, inTemporaryFolder } from './bench/usage.ts'
 
 const isRecording = !parseArgs({ options: { print: { type: 'boolean' } } }).values.print
 const measure: typeof measureAlone = isRecording ? measureAlone : async work => work()
@@ -37,6 +38,28 @@ for (const [sheet, what] of [
   const { own, peer } = await measure(() => measurePortfolio({ stations: 1_000, sheet }))
   add(what, describeUsage(own), peer && `pandas ${peer.version}: ${describeUsage(peer)}`)
 }
+const plain = await measure(() => measurePortfolio({ stations: 1_000 }))
+add(
+  "The same for total rain, with the command's options in place of a design",
+  describeUsage(plain.own),
+  plain.peer && `pandas ${plain.peer.version}: ${describeUsage(plain.peer)}`,
+)
+const FORM_NAMES = {
+  'day-first': 'dates such as 31/01/1984',
+  'date-parts': 'columns for year, month and day',
+  observer: 'another column that varies',
+}
+for (const form of OTHER_FORMS) {
+  const { own } = await measure(() => measurePortfolio({ stations: 1_000, form }))
+  const ratio = (own.cpuMs / plain.own.cpuMs).toFixed(1)
+  add(`The same with ${FORM_NAMES[form]}`, `${describeUsage(own)}; ${ratio} times the CPU of the plain table`)
+}
+const places = await measure(() => inTemporaryFolder(folder => measurePlaces(100, folder)))
+add(
+  'Fetch 40 years for 100 places from a local mirror, and design their cover (`cover new`)',
+  describeUsage(places.new),
+)
+add('Price those places, and write their pool (`cover pool`)', describeUsage(places.pool))
 const paying = await measure(() => measurePaying(400_000))
 add("Take 400,000 payments from a spreadsheet to the provider's files", describeUsage(paying))
 const matching = await measure(() => measureMatching(1_000_000))

@@ -211,7 +211,8 @@ ${rates.conditions} \`npm run bench\` measures this table.
 ${table(['What a user does', 'Nexus', 'Peer'], rates.rows)}
 
 - Times are of whole commands on made-up data, and memory is the peak.
-- The script for [pandas](../../scripts/bench/portfolio.py) must find the same expected losses. Nexus also writes a report.
+- The script for [pandas](../../scripts/bench/portfolio.py) must find the same expected losses. Nexus also checks each station, fits a trend and a distribution, and writes a report. Reading the rows takes about a third of its time, and a table is scanned once for each variable.
+- \`cover new\` spends about two thirds of its time in the reader \`series\`, on the source's JSON. \`cover pool\` spends under a tenth on reading, and most on prices, documents and its start.
 - The ledger of the payments is encrypted.
 - A command's start is mostly the running of modules: \`nexus pool\` builds the schemas and actions of all its subcommands. \`node scripts/bench/start.ts --beside CHECKOUT\` compares the starts of commands, the SDK, \`deploy apply\`, the demo and the tour with another checkout.
 - The slow phone is Chromium with an empty cache, 400 kbit/s, 400 ms of latency and a quarter of the processor. Its times are medians of three visits.

@@ -1,12 +1,15 @@
 /**
  * Back-tests many stations with `nexus cover backtest` and with pandas, in one run, and fails if their expected losses differ.
  * `node scripts/bench/portfolio.ts [STATIONS] [total|spell|degree-days] [by-date] [monthly] [alone]` prints one figure, and `npm run bench` publishes several.
+ * `day-first`, `date-parts` and `observer` choose another form of the table, and run without pandas.
  * `PYTHON` names an interpreter that has pandas (default: that of install-tools.sh, else python3); `alone` needs none.
  */
 import { execFileSync } from 'node:child_process'
 import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { currentVersions } from '@nexus/evidence/packs/versions'
 import { toolsFolder } from '../tools.ts'
 import { describeUsage, type Usage, usageOf } from './usage.ts'
 
@@ -24,12 +27,21 @@ const SHEETS = {
   },
 }
 const SHEET_NAMES = ['total', 'spell', 'degree-days'] as const
+/** The forms of a table: the columns between station and values, and their cells for a date such as `1984-01-31`. */
+const FORMS = {
+  plain: { names: 'date', cells: (date: string) => date },
+  'day-first': { names: 'date', cells: (date: string) => date.split('-').reverse().join('/') },
+  'date-parts': { names: 'year,month,day', cells: (date: string) => date.split('-').map(Number).join() },
+  observer: { names: 'date,observer', cells: (date: string, n: number) => `${date},${n % 7 ? 'A' : 'B'}` },
+}
+export const OTHER_FORMS = ['day-first', 'date-parts', 'observer'] as const
 /** Nexus rounds each year's payout, and their mean, down to the cent. */
 const MAX_DIFFERENCE = 0.02
 
 interface Table {
   stations: number
   sheet?: keyof typeof SHEETS | undefined
+  form?: keyof typeof FORMS | undefined
   isByDate?: boolean
   isMonthly?: boolean
   /** Without pandas, which needs gigabytes for 10,000 stations. */
@@ -46,9 +58,10 @@ const TEMPERATURES = DAILY.map((_, n) =>
 )
 
 /** Made-up weather of 1984 to 2023. Station and date decide an amount, so both orders have the same. */
-export function writeWeather(file: string, { stations, sheet, isByDate = false, isMonthly = false }: Table): void {
+export function writeWeather(file: string, table: Table): void {
+  const { stations, sheet, form = 'plain', isByDate = false, isMonthly = false } = table
   const names = Array.from({ length: stations }, (_, n) => `S${`${n}`.padStart(4, '0')}`)
-  const dates = isMonthly ? MONTHS : DATES
+  const dates = (isMonthly ? MONTHS : DATES).map(FORMS[form].cells)
   const isRain = sheet !== 'degree-days'
   const amounts = !isRain ? TEMPERATURES : (isMonthly ? MONTHLY : DAILY).map(mm => mm.toFixed(1))
   const row = (station: number, date: number) => {
@@ -58,7 +71,7 @@ export function writeWeather(file: string, { stations, sheet, isByDate = false, 
     return `${names[station]},${dates[date]},${amounts[mixed >>> 20]}\n`
   }
   const out = openSync(file, 'w')
-  writeSync(out, `station,date,${isRain ? 'rain (mm)' : 'tmax (°C),tmin (°C)'}\n`)
+  writeSync(out, `station,${FORMS[form].names},${isRain ? 'rain (mm)' : 'tmax (°C),tmin (°C)'}\n`)
   if (isByDate) for (const date of dates.keys()) writeSync(out, names.map((_, n) => row(n, date)).join(''))
   else for (const station of names.keys()) writeSync(out, dates.map((_, n) => row(station, n)).join(''))
   closeSync(out)
@@ -84,12 +97,13 @@ function writeDesign(folder: string, name: keyof typeof SHEETS): string {
   const { variables, index, pays } = SHEETS[name]
   const phases = [{ name, season: '03-01..05-31', index, pays }]
   const file = path.join(folder, 'rain.json')
-  writeFileSync(file, JSON.stringify({ name, station: 'rain.csv', limit: '200 USD', variables, phases }))
+  const versions = currentVersions(loadCatalogue(), ['expression'], ['variables'])
+  writeFileSync(file, JSON.stringify({ name, station: 'rain.csv', limit: '200 USD', variables, phases, versions }))
   return file
 }
 
 export function measurePortfolio(table: Table): { own: Usage; peer?: ReturnType<typeof runPandas> } {
-  const { stations, sheet, isAlone } = table
+  const { stations, sheet, form = 'plain', isAlone } = table
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-portfolio-'))
   const [rain, result] = [path.join(folder, 'rain.csv'), path.join(folder, 'pandas.csv')]
   try {
@@ -99,7 +113,7 @@ export function measurePortfolio(table: Table): { own: Usage; peer?: ReturnType<
     const found = expectedLosses(path.join(folder, 'rain-places.csv'), 'expected loss (USD)')
     const results = [...found.values()].filter(loss => loss >= 0).length
     if (results !== stations) throw new Error(`only ${results} of ${stations} stations have a result`)
-    if (isAlone) return { own }
+    if (isAlone || form !== 'plain') return { own }
     const peer = runPandas(rain, result, sheet)
     const expected = expectedLosses(result, 'expected loss')
     for (const [station, loss] of found)
@@ -116,7 +130,8 @@ if (import.meta.main) {
   const stations = Number(words.find(word => /^\d+$/.test(word)) ?? 1000)
   const [isByDate, isMonthly, isAlone] = [words.includes('by-date'), words.includes('monthly'), words.includes('alone')]
   const sheet = SHEET_NAMES.find(name => words.includes(name))
-  const { own, peer } = measurePortfolio({ stations, sheet, isByDate, isMonthly, isAlone })
+  const form = OTHER_FORMS.find(name => words.includes(name))
+  const { own, peer } = measurePortfolio({ stations, sheet, form, isByDate, isMonthly, isAlone })
   console.log(`Nexus: ${describeUsage(own)}`)
   if (peer) console.log(`pandas ${peer.version}: ${describeUsage(peer)}`)
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { describePlace } from '@nexus/cover/backtest/documents/json'
@@ -11,6 +11,7 @@ import { stationTables } from '../../../services/cover/src/backtest/history/stat
 import { stationSplitter, tableBytes } from '../../../services/cover/src/backtest/history/stations.ts'
 import { fileStore } from '../../../services/cover/src/backtest/node/file-store.ts'
 import { readHistoryFiles, streamHistory } from '../../../services/cover/src/backtest/node/history-files.ts'
+import { inPlaceStore } from '../../../services/cover/src/backtest/node/in-place-store.ts'
 import { backtestInThreads } from '../../../services/cover/src/backtest/node/threads.ts'
 import { backtestPlace, backtestPlaces, backtestSinglePlace } from '../../../services/cover/src/backtest/run.ts'
 
@@ -94,6 +95,23 @@ describe('tables of many stations', () => {
     for await (const text of streamHistory({ bytes: new Uint8Array(), parts: [file] })) texts.push(text)
     const expected = towns.map(name => [name, header + (name === 'Aa' ? plain : '') + rowsOf(name).repeat(25_000)])
     for (const pieces of [texts, [texts.join('')]]) expect(tablesOf(pieces)).to.deep.equal(Object.fromEntries(expected))
+  })
+
+  it('stay in their own file as far as they are in order, and notice if that changes', () => {
+    const file = path.join(folder, 'in-place.csv')
+    const textOf = (rows: readonly (readonly [number, string])[]) => rows.map(([, text]) => text).join('')
+    const sorted = Array.from({ length: 300 }, (_, n) => [Math.floor(n / 100), `row ${n}\n`] as const)
+    for (const rows of [[...sorted, [0, 'late\n'] as const], sorted.toReversed(), sorted]) {
+      writeFileSync(file, `header\n${textOf(rows)}`)
+      const store = inPlaceStore(file)
+      const sorter = new StationSorter(store, 500)
+      for (const [station, text] of rows) sorter.add(station, Buffer.from(text), 0, text.length)
+      const extents = sorter.end()
+      const read = () => extents.map(own => Buffer.concat(store.read(own)).toString())
+      expect(read()).to.deep.equal([0, 1, 2].map(station => textOf(rows.filter(([own]) => own === station))))
+      appendFileSync(file, 'more\n')
+      expect(read).to.throw(/in-place.csv has changed while it was read/)
+    }
   })
 
   it('say where they find no room for a large table', () => {

@@ -39,7 +39,7 @@ const OF_FORM = ['out-of-order', 'duplicate-date', 'no-station', 'no-column', 'u
 const READERS = ['csv', 'series', 'temperature-csv', 'river-csv', 'yield-csv']
 
 /** The back-tests of stored designs name these versions, so they get no later ones. Add a reader here when it gets a new version. */
-const OF_STORED: Readonly<Record<string, string>> = { series: '3.0.0' }
+const OF_STORED: Readonly<Record<string, string>> = { csv: '6.0.0', series: '3.0.0' }
 
 /** For a design that names no versions. */
 export function withNewestReaders(study: Study): Study {

@@ -31,7 +31,6 @@ export async function measureHistory(study: Study): Promise<Measured> {
   const { file, historyHash, losses, memo = NO_MEMO } = study
   const { index, adapter, settings, versions } = study.design
   const catalogue = withVersions(study.catalogue, versions)
-  const isOneOfMany = study.station !== undefined && study.sealedReaderOnly !== true
   const reading = [
     historyHash,
     study.bytes.length,
@@ -44,7 +43,14 @@ export async function measureHistory(study: Study): Promise<Measured> {
     study.isTrial,
   ]
   const cached: Memo = (key, compute) => memo([reading, key], compute)
-  const input = { ...study, ...study.design, catalogue, file, model: index.model, isOneOfMany }
+  const input = {
+    ...study,
+    ...study.design,
+    catalogue,
+    file,
+    model: index.model,
+    isOneOfMany: study.station !== undefined,
+  }
   const history = await cached(['history'], () => readHistory(input))
   await refuseUnreadCells(fileName(file), chooseRefusedCells(study), {
     bytes: study.bytes,

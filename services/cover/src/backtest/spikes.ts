@@ -3,14 +3,14 @@ import type { Dataset, Observation } from '@nexus/kit/observation'
 
 export type Spike = Pick<Observation, 'time' | 'value' | 'unit'>
 
-const UNITS = ['m', 'cm', 'ft']
+export const LEVEL_UNITS = ['m', 'cm', 'ft']
 const MIN_VALUES = 30
 /** A spike stands above both neighbours by so many times the spread of the usual values. */
 const MIN_SPREADS = 3
 
 /** A flood recedes over several readings. After a spike, the level is at once where it was. */
 export function findSpikes({ observations }: Dataset): Spike[] {
-  const levels = observations.filter(({ value, unit }) => value !== null && UNITS.includes(unit))
+  const levels = observations.filter(({ value, unit }) => value !== null && LEVEL_UNITS.includes(unit))
   const series = Map.groupBy(levels, ({ attributes: { variable, station, place, fallback } }) =>
     [variable, station, place, fallback].join(),
   )

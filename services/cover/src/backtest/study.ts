@@ -39,8 +39,6 @@ export interface Study extends History {
   isCertified?: boolean
   /** Only to repeat a certificate that leaves out the season in which a table of events ends. */
   dropsUnfinished?: boolean
-  /** The sealed parser reads every row, also of many stations: for a sale. */
-  sealedReaderOnly?: boolean
   /** Keeps what does not depend on the payout rule, for the next back-test of the same history. */
   memo?: Memo
   /** For a technical price: so many days before the season, sales end. */

@@ -75,16 +75,18 @@ export async function fetchPlace(
     const found = finalRows(dataset, window.from, hasStopped ? due - openDays * SECONDS_PER_DAY : -Infinity)
     if (found.length === 0) throw noData(source, name)
     for (const { time, value } of found) {
-      const rows = byTime.get(time) ?? []
-      const free = rows.find(row => row[n] === undefined)
+      const rows = byTime.get(time)
+      const free = rows?.find(row => row[n] === undefined)
       const row = free ?? new Array<string>(columns.length)
       row[n] = value ?? ''
-      if (!free) byTime.set(time, [...rows, row])
+      if (rows === undefined) byTime.set(time, [row])
+      else if (!free) rows.push(row)
     }
   }
   const times = [...byTime.keys()].sort()
-  const rows = times.flatMap(time => byTime.get(time)?.map(row => `${time},${row.join()}`) ?? []).join('\n')
-  return { rows, first: times[0] ?? '', last: times.at(-1) ?? '', stopped }
+  const lines: string[] = []
+  for (const time of times) for (const row of byTime.get(time) ?? []) lines.push(`${time},${row.join()}`)
+  return { rows: lines.join('\n'), first: times[0] ?? '', last: times.at(-1) ?? '', stopped }
 }
 
 export const tableHeader = (places: readonly HistoryPlace[], columns: readonly HistoryColumn[]): string =>
@@ -136,7 +138,10 @@ function startOf({ id, service }: NamedSource, from: string | undefined, now: nu
 /** From the first value to the last one that the source will not change. */
 function finalRows({ observations, coverage }: Dataset, from: number, finalUntil: number): readonly Observation[] {
   const end = Math.max(finalUntil, coverage.to === null ? -Infinity : secondsAt(coverage.to))
-  const rows = observations.filter(({ time }) => secondsAt(time) >= from && secondsAt(time) < end)
+  const rows = observations.filter(({ time }) => {
+    const seconds = secondsAt(time)
+    return seconds >= from && seconds < end
+  })
   const lastReport = findLastReport({ observations, coverage }) ?? ''
   const hasValue = ({ value, time }: Observation) => value !== null && time <= lastReport
   // Before its first report and after its last, a place did not count zero: it did not count.

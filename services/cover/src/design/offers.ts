@@ -103,8 +103,7 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
   // A missing day counts otherwise without the fallback, so the price and the published years must lack it too.
   const asSold = sale.withoutFallback ? { ...study, design: { ...study.design, fallback: null } } : study
   const priced = withSalePrice(asSold, sale.year)
-  // What is sold is priced with the operators' own reader, however many places there are.
-  const places = await backtestEveryPlace({ ...priced, sealedReaderOnly: true, waitingDays: sale.waitingDays }, onPlace)
+  const places = await backtestEveryPlace({ ...priced, waitingDays: sale.waitingDays }, onPlace)
   const single = places.length === 1 ? places[0]?.report : null
   const implausible = single ? implausibleText(single) : implausiblePlacesText(places)
   const result: DesignOffers = { implausible, offers: [], basis: [], skipped: [], readers: [] }

@@ -1,5 +1,5 @@
 import { plainName } from '@nexus/kit/tables/dialect'
-import { joinBytes } from '../backtest/history/stations.ts'
+import { joinBytes } from '../../../../oracles/shared/table/v3/scan-table.ts'
 import { readStart, splitLargeHistory } from '../backtest/node/history-files.ts'
 import { listStations, type ReaderOptions } from './own-rows.ts'
 

@@ -6,7 +6,6 @@ import { isExactReader } from '@nexus/evidence/packs/reader-faults'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset } from '@nexus/kit/observation'
 import { countDatedMonths } from '../backtest/history/dated-months.ts'
-import { readPlainDays } from '../backtest/history/plain-days.ts'
 import { checkRainUnit } from '../backtest/history/seasons.ts'
 import { blameOtherDigits, refuseUnreadCells } from '../backtest/history/unread-cells.ts'
 import { hasNewerReader } from './model-version.ts'
@@ -43,7 +42,7 @@ export async function readVariable(
     const past = table.isLive ? reader : forArchive(reader, table.bytes)
     const { options } = variablesSource({ [name]: { ...past, dataset: 'history' } })
     const asked = { source, options, inputs: [{ name: `${name}.txt`, bytes: table.bytes }] }
-    const { dataset, read } = (table.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
+    const { dataset, read } = await parseInputs(asked)
     return { dataset, understood: read.map(one => one.understood).join('; ') }
   }
   const errors: NexusError[] = []

@@ -38,10 +38,9 @@ export async function readPast(study: Study, catalogue: Catalogue, { variables }
   const { design, file, bytes } = study
   const { tables = {} } = design.written
   const station = study.station === undefined ? undefined : { name: study.station, column: study.stationColumn ?? null }
-  const isOneOfMany = station !== undefined && study.sealedReaderOnly !== true
   const refusedCells = chooseRefusedCells(study)
   const { adapter: format, settings } = design
-  const table: Table = { file, bytes, format, settings, station, isOneOfMany, refusedCells }
+  const table: Table = { file, bytes, format, settings, station, refusedCells }
   const gauges =
     design.gauges && findSetting(design, 'station') === null
       ? [...(await stationTables(study)).values()].filter(({ column }) => column !== null)

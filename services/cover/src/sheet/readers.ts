@@ -21,8 +21,6 @@ export interface Table {
   settings: readonly string[]
   /** If it was cut from a file of several. Without a `column` of names, each station has its own. */
   station?: { name: string; column: string | null } | undefined
-  /** Time counts, since there are many such tables. */
-  isOneOfMany?: boolean
   /** It is watched, so one unclear row must not stop its reading. */
   isLive?: boolean
   /** Left out, a few cells that cannot be read are gaps, as they are for operators. */
@@ -77,7 +75,13 @@ const isRainTable = (name: string, { quantity, column, calendar = 'day' }: Varia
 async function listLayouts(catalogue: Catalogue, table: Table, name: string, variable: Variable, isExact: boolean) {
   const { calendar = 'day', unit = '' } = variable
   if (isRainTable(name, variable))
-    return [await detectAdapter({ ...table, catalogue }, catalogue.model('rain-sum')), SERIES]
+    return [
+      await detectAdapter(
+        { ...table, catalogue, isOneOfMany: table.station !== undefined },
+        catalogue.model('rain-sum'),
+      ),
+      SERIES,
+    ]
   if (name === 'rain') return [SERIES, TABLE]
   if (!isExact) return [(calendar === 'day' && lookUp(FIRST_READERS, name)) || [], SERIES].flat()
   return unitNamed(unit)?.per === null && ['day', 'month'].includes(calendar) ? [TABLE, SERIES] : [SERIES]

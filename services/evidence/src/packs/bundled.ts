@@ -98,6 +98,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/csv/v5/parse.ts'),
   '0x4b850a2785bb0ad99b4b52fd9be9f769d134d1b0a272da2a735b04b9c80fbc73': () =>
     import('../../../../oracles/sources/csv/v6/parse.ts'),
+  '0x5b6ae4b1fe15270f4c955fef94cda63e8985b41d8cd2b4557bfcad489358b2ef': () =>
+    import('../../../../oracles/sources/csv/v7/parse.ts'),
   '0x156dda36ee4f465e3f2a78c12a2191b6d7078344957552944ffd73b6be0b3653': () =>
     import('../../../../oracles/sources/ghcn-daily/parse.ts'),
   '0x9da95fb6116fa6702e0a651517be14385e88eb89843acec6231c2e192c2ed288': () =>
@@ -164,7 +166,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/variables/v3/parse.ts'),
   '0x077dc73e42bad90af57c5de6c45b0006c7477bcdbdfadd9f5082954296cca79b': () =>
     import('../../../../oracles/sources/variables/v4/parse.ts'),
-  '0x5612c4ffb05c4599a805fec50ee9d80e6600991c8f873eeee4090a859944c96c': () =>
+  '0x19f22b0c33a5d61af9786754f3bae515c7b69da1c3584597a748812a36e25f10': () =>
     import('../../../../oracles/sources/variables/v5/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),

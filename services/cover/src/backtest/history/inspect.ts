@@ -3,13 +3,13 @@ import { civilFromDays, daysFromCivil } from '../../../../../oracles/shared/cale
 import { type DayValue, stuckSpans } from '../anomalies.ts'
 import { findStuckSpans } from '../doubts.ts'
 import type { Report } from '../report.ts'
-import { findSpikes } from '../spikes.ts'
+import { findSpikes, LEVEL_UNITS } from '../spikes.ts'
 import { columnsOf, PER_MM, type RainColumns } from './rain-columns.ts'
 
 /** What a report says about the measurements themselves. */
 export function inspectData(dataset: Dataset): Pick<Report, 'stuck' | 'spikes' | 'unitOfData' | 'isWeak'> {
   const columns = columnsOf(dataset)
-  if (columns !== undefined)
+  if (columns !== undefined && !LEVEL_UNITS.includes(columns.unit))
     return { stuck: findStuckColumns(dataset, columns), unitOfData: columns.unit, isWeak: false }
   const { observations } = dataset
   const spikes = findSpikes(dataset)

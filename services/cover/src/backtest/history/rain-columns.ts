@@ -1,8 +1,10 @@
 import type { Coverage, Dataset } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
-import type { Readings } from '../../../../../oracles/models/expression/data.ts'
+import { isFinalQuality, type Readings } from '../../../../../oracles/models/expression/data.ts'
 import { fraction, ONE } from '../../../../../oracles/models/expression/exact.ts'
+import { firstDayOfMonth } from '../../../../../oracles/shared/calendar.ts'
 import { format } from '../../../../../oracles/shared/decimal.ts'
+import { lazyDataset as buildLater, type Columns, findColumns } from '../../../../../oracles/shared/table/v3/columns.ts'
 import { observationDay } from './day-of.ts'
 
 /** Of `amounts`. A season's sum of such whole numbers is exact in a double. */
@@ -20,15 +22,49 @@ export interface RainColumns {
 }
 
 /** By the dataset itself, so that a changed copy of it has none. */
-const known = new WeakMap<Dataset, RainColumns>()
+const known = new WeakMap<Dataset, RainColumns | undefined>()
 
 export function withColumns(dataset: Dataset, columns: RainColumns): Dataset {
   known.set(dataset, columns)
   return dataset
 }
 
-/** Undefined unless the dataset is from `readPlainDays`. With columns, nobody needs to build its observations. */
-export const columnsOf = (dataset: Dataset): RainColumns | undefined => known.get(dataset)
+/** Undefined unless the dataset's reader gives columns, and they say all that a model asks. With them, nobody needs to build its observations. */
+export function columnsOf(dataset: Dataset): RainColumns | undefined {
+  const read = known.has(dataset) ? undefined : findColumns(dataset)
+  if (read) known.set(dataset, toAmounts(read))
+  return known.get(dataset)
+}
+
+/** In millionths, sums of such numbers are exact. */
+const SHORT_NUMBER = /^-?\d{1,6}(?:\.\d{1,6})?$/
+
+/** Undefined without a value, or if one is long, weak, not final, or in another unit. */
+function toAmounts({ kind, positions, entryOf, readings }: Columns): RainColumns | undefined {
+  const unit = readings.find(({ value }) => value !== null)?.unit
+  if (unit === undefined) return undefined
+  const ofEntry = new Float64Array(readings.length)
+  for (const [n, { value, unit: own, quality, attributes }] of readings.entries()) {
+    if (own !== unit || !isFinalQuality(quality) || attributes['weak']) return undefined
+    if (value !== null && !SHORT_NUMBER.test(value)) return undefined
+    ofEntry[n] = value === null ? Number.NaN : Math.round(Number(value) * PER_MM)
+  }
+  const amounts = new Float64Array(entryOf.length)
+  for (let row = 0; row < entryOf.length; row++) amounts[row] = ofEntry[entryOf[row] ?? 0] ?? Number.NaN
+  const isMonthly = kind === 'month'
+  return { isMonthly, days: isMonthly ? positions.map(firstDayOfMonth) : positions, amounts, unit }
+}
+
+/** Compares two readings of one table. Their columns spare it the observations. */
+export function haveSameObservations(one: Dataset, other: Dataset): boolean {
+  const [a, b] = [findColumns(one), findColumns(other)]
+  if (!a || a.readings.length !== b?.readings.length || a.positions.length !== b.positions.length)
+    return JSON.stringify(one.observations) === JSON.stringify(other.observations)
+  return (
+    JSON.stringify(a.readings) === JSON.stringify(b.readings) &&
+    a.positions.every((position, row) => position === b.positions[row] && a.entryOf[row] === b.entryOf[row])
+  )
+}
 
 const variables = new WeakMap<Dataset, ReadonlyMap<string, RainColumns>>()
 
@@ -42,14 +78,7 @@ export function lazyDataset(
   build: () => Dataset['observations'],
   columns?: ReadonlyMap<string, RainColumns>,
 ): Dataset {
-  let observations: Dataset['observations'] | undefined
-  const dataset: Dataset = {
-    get observations() {
-      observations ??= build()
-      return observations
-    },
-    coverage,
-  }
+  const dataset = buildLater(coverage, build)
   if (columns) variables.set(dataset, columns)
   return dataset
 }

@@ -12,8 +12,7 @@ import { indexByModel } from './by-model.ts'
 import { withDatedMonths } from './dated-months.ts'
 import { observationDay } from './day-of.ts'
 import { fileName } from './file-name.ts'
-import { readPlainTable } from './plain-days.ts'
-import { columnsOf, PER_MM } from './rain-columns.ts'
+import { columnsOf, haveSameObservations, PER_MM } from './rain-columns.ts'
 import { completeUnderstood } from './understood.ts'
 
 export interface HistoryInput {
@@ -65,20 +64,15 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   )
   const span = spanOptions(source, settings)
   const options = source.normaliseOptions({ ...settings.options, ...span })
-  const asked = { source, options, inputs }
-  const plain = input.isOneOfMany ? await readPlainTable(asked) : null
-  const { dataset, read } = plain?.reading ?? (await parseInputs(asked))
+  const { dataset, read } = await parseInputs({ source, options, inputs })
   const line = read.map(one => one.understood).join('; ') || source.title
   const understood = source.adapter === 'series' ? completeUnderstood(line, dataset) : line
   checkRainUnit(dataset, understood, options)
   const isUnused = async (name: string): Promise<boolean> => {
     const { [name]: value, ...others } = options
     if (value === undefined) return false
-    // a sample has each cell that an option can change
-    const own = plain === null ? inputs : [plain.sample]
-    const without = await parseInputs({ source, options: others, inputs: own }).catch(() => null)
-    const withIt = plain === null ? dataset : (await parseInputs({ source, options, inputs: own })).dataset
-    return JSON.stringify(without?.dataset.observations) === JSON.stringify(withIt.observations)
+    const without = await parseInputs({ source, options: others, inputs }).catch(() => null)
+    return without !== null && haveSameObservations(without.dataset, dataset)
   }
   if (await isUnused('dates'))
     throw inputError(

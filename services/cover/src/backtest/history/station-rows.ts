@@ -1,5 +1,4 @@
 /** Finds the station of each row in the bytes of a table. This runs for every row of millions, so it makes no text of a name that it knows. */
-import { isSame } from './plain-rows.ts'
 
 const LF = 0x0a
 const QUOTE = 0x22
@@ -111,6 +110,18 @@ function skipAlike(view: DataView, model: number, prefix: number, from: number):
     record = at
   }
   return record
+}
+
+/** Compares eight bytes at a time: text has no negative zero. @param length at least 4 */
+function isSame(view: DataView, at: number, other: number, length: number): boolean {
+  if (length < 8)
+    return (
+      view.getInt32(at, true) === view.getInt32(other, true) &&
+      view.getInt32(at + length - 4, true) === view.getInt32(other + length - 4, true)
+    )
+  for (let n = length - 8; n > 0; n -= 8)
+    if (view.getFloat64(at + n, true) !== view.getFloat64(other + n, true)) return false
+  return view.getFloat64(at, true) === view.getFloat64(other, true)
 }
 
 function isAt(part: Uint8Array, bytes: Uint8Array, from: number, to: number): boolean {

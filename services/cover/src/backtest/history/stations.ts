@@ -10,6 +10,7 @@ import { excerpt, Refusal } from '../../../../../oracles/shared/refusal.ts'
 import { type Form, formOf, stationsForm } from '../../../../../oracles/shared/table/form.ts'
 import { PLACE_COLUMN } from '../../../../../oracles/shared/table/places.ts'
 import { findPlaceColumn, readTable } from '../../../../../oracles/shared/table/v2/place-column.ts'
+import { joinBytes } from '../../../../../oracles/shared/table/v3/scan-table.ts'
 import { findTimeFields, isWeekName, WEEK_CHOICES } from '../../../../../oracles/sources/series/v6/weeks.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { coordinateColumns } from './coordinates.ts'
@@ -31,16 +32,6 @@ export interface StationTable {
 export const tableBytes = ({ pieces }: StationTable): Uint8Array => joinBytes([encoder.encode('\ufeff'), ...pieces])
 
 const encoder = new TextEncoder()
-
-export function joinBytes(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))
-  let at = 0
-  for (const part of parts) {
-    bytes.set(part, at)
-    at += part.length
-  }
-  return bytes
-}
 
 /** The header stands within so many characters. */
 const HEAD = 262_144

@@ -16,7 +16,7 @@ import { splitHistory } from '../history/station-tables.ts'
 import type { StationTable } from '../history/stations.ts'
 import { decodeHistory } from '../open-study.ts'
 import { createHistory, type History, type StationsInput } from '../study.ts'
-import { fileStore } from './file-store.ts'
+import { inPlaceStore } from './in-place-store.ts'
 
 /** A header stands in the first lines of a file. */
 const MAX_HEAD = 100
@@ -83,9 +83,9 @@ export const streamHistory = ({
 }: Pick<History, 'bytes' | 'parts'>): Iterable<string> | AsyncIterable<string> =>
   parts.length === 0 ? [tableText(bytes)] : joined(parts, streamText)
 
-/** The stations of a history that has `parts`. Their rows wait in a temporary file. @throws NexusError `no-temporary-space` */
+/** The stations of a history that has `parts`. Rows that are not in order of station wait in a temporary file. @throws NexusError `no-temporary-space` */
 export const splitLargeHistory = async (history: StationsInput): Promise<ReadonlyMap<string, StationTable>> =>
-  splitHistory(history, streamHistory(history), fileStore())
+  splitHistory(history, streamHistory(history), history.parts?.[0] ? inPlaceStore(history.parts[0]) : undefined)
 
 /** The bytes of a file, in one buffer that each piece overwrites: gigabytes of them would otherwise wait for the garbage collector. */
 async function* streamBytes(path: string): AsyncGenerator<Buffer> {
