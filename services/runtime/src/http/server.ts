@@ -72,6 +72,8 @@ export function createServer(log: Log, metrics: Metrics, options: ServerOptions)
   server.setErrorHandler(async (error, request, reply) => {
     const { status, body } = describeError(error)
     if (status === 413) await discardRest(request.raw)
+    if (status === 429 && 'retryAfterSeconds' in body.details)
+      reply.header('retry-after', body.details.retryAfterSeconds)
     if (status >= 500) log.error({ path: request.url, ...errorFields(error) }, 'request failed')
     return reply.code(status).send(body)
   })
@@ -192,6 +194,7 @@ const OUR_FAULT = /^(store-.*|wrong-chain|logs-refused|no-contract|no-ether)$/
 function describeError(error: unknown): { status: number; body: { code: string; message: string; details: object } } {
   if (error instanceof NexusError) {
     const { code, message, details } = error
+    if (code === 'too-many-requests') return { status: 429, body: { code, message, details } }
     const isOurs = error.exitCode === ExitCode.tryAgain || OUR_FAULT.test(code)
     const status = isOurs ? 503 : error.exitCode === ExitCode.bug ? 500 : 422
     return { status, body: { code, message, details } }

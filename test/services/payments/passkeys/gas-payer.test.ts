@@ -167,6 +167,55 @@ describe('a gas payer', () => {
     expect([await sentByPayer(), (await status()).gasLeft['strangers']]).to.deep.equal([before, 50_000_000])
   })
 
+  describe('in a flood', () => {
+    let estimates: number
+    beforeEach(async () => {
+      await start()
+      estimates = 0
+      afterRequest = async method => (estimates += Number(method === 'eth_estimateGas'))
+    })
+    const post = (body: string, from: string) =>
+      fetch(`${running?.url}/orders`, { method: 'POST', body, headers: { 'x-forwarded-for': from } })
+    /** @returns how often each status came */
+    async function flood(times: number, next: (n: number) => Promise<Response>) {
+      const statuses: Record<number, number> = {}
+      for (let n = 0; n < times; n++) {
+        const { status } = await next(n)
+        statuses[status] = (statuses[status] ?? 0) + 1
+      }
+      return statuses
+    }
+    const failing = (who = newPasskey()) => signed(who, [], { nonce: 7n })
+
+    it('asks the chain nothing for an unsigned order, and little for a repeated one', async () => {
+      const ana = newPasskey()
+      const unsigned = await signed({ ...ana, sign: newPasskey().sign })
+      expect(await flood(60, () => post(unsigned, '192.0.2.1'))).to.deep.equal({ 422: 5, 429: 55 })
+      expect(estimates).to.equal(0)
+      const replayed = await failing(ana)
+      expect(await flood(60, () => post(replayed, '192.0.2.1'))).to.deep.equal({ 422: 12, 429: 48 })
+      expect(estimates).to.equal(12)
+      const { headers } = await post(replayed, '192.0.2.1')
+      expect([headers.get('retry-after'), headers.get('access-control-allow-origin')]).to.deep.equal(['10', '*'])
+      await pays(ana)
+    })
+
+    it('serves other addresses while one floods with new passkeys, and members while many do', async () => {
+      const [ana, ben, member] = [newPasskey(), newPasskey(), newPasskey()]
+      writeFileSync(path.join(folder, 'members.txt'), accountOf(member))
+      const fromOne = async (n: number) => post(await failing(), `198.51.100.${n}, 2001:db8::${n + 1}`)
+      expect(await flood(30, fromOne)).to.deep.equal({ 422: 23, 429: 7 })
+      expect(estimates).to.equal(23)
+      expect((await post(await signed(ana), '192.0.2.1')).status).to.equal(202)
+      expect(await flood(20, async n => post(await failing(), `203.0.113.${n}`))).to.deep.equal({ 422: 17, 429: 3 })
+      const posing = await signed(newPasskey(), [], { account: accountOf(member) })
+      expect([await offer(posing), await offer(await signed(ben))]).to.deep.equal(Array(2).fill('too-many-requests'))
+      await pays(member)
+      nowMs += 2_000
+      await pays(ben)
+    })
+  })
+
   it("INV-KEY-5: lets new accounts use up only the strangers' gas of a day, also across a restart", async () => {
     const limits = { strangersPerDay: 1_000_000 }
     await start(limits)

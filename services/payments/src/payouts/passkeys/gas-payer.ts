@@ -25,6 +25,7 @@ import { type Budget, budgetMigration, listBudgets, openBudget } from './budget.
 import type { Limits, Settings } from './config.ts'
 import { readGasPayerConfig } from './config.ts'
 import { accountsAddress, deployAccounts } from './deploy.ts'
+import { createRateLimit } from './rate-limit.ts'
 
 export interface GasPayerDeps {
   /** Pays. It has no rights, and no other process may use it. */
@@ -90,11 +91,13 @@ export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Pro
       mostConnections: 256,
       readiness: () => ({ ready: true, account: account.address, gasLeft: gasLeft() }),
     })
-    const admit = admission(8)
-    const accepting = { settings, chain, store, budget, scale, sender, payer: account.address }
+    const limiting = { rateLimit: createRateLimit(clock), admit: admission(8) }
+    const accepting = { settings, chain, store, budget, scale, sender, payer: account.address, ...limiting }
     server.post('/orders', async (request, reply) => {
       reply.header('access-control-allow-origin', '*')
-      const paying = await admit(() => acceptOrder(accepting, typeof request.body === 'string' ? request.body : ''))
+      // The proxy adds the last entry. A client that forges it gains no more than the allowance of quiet addresses.
+      const address = `${request.headers['x-forwarded-for'] ?? request.ip}`.split(',').at(-1)?.trim() ?? ''
+      const paying = await acceptOrder(accepting, typeof request.body === 'string' ? request.body : '', address)
       if (paying) {
         orders.inc({ budget: paying })
         sending.wake()
