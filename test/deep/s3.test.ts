@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { receiptName, receiptsRoot } from '@nexus/evidence/aep/receipt'
@@ -101,7 +101,7 @@ describe('SeaweedFS', () => {
     let nodes: Node[]
     const anchored: { aepId: Hex; receiptsRoot: Hex }[] = []
     const config = () => readRelayerConfig(cluster.layout.operator(0).config)
-    const zipsOnDisk = () => readdirSync(config().storeDir).filter(name => name.endsWith('.zip'))
+    const zipsOnDisk = () => readdirSync(config().storeDir).filter(name => /\.(zip|pack)$/.test(name))
 
     before(async () => {
       cluster = await startCluster('s3')
@@ -191,10 +191,7 @@ describe('SeaweedFS', () => {
       await Promise.all(nodes.map(one => one.stop()))
       await restartWith({ previousS3: weed.bucket('own') })
       await eventually('the end of the move', async () => node.log().includes('all packs are copied') || undefined)
-      await awaitAllIn('the folder', async aepId => {
-        const file = path.join(config().storeDir, `${aepId}.zip`)
-        return existsSync(file) ? new Uint8Array(readFileSync(file)) : undefined
-      })
+      await awaitAllIn('the folder', aepId => packSource(config().storeDir).zip(aepId))
     })
   })
 })

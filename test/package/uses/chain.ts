@@ -164,7 +164,7 @@ export const withChains: readonly Use[] = [
       const [seattle] = JSON.parse(read(config)).jobs
       const window = { from: '2013-02-01T00:00:00Z', to: '2014-02-01T00:00:00Z' }
       edit(config, { jobs: [{ ...seattle, window }], sources: {} })
-      const packs = () => globSync('observatory/**/*.zip', { cwd: at() })
+      const packs = () => globSync('observatory/**/*.{zip,pack}', { cwd: at() })
       const before = packs()
       start(`observatory --config ${config}`)
       const sealed = await until('a new pack', async () => packs().find(file => !before.includes(file)))

@@ -4,6 +4,7 @@ import { inputError, verificationError } from '@nexus/kit/errors'
 import { sortFiles } from './build.ts'
 import { isName } from './names.ts'
 import type { Files } from './pack.ts'
+import { COMPACT_EXTENSION, readCompactPack } from './stored-pack.ts'
 import { LIMITS, unzipPack } from './zip.ts'
 
 /** A pack as somebody keeps it: a zip file, or a folder with the same files. */
@@ -24,7 +25,7 @@ export async function readPack(path: string): Promise<PackSource> {
 
 const MAX_ZIP_BYTES = LIMITS.totalBytes + LIMITS.files * 1024
 
-/** Bytes of a file that may be a pack's zip. @throws NexusError `not-found`, `not-a-file`, `pack-too-large` */
+/** Bytes of a file that may be a pack's zip, or the zip of a service's compact file. @throws NexusError `not-found`, `not-a-file`, `pack-too-large` */
 export async function readPackFile(path: string): Promise<Uint8Array> {
   const file = await open(path, 'r').catch(cause => {
     throw inputError('not-found', `${path} cannot be read`, { path }, cause)
@@ -38,7 +39,10 @@ export async function readPackFile(path: string): Promise<Uint8Array> {
         actual: stats.size,
         limit: MAX_ZIP_BYTES,
       })
-    return new Uint8Array(await file.readFile())
+    if (!path.endsWith(COMPACT_EXTENSION)) return new Uint8Array(await file.readFile())
+    const compact = readCompactPack(path)
+    if (compact) return compact.zip
+    throw inputError('not-found', `${path} is damaged, or its code is not in the folder shared beside it`, { path })
   } finally {
     await file.close()
   }

@@ -1,11 +1,10 @@
-import { existsSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { Transport } from '@nexus/runtime/http/transport'
 import type { Claims } from '../aep/documents.ts'
 import { openPack } from '../aep/pack.ts'
+import { readStoredPack } from '../aep/stored-pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { FIRST_SLOT, isInReach, MAX_SEQUENCES_AHEAD, slotOf } from '../relayer/sequences.ts'
 import type { Job } from './config.ts'
@@ -44,20 +43,20 @@ export interface OtherChains {
 const TIMEOUT_MS = 30_000
 const MAX_PACK_BYTES = 256_000_000
 
-/** @param zipFile where this observatory keeps a pack that it made, for whatever chain */
+/** @param storeDir where this observatory keeps the packs that it made, for whatever chain */
 export function otherChains(
   others: () => readonly ChainWork[],
   {
     alone,
     upSinceMs,
-    zipFile,
+    storeDir,
     transport,
-  }: Pick<OtherChains, 'alone' | 'upSinceMs'> & { zipFile(aepId: Hex): string; transport: Pick<Transport, 'request'> },
+  }: Pick<OtherChains, 'alone' | 'upSinceMs'> & { storeDir: string; transport: Pick<Transport, 'request'> },
 ): OtherChains {
   /** Packs that others made are with the relayers that signed them. */
   async function zipOf(aepId: Hex, relayers: readonly string[]): Promise<Uint8Array | undefined> {
-    const file = zipFile(aepId)
-    if (existsSync(file)) return new Uint8Array(await readFile(file))
+    const own = readStoredPack(storeDir, aepId)
+    if (own) return own
     for (const relayer of relayers) {
       const url = `${relayer}/packs/${aepId}.zip`
       const request = { method: 'GET', url, timeoutMs: TIMEOUT_MS, mostBytes: MAX_PACK_BYTES } as const

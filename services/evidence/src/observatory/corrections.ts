@@ -1,16 +1,15 @@
-import { readFile } from 'node:fs/promises'
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import type { AnchorRecord } from '@nexus/runtime/evidence-registry/registry'
 import type { Claims } from '../aep/documents.ts'
 import { readDocument } from '../aep/pack.ts'
+import { readStoredPack } from '../aep/stored-pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { findGapDeadline, isInterim, paysMore } from '../packs/expression.ts'
 import { isMedianResult, listApiValues, listTrueValues } from '../packs/median.ts'
 import type { Job } from './config.ts'
 import type { WorkDeps } from './outcome.ts'
-import { zipFile } from './seal.ts'
 
 const MIN_PAUSE_MS = 5_000
 /** Each asks a source. Those that have waited longest go first. */
@@ -36,10 +35,10 @@ async function staysTrue(
 ): Promise<boolean> {
   if (isInterim(feed, window)) return !paysMore(feed, anchor.value, [BigInt(now.index.scaled)])
   if (clock.nowMs() / 1_000 < (findGapDeadline(feed, window) ?? Infinity)) return false
-  const zip = await readFile(zipFile(config, anchor.aepId)).catch(() => undefined)
+  const zip = readStoredPack(config.storeDir, anchor.aepId)
   if (!zip) return true // the observatory that made the pack can tell
   const values = new Map(now.observations.map(({ id, value }) => [id, value]))
-  return readDocument(unzipPack(new Uint8Array(zip)), 'claims.json').observations.every(
+  return readDocument(unzipPack(zip), 'claims.json').observations.every(
     ({ id, value, attributes }) =>
       value === null || (values.has(id) ? values.get(id) === value : attributes['fallback'] === true),
   )

@@ -56,7 +56,6 @@ import { createPause } from './pause.ts'
 import { type Compute, type Obtain, produceAep } from './produce.ts'
 import { publishedFeeds } from './published-feeds.ts'
 import { listRepeatJobs } from './repeat-jobs.ts'
-import { zipFile } from './seal.ts'
 import { sourcesCheck } from './source-check.ts'
 import { correctJobTimes, migrations, openState, retryJobsNow } from './state.ts'
 import { connectRelayers } from './transport.ts'
@@ -217,7 +216,7 @@ function assemble(
       all.length > 1
         ? otherChains(() => chains.filter((_, index) => index !== place).map(workOf), {
             ...{ alone, transport, upSinceMs: uptime.sinceMs },
-            zipFile: aepId => zipFile(config, aepId),
+            storeDir: config.storeDir,
           })
         : undefined
     const looks = createPoller(settings, clock)

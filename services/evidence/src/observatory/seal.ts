@@ -1,12 +1,10 @@
-import { readFile } from 'node:fs/promises'
-import path from 'node:path'
 import { canonicalJson, type Hex } from '@nexus/kit/canonical'
-import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { AnchorRecord } from '@nexus/runtime/evidence-registry/registry'
 import { errorFields } from '@nexus/runtime/service/log'
 import type { Claims } from '../aep/documents.ts'
 import { readDocument } from '../aep/pack.ts'
+import { readStoredPack, storePack } from '../aep/stored-pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { EXPRESSION } from '../packs/expression.ts'
 import { listSignedDatasets, PLAN } from '../packs/feed-sources.ts'
@@ -30,7 +28,12 @@ const EARLY_RETRY_MS = 6 * 3_600_000
 /** A source is watched for a whole season, so it is asked this many times less often. */
 const INTERIM_RETRIES = 12
 
-export const zipFile = ({ storeDir }: WorkDeps['config'], aepId: Hex) => path.join(storeDir, `${aepId}.zip`)
+/** The zip of a pack that this observatory has sealed. */
+export function readSealedPack({ storeDir }: WorkDeps['config'], aepId: Hex): Uint8Array {
+  const zip = readStoredPack(storeDir, aepId)
+  if (!zip) throw new Error(`pack ${aepId} is missing or damaged in ${storeDir}`)
+  return zip
+}
 
 /** The statement of a pack; another pack of the window is worth its sequence only if it says something else. */
 const statementOf = ({ index, eql, provisional }: Pick<Claims, 'index' | 'eql' | 'provisional'>): string =>
@@ -88,7 +91,7 @@ async function newsOfSource(
   })
   if (produced?.kind !== 'aep') return null
   if (produced.pack.aepId === record.aepId) return null
-  const files = unzipPack(new Uint8Array(await readFile(zipFile(config, record.aepId))))
+  const files = unzipPack(readSealedPack(config, record.aepId))
   const [claims, newClaims] = [readDocument(files, 'claims.json'), produced.pack.claims]
   const [before, now] = [statementOf(claims), statementOf(newClaims)]
   if (before !== now) return `the source now says ${now}, the pack ${before}`
@@ -222,7 +225,7 @@ async function sealUnder(
 async function keep(deps: WorkDeps, job: Job, { aepId, claims, zip }: SealedPack): Promise<Hex> {
   const { state, config, clock, log, onStep } = deps
   const { sequence, index, eql } = claims
-  await writeFileDurably(zipFile(config, aepId), zip)
+  await storePack(config.storeDir, aepId, unzipPack(zip), 'compact')
   onStep('pack-stored', aepId)
   state.seal(job, { aepId, sequence }, config.relayers, clock.nowMs())
   log.info({ job: job.name, aepId, sequence, value: index.value, eql }, 'pack sealed')

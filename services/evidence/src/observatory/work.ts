@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises'
 import type { Hex } from '@nexus/kit/canonical'
 import type { AnchorRecord } from '@nexus/runtime/evidence-registry/registry'
 import { jsonOf } from '@nexus/runtime/http/transport'
@@ -6,7 +5,7 @@ import { errorFields } from '@nexus/runtime/service/log'
 import type { Job } from './config.ts'
 import type { JobOutcome, WorkDeps } from './outcome.ts'
 import { blockingRefusals } from './refusals.ts'
-import { isStillGood, seal, zipFile } from './seal.ts'
+import { isStillGood, readSealedPack, seal } from './seal.ts'
 import type { Delivery, JobRecord } from './state.ts'
 
 export type { JobOutcome, ObservatoryStep, WorkDeps } from './outcome.ts'
@@ -69,10 +68,10 @@ async function deliver(deps: WorkDeps, aepId: Hex): Promise<void> {
   const { state, config, onStep, inLine = (_, work) => work() } = deps
   const pending = state.deliveries(aepId).filter(delivery => delivery.state === 'pending')
   if (pending.length === 0) return
-  let zip: Promise<Uint8Array> | undefined
+  let zip: Uint8Array | undefined
   async function deliverTo(relayer: string): Promise<boolean> {
-    zip ??= readFile(zipFile(config, aepId)).then(bytes => new Uint8Array(bytes))
-    const answer = await offer(deps, aepId, await zip, relayer)
+    zip ??= readSealedPack(config, aepId)
+    const answer = await offer(deps, aepId, zip, relayer)
     if (typeof answer === 'string') return answer === 'not-this-pack'
     state.setDelivery(aepId, answer)
     onStep('pack-delivered', aepId)

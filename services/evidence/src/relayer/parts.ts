@@ -50,7 +50,7 @@ import { openRecovery, requireFirst } from './recovery.ts'
 import { openS3Store } from './s3/wiring.ts'
 import { openScope } from './scope.ts'
 import { correctPackTimes, migrations, openState, type PackRecord, type StoredReceipt } from './state.ts'
-import { type AnyPackStore, openPackStore } from './store.ts'
+import { type AnyPackStore, openPackStore, packFormOf } from './store.ts'
 import { createVerdicts } from './verdicts.ts'
 
 export type RelayerStep = 'pack-received' | 'anchor-gathered' | 'pack-complete' | DecideStep | SenderStep
@@ -127,7 +127,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   /** Set if a pack may be lost that the repair loop has passed already. */
   const repairs = { isDue: false }
   const s3 = openS3Store({ config, identity, database, state, loops, repairs, metrics: instruments.metrics })
-  const store: AnyPackStore = s3 ?? openPackStore(config.storeDir)
+  const store: AnyPackStore = s3 ?? openPackStore(config.storeDir, { form: packFormOf(config) })
   store.sweep(new Set(state.received()))
   const registry = createRegistry(chain, database, {
     address: config.chain.registry,

@@ -5,11 +5,19 @@ import { writeFileDurably } from '@nexus/kit/durable'
 import { requireRoom, watchDisk } from '@nexus/runtime/files/disk'
 import { openPack } from '../aep/pack.ts'
 import { receiptName } from '../aep/receipt.ts'
+import {
+  listStoredCopies,
+  type PackForm,
+  readStoredPack,
+  removeStoredPack,
+  sharedFolder,
+  storePack,
+} from '../aep/stored-pack.ts'
 import { unzipPack, zipPack } from '../aep/zip.ts'
 import type { StoredReceipt } from './state.ts'
 
 /**
- * Packs on disk, one zip each: `<folder>/<aepId>.zip` for those that are kept, `<folder>/incoming/<aepId>.zip` for those not checked
+ * Packs on disk: in `<folder>` those that are kept, in a form of `stored-pack.ts`, and as `<folder>/incoming/<aepId>.zip` those not checked
  * yet. Which is which is the database's to say; a file that it does not know is left over from a kill, and harmless.
  */
 export interface PackStore {
@@ -66,29 +74,44 @@ const incomingFolder = (folder: string) => path.join(folder, 'incoming')
 export const incomingBytes = (folder: string, aepId: Hex): number =>
   statSync(path.join(incomingFolder(folder), `${aepId}.zip`), { throwIfNoEntry: false })?.size ?? 0
 
+/** A relayer that publishes nowhere else is a public store itself, and people read its folder as one. */
+export const packFormOf = ({ publish }: { publish?: unknown }): PackForm => (publish ? 'compact' : 'whole')
+
+/** Changes when one of the files does. */
+const stampOf = (paths: readonly string[]): string =>
+  paths
+    .map(file => statSync(file, { throwIfNoEntry: false }))
+    .map(found => found && `${found.size} ${found.mtimeMs}`)
+    .join()
+
 /** @param minFreeBytes with less on the disk no pack is taken in */
-export function openPackStore(folder: string, minFreeBytes?: number): CheckedPackStore {
+export function openPackStore(
+  folder: string,
+  { form = 'whole', minFreeBytes }: { form?: PackForm; minFreeBytes?: number } = {},
+): CheckedPackStore {
   const waiting = incomingFolder(folder)
   mkdirSync(waiting, { recursive: true })
-  for (const directory of [folder, waiting])
+  for (const directory of [folder, waiting, sharedFolder(folder)].filter(one => existsSync(one)))
     for (const name of readdirSync(directory)) if (name.endsWith('.tmp')) rmSync(path.join(directory, name)) // cut off while written
   watchDisk(folder, minFreeBytes)
-  const kept = (aepId: Hex) => path.join(folder, `${aepId}.zip`)
   const arrived = (aepId: Hex) => path.join(waiting, `${aepId}.zip`)
-  const read = (file: string) => (existsSync(file) ? new Uint8Array(readFileSync(file)) : undefined)
-  /** Size and time of the files whose root was found right. */
-  const whole = new Map<Hex, string>()
-  const stampOf = (aepId: Hex) => {
-    const found = statSync(kept(aepId), { throwIfNoEntry: false })
-    return found && `${found.size} ${found.mtimeMs}`
+  const readArrived = (aepId: Hex) =>
+    existsSync(arrived(aepId)) ? new Uint8Array(readFileSync(arrived(aepId))) : undefined
+  /** The files of the packs whose root was found right, with their sizes and times. */
+  const whole = new Map<Hex, { paths: readonly string[]; stamp: string }>()
+  const markWhole = (aepId: Hex, paths: readonly string[]) => whole.set(aepId, { paths, stamp: stampOf(paths) })
+  function isUnchanged(aepId: Hex, paths = whole.get(aepId)?.paths): boolean {
+    const known = whole.get(aepId)
+    return known !== undefined && known.paths[0] === paths?.[0] && known.stamp === stampOf(known.paths)
   }
-  const wholeZip = (aepId: Hex) => {
-    const stamp = stampOf(aepId)
-    const zip = read(kept(aepId))
-    if (!stamp || !zip) return undefined
-    if (whole.get(aepId) !== stamp && !filesWithRoot(zip, aepId)) return undefined
-    whole.set(aepId, stamp)
-    return zip
+  function wholeZip(aepId: Hex): Uint8Array | undefined {
+    for (const { zip, paths } of listStoredCopies(folder, aepId)) {
+      if (!isUnchanged(aepId, paths) && !filesWithRoot(zip, aepId)) continue
+      markWhole(aepId, paths)
+      return zip
+    }
+    whole.delete(aepId)
+    return undefined
   }
   return {
     async receive(aepId, files) {
@@ -96,32 +119,38 @@ export function openPackStore(folder: string, minFreeBytes?: number): CheckedPac
       await writeFileDurably(arrived(aepId), zipPack(withReceipts(files, [])))
     },
     files(aepId) {
-      const bytes = read(arrived(aepId)) ?? read(kept(aepId))
-      return bytes && filesWithRoot(bytes, aepId)
+      const bytes = readArrived(aepId)
+      return bytes ? filesWithRoot(bytes, aepId) : readKeptFiles(folder, aepId)
     },
     discard(aepId) {
       rmSync(arrived(aepId), { force: true })
-      rmSync(kept(aepId), { force: true })
+      removeStoredPack(folder, aepId)
     },
     sweep(awaited) {
       for (const name of readdirSync(waiting))
         if (!awaited.has(name.replace('.zip', '') as Hex)) rmSync(path.join(waiting, name)) // compared, never used as a hash
     },
     async keep(aepId, receipts) {
-      const bytes = read(arrived(aepId)) ?? read(kept(aepId))
+      const fresh = readArrived(aepId)
+      const checked = fresh ? undefined : wholeZip(aepId)
+      const bytes = fresh ?? checked ?? readStoredPack(folder, aepId)
       if (!bytes) throw new Error(`the bytes of pack ${aepId} are gone`)
-      const files = withReceipts(unzipPack(bytes), receipts)
-      const wasWhole = !existsSync(arrived(aepId)) && whole.get(aepId) === stampOf(aepId)
-      await writeFileDurably(kept(aepId), zipPack(files))
-      if (wasWhole) whole.set(aepId, stampOf(aepId) ?? '') // receipts are not under the root
+      const paths = await storePack(folder, aepId, withReceipts(unzipPack(bytes), receipts), form)
+      if (checked) markWhole(aepId, paths) // receipts are not under the root
       rmSync(arrived(aepId), { force: true })
     },
     zip: wholeZip,
-    isWhole(aepId) {
-      const stamp = stampOf(aepId)
-      return stamp !== undefined && (whole.get(aepId) === stamp || wholeZip(aepId) !== undefined)
-    },
+    isWhole: aepId => isUnchanged(aepId) || wholeZip(aepId) !== undefined,
   }
+}
+
+/** The files of a pack that a folder keeps. Undefined for one that is not there, or that the disk has damaged. */
+export function readKeptFiles(folder: string, aepId: Hex): Map<string, Uint8Array> | undefined {
+  for (const { zip } of listStoredCopies(folder, aepId)) {
+    const files = filesWithRoot(zip, aepId)
+    if (files) return files
+  }
+  return undefined
 }
 
 /** The files of a pack, if they have this root. */

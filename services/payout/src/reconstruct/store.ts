@@ -1,6 +1,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { receiptName, receiptsRoot } from '@nexus/evidence/aep/receipt'
+import { readStoredPack } from '@nexus/evidence/aep/stored-pack'
 import { verifyPack } from '@nexus/evidence/aep/verify'
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import type { Hex } from '@nexus/kit/canonical'
@@ -10,7 +11,7 @@ import { MAX_PUBLISHED_PROOF_BYTES, proofName } from '@nexus/kit/proof-file'
 const MAX_BYTES = 256 * 2 ** 20
 const PROOF_TIMEOUT_MS = 10_000
 
-/** Where packs come from: a folder of `<aepId>.zip`, or a web host that serves `/packs/<aepId>.zip`. */
+/** Where packs come from: a folder of `<aepId>.zip`, a service's own folder, or a web host that serves `/packs/<aepId>.zip`. */
 export interface PackSource {
   /**
    * Null when it answers that it has no such pack.
@@ -44,7 +45,7 @@ function folderStore(folder: string): PackSource {
         if (size > MAX_BYTES) throw tooLarge(file, size)
         return readFile(file)
       }
-      return null
+      return readStoredPack(folder, aepId) ?? null
     },
     async *proofs(payoutTx) {
       const file = path.join(folder, proofName(payoutTx))

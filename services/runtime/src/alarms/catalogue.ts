@@ -193,7 +193,8 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
     },
     'pack-lost': {
       when: 'An anchored pack is missing or damaged, and neither the public store nor a peer has it.',
-      remedy: 'Copy `AEP_ID.zip` from a public store or an observatory into `storeDir`.',
+      remedy:
+        'Copy into `storeDir` either `AEP_ID.zip` from a public store, or `AEP_ID.pack` and `shared/` from an observatory.',
     },
     'pack-store-unavailable': {
       when: 'The bucket of packs is down, slow or refuses the key. The relayer signs nothing, and is not ready.',

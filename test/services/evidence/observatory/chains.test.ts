@@ -43,7 +43,7 @@ describe('an observatory for two chains', () => {
       const chain = fakeRegistry()
       const others = otherChains(() => works().filter((_, index) => index !== place), {
         ...{ alone, transport, upSinceMs: () => uptimes[place]?.sinceMs() ?? 0 },
-        zipFile: aepId => path.join(folder, 'packs', `${aepId}.zip`),
+        storeDir: path.join(folder, 'packs'),
       })
       const deps: WorkDeps = {
         ...{ clock: time.clock, log: silentLog, state: openState(store), registry: chain.registry, transport, others },

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:https'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -8,6 +8,7 @@ import { verifyPack } from '@nexus/evidence/aep/verify'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { selfSigned } from '@nexus/evidence/relayer/operator/certificate'
 import { createPublisher } from '@nexus/evidence/relayer/publish/publisher'
+import { openSite } from '@nexus/evidence/relayer/publish/site'
 import { openPackStore } from '@nexus/evidence/relayer/store'
 import { packSource } from '@nexus/payout/reconstruct/store'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
@@ -61,6 +62,24 @@ describe("an operator's public store", () => {
     await hold(pack)
     relayer.store.run(`INSERT INTO anchors VALUES (?, '', 0, 0, 0, '', '', 0, '')`, pack.aepId)
   }
+
+  it('shares the disk with the stores beside it, and changes none of them', async () => {
+    const write = (store: string, text: string) =>
+      openSite({ publicUrl: host.url, folder: www('stores', store) }).write(
+        { name: 'packs/1.zip', contentType: 'application/zip', bytes: Buffer.from(text) },
+        signal,
+      )
+    const stores = ['a', 'b', 'c', 'd']
+    const describeAll = () =>
+      stores
+        .map(store => www('stores', store, 'packs', '1.zip'))
+        .map(file => `${readFileSync(file)} ${statSync(file).nlink}`)
+    await Promise.all(stores.map(store => write(store, 'same')))
+    expect(describeAll()).to.deep.equal(Array(4).fill('same 4'))
+    await write('a', 'else')
+    expect(describeAll()).to.deep.equal(['else 1', 'same 3', 'same 3', 'same 3'])
+    expect(readdirSync(www('stores', 'b', 'packs'))).to.deep.equal(['1.zip'])
+  })
 
   it('gets anchored packs only, and each again when its receipts have come', async () => {
     await anchor(first)

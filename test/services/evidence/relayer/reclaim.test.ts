@@ -1,6 +1,7 @@
-import { existsSync, globSync, readFileSync, rmSync } from 'node:fs'
+import { globSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { receiptsRoot } from '@nexus/evidence/aep/receipt'
+import { readStoredPack } from '@nexus/evidence/aep/stored-pack'
 import { verifyPack } from '@nexus/evidence/aep/verify'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
@@ -73,8 +74,8 @@ describe('a pack that is newer than the backup', () => {
       const { aepId, zip } = await cluster.pack({ feed, from: '2018-02-06', to: '2018-02-07' }, 1)
       const isCompleteIn = (directory: string) =>
         eventually(`five receipts in ${directory}`, async () => {
-          const file = path.join(directory, `${aepId}.zip`)
-          return (existsSync(file) && verifyPack(readFileSync(file), { aepId }).receipts.length === 5) || undefined
+          const kept = readStoredPack(directory, aepId)
+          return (kept && verifyPack(kept, { aepId }).receipts.length === 5) || undefined
         })
       for (const config of configs) running.push(await startRelayer(config, { log: silentLog }))
       for (const { url } of running)

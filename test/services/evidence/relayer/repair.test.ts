@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
@@ -7,6 +7,7 @@ import { type RepairDeps, repairPacks } from '@nexus/evidence/relayer/repair'
 import type { State } from '@nexus/evidence/relayer/state'
 import { type CheckedPackStore, openPackStore } from '@nexus/evidence/relayer/store'
 import type { Hex } from '@nexus/kit/canonical'
+import { packSource } from '@nexus/payout/reconstruct/store'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms/alarms'
 import { silentLog } from '@nexus/runtime/service/log'
 import { expect } from 'chai'
@@ -86,7 +87,8 @@ describe('packs that the disk has lost', () => {
       code: 'pack-lost',
       subject: aepId,
       message: `pack ${aepId} is missing or damaged on the disk, and no peer has it`,
-      remedy: 'Copy `AEP_ID.zip` from a public store or an observatory into `storeDir`.',
+      remedy:
+        'Copy into `storeDir` either `AEP_ID.zip` from a public store, or `AEP_ID.pack` and `shared/` from an observatory.',
     })
     await repair(zipPack(files))
     expect(store.isWhole(aepId)).to.equal(true)
@@ -102,8 +104,65 @@ describe('packs that the disk has lost', () => {
     expect(store.isWhole(aepId)).to.equal(true)
   })
 
+  describe('in the compact form', () => {
+    const codeFiles = () => readdirSync(path.join(folder, 'shared')).map(name => path.join(folder, 'shared', name))
+    const compact = () => path.join(folder, `${aepId}.pack`)
+    const expectBoth = () => {
+      for (const one of [pack, other]) expect(store.zip(one.aepId)).to.deep.equal(zipPack(one.files))
+    }
+    beforeEach(async () => {
+      store = openPackStore(folder, { form: 'compact' })
+      expectBoth() // from the files of an earlier release
+      for (const one of [pack, other]) {
+        store.discard(one.aepId)
+        await store.receive(one.aepId, one.files)
+        await store.keep(one.aepId, [])
+      }
+    })
+
+    it('have the same bytes, and their code once', async () => {
+      expectBoth()
+      expect([codeFiles().length, existsSync(file())]).to.deep.equal([1, false])
+      expect(await packSource(folder).zip(aepId)).to.deep.equal(zipPack(files))
+      store.discard(other.aepId)
+      expect([store.isWhole(aepId), store.isWhole(other.aepId)]).to.deep.equal([true, false])
+    })
+
+    const damage = {
+      'the pack is cut off': () => writeFileSync(compact(), readFileSync(compact()).subarray(0, 200)),
+      'it is another pack': () => writeFileSync(compact(), readFileSync(path.join(folder, `${other.aepId}.pack`))),
+      'the code is deleted': () => rmSync(path.join(folder, 'shared'), { recursive: true }),
+      'the code is damaged': () => writeFileSync(codeFiles()[0] ?? '', 'no zip'),
+    }
+    for (const [what, doIt] of Object.entries(damage))
+      it(`are all mended by one pack of a peer: ${what}`, async () => {
+        expectBoth()
+        doIt()
+        expect([store.isWhole(aepId), store.zip(aepId)]).to.deep.equal([false, undefined])
+        await repair(zipPack(files))
+        expect(asked).to.deep.equal([aepId])
+        expectBoth()
+      })
+
+    it('outlive a write that stops halfway, and take a whole file that the operator copies in', async () => {
+      store.discard(aepId)
+      await store.receive(aepId, files)
+      mkdirSync(compact()) // the last step of the write fails
+      expect(await store.keep(aepId, []).catch(() => 'failed')).to.equal('failed')
+      rmSync(compact(), { recursive: true })
+      writeFileSync(path.join(folder, 'shared', '.half.tmp'), 'half')
+      store = openPackStore(folder, { form: 'compact' })
+      expect([store.files(aepId), codeFiles().length]).to.deep.equal([files, 1])
+      await store.keep(aepId, [])
+      expectBoth()
+      writeFileSync(compact(), 'damaged')
+      writeFileSync(file(), zipPack(files))
+      expectBoth()
+    })
+  })
+
   it('takes no new pack while the disk is full', async () => {
-    const full = openPackStore(folder, Number.MAX_SAFE_INTEGER)
+    const full = openPackStore(folder, { minFreeBytes: Number.MAX_SAFE_INTEGER })
     const refusal = await full.receive(aepId, files).catch((error: unknown) => error)
     expect(refusal).to.include({ code: 'disk-full', exitCode: 75 })
   })

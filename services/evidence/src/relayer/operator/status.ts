@@ -6,6 +6,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { createRegistry } from '@nexus/runtime/evidence-registry/registry'
 import { addressIn } from '@nexus/runtime/keys/keystore'
 import type { MeasuringReport } from '@nexus/runtime/unpaid/measuring'
+import { COMPACT_EXTENSION, sharedFolder } from '../../aep/stored-pack.ts'
 import type { RelayerConfig } from '../config.ts'
 import { missedBy } from '../missed.ts'
 import { doubtfulUpTo } from '../recovery.ts'
@@ -99,9 +100,10 @@ export async function statusOf(config: RelayerConfig, deps: CoverDeps = {}): Pro
 }
 
 function diskOf({ storeDir, databaseFile }: RelayerConfig): OperatorStatus['disk'] {
-  const packs = existsSync(storeDir) ? readdirSync(storeDir).filter(name => name.endsWith('.zip')) : []
+  const list = (folder: string) => (existsSync(folder) ? readdirSync(folder).map(name => path.join(folder, name)) : [])
+  const packs = list(storeDir).filter(file => ['.zip', COMPACT_EXTENSION].includes(path.extname(file)))
   const sizeOf = (file: string) => statSync(file, { throwIfNoEntry: false })?.size ?? 0 // removed meanwhile
-  const packBytes = packs.reduce((sum, name) => sum + sizeOf(path.join(storeDir, name)), 0)
+  const packBytes = [...packs, ...list(sharedFolder(storeDir))].reduce((sum, file) => sum + sizeOf(file), 0)
   return { packs: packs.length, packBytes, databaseBytes: sizeOf(databaseFile) }
 }
 

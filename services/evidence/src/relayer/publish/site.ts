@@ -5,6 +5,7 @@ import { writeFileDurably } from '@nexus/kit/durable'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { isStoreFailure, openBucket } from '../s3/client.ts'
 import type { BucketConfig, PublishConfig } from './config.ts'
+import { linkToTwin } from './link-twins.ts'
 
 export interface PublicFile {
   /** The path below the public URL. */
@@ -27,8 +28,11 @@ const withTimeout = (signal: AbortSignal) => AbortSignal.any([signal, AbortSigna
 
 export function openSite({ publicUrl, folder = '', s3 }: PublishConfig): Site {
   return {
-    write: (file, signal) =>
-      s3 ? upload(s3, file, signal) : writeFileDurably(path.join(folder, file.name), file.bytes),
+    async write(file, signal) {
+      if (s3) return upload(s3, file, signal)
+      await writeFileDurably(path.join(folder, file.name), file.bytes)
+      if (file.name.startsWith('packs/')) linkToTwin(folder, file.name, file.bytes)
+    },
     serves: ({ name, bytes }, signal) =>
       servesDigest(`${publicUrl}/${name}`, { bytes: bytes.length, sha256: sha256Hex(bytes) }, signal),
   }

@@ -1,9 +1,7 @@
-import { readFile } from 'node:fs/promises'
-import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import type { RelayerConfig } from '../config.ts'
-import { filesWithRoot } from '../store.ts'
+import { filesWithRoot, readKeptFiles } from '../store.ts'
 import { nameOf } from './bucket-packs.ts'
 import { isStoreFailure, openBucket } from './client.ts'
 import { checkOwner, ownerOf, reasonOf } from './health.ts'
@@ -39,10 +37,7 @@ export async function readKeptPack(
   { storeDir, packs }: Pick<RelayerConfig, 'storeDir'> & Partial<Pick<RelayerConfig, 'packs'>>,
   aepId: Hex,
 ): Promise<Map<string, Uint8Array> | undefined> {
-  const local = await readFile(path.join(storeDir, nameOf(aepId))).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOENT') throw error
-  })
-  let files = local ? filesWithRoot(new Uint8Array(local), aepId) : undefined
+  let files = readKeptFiles(storeDir, aepId)
   for (const config of [packs?.s3, packs?.previousS3]) {
     if (files || !config) continue
     const found = await openBucket(config, { timeoutMs: packs?.s3TimeoutMs }).get(nameOf(aepId))

@@ -1,18 +1,18 @@
 import { rmSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { writeFileDurably } from '@nexus/kit/durable'
 import { clearAlarm } from '@nexus/runtime/alarms/alarms'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { requireRoom } from '@nexus/runtime/files/disk'
 import type { Clock } from '@nexus/runtime/service/clock'
 import type { Log } from '@nexus/runtime/service/log'
 import { queues } from '@nexus/runtime/service/queues'
-import { zipPack } from '../../aep/zip.ts'
+import { storePack } from '../../aep/stored-pack.ts'
+import { unzipPack, zipPack } from '../../aep/zip.ts'
 import type { RelayerConfig } from '../config.ts'
 import type { BucketConfig } from '../publish/config.ts'
 import type { State } from '../state.ts'
-import { type AnyPackStore, filesWithRoot, openPackStore, withReceipts } from '../store.ts'
+import { type AnyPackStore, filesWithRoot, openPackStore, packFormOf, withReceipts } from '../store.ts'
 import { createAudit } from './audit.ts'
 import { nameOf, openBucketPacks } from './bucket-packs.ts'
 import { type Bucket, isStoreFailure, openBucket, STORE_UNAVAILABLE, storeFailure } from './client.ts'
@@ -36,7 +36,7 @@ export interface S3StoreDeps {
   onRequest?(method: keyof Bucket, outcome: 'ok' | 'failed'): void
 }
 
-export type S3StoreConfig = Pick<RelayerConfig, 'storeDir'> & {
+export type S3StoreConfig = Pick<RelayerConfig, 'storeDir' | 'publish'> & {
   packs: Pick<RelayerConfig['packs'], 's3' | 'previousS3' | 's3TimeoutMs'>
 }
 
@@ -58,17 +58,17 @@ const LISTING = 'the listing of the bucket'
  * The packs of a relayer that has a bucket, or is leaving one. Unjudged packs stay in the folder, so strangers cause no uploads. A kept
  * pack is read from the folder, the bucket or the previous bucket, in this order. `isWhole` moves it to where it belongs.
  */
-export function openS3PackStore(deps: S3StoreDeps, { storeDir, packs }: S3StoreConfig): S3PackStore {
+export function openS3PackStore(deps: S3StoreDeps, { storeDir, packs, publish }: S3StoreConfig): S3PackStore {
   const { clock, log } = deps
   const closing = new AbortController()
   const connect = (config: BucketConfig) =>
     counted(openBucket(config, { timeoutMs: packs.s3TimeoutMs, signal: closing.signal }), deps)
-  const folder = openPackStore(storeDir)
+  const form = packFormOf({ publish })
+  const folder = openPackStore(storeDir, { form })
   const failures = createFailures(clock, (packs.s3 ?? packs.previousS3)?.url ?? storeDir)
   const home = packs.s3 && openHome(deps, connect(packs.s3), packs.s3.url, closing.signal)
   const previous = packs.previousS3 && connect(packs.previousS3)
   const inTurn = queues()
-  const keptFile = (aepId: Hex) => path.join(storeDir, nameOf(aepId))
   let wasUp = false
   let deletedUpTo = ''
 
@@ -115,7 +115,8 @@ export function openS3PackStore(deps: S3StoreDeps, { storeDir, packs }: S3StoreC
   async function write(aepId: Hex, bytes: Uint8Array): Promise<void> {
     if (!home) {
       requireRoom(storeDir)
-      return writeFileDurably(keptFile(aepId), bytes)
+      await storePack(storeDir, aepId, unzipPack(bytes), form)
+      return
     }
     await track(uploadOf(aepId), async () => {
       await home.packs.put(aepId, bytes)

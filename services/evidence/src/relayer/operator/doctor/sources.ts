@@ -1,10 +1,10 @@
-import { existsSync, readFileSync, statSync } from 'node:fs'
-import path from 'node:path'
+import { existsSync, statSync } from 'node:fs'
 import type { Hex } from '@nexus/kit/canonical'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { bad, type Finding, good } from '@nexus/runtime/doctor/finding'
 import { openPack } from '../../../aep/pack.ts'
+import { readStoredPack } from '../../../aep/stored-pack.ts'
 import { unzipPack } from '../../../aep/zip.ts'
 import { datasetsOf } from '../../../packs/feed-sources.ts'
 import { readSecret } from '../../../packs/login.ts'
@@ -78,8 +78,8 @@ export function checkSources(
 
 const usesInFolder = (storeDir: string, store: Store): Use[] =>
   latestPacks(store).flatMap(({ aep_id, to_s }) => {
-    const zip = path.join(storeDir, `${aep_id}.zip`)
-    return existsSync(zip) ? usesIn(unzipPack(new Uint8Array(readFileSync(zip))), to_s) : []
+    const zip = readStoredPack(storeDir, aep_id)
+    return zip ? usesIn(unzipPack(zip), to_s) : []
   })
 
 function usesIn(files: Parameters<typeof openPack>[0] | undefined, to_s: number): Use[] {
