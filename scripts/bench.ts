@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { type Rates, writeBenchmarks } from './bench/docs.ts'
+import { measureFeed } from './bench/feed.ts'
 import { describeMachine, measureAlone, requireQuiet } from './bench/machine.ts'
 import { measureMatching } from './bench/matching.ts'
 import { measureSlowPhone } from './bench/pages.ts'
@@ -66,6 +67,7 @@ const matching = await measure(() => measureMatching(1_000_000))
 add('Match 1,000,000 donations to 1,000 projects', describeUsage(matching))
 if (isRecording) await requireQuiet()
 for (const [what, figure] of await measureStarts()) add(what, figure)
+for (const [what, figure] of await measureFeed()) add(what, figure)
 // Chromium does not wait for all its processes, so their work would count as that of others.
 if (isRecording) await requireQuiet()
 for (const [what, figure] of await measureSlowPhone()) add(what, figure)

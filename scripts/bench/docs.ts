@@ -215,6 +215,7 @@ ${table(['What a user does', 'Nexus', 'Peer'], rates.rows)}
 - \`cover new\` spends about two thirds of its time in the reader \`series\`, on the source's JSON. \`cover pool\` spends under a tenth on reading, and most on prices, documents and its start.
 - The ledger of the payments is encrypted.
 - A command's start is mostly the running of modules: \`nexus pool\` builds the schemas and actions of all its subcommands. \`node scripts/bench/start.ts --beside CHECKOUT\` compares the starts of commands, the SDK, \`deploy apply\`, the demo and the tour with another checkout.
+- The rows of a feed come from a real node, and count the requests of its observatory and operators together. \`node scripts/bench/feed.ts\` prints them alone.
 - The slow phone is Chromium with an empty cache, 400 kbit/s, 400 ms of latency and a quarter of the processor. Its times are medians of three visits.
 
 ## Duties

@@ -6,7 +6,7 @@ import { readVariable } from '@nexus/cover/sheet/history'
 import { listReaders, SERIES } from '@nexus/cover/sheet/readers'
 import type { Reader } from '@nexus/cover/sheet/schema'
 import { variableParams } from '@nexus/cover/sheet/variables'
-import { produceAep } from '@nexus/evidence/observatory/produce'
+import { type Obtain, produceAep } from '@nexus/evidence/observatory/produce'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type NamedInput, parseInputs } from '@nexus/evidence/packs/compute'
 import { EXPRESSION } from '@nexus/evidence/packs/expression'
@@ -14,6 +14,7 @@ import { variablesSource } from '@nexus/evidence/packs/feed-sources'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { type ObtainedInput, obtainSource } from '@nexus/evidence/packs/fetch'
 import { MEDIAN } from '@nexus/evidence/packs/median'
+import { countPages, MAX_PAGES } from '@nexus/evidence/packs/paging'
 import { editionWithPublishers } from '@nexus/evidence/packs/publishers'
 import { DEFAULT_DECIMALS, ROUNDED_EDITION } from '@nexus/evidence/scope/feeds/range'
 import { datasetOfAddress, listPeriods, maxAgeSeconds, type RepeatRequest } from '@nexus/evidence/scope/repeats'
@@ -24,8 +25,10 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { listFarCodes } from './codes.ts'
+import type { PackSize } from './disk.ts'
 import { writeExpression } from './expression.ts'
 import { listKeyProblems } from './keys.ts'
+import { isNewestFirst, readsAllPages, warnOfPages } from './pages.ts'
 import { findRangeProblem, readLongHistory } from './range.ts'
 import { type AddressEntry, DEFAULT_SPREAD, type FeedEntry, fixedFields, listAddresses } from './schema.ts'
 
@@ -183,6 +186,10 @@ export interface CompiledFeed {
   codes: string[]
   /** About its history, if that comes near the limits of its decimals. */
   warning?: string | undefined
+  /** If a period takes nearly as many pages as are followed. */
+  pagesWarning?: string | undefined
+  /** Of that period's pack. */
+  size: PackSize
 }
 
 /**
@@ -216,12 +223,19 @@ export async function compileFeed(
   const inputs: ObtainedInput[] = []
   if (locked?.feed) inputs.push(...(await obtainSource({ ...asking, feed: locked.feed, window })).inputs)
   for (const part of locked?.feed ? [] : parts) {
-    const pages = (await obtainSource({ ...asking, feed: specify(catalogue, entry, [part]), window })).inputs
+    const ask = async (isSample: boolean) =>
+      (await obtainSource({ ...asking, feed: specify(catalogue, entry, [part]), window, isSample })).inputs
+    const pages = await ask(true)
     part.options = await findOptions(catalogue, part.signal, pages).catch(error => {
       if (parts.length > 1 && error instanceof NexusError) error.message = `${part.entry.url}: ${error.message}`
       throw error
     })
-    inputs.push(...pages)
+    const isUnstated = part.options['newestFirst'] === undefined
+    if (isUnstated && (await isNewestFirst(catalogue, specify(catalogue, entry, [part]), pages)))
+      part.options = { ...part.options, newestFirst: 'true' }
+    // Any other API is read to its end, or refused.
+    const mayBeCut = countPages(pages) === MAX_PAGES && `${part.options['newestFirst']}` !== 'true'
+    inputs.push(...(mayBeCut ? await ask(false) : pages))
   }
   const readRows = async ({ source: { adapter, codeHash, options } }: FeedSpec) =>
     (await parseInputs({ source: catalogue.source(adapter, codeHash), options, inputs })).dataset
@@ -239,7 +253,13 @@ export async function compileFeed(
   const origin = (signal.calendar === 'week' && observations[0]?.time.slice(0, 10)) || A_MONDAY
   const problem = findRangeProblem(entry, history, origin)
   if (problem?.isFatal && !locked) throw refuse(problem.text)
-  const obtain = [url, ...otherUrls].some(one => one.includes('{')) ? undefined : async () => inputs
+  const dependsOnWindow =
+    [url, ...otherUrls].some(one => one.includes('{')) || (countPages(inputs) > 1 && !readsAllPages({ feed }))
+  let obtained: readonly ObtainedInput[] = inputs
+  const obtain: Obtain = async (_, window) => {
+    if (dependsOnWindow) obtained = (await obtainSource({ ...asking, feed, window })).inputs
+    return obtained
+  }
   for (const window of listPeriods({ period, firstDay: origin }, since, now).slice(0, -1).reverse()) {
     const produced = await produceAep({ ...asking, feed, window, sequence: 1, obtain }).catch(unlessUnpublished)
     if (produced?.kind !== 'aep') continue
@@ -250,6 +270,8 @@ export async function compileFeed(
       sample,
       codes,
       warning: problem?.text,
+      pagesWarning: warnOfPages(countPages(obtained)),
+      size: { packBytes: produced.zip.length, answerBytes: obtained.reduce((sum, { bytes }) => sum + bytes.length, 0) },
     }
   }
   const newest = observations.findLast(({ value }) => value !== null)?.time ?? 'no date'

@@ -2,6 +2,7 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
+import { countPages } from '@nexus/evidence/packs/paging'
 import {
   AMPLE_ROOM,
   adviseScale,
@@ -79,10 +80,13 @@ export function findRangeProblem(entry: Entry, dataset: Dataset, firstDay = A_MO
   }
 }
 
+/** Learns how many pages an answer had. */
+type OnPages = (pages: number) => void
 type Asking = Omit<Parameters<typeof obtainSource>[0], 'feed' | 'window'>
 
-async function readRows(asking: Asking, feed: FeedSpec, from: number, to: number): Promise<Dataset> {
+async function readRows(asking: Asking, feed: FeedSpec, from: number, to: number, onPages?: OnPages): Promise<Dataset> {
   const { inputs } = await obtainSource({ ...asking, feed, window: { from, to } })
+  onPages?.(countPages(inputs))
   const { adapter, codeHash, options } = feed.source
   return (await parseInputs({ source: asking.catalogue.source(adapter, codeHash), options, inputs })).dataset
 }
@@ -103,6 +107,7 @@ export async function checkDeployedRange(
   entry: FeedEntry,
   request: RepeatRequest,
   now: number,
+  onPages?: OnPages,
 ): Promise<RangeProblem | undefined> {
   const { feed, url, licence, period, firstDay, dueAfterDays } = request
   const { dataset: first, sources } = toRepeatSettings(request)
@@ -115,7 +120,7 @@ export async function checkDeployedRange(
   }
   const today = now - (now % DAY)
   const since = today - (dueAfterDays + (period === 'month' ? 62 : 14)) * DAY
-  const dataset = (await readLongHistory(asking, feed, now)) ?? (await readRows(asking, feed, since, today))
+  const dataset = (await readLongHistory(asking, feed, now)) ?? (await readRows(asking, feed, since, today, onPages))
   const problem = findRangeProblem(entry, dataset, firstDay)
   // To state the default decimals, or to remove them, changes no deployed feed.
   if (roundsToZero(feed) === (entry.decimals !== undefined)) return problem

@@ -18,6 +18,7 @@ import { ensureDeployed, ensureSingletonFactory, ownArtifact, placed } from '@ne
 import { getAddress, toHex } from 'viem'
 import { planRemoval } from '../../engine/files.ts'
 import type { CompiledFeed } from '../feeds/compile.ts'
+import { estimateYearlyMegabytes } from '../feeds/disk.ts'
 import { listKeyProblems } from '../feeds/keys.ts'
 import { type FeedEntry, fixedFields, type LockedFeed } from '../feeds/schema.ts'
 import { names, openFolder, toJson } from '../folder.ts'
@@ -104,25 +105,36 @@ function planEdits(world: World, entry: FeedEntry, known: LockedFeed): Item[] {
   return texts.flatMap((text): Item[] => (text ? [{ kind: 'change', text, run }] : []))
 }
 
+const listWarnings = (name: string, texts: readonly (string | undefined)[]): Item[] =>
+  texts.flatMap(text => (text ? warning(`feeds.${name}: ${text}`) : []))
+
 /** By network file and feed. One apply plans many times, and asks each API once. */
-const rangeWarnings = new WeakMap<object, Map<string, Promise<string | undefined>>>()
+const rangeWarnings = new WeakMap<object, Map<string, Promise<(string | undefined)[]>>>()
 
 async function warnOfRange({ file, folder, now }: World, entry: FeedEntry, request: RepeatRequest): Promise<Item[]> {
-  async function check(): Promise<string | undefined> {
+  async function check(): Promise<(string | undefined)[]> {
     const { checkDeployedRange } = await import('../feeds/range.ts')
+    const { readsAllPages, warnOfPages } = await import('../feeds/pages.ts')
+    // The check asks for weeks of rows, so its pages are those of a period only where all are read.
+    const ofPages = (count: number) => (readsAllPages(request) ? warnOfPages(count) : undefined)
+    let pages = 1
     const loginFile = entry.loginFile && folder.at(entry.loginFile)
     try {
-      const problem = await checkDeployedRange(loadCatalogue(), { ...entry, loginFile }, request, now)
-      return problem && `${problem.text}. A deployed feed cannot change, so that takes a feed under another name`
+      const problem = await checkDeployedRange(loadCatalogue(), { ...entry, loginFile }, request, now, count => {
+        pages = count
+      })
+      const ofRange =
+        problem && `${problem.text}. A deployed feed cannot change, so that takes a feed under another name`
+      return [ofRange, ofPages(pages)]
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
-      return `its history was not checked against its decimals: ${error.message}`
+      const tooMany = error.code === 'too-many-pages' ? ofPages(Infinity) : undefined
+      return [tooMany ?? `its history was not checked against its decimals: ${error.message}`]
     }
   }
-  const known = rangeWarnings.get(file) ?? new Map<string, Promise<string | undefined>>()
+  const known = rangeWarnings.get(file) ?? new Map<string, ReturnType<typeof check>>()
   rangeWarnings.set(file, known.set(request.name, known.get(request.name) ?? check()))
-  const text = await known.get(request.name)
-  return text ? [warning(`feeds.${request.name}: ${text}`)] : []
+  return listWarnings(request.name, (await known.get(request.name)) ?? [])
 }
 
 function planDeployed(world: World, entry: FeedEntry, known: LockedFeed): Item[] {
@@ -158,7 +170,7 @@ async function planNew(world: World, name: string, entry: FeedEntry): Promise<It
     return [
       planContract(world, entry, request, compiled),
       ...planRequest(world, request),
-      ...(compiled.warning ? [warning(`feeds.${name}: ${compiled.warning}`)] : []),
+      ...listWarnings(name, [compiled.warning, compiled.pagesWarning]),
     ]
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
@@ -169,10 +181,10 @@ async function planNew(world: World, name: string, entry: FeedEntry): Promise<It
 }
 
 function planContract(
-  { file, folder, manifest }: World,
+  { file, folder, manifest, own }: World,
   entry: FeedEntry,
   request: RepeatRequest,
-  { sample, codes }: CompiledFeed,
+  { sample, codes, size }: CompiledFeed,
 ): Change {
   const { name, feed, licence, period, firstDay } = request
   const specification = toHex(feedSpecBytes(feed))
@@ -201,7 +213,11 @@ function planContract(
     codes.length > 0
       ? `. It takes ${codes.join(', ')} for a missing value. If one can be true, state a "min" or "max" that includes it`
       : ''
-  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}. Its tolerance is ${toleranceText(request)}${ofTwo}${missing}`
+  const disk =
+    own.length > 0
+      ? `. It takes about ${estimateYearlyMegabytes(request, size, own.length)} MB of the node's disk a year`
+      : ''
+  const text = `deploy the feed ${name} at ${address}, with ${feed.decimals} decimals, evidence of level ${level} and a maximum age of ${Number((maxAge / DAY).toFixed(2))} days. It begins with ${sample} for the ${period} of ${firstDay}. Its tolerance is ${toleranceText(request)}${ofTwo}${missing}${disk}`
   return { kind: 'change', text, gas: FEED_GAS, run }
 }
 

@@ -3,8 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { watchFeedPages } from '@nexus/evidence/observatory/feed-pages'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { computeIndex } from '@nexus/evidence/packs/compute'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
 import { withVersions } from '@nexus/evidence/packs/versions'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
@@ -14,10 +16,12 @@ import { feedObjections } from '@nexus/evidence/scope/rules'
 import { scopeOf } from '@nexus/evidence/scope/scope'
 import { feedIdOf } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
+import { listAlarms } from '@nexus/runtime/alarms/alarms'
 import { freePorts } from '@nexus/runtime/http/ports'
 import { expect } from 'chai'
 import { zeroAddress } from 'viem'
 import { compileFeed } from '../../../deploy/apply/feeds/compile.ts'
+import { checkDeployedRange } from '../../../deploy/apply/feeds/range.ts'
 import { feedsSchema } from '../../../deploy/apply/feeds/schema.ts'
 
 const NOW = Date.UTC(2027, 2, 8, 9) / 1_000
@@ -105,6 +109,88 @@ describe("the shapes of a feed's API", () => {
     const loginFile = write('login', 'sesame-1234')
     const echoed = await outcome(inHeader('<?page=2&key=sesame-1234>; rel="next"'), { loginFile })
     expect(echoed).to.include('repeats your login').and.not.include('sesame')
+  })
+
+  describe('with a long history in pages', () => {
+    /** The row of 7 March has 1000, and each day before it one more. */
+    const history = (days: number) =>
+      Array.from({ length: days }, (_, n) => ({
+        date: new Date((MARCH_7.from - n * DAY) * 1_000).toISOString().slice(0, 10),
+        v: 1_000 + n,
+      }))
+    const inPages = (all: object[], size: number) => (at: string) => {
+      const page = Number(/page=(\d+)/.exec(at)?.[1] ?? 1)
+      const next = page * size < all.length ? `/v?page=${page + 1}` : null
+      return { body: { count: all.length, next, results: all.slice((page - 1) * size, page * size) } }
+    }
+    type Request = Awaited<ReturnType<typeof compile>>['request']
+    async function obtain(request: Request, served: typeof serve, window = MARCH_7) {
+      serve = served
+      asked.length = 0
+      const { sources } = toRepeatSettings(request)
+      return (await obtainSource({ catalogue, feed: request.feed, sources, clock, window })).inputs
+    }
+    const readValue = ({ feed }: Request, inputs: Awaited<ReturnType<typeof obtain>>, window = MARCH_7) =>
+      computeIndex({ catalogue, feed, window, inputs }).then(
+        ({ result }) => result.index.value && Number(result.index.value),
+        (error: Error) => error.message,
+      )
+
+    it('asks as often for a period of an old API as of a young one, if the newest rows come first', async () => {
+      const { request } = await compile(inPages(history(3), 10))
+      for (const days of [25, 115, 3_000]) {
+        const inputs = await obtain(request, inPages(history(days), 10))
+        expect([asked.length, await readValue(request, inputs)]).to.deep.equal([2, 1_000])
+      }
+      const late = { from: MARCH_7.from - 30 * DAY, to: MARCH_7.to - 30 * DAY }
+      expect(await readValue(request, await obtain(request, inPages(history(3_000), 10), late), late)).to.equal(1_030)
+      const old = await compile(inPages(history(3_000), 1))
+      expect([old.sample, old.pagesWarning]).to.deep.equal(['1000', undefined])
+    })
+
+    it('gives no value from pages that leave out a row of the period', async () => {
+      const served = inPages(history(200), 2)
+      const { request } = await compile(served, { period: 'week', calendar: 'day', aggregate: 'sum' })
+      const week = { from: MARCH_7.from - 6 * DAY, to: MARCH_7.to }
+      const pages = await obtain(request, served, week)
+      expect([pages.length, await readValue(request, pages, week)]).to.deep.equal([5, 7_021])
+      const renumber = (kept: typeof pages) => kept.map((page, n) => ({ ...page, name: pages[n]?.name ?? '' }))
+      for (const without of [0, 1, 2, 3]) {
+        const kept = pages.toSpliced(without, 1)
+        expect(await readValue(request, kept, week)).to.include('only a part of the data')
+        expect(await readValue(request, renumber(kept), week), `${without}`).to.equal(null)
+      }
+      expect(await readValue(request, pages.slice(0, 3), week)).to.equal(null)
+      expect(await readValue(request, renumber(pages.toReversed()), week)).to.include('only a part of the data')
+    })
+
+    it('reads to the end an API that turns its order round, and events', async () => {
+      const { request } = await compile(inPages(history(30), 10))
+      const inputs = await obtain(request, inPages(history(50).reverse(), 10))
+      expect([asked.length, await readValue(request, inputs)]).to.deep.equal([5, 1_000])
+      const events = await compile(inPages(history(50), 10), { calendar: 'event', aggregate: 'sum' })
+      expect(await obtain(events.request, inPages(history(50), 10))).to.have.length(5)
+    })
+
+    it('warns from page 80 of any other API, until its pages are larger', async () => {
+      const oldestFirst = (days: number, size = 1) => inPages(history(days).reverse(), size)
+      expect((await compile(oldestFirst(79))).pagesWarning).to.equal(undefined)
+      const { request, pagesWarning } = await compile(oldestFirst(80))
+      expect(pagesWarning).to.include('answers in 80 pages').and.include('larger pages')
+      const counts: number[] = []
+      const entry = feedsSchema.valueType.parse({ url, period: 'day', column: 'v' })
+      await checkDeployedRange(catalogue, entry, request, NOW, pages => counts.push(pages))
+      expect(counts).to.deep.equal([80])
+      const note = watchFeedPages()
+      const job = { name: 'meter', feedId: feedIdOf(request.feed), window: MARCH_7, repeats: {} }
+      async function alarmsWith(served: typeof serve) {
+        await note(job as never, obtain(request, served)).catch(() => {})
+        return listAlarms().flatMap(({ code, message }) => (code === 'feed-many-pages' ? message : []))
+      }
+      expect((await alarmsWith(oldestFirst(80)))[0]).to.include('meter: its API answers in 80 pages')
+      expect((await alarmsWith(oldestFirst(101)))[0]).to.include('more than 100 pages')
+      expect(await alarmsWith(oldestFirst(101, 10))).to.deep.equal([])
+    })
   })
 
   it('asks for no such page for a feed of the earlier adapter', async () => {

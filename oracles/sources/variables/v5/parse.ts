@@ -6,6 +6,7 @@ import type { Dataset, Params } from '../../../types.ts'
 import { findInputPart } from '../names.ts'
 import { merge as mergeParts, type VariablesDataset } from '../parse.ts'
 import { parse as parseFourth } from '../v4/parse.ts'
+import { closeAnswers, parsePage } from './newest-first.ts'
 import { parseStorms } from './storms/parse.ts'
 import { isOfData, isTableReader, parseTable } from './tables/parse.ts'
 
@@ -13,7 +14,7 @@ type Input = ReturnType<typeof parseFourth>
 
 /**
  * Reads one input of a variable or of its fallback, by `standards/series.md`. Tables and storms have their readers here. Series, signed
- * readings and other fixed formats have those of version 3.0.0.
+ * readings and other fixed formats have those of version 3.0.0, and series also take `newestFirst`.
  * @throws Refusal
  */
 export function parse(bytes: Uint8Array, options: Params, name = ''): Input {
@@ -22,7 +23,7 @@ export function parse(bytes: Uint8Array, options: Params, name = ''): Input {
   const { reader, dataset: _, ...own } = settings
   if (bytes.length > 0 && reader === 'storms') return asInput(() => parseStorms(bytes, own), options, name)
   if (bytes.length > 0 && isTableReader(reader)) return asInput(() => parseTable(bytes, settings, part), options, name)
-  return parseFourth(bytes, options, name)
+  return parsePage(bytes, options, name)
 }
 
 /** Wraps what a reader gives, or its refusal of the data: a fallback may stand in, which only `merge` knows. */
@@ -47,7 +48,7 @@ function asInput(readPart: () => ReadDataset, options: Params, name: string): In
  */
 export function merge(datasets: readonly Dataset[]): VariablesDataset {
   const [only, second] = datasets as readonly Input[] // they come from `parse`
-  if (!only || second || only.read instanceof Refusal) return mergeParts(datasets)
+  if (!only || second || only.read instanceof Refusal) return mergeParts(closeAnswers(datasets))
   const columns = findColumns(only.read)
   if (columns === undefined) return mergeParts(datasets)
   const { part, parts, reader, understood } = only

@@ -44,6 +44,7 @@ import type { Job, ObservatoryConfig } from './config.ts'
 import { watchCorrections } from './corrections.ts'
 import { readsDailyPublishers } from './daily-publisher.ts'
 import { jobKey, type Skipped } from './derive.ts'
+import { watchFeedPages } from './feed-pages.ts'
 import { feedWaits } from './feed-waits.ts'
 import { followCovers } from './follow-covers.ts'
 import { findDelaysSeconds } from './interim.ts'
@@ -167,15 +168,17 @@ function assemble(
   })
   const obtain: Obtain =
     deps.obtain ?? (async (feed, window) => (await obtainSource({ catalogue, feed, window, ...accessTo(feed) })).inputs)
-  const measure: WorkDeps['produce'] = ({ feed, window, coverId, repeats }, sequence, revises) =>
-    produceAep({
+  const notePages = watchFeedPages()
+  const measure: WorkDeps['produce'] = (job, sequence, revises) => {
+    const { feed, window, coverId, repeats } = job
+    return produceAep({
       catalogue,
       feed,
       window,
       sequence,
       revises,
       ...accessTo(feed),
-      obtain: deps.obtain,
+      obtain: () => notePages(job, obtain(feed, window)),
       compute: deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
       checksRange: repeats !== undefined && !repeats.isSold,
     }).catch((error: unknown) => {
@@ -184,6 +187,7 @@ function assemble(
       // Strangers write the feeds of covers. One that breaks its model must not stop the others.
       throw inputError('bad-feed', `the feed cannot be computed: ${errorFields(error).error}`, { coverId }, error)
     })
+  }
   const noteApis = watchMedianApis()
   const produce: WorkDeps['produce'] = async (job, sequence, revises) => {
     const produced = await measure(job, sequence, revises)

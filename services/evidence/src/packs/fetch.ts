@@ -79,6 +79,8 @@ export interface ObtainOptions {
   heldAt?: number | undefined
   /** For commands: waits, tries again and caches, where a service gives up and comes back later. */
   interactive?: AskOptions['interactive']
+  /** As in `AskOptions`. */
+  isSample?: boolean
   timeoutMs?: number
   maxBytes?: number
   fetch?: typeof globalThis.fetch

@@ -6,6 +6,25 @@ import type { Paging } from './service.ts'
 
 /** Each page is an input of a pack, and an operator's receipt lists them all. */
 export const MAX_PAGES = 100
+const WARNING_PAGES = 80
+
+/** The most pages that one answer among these inputs has. */
+export const countPages = (inputs: readonly { name: string }[]): number =>
+  Math.max(1, ...inputs.map(({ name }) => Number(/\.page-(\d+)/.exec(name)?.[1] ?? 1)))
+
+/** Undefined while an answer is far from the limit. */
+export function describeManyPages(pages: number): string | undefined {
+  if (pages > MAX_PAGES) return `its API answers in more than ${MAX_PAGES} pages, so no period is measured`
+  if (pages < WARNING_PAGES) return undefined
+  return `its API answers in ${pages} pages, and no period is measured once it has more than ${MAX_PAGES}`
+}
+
+interface PagingOptions {
+  /** It is the adapter's: covers that were sold on an earlier one must read the same rows as before. */
+  followsLinks?: boolean | undefined
+  /** Whether the later pages are not needed. */
+  isEnough?: ((pages: readonly Document[]) => boolean) | undefined
+}
 
 interface Page {
   next: string | null
@@ -140,7 +159,7 @@ function jsonOf({ bytes }: Document): unknown {
 }
 
 /**
- * All pages of an answer, or none. A document that names no next page is the only one.
+ * All pages of an answer that are needed, or none. A document that names no next page is the only one.
  * @throws NexusError `source-refused`, `too-many-pages`; `source-unavailable` if a page fails or the pages do not add up
  */
 export async function allPages(
@@ -149,8 +168,7 @@ export async function allPages(
   paging?: Paging,
   /** A mirror passes on the publisher's links. */
   relink = (url: string) => url,
-  /** `followsLinks` is the adapter's: covers that were sold on an earlier one must read the same rows as before. */
-  { followsLinks = false }: { followsLinks?: boolean | undefined } = {},
+  { followsLinks = false, isEnough }: PagingOptions = {},
 ): Promise<readonly Document[]> {
   const json = jsonOf(first)
   const linked = followsLinks && numberAt(json, 'numberReturned') !== 0 ? [nextInBody, nextInHeader] : []
@@ -175,6 +193,7 @@ export async function allPages(
       throw inputError('source-refused', `${first.url} repeats a page after page ${pages.length}`, details)
     seen.add(hash)
     if (next === null) break
+    if (isEnough?.(documents)) return documents
     if (pages.length === MAX_PAGES) {
       const message = `${first.url} has more than ${MAX_PAGES} pages: ask for larger pages, or for fewer rows`
       throw inputError('too-many-pages', message, details)

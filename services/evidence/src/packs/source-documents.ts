@@ -5,6 +5,7 @@ import type { Params, Window } from '@nexus/kit/observation'
 import { askFirstOrMoved, chooseAccess } from './addresses.ts'
 import type { Catalogue } from './catalogue.ts'
 import { commandOptions, type DownloaderOptions } from './downloader.ts'
+import { createPageStop } from './enough-pages.ts'
 import { type FetchRules, rulesOf } from './fetch-rules.ts'
 import { type Answer, type Document, type DownloadOptions, download } from './http.ts'
 import type { HttpAccess, SourceDocument } from './http-access.ts'
@@ -19,7 +20,7 @@ import {
   namedSources,
   publisherUrl,
 } from './named-sources.ts'
-import { allPages } from './paging.ts'
+import { allPages, MAX_PAGES } from './paging.ts'
 import { refusalAsInputError } from './refusal.ts'
 import type { Patience } from './send.ts'
 import { documentsOf, inParts } from './window-parts.ts'
@@ -39,6 +40,8 @@ export interface AskOptions {
   timeoutMs?: number
   maxBytes?: number
   fetch?: typeof globalThis.fetch
+  /** For a look at an API's history: gives as many pages as are ever followed, and refuses no answer for having more. */
+  isSample?: boolean
 }
 
 /** The described rules, and the operator's own where it has any. */
@@ -183,11 +186,14 @@ async function askAt(
   const spans = maxDays === undefined ? [window] : inParts(refusing(() => askedSpan?.(input)) ?? window, maxDays)
   const parts: Document[] = []
   for (const span of spans) parts.push(...(await documentsOf(span, ask, tooMany)))
+  const isEnough = rest.isSample
+    ? (pages: readonly Document[]) => pages.length === MAX_PAGES
+    : await createPageStop(catalogue, feed.source, () => (refusing(() => askedSpan?.(input)) ?? window).from)
   const documents: SourceDocument[] = []
   for (const [n, first] of parts.entries()) {
     const part = parts.length === 1 ? '' : `-${numbered(n, String(parts.length).length)}`
     const pages = readsParts
-      ? await allPages(first, laterPage, rules.paging, url => toMirror(mirror, url), { followsLinks })
+      ? await allPages(first, laterPage, rules.paging, url => toMirror(mirror, url), { followsLinks, isEnough })
       : [first]
     for (const [page, { url, bytes, retrievedAt }] of pages.entries())
       documents.push({

@@ -226,6 +226,11 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       remedy:
         "Check that API's address, login and quota. If it has ended, add a feed with another API under a new name, and move your contracts to it.",
     },
+    'feed-many-pages': {
+      when: "A period of a repeating feed takes 80 or more pages of its API's answer. With more than 100, it is not measured.",
+      remedy:
+        'Have the API send larger pages or drop old rows, at the same address. Or add the feed under another name, with an address that asks for larger pages, for the newest rows first, or for the days from `{first}` to `{last}`, and move your contracts to it.',
+    },
     'feed-out-of-range': {
       when: 'The newest value of a repeating feed is too large for its decimals, or would round to 0 although its entry states none. It is not signed.',
       remedy:

@@ -74,11 +74,7 @@ describe('a gas payer', () => {
       logLevel: 'silent',
       ...more,
     })
-    async function watched(asked: { method: string }) {
-      const answer = await request(asked)
-      await afterRequest(asked.method)
-      return answer
-    }
+    const watched = (asked: { method: string }) => request(asked).finally(() => afterRequest(asked.method))
     running = await startGasPayer(settings, {
       account: payer,
       clock: { ...systemClock, nowMs: () => nowMs },
