@@ -1,0 +1,210 @@
+/** A hurricane season of 2017 on a network of its own, sold by the commands of the how-to. Its node runs the operators and the keeper. */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { openSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import path from 'node:path'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { DAY } from '@nexus/kit/time'
+import { expect } from 'chai'
+import { type Address, erc20Abi } from 'viem'
+import { QUICK, secondsAt, words } from '../more/support/installed-network.ts'
+import { keyAt, openNetworkFolder, person } from './growing-network.ts'
+import { nexus } from './nexus.ts'
+import { reserveNodePorts } from './node-ports.ts'
+import { startPlainNode } from './plain-node.ts'
+import { eventually, failOnDeath } from './process.ts'
+
+export const USD = 1_000_000n
+export const [SELLER, INVESTOR, DONOR] = [1, 2, 3]
+
+const PAGE = readFileSync('docs/how-to/storm-pool.md', 'utf8').split('## Try it')[0] ?? ''
+const listLines = (language: string) =>
+  [...PAGE.matchAll(new RegExp(`\`\`\`${language}.*\n([^\`]*)\`\`\``, 'g'))].flatMap(([, text = '']) =>
+    text.trim().split(/\n\s*/),
+  )
+
+const HEADER = [
+  'SID,SEASON,NUMBER,BASIN,SUBBASIN,NAME,ISO_TIME,NATURE,LAT,LON,WMO_WIND,WMO_PRES,WMO_AGENCY,TRACK_TYPE,USA_AGENCY,USA_LAT,USA_LON,USA_WIND',
+  ' ,Year, , , , , , ,degrees_north,degrees_east,kts,mb, , , ,degrees_north,degrees_east,kts',
+]
+const FILE = '/v04r01/access/csv/ibtracs.last3years.list.v04r01.csv'
+
+function toRow(storm: string, name: string, basin: string, at: number, lat: number, lon: number, knots: number) {
+  const time = new Date(at * 1_000).toISOString().slice(0, 19).replace('T', ' ')
+  const text = `${storm},${time.slice(0, 4)},1,${basin},MM,${name},${time},TS,${lat},${lon}, , , ,PROVISIONAL,tcvitals,${lat},${lon},${knots}`
+  return { at, text }
+}
+
+/** The storms of HURDAT2 since 2015 as rows of IBTrACS. Invented storms of the Indian Ocean move the file's end, as real ones do. */
+function toIbtracs(hurdat2: string) {
+  const rows = []
+  let [storm, name] = ['', '']
+  for (const line of hurdat2.slice(hurdat2.indexOf('AL012015')).trim().split('\n')) {
+    const [first = '', second = '', , , lat = '', lon = '', knots] = line.split(',').map(cell => cell.trim())
+    if (first.startsWith('AL')) {
+      ;[storm, name] = [first, second]
+      continue
+    }
+    const at = secondsAt(`${first}${second}`.replace(/(....)(..)(..)(..)(..)/, '$1-$2-$3T$4:$5Z'))
+    const east = Number.parseFloat(lon) * (lon.endsWith('W') ? -1 : 1)
+    rows.push(toRow(storm, name, 'NA', at, Number.parseFloat(lat), east, Number(knots)))
+  }
+  for (let at = secondsAt('2015-01-01'); at < secondsAt('2018-01-01'); at += 2 * DAY)
+    rows.push(...[0, 1].map(n => toRow(`SI${at}`, 'UNNAMED', 'SI', at + (n * DAY) / 4, -15, 90 - n, 40)))
+  return rows
+}
+
+/** Serves what the publisher would have had at the chain's time. */
+async function startPublisher(hurdat2: string, readNow: () => Promise<number>) {
+  const rows = toIbtracs(hurdat2)
+  const server = createServer(async ({ url }, response) => {
+    if (url !== FILE) return void response.writeHead(404).end()
+    const until = (Math.floor((await readNow()) / DAY) - 1) * DAY
+    response.end([...HEADER, ...rows.filter(({ at }) => at <= until).map(({ text }) => text), ''].join('\n'))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, server }
+}
+
+export type StormSeason = Awaited<ReturnType<typeof openStormSeason>>
+
+interface SeasonOptions {
+  /** The names of the how-to's islands that are members. Default: all. */
+  only?: readonly string[]
+  /** Builds the real pages. Without it, the site is empty. */
+  buildPages?: () => Promise<string>
+}
+
+export async function openStormSeason(hurdat2: string, { only, buildPages }: SeasonOptions = {}) {
+  const rich = [0, SELLER, INVESTOR, DONOR].map(n => person(n).address)
+  const chain = await startPlainNode({ rich, blockTime: 3_600, startsAt: secondsAt('2017-04-01') })
+  await chain.request('evm_setAutomine', true)
+  const { client } = chain
+  const folder = await openNetworkFolder(chain, buildPages ? { buildPages } : {})
+  const publisher = await startPublisher(hurdat2, async () => Number((await client.getBlock()).timestamp))
+  const port = await reserveNodePorts()
+  const site = `http://127.0.0.1:${port + 10}`
+  let node: ChildProcess | undefined
+  const readLog = () => readFileSync(folder.at('node.log'), 'utf8').slice(-6_000)
+
+  const [header, ...all] = listLines('csv')
+  const islands = all.filter(row => only?.includes(row.split(',')[0] ?? '') ?? true)
+  const accounts = new Map(islands.map(row => row.split(',')).map(cells => [`${cells[0]}`, cells[3] as Address]))
+  writeFileSync(folder.at('islands.csv'), [header, ...islands, ''].join('\n'))
+  writeFileSync(folder.at('hurdat2.txt'), hurdat2)
+
+  const mineUntil = (what: string, isDone: () => Promise<boolean | undefined>) =>
+    eventually(what, async () => {
+      if (await isDone()) return true
+      await chain.request('anvil_mine', 2)
+      await new Promise(resolve => setTimeout(resolve, 500)) // each block makes every service read
+      return undefined
+    }).catch(error => expect.fail(`${error.message}\n${readLog()}`))
+
+  async function deploy(): Promise<void> {
+    await folder.run(
+      `deploy init --systems covers --organisation Islands --admin ${rich[0]} --token test --site ${site} --port ${port}`,
+    )
+    folder.edit({
+      sources: { ibtracs: { kind: 'http', baseUrl: publisher.url, licence: 'public-domain', requestsPerSecond: 50 } },
+      settings: QUICK,
+    })
+    await folder.apply()
+    await folder.run(`deploy mint ${rich.slice(1).join(' ')} --amount "40000000 nxUSD" --yes`)
+    const log = openSync(folder.at('node.log'), 'a')
+    // The operators date what they fetch by the chain, as in the practice world.
+    const env = { ...process.env, ...folder.env, NEXUS_PRACTICE: 'on' }
+    node = spawn(path.resolve('nexus'), ['node', 'run'], { cwd: folder.at('.'), env, stdio: ['ignore', log, log] })
+    failOnDeath(node, 'the node', readLog)
+    await mineUntil('the node', async () => (await fetch(`http://127.0.0.1:${port}/ready`).catch(() => undefined))?.ok)
+  }
+
+  /** Returns the how-to's command that begins with these words, for 2017. It asks no question. */
+  function findCommand(start: string): string {
+    const line = listLines('sh').find(one => one.startsWith(`nexus ${start} `)) ?? expect.fail(`no command ${start}`)
+    const consent = /^pool (create|deposit|buy|join)/.test(start) ? ' --yes' : ''
+    return line.slice('nexus '.length).replaceAll('2027', '2017').replace('$SELLER', person(SELLER).address) + consent
+  }
+
+  const attempt = (line: string, signer: number) =>
+    nexus(words(line), { cwd: folder.at('.'), env: { ...folder.env, KEY: keyAt(signer) } })
+
+  const token = () => ({ address: folder.read('manifest.json').assets.nxUSD as Address, abi: erc20Abi })
+  const balanceOf = (account: Address) =>
+    client.readContract({ ...token(), functionName: 'balanceOf', args: [account] })
+
+  /** Returns what the token's transfers have brought each member that got anything, in whole dollars. */
+  async function readReceived(): Promise<Record<string, number>> {
+    const args = { to: [...accounts.values()] }
+    const transfers = await client.getContractEvents({ ...token(), eventName: 'Transfer', args, fromBlock: 0n })
+    const received = [...accounts].map(([name, account]) => {
+      const own = transfers.filter(({ args }) => args.to === account)
+      return [name, Math.round(own.reduce((sum, { args }) => sum + Number(args.value), 0) / Number(USD))] as const
+    })
+    return Object.fromEntries(received.filter(([, dollars]) => dollars > 0))
+  }
+
+  async function countFeeds(isCounted: (anchor: { to: number; value: bigint }) => boolean): Promise<number> {
+    const registry = { address: folder.read('manifest.json').registry, abi: evidenceRegistryAbi } as const
+    const anchors = await client.getContractEvents({
+      ...registry,
+      eventName: 'AepAnchored',
+      fromBlock: 0n,
+      strict: true,
+    })
+    const read = anchors.map(({ args }) =>
+      client.readContract({ ...registry, functionName: 'evidenceOf', args: [args.aepId] }),
+    )
+    return new Set((await Promise.all(read)).filter(([, anchor]) => isCounted(anchor)).map(([feedId]) => feedId)).size
+  }
+
+  /** Lets the evidence become final, and waits until so many dollars have reached the members. */
+  async function awaitPayouts(dollars: number): Promise<Record<string, number>> {
+    await folder.passDays(3.1)
+    const total = async () => Object.values(await readReceived()).reduce((sum, one) => sum + one, 0)
+    await mineUntil(`payouts of ${dollars}`, async () => (await total()) >= dollars)
+    return readReceived()
+  }
+
+  return {
+    ...folder,
+    chain,
+    site,
+    accounts,
+    deploy,
+    findCommand,
+    balanceOf,
+    awaitPayouts,
+    moveTo: (day: string) => chain.moveTo(secondsAt(day)),
+    /** Runs a command of the how-to. */
+    follow: (start: string, signer = SELLER, more = '') => folder.run(`${findCommand(start)} ${more}`, signer),
+    create: () => folder.run(`${findCommand('pool create')} --source ibtracs=${publisher.url}`, SELLER),
+    join: (name: string) => folder.run(findCommand('pool join').replace('Dominica', `"${name}"`), DONOR),
+    /** Returns what a command shows before it asks. */
+    preview: async (line: string, signer: number) => (await attempt(line.replace('--yes', '--dry-run'), signer)).stderr,
+    /** Returns the message of a command that must fail, and send nothing. */
+    async refuse(line: string, signer = SELLER): Promise<string> {
+      const count = () => client.getTransactionCount({ address: person(signer).address })
+      const before = await count()
+      const { status, stderr } = await attempt(line, signer)
+      expect([status === 0, await count()], line).to.deep.equal([false, before])
+      return stderr
+    },
+    /** Waits until so many members have a reading that pays. */
+    awaitClaims: (members: number) =>
+      mineUntil(`${members} claims`, async () => (await countFeeds(({ value }) => value > 0n)) >= members),
+    awaitClosingReadings: () =>
+      mineUntil(
+        'the last readings',
+        async () => (await countFeeds(({ to }) => to === secondsAt('2017-12-01'))) === accounts.size,
+      ),
+    async stop(): Promise<void> {
+      if (node?.kill()) await once(node, 'exit')
+      publisher.server.close()
+      await chain.stop()
+      folder.remove()
+    },
+  }
+}
