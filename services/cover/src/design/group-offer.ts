@@ -13,7 +13,7 @@ import { renderPart } from '../terms/offer-document.ts'
 import { renderTerms, type TermsDocument } from '../terms/terms.ts'
 import type { Design } from './design.ts'
 import { draftGroupDocument } from './group-document.ts'
-import type { Offer, OfferBasis } from './offers.ts'
+import type { Offer, OfferBasis } from './offer.ts'
 
 /** The offer that a member would get alone, with what it was made from. */
 export interface MemberOffer {

@@ -1,76 +1,34 @@
-import type { Clause } from '@nexus/evidence/packs/clauses'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import type { Address, Hex } from 'viem'
+import type { Address } from 'viem'
 import { missingText } from '../backtest/documents/findings.ts'
 import { doubtsText } from '../backtest/doubts.ts'
 import { implausiblePlacesText, implausibleText } from '../backtest/implausible.ts'
-import { type CoverPrice, premiumPercent, priceDoubts } from '../backtest/price.ts'
+import { premiumPercent, priceDoubts } from '../backtest/price.ts'
 import type { Report } from '../backtest/report.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
 import { withDesignPack } from '../marketplace/design.ts'
-import { type Combine, combineBasket, type Windows } from '../onchain/pools/basket.ts'
-import type { GroupDefinition } from '../onchain/pools/offer-group.ts'
+import { combineBasket, type Windows } from '../onchain/pools/basket.ts'
 import type { Exposure } from '../pricing/joint.ts'
 import { withSalePrice } from '../pricing/price.ts'
 import { listExposures } from '../pricing/price-report.ts'
 import type { SharedCover } from '../pricing/shared-cover.ts'
-import type { TechnicalPrice } from '../pricing/technical-price.ts'
 import { priceWarnings } from '../pricing/text.ts'
 import { reportingDays } from '../programme/deadline.ts'
 import type { PricedHistory } from '../rehearsal/result.ts'
 import { withWindows } from '../sheet/early.ts'
 import { soldShare } from '../sheet/long-table.ts'
-import type { OfferDraft } from '../terms/offer-document.ts'
 import type { TermsDocument, TermsJson } from '../terms/terms.ts'
 import type { Design } from './design.ts'
 import { feedSource } from './feed-source.ts'
 import { type MemberOffer, offerGroup, requireAccounts } from './group-offer.ts'
+import type { Basket, Offer, OfferBasis, Single } from './offer.ts'
 import { draftDocument } from './offer-document.ts'
 import { checkSale, reportForSale, type SaleOptions } from './sale.ts'
 import { createPhaseTerms, renderPhaseTerms } from './to-terms.ts'
 
-/** An entry of `offers` in a pool file, with everything inline. A design of one phase has `terms`; any other is a basket. */
-export type Offer = (Single | Basket) & {
-  /** The premium in per cent of the sum insured. */
-  premiumPercent: number
-  /** With a technical price: evidence counts until so many days after the period. */
-  reportDays?: number
-  document: OfferDraft
-  /** Those of the design's marketplace pack. */
-  clauses?: Clause[]
-}
-
-interface Single {
-  terms: TermsJson
-  windows?: Windows
-  parts?: never
-  group?: never
-}
-
-/** Limits are in the smallest unit of the design's currency. */
-interface Basket {
-  terms?: never
-  parts: { terms: TermsJson; limit: string; windows?: Windows }[]
-  combine: Combine
-  limit: string
-  /** Only for a design with `shared`, whose members have one part each. */
-  group?: GroupDefinition
-}
-
-/** What an offer was made from. Amounts are in the smallest unit of the design's currency. */
-export interface OfferBasis extends CoverPrice {
-  place: string
-  /** The feed of the first phase. */
-  feedId: Hex
-  phases: { name: string; feedId: Hex }[]
-  /** The back-test without rounding to the currency: the part of any sum insured that a pool pays for each year, where 10^18 is all. */
-  years: { year: number; payoutWad: bigint }[]
-  /** Signs of a broken or moved instrument in the history, and reasons not to sell at this price: a sentence each. */
-  doubts: string[]
-  technicalPrice?: TechnicalPrice
-}
+export type { Offer, OfferBasis } from './offer.ts'
 
 export interface DesignOffers {
   /** Results of the back-test that can hardly be true, a sentence each. Read them before you sell. */

@@ -14,7 +14,6 @@ import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
 import { keepApplicable } from '../../wording/select.ts'
 import { type Combine, combineModes, type WindowedPeriod, type Windows } from './basket.ts'
 import { toOfferFacts } from './document.ts'
-import type { GroupDefinition } from './offer-group.ts'
 import type { OfferTerms } from './pool-terms.ts'
 import { type Basket, basketIdOf, type Product, productIdOf, productOf, windowedProductIdOf } from './product.ts'
 import { requireSharedLimit } from './shared-limit.ts'
@@ -27,6 +26,19 @@ export interface PartDefinition {
   limit: number | string | bigint
   /** For terms that pay on any reading: the windows that count. Default: single days. */
   windows?: Windows | undefined
+}
+
+/** Members who share the limit of a basket. Only the seller buys it, for all of them together. */
+export interface GroupDefinition {
+  /** The basket's `limit` as an amount, such as `32500000 USD`. Its unit is the pool's token, or a currency that the token's symbol names. */
+  limit: string
+  /** One for each part of the basket, in the same order. */
+  members: readonly {
+    /** It gets the member's payouts. */
+    account: Address
+    /** The members divide the offer's price by these whole numbers. */
+    premiumWeight: number | string | bigint
+  }[]
 }
 
 /** One offer of a pool: what is insured, and at what price. It has `terms`, or it is a basket with `parts`, `combine` and `limit`. */

@@ -9,19 +9,6 @@ import type { PlannedOffer, WrittenOffer } from './offer-file.ts'
 import type { OfferTerms } from './pool-terms.ts'
 import { premiumOf, subsidyOf } from './shares.ts'
 
-/** Members who share the limit of a basket. Only the seller buys it, for all of them together. */
-export interface GroupDefinition {
-  /** The basket's `limit` as an amount, such as `32500000 USD`. Its unit is the pool's token, or a currency that the token's symbol names. */
-  limit: string
-  /** One for each part of the basket, in the same order. */
-  members: readonly {
-    /** It gets the member's payouts. */
-    account: Address
-    /** The members divide the offer's price by these whole numbers. */
-    premiumWeight: number | string | bigint
-  }[]
-}
-
 /** Amounts are base units of the pool's token. */
 export interface PlannedGroup {
   limitAssets: bigint

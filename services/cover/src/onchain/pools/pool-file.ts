@@ -30,8 +30,7 @@ import { type PlannedGroup, parseGroup } from './offer-group.ts'
 import { type PoolTerms, type PremiumShare, shareKinds } from './pool-terms.ts'
 import { findPremiumFees } from './premium-fees.ts'
 
-export type { OfferDefinition, PartDefinition } from './offer-file.ts'
-export type { GroupDefinition } from './offer-group.ts'
+export type { GroupDefinition, OfferDefinition, PartDefinition } from './offer-file.ts'
 
 /** A share of the earned premium that does not go to depositors. */
 export interface ShareDefinition {
