@@ -283,6 +283,18 @@ export type NexusActions = {
     }>
   }
   holder: {
+    /** Divides what a cover has paid among the members who share its limit. Anyone can do this. The money goes to its owner. */
+    allot: ActionMethod<{
+      /** Cover that the members share */
+      cover: Code
+    }>
+    /** Buys the whole shared limit for a group. Its members can then pay their premiums to the seller. Only the seller can do this. */
+    buyForGroup: ActionMethod<{
+      /** Cover of the group, or its pool */
+      cover: Code
+      /** Go on, although the cover may never pay */
+      allowUnmeasured?: boolean | undefined
+    }>
     /** Pays an account its payouts, refunds and capital from one pool. Anyone can do this. The money goes to its owner. */
     collect: ActionMethod<{
       /** Pool */
@@ -297,6 +309,15 @@ export type NexusActions = {
       /** Account whose money it is */
       owner?: Address | undefined
     }>
+    /** Pays a member what it has been credited under a shared limit. Anyone can do this. Only the owner of the money can name another receiver. */
+    collectFromGroup: ActionMethod<{
+      /** Cover that the members share */
+      cover: Code
+      /** Number of the member, from 0 */
+      seat: number
+      /** Another receiver */
+      receiver?: Address | undefined
+    }>
     /** Adds capital to a pool before it starts. It is junior capital, unless you choose another layer. Anyone can do this, with their own money. */
     deposit: ActionMethod<{
       /** Pool */
@@ -307,6 +328,15 @@ export type NexusActions = {
       layer?: 'junior' | 'senior' | undefined
       /** Deposit, although I can expect to lose money */
       allowUnderpriced?: boolean | undefined
+    }>
+    /** Pays a member’s premium to the seller, and so insures that member under the shared limit. Anyone can pay for a member. */
+    joinGroup: ActionMethod<{
+      /** Cover of the group, or its pool */
+      cover: Code
+      /** Member: its name, account or number */
+      member?: string | undefined
+      /** Go on, although the cover may never pay */
+      allowUnmeasured?: boolean | undefined
     }>
     /** Pays each household of a list its share of the payouts. Anyone can do this. The money goes to its owner. */
     payHouseholds: ActionMethod<{
