@@ -3,6 +3,7 @@ import { matchCocm } from '@nexus/funding/cocm/match'
 import { matchRound } from '@nexus/funding/match'
 import { tallyOf } from '@nexus/funding/round'
 import { expect } from 'chai'
+import { RootSum } from '../../../../services/funding/src/cocm/limbs.ts'
 import { cocmWeights, type GiftsByProject } from '../../../../services/funding/src/cocm/weights.ts'
 import { drawGifts } from './drawn-gifts.ts'
 import { type Basket, byProjectOf, GITCOIN, HONEST, PROJECTS, RADIO, RING, TOKEN } from './gitcoin.ts'
@@ -25,6 +26,28 @@ function expectClose(found: readonly number[], expected: readonly number[], tole
   for (const [n, amount] of expected.entries()) expect(found[n], PROJECTS[n]).to.be.closeTo(amount, tolerance)
 }
 
+/** Finds ⌊√x⌋ bit by bit. */
+function rootOf(x: bigint): bigint {
+  let root = 0n
+  for (let bit = 1n << BigInt(x.toString(2).length >> 1); bit > 0n; bit >>= 1n) if ((root + bit) ** 2n <= x) root += bit
+  return root
+}
+
+/** Draws the same numbers for each seed. */
+function createDraws(seed: number) {
+  let state = seed
+  const below = (max: number) => {
+    state = (state * 48_271) % 2_147_483_647
+    return state % max
+  }
+  function bits(count: number): bigint {
+    let x = 0n
+    for (let drawn = 0; drawn < count; drawn += 16) x = (x << 16n) | BigInt(below(2 ** 16))
+    return BigInt.asUintN(count, x)
+  }
+  return { below, bits }
+}
+
 /** The formulas of standards/cocm.md, word for word: every sum runs over all donors or all projects. */
 function weighByStandard(byProject: GiftsByProject): bigint[] {
   const ONE = 2n ** 60n
@@ -32,17 +55,15 @@ function weighByStandard(byProject: GiftsByProject): bigint[] {
   const c = (i: number, p: number) => byProject[p]?.get(i) ?? 0n
   const projects = [...byProject.keys()]
   const donors = [...new Set(byProject.flatMap(gifts => [...gifts.keys()]))]
-  const w = (i: number, g: number) => (c(i, g) * ONE) / sum(projects, p => c(i, p))
+  const w = (i: number, g: number) => (c(i, g) * ONE) / (sum(projects, p => c(i, p)) || 1n)
   const L = projects.map(g =>
     projects.map(h => sum(donors, j => c(j, g) * w(j, h)) / (sum(donors, j => c(j, g)) || 1n)),
   )
-  const f = (i: number, h: number) => (c(i, h) > 0n ? 0n : ONE - sum(projects, g => w(i, g) * (L[g]?.[h] ?? 0n)) / ONE)
+  const distance = (i: number, h: number) =>
+    c(i, h) > 0n ? 0n : ONE - sum(projects, g => w(i, g) * (L[g]?.[h] ?? 0n)) / ONE
+  const distances = new Map(donors.map(i => [i, projects.map(h => distance(i, h))]))
+  const f = (i: number, h: number) => distances.get(i)?.[h] ?? 0n
   const A = (p: number, g: number, h: number) => sum(donors, i => c(i, p) * w(i, g) * f(i, h)) / ONE
-  function rootOf(x: bigint): bigint {
-    let root = 0n
-    for (let bit = 1n << 160n; bit > 0n; bit >>= 1n) if ((root + bit) ** 2n <= x) root += bit
-    return root
-  }
   return projects.map(p => sum(projects, g => sum(projects, h => (g === h ? 0n : rootOf(A(p, g, h) * A(p, h, g))))))
 }
 
@@ -105,6 +126,61 @@ describe('the cluster match (COCM)', () => {
       byProject[0]?.set(99, 1n)
       expect(cocmWeights(byProject)).to.deep.equal(weighByStandard(byProject))
       expect(cocmWeights(byProject.map(gifts => new Map([...gifts].reverse())))).to.deep.equal(cocmWeights(byProject))
+    }
+  })
+
+  it('has the weights of its standard for any amounts, however little memory it may keep', () => {
+    const { below, bits } = createDraws(7)
+    const MAX_AMOUNT = 2n ** 96n - 1n
+    const kinds = [
+      () => BigInt(below(3)),
+      () => bits(27),
+      () => bits(1 + below(96)),
+      () => 2n ** BigInt(below(96)) - BigInt(below(2)),
+      () => MAX_AMOUNT,
+      () => (below(2) === 0 ? 1n : MAX_AMOUNT),
+      () => bits(below(400)), // a file of donations has no limit
+    ]
+    let weighed = 0
+    for (let round = 0; round < 210; round++) {
+      const byProject = Array.from({ length: 3 + below(5) }, () => new Map<number, bigint>())
+      const drawAmount = kinds[round % kinds.length] ?? expect.fail()
+      // A crowd makes long sums, whose limbs must carry.
+      for (let donor = round % 10 === 0 ? 150 : 2 + below(8); donor > 0; donor--)
+        for (let gift = below(5); gift >= 0; gift--) byProject[below(byProject.length)]?.set(donor, drawAmount())
+      const expected = weighByStandard(byProject)
+      for (const maxKept of [undefined, 0, 70])
+        expect(cocmWeights(byProject, maxKept), `round ${round}, ${maxKept} limbs`).to.deep.equal(expected)
+      if (expected.some(weight => weight > 0n)) weighed++
+    }
+    expect(weighed).to.be.above(100)
+  })
+
+  it('takes exact roots next to squares and to halves, of factors of any two sizes', () => {
+    const { below, bits } = createDraws(11)
+    for (let round = 0; round < 1_500; round++) {
+      const width = 1 + (round % 13)
+      const size = 2 + below(24 * width - 2)
+      const x =
+        [bits(size), 2n ** BigInt(size) - 1n, 2n ** BigInt(24 * below(width)), 2n ** BigInt(24 * width) - 3n][
+          round % 4
+        ] ?? 0n
+      const near = x > 0n ? x - 1n : 0n
+      for (const pair of [
+        [x, x],
+        [near, near + 2n],
+        [near, near + 1n],
+        [x, 1n],
+        [x, bits(below(24 * width))],
+      ]) {
+        const [a = 0n, b = 0n] = pair
+        const limbs = pair.flatMap(y =>
+          Array.from({ length: width }, (_, n) => Number((y >> BigInt(24 * n)) % 2n ** 24n)),
+        )
+        const sum = new RootSum(width)
+        sum.add(Float32Array.from(limbs), 0, width)
+        expect(sum.total, `√(${a}·${b})`).to.equal(rootOf(a * b))
+      }
     }
   })
 
