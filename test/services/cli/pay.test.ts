@@ -61,6 +61,19 @@ describe('nexus pay', () => {
     expect(await readFile(file('payments-1.csv'), 'utf8')).to.match(/^N\w{19},254712345001,Household 1,10.00,KES\r$/m)
   })
 
+  it('marks nothing as sent while another file has the name of its own', async () => {
+    await writeFile(file('list.csv'), 'id,name,phone,amount\n1,Household 1,0712345001,10\n')
+    await writeFile(file('payments-1.csv'), 'of another ledger')
+    await run('pay', 'import', 'list.csv', '--provider', 'mobile-money', '--by', 'officer')
+    await run('pay', 'approve', '1', '--by', 'manager')
+    for (const more of [['--dry-run'], []])
+      expect(JSON.parse((await run('pay', 'send', '1', ...more)).stderr).code).to.equal('file-exists')
+    expect(JSON.parse((await run('pay', 'show', '1', '--json')).stdout).payments[0].state).to.equal('approved')
+    expect(await readFile(file('payments-1.csv'), 'utf8')).to.equal('of another ledger')
+    const sent = JSON.parse((await run('pay', 'send', '1', '--out', 'other', '--json')).stdout)
+    expect(sent).to.deep.include({ isRepeated: false, files: [{ file: 'other/payments-1.csv', payments: 1 }] })
+  })
+
   it('imports nothing that the balance does not cover', async () => {
     await writeFile(file('list.csv'), 'id,name,phone,amount\n1,Household 1,0712345001,1000.50\n')
     const importWith = (balance: string) =>

@@ -5,7 +5,7 @@ import { currencyDecimals, moneyText } from '@nexus/payments/formats/currency'
 import { paysCash } from '@nexus/payments/formats/template'
 import { listingTable, overviewOf } from '@nexus/payments/payouts/review/listing'
 import { reviewImport, reviewWarnings } from '@nexus/payments/payouts/review/review'
-import { importOf } from '@nexus/payments/store/ledger'
+import { importOf, openLedger } from '@nexus/payments/store/ledger'
 import { rateText } from '@nexus/payments/store/rates'
 import {
   type ApprovalCheck,
@@ -19,6 +19,7 @@ import { hitsWarning } from '@nexus/payments/transfers/screening/hits'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import {
+  existingLedger,
   lines,
   nameOf,
   namesText,
@@ -27,7 +28,7 @@ import {
   openLedgerOf,
   people,
   type TrialOptions,
-  withLedgerOf,
+  using,
   writePrivate,
 } from './shared.ts'
 
@@ -43,7 +44,9 @@ export async function approveImport(
   const { json, dryRun = false, out } = options
   if (out) await requireAbsent(out)
   if (options.connection !== undefined) await askLimits(number, options.connection, options)
-  const seen = withLedgerOf(options, store => {
+  // An approval lets nothing leave, and whatever sends checks the whole file. So its time need not grow with the ledger.
+  const open = () => openLedger(existingLedger(options), { skipsCheck: true })
+  const seen = using(open(), store => {
     if (!dryRun) requireNoLogin(store, number)
     requireApprovable(store, number, by)
     const check = reviewImport(store, number, now())
@@ -71,7 +74,7 @@ export async function approveImport(
   const isAsking = !json && !dryRun && !options.yes && process.stdin.isTTY && process.stderr.isTTY
   const isApproved =
     !dryRun && (!isAsking || (await ask(lines(...listText(seen, out), ...passedText(seen.check), namesLine), whom)))
-  if (isApproved) withLedgerOf(options, store => approveInLedger(store, { number, by, at: now(), hasLogin: false }))
+  if (isApproved) using(open(), store => approveInLedger(store, { number, by, at: now(), hasLogin: false }))
   const document = {
     number,
     people: seen.people,

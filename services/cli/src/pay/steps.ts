@@ -1,12 +1,14 @@
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { isBank } from '@nexus/payments/formats/template'
 import { releaseFile } from '@nexus/payments/store/handovers'
 import { attempt, importOf } from '@nexus/payments/store/ledger'
 import { isDecisions } from '@nexus/payments/transfers/replies/decisions'
 import { type ProviderFile, send } from '@nexus/payments/transfers/send'
-import { readBytes, requireAbsent } from '../shared/files.ts'
+import { fileExistsError, readBytes } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { readBankFiles } from './bank.ts'
 import { noteLedger } from './folder-ledger.ts'
@@ -28,19 +30,20 @@ import {
 
 export async function sendImport(text: string, options: TrialOptions & { out: string }): Promise<void> {
   const number = numberOf(text)
-  const at = now() // the trial and the real thing give the same files
+  const at = now()
   const store = openLedgerOf(options)
-  const work = (isTrial: boolean) => attempt(store, isTrial, () => send(store, number, at))
   const inFolder = ({ name }: ProviderFile) => path.join(options.out, name)
   const withheld: { file: string; problem: string }[] = []
   const { files, isRepeated } = await sending().finally(() => store.close())
   async function sending() {
     await screenForSending(store, number, at, options.dryRun === true)
-    const isSent = importOf(store, number).sentAt !== null
-    const planned = isSent ? null : work(true)
-    for (const file of planned?.files ?? []) await isWritten(inFolder(file), file)
-    if (options.dryRun && planned) return planned
-    const sent = work(options.dryRun === true) // durable before any file exists
+    // The payments are durably marked before any file exists. Another file in the way of a new one undoes the mark.
+    const sent = attempt(store, options.dryRun === true, () => {
+      const marked = send(store, number, at)
+      if (!marked.isRepeated) for (const file of marked.files) isWritten(inFolder(file), file)
+      return marked
+    })
+    if (options.dryRun && !sent.isRepeated) return sent
     warnOfJournal(store, number)
     const mayLeave = (file: ProviderFile) => {
       const problem = sent.isRepeated
@@ -53,7 +56,7 @@ export async function sendImport(text: string, options: TrialOptions & { out: st
     // Several processes with one ledger write different files.
     const own = sent.files.filter(({ name }) => store.claim(`file ${name}`)).filter(mayLeave)
     if (own.length > 0) await noteLedger(options.out, options)
-    for (const file of own) if (!(await isWritten(inFolder(file), file))) await writePrivate(inFolder(file), file.text)
+    for (const file of own) if (!isWritten(inFolder(file), file)) await writePrivate(inFolder(file), file.text)
     return { files: own, isRepeated: sent.isRepeated } // without all payments
   }
   const isForBank = files.some(({ name }) => name.endsWith('.xml'))
@@ -78,11 +81,19 @@ export async function sendImport(text: string, options: TrialOptions & { out: st
 }
 
 /** Whether this very file is there. @throws NexusError `file-exists` if it is another one */
-async function isWritten(file: string, planned: ProviderFile): Promise<boolean> {
-  const found = await readBytes(file, MAX_BYTES).catch(() => null)
-  if (found !== null && found.toString('utf8') === planned.text) return true
-  await requireAbsent(file)
-  return false
+function isWritten(file: string, planned: ProviderFile): boolean {
+  if (!existsSync(file)) return false
+  if (readExisting(file) === planned.text) return true
+  throw fileExistsError(file)
+}
+
+/** Null if it cannot be read, as a folder cannot. */
+function readExisting(file: string): string | null {
+  try {
+    return readLimited(file, MAX_BYTES).toString('utf8')
+  } catch {
+    return null
+  }
 }
 
 /** Files of a bank need no number before them: they name their payments themselves. */

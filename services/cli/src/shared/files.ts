@@ -63,8 +63,11 @@ export async function requireAbsent(file: string): Promise<void> {
     () => true,
     () => false,
   )
-  if (isThere) throw inputError('file-exists', `${file} already exists: choose another name`, { file })
+  if (isThere) throw fileExistsError(file)
 }
+
+export const fileExistsError = (file: string) =>
+  inputError('file-exists', `${file} already exists: choose another name`, { file })
 
 /** Whole or not at all. @throws NexusError `not-written` */
 export const writeJson = (file: string, document: unknown): Promise<void> =>

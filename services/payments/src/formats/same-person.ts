@@ -1,7 +1,7 @@
 import { latinDigits } from './letters.ts'
 
 /** Spreadsheets turn `0012` into `12` or `12.0`. */
-const withoutZeros = (text: string): string => text.replace(/^0*(\d+)(?:\.0+)?$/, '$1')
+export const withoutZeros = (text: string): string => text.replace(/^0*(\d+)(?:\.0+)?$/, '$1')
 
 /** They also show `1001` as `1,001`. With a point, only two groups or more are no decimals. */
 const withoutGroups = (text: string): string =>
@@ -9,7 +9,7 @@ const withoutGroups = (text: string): string =>
 
 const plainId = (id: string): string => withoutZeros(withoutGroups(latinDigits(id)))
 
-/** The same for all spellings that a spreadsheet makes of one ID. Small and capital letters differ: some systems count on it. */
+/** The same for all spellings that a spreadsheet makes of one ID. Small and capital letters differ: some systems count on it. Ledgers store its results, so a change needs a migration. */
 export const personKey = plainId
 
 /** The same for IDs that may be one, typed again: `HH-2`, `hh 2` and `HH2`, but not `1-23` and `12-3`. */

@@ -8,6 +8,7 @@ import { knownName } from '../people/register/identity.ts'
 import type { Vault, VaultEntry } from '../people/vault/types.ts'
 import { type BatchTerms, bigintJson, type DraftOrder, parseOrder } from '../store/batches.ts'
 import { bookDay, bookNowMs, toMonth } from '../store/calendar.ts'
+import { ALIASES, aliasesOf } from '../store/earlier-payments.ts'
 import { personal } from '../store/encryption/personal.ts'
 import { AWAITS_RETURN, type OpenedOrder } from '../store/orders.ts'
 import { TEXT_SUFFIX } from '../transfers/paid-texts.ts'
@@ -33,6 +34,7 @@ const DETAILS = [
   'birthDate',
   'nationality',
 ] as const
+const PERSONAL = [...DETAILS, ...ALIASES]
 
 function recordImport(store: Store, { template, by, at }: NewBatch, currency: string, to: string): number {
   const generic = to.startsWith('+') ? 'mobile-money' : 'bank'
@@ -64,13 +66,14 @@ export function recordBatch(store: Store, vault: Pick<Vault, 'get'>, batch: NewB
     const id = `N${orderId.slice(2, 21).toUpperCase()}`
     const details = { ...entry, name: knownName(entry), destination: entry.to }
     store.run(
-      `INSERT INTO payments (id, import, row, amount, state, replaces, ${DETAILS.join(', ')}) VALUES (?, ?, ?, ?, 'imported', ?, ${DETAILS.map(() => '?').join(', ')})`,
+      `INSERT INTO payments (id, import, row, amount, state, replaces, ${PERSONAL.join(', ')}) VALUES (?, ?, ?, ?, 'imported', ?, ${PERSONAL.map(() => '?').join(', ')})`,
       id,
       number,
       ++row,
       `${order.amount}`,
       findReplaced(refused.get(owedKey(order)) ?? [], order) ?? null,
       ...DETAILS.map(detail => personal(store, details[detail] ?? '')),
+      ...aliasesOf(store, entry.person, entry.to),
     )
     refused.delete(owedKey(order))
     store.run('DELETE FROM payout_orders WHERE orderId = ?', orderId) // of a batch that was rejected
@@ -163,7 +166,7 @@ export const ORDER_STATES = {
 } as const
 
 /** SQL that takes the person out of a payment. */
-export const WITHOUT_PERSON = DETAILS.map(detail => `${detail} = ''`).join(', ')
+export const WITHOUT_PERSON = PERSONAL.map(detail => `${detail} = ''`).join(', ')
 
 /** Removes a person from her payouts. Their amounts stay, as they do on chain. */
 export function erasePayouts(store: Store, person: string): number {

@@ -181,14 +181,21 @@ export const withBookTables = (released: readonly string[]): string[] => [
 /** In a database there always is one: it is made with the connection. */
 export const hasLedger = (folder: string): boolean => isPostgresUrl(folder) || existsSync(ledgerFile(folder))
 
+/** With SQLite's 2 MB, a long list writes each page of the indexes many times. Only pages that are used take memory. */
+const CACHE_KIB = 64 * 1024
+
+/** Work that lets a payment leave must not set `skipsCheck`: a damaged ledger could pay people again. */
+export type LedgerOptions = KeyOptions & Pick<StoreOptions, 'skipsCheck'>
+
 /**
  * Opens the ledger in a folder, or makes one. Only its owner can read it. The URL of a PostgreSQL database gives the ledger there, which several people
  * can use at once. `null` keeps it in memory, to try something.
  * @throws NexusError `no-ledger-key`, `wrong-ledger-key` without its key, or `unusable-key-file` if a new one gets none
  */
-export function openLedger(folder: string | null, options: KeyOptions = {}): Store {
+export function openLedger(folder: string | null, { skipsCheck = false, ...options }: LedgerOptions = {}): Store {
   if (folder === null) return unlockTrial(openStore(':memory:', migrations))
-  const store = openTables(folder)
+  const store = openTables(folder, { sharing: 'keep', skipsCheck })
+  if (!isPostgresUrl(folder)) orClose(store, () => store.run(`PRAGMA cache_size = -${CACHE_KIB}`))
   const keyed = { ...options, keyFile: options.keyFile ?? orClose(store, () => findVaultKey(store, folder)) }
   return openLedgerJournal(trackTransactions(unlock(store, folder, keyed), folder), folder, keyed)
 }
@@ -297,21 +304,33 @@ export const paymentsOf = (store: Store, number: number): Payment[] =>
   store.all<Payment>('SELECT * FROM payments WHERE import = ? ORDER BY row', number)
 
 const ROWS_AT_ONCE = 2_000
-/** Payments of an import one after the other: there may be more than fit into memory. */
-export function* eachPayment(
+
+interface PaymentRange {
+  from?: number
+  to?: number
+  columns?: string
+}
+
+/** Payments of an import, some at a time: there may be more than fit into memory. */
+export function* eachPage(
   store: Store,
   number: number,
-  { from = 0, to = Number.MAX_SAFE_INTEGER, columns = '*' } = {},
-): Generator<Payment> {
+  { from = 0, to = Number.MAX_SAFE_INTEGER, columns = '*' }: PaymentRange = {},
+): Generator<Payment[]> {
   for (let after = from - 1; ; ) {
     const some = store.all<Payment>(
       `SELECT ${columns} FROM payments WHERE import = ? AND row > ? AND row <= ? ORDER BY row LIMIT ?`,
       ...[number, after, to, ROWS_AT_ONCE],
     )
-    yield* some
+    yield some
     if (some.length < ROWS_AT_ONCE) return
     after = some.at(-1)?.row ?? after
   }
+}
+
+/** Payments of an import one after the other. */
+export function* eachPayment(store: Store, number: number, range?: PaymentRange): Generator<Payment> {
+  for (const page of eachPage(store, number, range)) yield* page
 }
 
 type NamedAccount = Pick<Payment, 'name' | 'destination' | 'bank'>

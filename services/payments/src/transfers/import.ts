@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import type { Store } from '@nexus/runtime/database/sqlite'
+import type { Store, Value } from '@nexus/runtime/database/sqlite'
 import { ibanProblem, looksLikeIban, usesIban } from '../formats/iso20022/iban.ts'
 import { latinText } from '../formats/iso20022/latin.ts'
 import { paymentId } from '../formats/payment-id.ts'
@@ -15,6 +15,7 @@ import { carryHits } from '../people/sanctions/earlier-hits.ts'
 import { requireOwnDrafts } from '../store/agent-drafts.ts'
 import { refuseBatch } from '../store/batches.ts'
 import { noteImportClock } from '../store/calendar.ts'
+import { ALIASES, aliasesOf } from '../store/earlier-payments.ts'
 import { personal } from '../store/encryption/personal.ts'
 import { eachPayment, type ImportRow, importOf } from '../store/ledger.ts'
 import { keepHeld } from '../store/owed/held.ts'
@@ -188,27 +189,33 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   )
   const { number } = store.get<{ number: number }>('SELECT max(number) AS number FROM imports') ?? { number: 0 }
   noteImportClock(store, number)
+  // A detail that nobody has keeps its column's default, which is empty.
+  const details = DETAILS.filter(detail => detail === 'name' || planned.some(one => one[detail]))
+  const columns = [
+    'id',
+    'row',
+    'amount',
+    'replaces',
+    'completes',
+    'person',
+    'destination',
+    'bank',
+    ...details,
+    ...ALIASES,
+  ]
+  const marks = `(?, 'imported', ${columns.map(() => '?').join(', ')})`
   for (let first = 0; first < planned.length; first += ROWS_AT_ONCE) {
-    const rows = planned
-      .slice(first, first + ROWS_AT_ONCE)
-      .map(toPayment)
-      .map(one => [
-        one.id,
-        number,
-        one.row,
-        `${one.amount}`,
-        'imported',
-        one.replaces,
-        one.completes,
-        ...[one.person, one.to, one.bank, ...DETAILS.map(detail => one[detail] ?? '')].map(value =>
-          personal(store, value),
-        ),
-      ])
-    const marks = `(${rows[0]?.map(() => '?').join(', ')})`
+    const rows = planned.slice(first, first + ROWS_AT_ONCE).map(toPayment)
+    const values: Value[] = []
+    for (const one of rows) {
+      values.push(number, one.id, one.row, `${one.amount}`, one.replaces, one.completes)
+      for (const text of [one.person, one.to, one.bank]) values.push(personal(store, text))
+      for (const detail of details) values.push(personal(store, one[detail] ?? ''))
+      values.push(...aliasesOf(store, one.person, one.to))
+    }
     store.run(
-      `INSERT INTO payments (id, import, row, amount, state, replaces, completes, person, destination, bank, ${DETAILS.join(', ')})
-       VALUES ${rows.map(() => marks).join(', ')}`,
-      ...rows.flat(),
+      `INSERT INTO payments (import, state, ${columns.join(', ')}) VALUES ${rows.map(() => marks).join(', ')}`,
+      ...values,
     )
   }
   if (waves.length > 0) keepWaves(store, waves, planned.map(toPayment))

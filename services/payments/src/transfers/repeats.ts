@@ -4,6 +4,7 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { targetKey } from '../formats/same-person.ts'
 import { findBatch, toBookTime } from '../store/batches.ts'
 import { bookNowMs } from '../store/calendar.ts'
+import { findPaymentsTo } from '../store/earlier-payments.ts'
 import { eachPayment, type ImportRow, importOf, type Payment } from '../store/ledger.ts'
 
 /** Shorter than a month, so that a monthly programme gets no warning. */
@@ -15,7 +16,8 @@ export interface Repeat {
   people: number
 }
 
-const paymentKey = ({ destination, bank, amount }: Payment): string => `${targetKey(destination, bank)} ${amount}`
+const paymentKey = ({ destination, bank, amount }: Pick<Payment, 'destination' | 'bank' | 'amount'>): string =>
+  `${targetKey(destination, bank)} ${amount}`
 
 /** Imports of other purposes, recent or not yet sent, that have payments equal to this import's. The latest comes first. */
 export function findRepeats(store: Store, number: number, at: string): Repeat[] {
@@ -37,12 +39,18 @@ export function findRepeats(store: Store, number: number, at: string): Repeat[] 
     )
     .filter(isRecent)
   if (others.length === 0) return []
-  const columns = 'row, destination, bank, amount, state'
-  const own = new Set(eachPayment(store, number, { columns }).map(paymentKey))
+  const own = new Set<string>()
+  const destinations: string[] = []
+  for (const payment of eachPayment(store, number, { columns: 'row, destination, bank, amount' })) {
+    own.add(paymentKey(payment))
+    destinations.push(payment.destination)
+  }
+  const counts = new Map(others.map(other => [other.number, 0]))
+  for (const payment of findPaymentsTo(store, destinations, [...counts.keys()]))
+    if (payment.state !== 'refused' && own.has(paymentKey(payment)))
+      counts.set(payment.import, (counts.get(payment.import) ?? 0) + 1)
   return others.flatMap(other => {
-    let people = 0
-    for (const payment of eachPayment(store, other.number, { columns }))
-      if (payment.state !== 'refused' && own.has(paymentKey(payment))) people++
+    const people = counts.get(other.number) ?? 0
     const sentAt = other.sentAt && toBookTime(store, other.number, other.sentAt)
     return people === 0 ? [] : [{ other: { ...other, sentAt }, people }]
   })

@@ -84,7 +84,15 @@ function assignParts(store: Store, number: number, held: ReadonlyMap<string, unk
       if (place % maxPayments === 0) part++
       store.run("UPDATE payments SET state = 'sent', part = ? WHERE id = ?", part, id)
     }
-  const approved = rowsBy(store, number, ({ id, state }) => (state === 'approved' ? (days.get(id) ?? '') : null))
+  const approved = new Map<string, number[]>()
+  const columns = days.size > 0 ? 'row, state, id' : 'row, state'
+  for (const { id, row, state } of eachPayment(store, number, { columns })) {
+    if (state !== 'approved') continue
+    const day = days.get(id) ?? ''
+    const rows = approved.get(day)
+    if (rows) rows.push(row)
+    else approved.set(day, [row])
+  }
   for (const [day, rows] of approved)
     for (let first = 0; first < rows.length; first += maxPayments) {
       const some = rows.slice(first, first + maxPayments)
@@ -102,28 +110,27 @@ export function providerFiles(store: Store, number: number, leftOut?: ReadonlySe
   const { layout } = found
   const sentAt = found.sentAt ?? ''
   const days = daysOf(store, number)
-  const dayOf = new Map<number, string>()
-  const parts = rowsBy(store, number, ({ id, part }) => {
-    if (part !== null && !dayOf.has(part)) dayOf.set(part, days.get(id) ?? '')
-    return part
-  })
+  const parts = store.all<{ part: number; firstRow: number; lastRow: number; count: number }>(
+    `SELECT part, min(row) AS firstRow, max(row) AS lastRow, count(*) AS count FROM payments
+     WHERE import = ? AND part IS NOT NULL GROUP BY part ORDER BY min(row)`,
+    number,
+  )
   const ending = isBank(layout) ? 'xml' : 'csv'
-  return [...parts]
-    .filter(([part]) => !leftOut?.has(part))
-    .map(([part, rows]) => {
-      const day = dayOf.get(part)
+  return parts
+    .filter(({ part }) => !leftOut?.has(part))
+    .map(({ part, firstRow: from, lastRow: to, count }) => {
+      const first = store.get<{ id: string }>('SELECT id FROM payments WHERE import = ? AND row = ?', number, from)
+      const day = days.get(first?.id ?? '') ?? ''
       return {
-        name: `payments-${number}${parts.size === 1 ? '' : `-${part}-of-${parts.size}`}${day ? `-on-${day}` : ''}.${ending}`,
+        name: `payments-${number}${parts.length === 1 ? '' : `-${part}-of-${parts.length}`}${day ? `-on-${day}` : ''}.${ending}`,
         // Only one file is in memory at a time.
         get text() {
-          const own = new Set(rows)
-          const range = { from: rows[0] ?? 0, to: rows.at(-1) ?? 0 }
-          const payments = eachPayment(store, number, range).filter(({ row }) => own.has(row))
+          const payments = eachPayment(store, number, { from, to }).filter(payment => payment.part === part)
           return isBank(layout)
             ? transfersText({ settings: layout, purpose: found.purpose, sentAt, day, payments: [...payments] })
             : fileText(layout, found.purpose, payments)
         },
-        payments: rows.length,
+        payments: count,
       }
     })
 }
@@ -140,19 +147,6 @@ export function requireApproved(found: ImportRow): void {
         number,
       },
     )
-}
-
-/** Rows of an import in groups, in their order. Those without a group are left out. */
-function rowsBy<K>(store: Store, number: number, groupOf: (payment: Payment) => K | null): Map<K, number[]> {
-  const groups = new Map<K, number[]>()
-  for (const payment of eachPayment(store, number, { columns: 'id, row, part, state' })) {
-    const group = groupOf(payment)
-    if (group === null) continue
-    const rows = groups.get(group)
-    if (rows) rows.push(payment.row)
-    else groups.set(group, [payment.row])
-  }
-  return groups
 }
 
 /** A provider can pay after it said "refused". No later attempt is then sent. */

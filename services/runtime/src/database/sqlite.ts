@@ -22,6 +22,8 @@ export interface StoreOptions {
    * the other. It is opened often, so not checked for damage each time.
    */
   sharing?: 'start' | 'keep'
+  /** Leaves out the check for damage, which reads the whole file. */
+  skipsCheck?: boolean
 }
 
 /**
@@ -32,7 +34,11 @@ export interface StoreOptions {
  * @throws NexusError `store-in-use` (retryable) when another process has it open, `store-damaged` when it is no whole database,
  * `store-unusable` when the file cannot be opened or written, `disk-full` (retryable)
  */
-export function openStore(file: string, migrations: readonly string[], { sharing }: StoreOptions = {}): Store {
+export function openStore(
+  file: string,
+  migrations: readonly string[],
+  { sharing, skipsCheck }: StoreOptions = {},
+): Store {
   let depth = 0
   /** SQLite gives up a whole transaction on a full disk. What comes after it in the same transaction must fail too. */
   let lost: unknown
@@ -54,6 +60,7 @@ export function openStore(file: string, migrations: readonly string[], { sharing
   try {
     isShared = sharing === 'start' || (sharing === 'keep' && saying(() => hasWal(db)))
     saying(() => (isShared ? share(db) : take(db)))
+    if (!isShared && !skipsCheck) saying(() => requireWhole(db))
   } catch (error) {
     db.close()
     throw error
@@ -110,10 +117,13 @@ export function openStore(file: string, migrations: readonly string[], { sharing
   return store
 }
 
-/** Locks the database for this process and looks whether it is whole. */
+/** Locks the database for this process. */
 function take(db: DatabaseSync): void {
   db.exec(`PRAGMA locking_mode=EXCLUSIVE; PRAGMA journal_mode=DELETE; PRAGMA synchronous=FULL; PRAGMA foreign_keys=ON;
     PRAGMA temp_store=MEMORY; BEGIN EXCLUSIVE; COMMIT`)
+}
+
+function requireWhole(db: DatabaseSync): void {
   const found = db.prepare('PRAGMA quick_check(1)').get()?.['quick_check']
   if (found !== 'ok') throw Object.assign(new Error(String(found)), { errcode: SQLITE_CORRUPT })
 }

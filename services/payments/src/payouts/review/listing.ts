@@ -9,7 +9,8 @@ import { readDeadEntries } from '../../people/payees/deaths.ts'
 import { readNewest } from '../../people/register/entries.ts'
 import { insuredName, isOtherName as isOtherPerson, knownName } from '../../people/register/identity.ts'
 import { eachOrder, findBatch } from '../../store/batches.ts'
-import { eachPayment, type ImportRow, importOf, nameBook, type Payment } from '../../store/ledger.ts'
+import { findLastPayments, hasEarlierPayments, type LastPayment } from '../../store/earlier-payments.ts'
+import { eachPage, importOf, nameBook, type Payment } from '../../store/ledger.ts'
 import { findUnusual } from './unusual.ts'
 
 /** A payment as the second person sees it before the approval. */
@@ -38,17 +39,17 @@ const HEIR = 'heir of'
 const UNUSUAL = 'unusual amount'
 const TYPED_URGENCY = Number.MAX_VALUE / 2
 
-type Earlier = [number: number, currency: string, amount: string, name: string, destination: string, bank: string]
-
-/** The last approved payment of each person before an import. As text it takes a third of the memory. */
-function lastPayments(store: Store, before: number): Map<string, string> {
-  const last = new Map<string, string>()
-  const columns = 'row, person, name, destination, bank, amount'
-  const sql = 'SELECT * FROM imports WHERE approvedAt IS NOT NULL AND number < ? ORDER BY number'
-  for (const { number, currency } of store.all<ImportRow>(sql, before))
-    for (const { person, amount, name, destination, bank } of eachPayment(store, number, { columns }))
-      last.set(personKey(person), JSON.stringify([number, currency, amount, name, destination, bank] satisfies Earlier))
-  return last
+/** Each payment of an import, with the last approved one of the same person before it. */
+function* withLastPayments(
+  store: Store,
+  number: number,
+  { columns, hasEarlier }: { columns: string; hasEarlier: boolean },
+): Generator<[Payment, LastPayment | undefined]> {
+  for (const page of eachPage(store, number, { columns })) {
+    const people = page.map(({ person }) => person)
+    const last = hasEarlier ? findLastPayments(store, people, number) : undefined
+    for (const payment of page) yield [payment, last?.get(personKey(payment.person))]
+  }
 }
 
 /** Rows that pay a cover at its published rate. Nobody types their amounts, and each phase pays another. */
@@ -62,10 +63,10 @@ const findPromisedRows = (store: Store, number: number): Set<number> =>
 function compare(
   payment: Payment,
   currency: string,
-  before: Earlier,
+  before: LastPayment,
   { isFull, isPromised }: { isFull: boolean; isPromised: boolean },
 ): { change: string; urgency: number } {
-  const [number, paidIn, amount, name, destination, bank] = before
+  const { import: number, currency: paidIn, amount, name, destination, bank } = before
   const isOtherNumber = targetKey(destination, bank) !== targetKey(payment.destination, payment.bank)
   const isOtherAmount = paidIn !== currency || (!isPromised && amount !== payment.amount)
   // A provider that takes no names may have had a list without them.
@@ -109,7 +110,7 @@ export function* listImport(
   view?: View,
   columns = '*',
 ): Generator<Listed & { payment: Payment; urgency: number }> {
-  const last = lastPayments(store, number)
+  const hasEarlier = hasEarlierPayments(store, number)
   const { currency, approvedAt } = importOf(store, number)
   // Orders take their numbers from the register.
   const accounts = approvedAt === null && !findBatch(store, number) ? readNewest(store) : undefined
@@ -117,12 +118,11 @@ export function* listImport(
   const isFull = view?.showsNumbers === true
   const promised = findPromisedRows(store, number)
   const unusual = findUnusual(store, number).amounts
-  for (const payment of eachPayment(store, number, { columns })) {
+  for (const [payment, before] of withLastPayments(store, number, { columns, hasEarlier })) {
     const { row, person, name, destination, amount } = payment
-    const before = last.get(personKey(person))
     let { change, urgency } = before
-      ? compare(payment, currency, JSON.parse(before), { isFull, isPromised: promised.has(row) })
-      : { change: last.size === 0 ? '' : 'new', urgency: 0 }
+      ? compare(payment, currency, before, { isFull, isPromised: promised.has(row) })
+      : { change: hasEarlier ? 'new' : '', urgency: 0 }
     const registered = before ? undefined : (view?.earlierNumbers?.get(person) ?? accounts?.get(personKey(person))?.to)
     if (registered && registered !== destination) {
       change = `another number than ${isFull ? registered : maskAccount(registered)} before`

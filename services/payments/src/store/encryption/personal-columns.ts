@@ -13,6 +13,8 @@ export const personalColumns: Record<string, readonly string[]> = {
     'phone',
     'language',
     'verification',
+    'personAlias',
+    'destinationAlias',
   ],
   payment_answers: ['reason', 'receipt'],
   name_checks: ['name', 'destination', 'bank', 'found'],

@@ -1,4 +1,5 @@
 import { calendarMigration, importClocksMigration } from '../calendar.ts'
+import { aliasesMigration } from '../earlier-payments.ts'
 import { accountsMigration } from './accounts.ts'
 import { sharedBookMigration } from './book.ts'
 import { farmerTextsMigration, orderNewsMigration, searchMigration } from './farmer.ts'
@@ -38,4 +39,5 @@ export const bookMigrations: readonly string[] = [
   verificationMigration,
   rowChangesMigration,
   importClocksMigration,
+  aliasesMigration,
 ]
