@@ -1,11 +1,8 @@
 import type { Command } from 'commander'
 import { action, build, group } from '../shared/define.ts'
 import { flag, optional, optionalList, optionalRepeated, required, withDefault } from '../shared/fields.ts'
-import { approveImport } from './approve.ts'
 import { cashCommands } from './cash/command.ts'
-import { checkNames } from './check.ts'
 import { encrypt, encryptOptions } from './encrypt.ts'
-import { exchangeFiles } from './exchange.ts'
 import {
   byField,
   checkOptions,
@@ -23,19 +20,8 @@ import {
   unsealOptions,
   uploadOptions,
 } from './fields.ts'
-import { importFile } from './import.ts'
-import { replaceLostJournal } from './journal.ts'
 import { programmeCommands } from './programme.ts'
-import { reconcileFiles } from './reconcile.ts'
-import { eraseOld, exportLedger } from './records.ts'
 import { replyOptions } from './reply.ts'
-import { runSandbox } from './sandbox.ts'
-import { screen } from './screen.ts'
-import { sealFile, unsealFile, writePublicKey } from './sealed.ts'
-import { inviteApprover, servePage } from './serve.ts'
-import { show } from './show.ts'
-import { readResults, sendImport } from './steps.ts'
-import { syncImports } from './sync.ts'
 import { textImport, textOptions } from './text.ts'
 
 const NUMBER = 'Number of the import, from `nexus pay import` or `nexus pay show`'
@@ -50,7 +36,7 @@ const commands = {
       file: required('file', 'Spreadsheet (CSV or .xlsx) with the columns id, name, phone or account, and amount'),
     },
     options: importOptions,
-    run: ({ file, ...options }) => importFile(file, options),
+    run: async ({ file, ...options }) => (await import('./import.ts')).importFile(file, options),
   }),
   check: action({
     description:
@@ -58,7 +44,7 @@ const commands = {
     example: '7 --connection our-connection.json --out names.csv',
     args: { number: numberArgument },
     options: checkOptions,
-    run: ({ number, ...options }) => checkNames(number, options),
+    run: async ({ number, ...options }) => (await import('./check.ts')).checkNames(number, options),
   }),
   screen: action({
     description:
@@ -66,7 +52,7 @@ const commands = {
     example: '7 --service watchman.json',
     args: { number: numberArgument },
     options: { ...screenOptions, ...ledgerOptions },
-    run: ({ number, ...options }) => screen(number, options),
+    run: async ({ number, ...options }) => (await import('./screen.ts')).screen(number, options),
   }),
   approve: action({
     description:
@@ -83,7 +69,7 @@ const commands = {
       by: byField,
       ...trialOptions,
     },
-    run: ({ number, ...options }) => approveImport(number, options),
+    run: async ({ number, ...options }) => (await import('./approve.ts')).approveImport(number, options),
   }),
   ...programmeCommands,
   serve: action({
@@ -91,7 +77,7 @@ const commands = {
       'Serve the web page on which a team uploads, approves, sends and reports payments, each person with a login of their own. Beyond this computer, put it behind a web server with HTTPS.',
     example: '--config desk.json',
     options: serveOptions,
-    run: servePage,
+    run: async options => (await import('./serve.ts')).servePage(options),
   }),
   invite: action({
     description:
@@ -99,7 +85,7 @@ const commands = {
     example: 'manager --url https://pay.example.org',
     args: { name: required('name', 'Name of the person') },
     options: inviteOptions,
-    run: ({ name, ...options }) => inviteApprover(name, options),
+    run: async ({ name, ...options }) => (await import('./serve.ts')).inviteApprover(name, options),
   }),
   sync: action({
     description:
@@ -107,14 +93,14 @@ const commands = {
     example: '7 --connection pawapay.json',
     args: { number: optional('number', `${NUMBER} (default: all that belong to this connection)`) },
     options: syncOptions,
-    run: ({ number, ...options }) => syncImports(number, options),
+    run: async ({ number, ...options }) => (await import('./sync.ts')).syncImports(number, options),
   }),
   send: action({
     description: "Write the provider's files of an approved import. Doing it again gives the same files.",
     example: '7',
     args: { number: numberArgument },
     options: { out: withDefault(optional('folder', 'Folder for the files'), '.'), ...trialOptions },
-    run: ({ number, ...options }) => sendImport(number, options),
+    run: async ({ number, ...options }) => (await import('./steps.ts')).sendImport(number, options),
   }),
   cash: cashCommands,
   results: action({
@@ -128,7 +114,7 @@ const commands = {
       ),
     },
     options: { ...replyOptions, ...trialOptions },
-    run: ({ number, files = [], ...options }) => readResults(number, files, options),
+    run: async ({ number, files = [], ...options }) => (await import('./steps.ts')).readResults(number, files, options),
   }),
   show: action({
     description: 'List all imports, or show the payments of one',
@@ -138,7 +124,7 @@ const commands = {
       out: optional('file', 'New file for a table of its payments (CSV), without names and phone numbers'),
       ...ledgerOptions,
     },
-    run: ({ number, ...options }) => show(number, options),
+    run: async ({ number, ...options }) => (await import('./show.ts')).show(number, options),
   }),
   text: action({
     description:
@@ -157,8 +143,10 @@ const commands = {
       lostJournal: flag('Instead, begin a new journal in place of a lost one. All open amounts become unknown'),
       ...ledgerOptions,
     },
-    run: ({ files, ...options }) =>
-      options.lostJournal ? replaceLostJournal(options) : reconcileFiles(files ?? [], options),
+    run: async ({ files, ...options }) =>
+      options.lostJournal
+        ? (await import('./journal.ts')).replaceLostJournal(options)
+        : (await import('./reconcile.ts')).reconcileFiles(files ?? [], options),
   }),
   export: action({
     description: 'Write all that the ledger has of everybody, or of one person, into a table',
@@ -169,7 +157,7 @@ const commands = {
       to: optionalRepeated('file', "Seal the table to a colleague's public key"),
       ...ledgerOptions,
     },
-    run: ({ file, ...options }) => exportLedger(file, options),
+    run: async ({ file, ...options }) => (await import('./records.ts')).exportLedger(file, options),
   }),
   erase: action({
     description:
@@ -180,7 +168,7 @@ const commands = {
       olderThan: required('time', 'Months or years since the last import of a payout, such as 18m or 7y'),
       ...trialOptions,
     },
-    run: eraseOld,
+    run: async options => (await import('./records.ts')).eraseOld(options),
   }),
   encrypt: action({
     description:
@@ -194,21 +182,21 @@ const commands = {
     example: 'amina.pub',
     args: { file: required('file', 'New file for the public key') },
     options: identityOptions,
-    run: ({ file, ...options }) => writePublicKey(file, options),
+    run: async ({ file, ...options }) => (await import('./sealed.ts')).writePublicKey(file, options),
   }),
   seal: action({
     description: 'Encrypt a list for colleagues with age (post-quantum hybrid). They can import it as it is.',
     example: 'flood.csv --to amina.pub',
     args: { file: required('file', 'The list, or any other file') },
     options: sealOptions,
-    run: ({ file, ...options }) => sealFile(file, options),
+    run: async ({ file, ...options }) => (await import('./sealed.ts')).sealFile(file, options),
   }),
   unseal: action({
     description: 'Write a list that was sealed for you as plain text. `nexus pay import` does not need this.',
     example: 'flood.csv.age',
     args: { file: required('file', 'The sealed file') },
     options: unsealOptions,
-    run: ({ file, ...options }) => unsealFile(file, options),
+    run: async ({ file, ...options }) => (await import('./sealed.ts')).unsealFile(file, options),
   }),
   exchange: action({
     description:
@@ -216,7 +204,7 @@ const commands = {
     example: 'bank --connection our-connection.json',
     args: { folder: required('folder', 'Folder into which `nexus pay send --out FOLDER/in` wrote the files') },
     options: { connection: connectionField, ...uploadOptions, ...ledgerOptions },
-    run: ({ folder, ...options }) => exchangeFiles(folder, options),
+    run: async ({ folder, ...options }) => (await import('./exchange.ts')).exchangeFiles(folder, options),
   }),
   sandbox: action({
     description:
@@ -224,7 +212,7 @@ const commands = {
     example: 'practice-bank --days 8',
     args: { folder: required('folder', 'Folder of the bank, which also keeps what it received') },
     options: sandboxOptions,
-    run: ({ folder, ...options }) => runSandbox(folder, options),
+    run: async ({ folder, ...options }) => (await import('./sandbox.ts')).runSandbox(folder, options),
   }),
 }
 
