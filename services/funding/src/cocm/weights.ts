@@ -99,8 +99,12 @@ class Places {
    */
   spread({ projects, limbs }: Fractions, missing: 0 | 1): Float32Array {
     const places = this.#places
-    const row = this.#row.fill(0, 0, this.size * FRACTION_LIMBS)
-    if (missing === 1) for (let place = 0; place < this.size; place++) row[place * FRACTION_LIMBS + 2] = BASE
+    const row = this.#row
+    for (let at = 0, end = this.size * FRACTION_LIMBS; at < end; at += FRACTION_LIMBS) {
+      row[at] = 0
+      row[at + 1] = 0
+      row[at + 2] = missing * BASE
+    }
     // A project without a place writes to the row's spare end, which is quicker than a branch that cannot be predicted.
     for (let n = 0; n < projects.length; n++) {
       const to = (places[projects[n] ?? 0] ?? 0) * FRACTION_LIMBS
