@@ -5,8 +5,10 @@
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { COCM_ROUNDS, measureCocm } from './bench/cocm.ts'
 import { type Rates, writeBenchmarks } from './bench/docs.ts'
 import { measureFeed } from './bench/feed.ts'
+import { measureLedger } from './bench/ledger.ts'
 import { describeMachine, measureAlone, requireQuiet } from './bench/machine.ts'
 import { measureMatching } from './bench/matching.ts'
 import { measureSlowPhone } from './bench/pages.ts'
@@ -63,8 +65,10 @@ add(
 add('Price those places, and write their pool (`cover pool`)', describeUsage(places.pool))
 const paying = await measure(() => measurePaying(400_000))
 add("Take 400,000 payments from a spreadsheet to the provider's files", describeUsage(paying))
+for (const [what, figure] of await measure(() => measureLedger())) add(what, figure)
 const matching = await measure(() => measureMatching(1_000_000))
 add('Match 1,000,000 donations to 1,000 projects', describeUsage(matching))
+for (const round of COCM_ROUNDS) add(...(await measure(() => measureCocm(round))))
 if (isRecording) await requireQuiet()
 for (const [what, figure] of await measureStarts()) add(what, figure)
 for (const [what, figure] of await measureFeed()) add(what, figure)

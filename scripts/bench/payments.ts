@@ -22,7 +22,7 @@ const text = (ms: number) => `${(ms / 1_000).toFixed(1)} s`
 
 const sumOf = (runs: readonly Usage[]) => describeUsage(sumUsage(runs))
 
-function writeList(file: string, people: number, corrected = 0): void {
+export function writeList(file: string, people: number, corrected = 0): void {
   const phone = (n: number) => `07${(n < corrected ? 20_000_000 : 10_000_000) + n}`
   const rows = Array.from({ length: people }, (_, n) => `P${n},Household ${n},${phone(n)},"4,500"`)
   writeFileSync(file, `id,name,phone,amount\n${rows.join('\n')}\n`)

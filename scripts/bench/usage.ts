@@ -12,7 +12,7 @@ export interface Usage {
 }
 
 /** A process knows best what it has used. */
-export function usageOf(args: readonly string[], folder: string): Usage {
+export function usageOf(args: readonly string[], folder: string, settings: NodeJS.ProcessEnv = {}): Usage {
   const file = path.join(folder, 'usage.json')
   const hook = `import { writeFileSync } from 'node:fs'
     process.on('exit', () => writeFileSync(${JSON.stringify(file)}, JSON.stringify(process.resourceUsage())))`
@@ -26,6 +26,7 @@ export function usageOf(args: readonly string[], folder: string): Usage {
   execFileSync('sh', ['-c', '"$@"; exit $?', 'sh', process.execPath, ...options, ...args], {
     stdio: ['ignore', 'ignore', 'pipe'],
     maxBuffer: 1 << 26,
+    env: { ...process.env, ...settings },
   })
   const wallMs = performance.now() - began
   const used = JSON.parse(readFileSync(file, 'utf8')) as NodeJS.ResourceUsage
