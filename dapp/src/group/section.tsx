@@ -76,8 +76,15 @@ function Members({ offer, group, changed }: GroupProps) {
     isNumeric: true,
     cell: member => formats.about(locale, amountOf(member), group.asset),
   })
-  const ifAny = (...column: Parameters<typeof amounts>) =>
-    members.some(member => column[1](member) > 0n) ? [amounts(...column)] : []
+  const payments: typeof amounts = (title, amountOf) => ({
+    ...amounts(title, amountOf),
+    cell(member) {
+      const amount = formats.about(locale, amountOf(member), group.asset)
+      return member.hasJoined || amountOf(member) === 0n ? amount : say('group.to-seller', { amount })
+    },
+  })
+  const ifAny = (column: typeof amounts, ...[title, amountOf]: Parameters<typeof amounts>) =>
+    members.some(member => amountOf(member) > 0n) ? [column(title, amountOf)] : []
   const standing = ({ hasJoined }: MemberDescription) =>
     hasJoined ? null : (
       <Badge tone={isClosed ? 'bad' : 'neutral'}>{say(isClosed ? 'group.uninsured' : 'group.unpaid')}</Badge>
@@ -115,11 +122,11 @@ function Members({ offer, group, changed }: GroupProps) {
           ...(isClosed
             ? [
                 amounts(say('group.claim'), one => one.claimAssets),
-                amounts(say('group.paid'), one => one.paidAssets),
-                ...ifAny(say('group.due'), one => one.dueAssets + one.collectableAssets),
-                ...ifAny(say('group.waiting'), one => one.waitingAssets),
-                ...ifAny(say('group.cut'), one => one.cutAssets),
-                ...ifAny(say('group.refund'), one => one.refundAssets),
+                payments(say('group.paid'), one => one.paidAssets),
+                ...ifAny(payments, say('group.due'), one => one.dueAssets + one.collectableAssets),
+                ...ifAny(payments, say('group.waiting'), one => one.waitingAssets),
+                ...ifAny(amounts, say('group.cut'), one => one.cutAssets),
+                ...ifAny(payments, say('group.refund'), one => one.refundAssets),
               ]
             : [
                 amounts(say('group.premium'), one => one.premiumAssets),

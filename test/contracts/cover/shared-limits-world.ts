@@ -38,6 +38,8 @@ export interface GroupOptions {
   /** The own limit of each member, and the shared one, in base units. */
   limits: bigint[]
   shared: bigint
+  /** Default: the shared limit. With less, the pool has not started. */
+  capital?: bigint
   /** Default: 100 each. */
   premiums?: bigint[]
   /** Of five days each. Default: 4. */
@@ -67,8 +69,8 @@ export async function offerBasket(w: LimitsWorld, options: GroupOptions) {
   const offer = { ...(await publishBasket(w, combine, shared, parts)), ...options.offer }
   const { junior } = await open(w, [offer], { isManagerSeller: true }, options.details)
   for (const who of [alice, manager]) await w.token.mint(who, shared)
-  await w.pools.connect(alice).deposit(junior, shared, alice)
-  await goTo(w.startsAt)
+  await w.pools.connect(alice).deposit(junior, options.capital ?? shared, alice)
+  if (options.capital === undefined) await goTo(w.startsAt)
   const cover = junior + 2n
   const members = premiums.map((premiumAssets, seat) => ({ account: memberAt(seat), premiumAssets }))
   const account = await w.limits.accountOf(cover)

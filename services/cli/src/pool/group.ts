@@ -12,7 +12,7 @@ import { optional, orName, required } from '../shared/fields.ts'
 import type { Row } from '../shared/output.ts'
 import type { TransactOptions } from '../shared/transact.ts'
 import type { Deps } from '../shared/write.ts'
-import { groupTermsRows } from './group-text.ts'
+import { groupTermsRows, triggerRows } from './group-text.ts'
 import { allowUnmeasured, withPoolHints } from './hints.ts'
 import { findingWarnings } from './measurement-text.ts'
 import { orNothingToDo } from './nothing-to-do.ts'
@@ -38,6 +38,7 @@ export const join = declaredCommand(joinGroup, {
       ...(offer.pool.isAssetListed ? [] : [['WARNING', unlistedAssetText(offer.pool)] as const]),
       ['you pay', amountText(member.premiumAssets, group.asset)],
       ['cover', `${offer.coverId}, ${windowText(offer)}`],
+      ...triggerRows(offer, group, member),
       ...groupTermsRows(group, [member]),
       ...warningRows(effects.findings, effects.measurements),
     ],

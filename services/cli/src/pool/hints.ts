@@ -13,6 +13,10 @@ function adviseOnMeasurement(details: Record<string, unknown>): string {
   return `:\n${listRequests([measurement]).join('\n')}${GO_ON_UNMEASURED}`
 }
 
+/** The way back from a pool whose group cannot be insured. */
+export const startAgainText = (poolId: string): string =>
+  `To start again, the seller runs nexus pool end ${poolId}, and each depositor nexus pool collect ${poolId}. Then create a pool with another startsAt`
+
 /** What a user of the command line can do about an error of the SDK. */
 const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => string>> = {
   'plans-exceed-bonds': () => ', or add --beyond-bonds if you trust the operators',
@@ -29,6 +33,7 @@ const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => strin
       : `${causes}`.includes('history-')
         ? '\nThe price holds only for the data that were priced. Correct the source or its unit, or price the cover again on its data. "histories" in the pool file names the priced files'
         : '\nCorrect the terms or the source. --source NAME=FILE or NAME=URL says where operators read a dataset, and NAME=none that it has no past yet',
+  'sold-out': ({ groupPoolId }) => (groupPoolId ? `\n${startAgainText(`${groupPoolId}`)}` : ''),
   'no-seller': () => ' with --seller',
   'cover-closed': () => ' with `nexus pool collect`',
 }

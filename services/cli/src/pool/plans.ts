@@ -1,6 +1,7 @@
 /** What each command that writes to a pool shows before it sends. A declared action or the SDK prepares the calls. */
 
 import { amountText, parseAmount } from '@nexus/actions/asset'
+import { messageText } from '@nexus/actions/message'
 import { readBrake } from '@nexus/cover/onchain/brake'
 import { collectFromPool, depositCapital } from '@nexus/cover/onchain/holders/declared'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
@@ -9,6 +10,7 @@ import { planPoolEnd } from '@nexus/cover/onchain/pools/end'
 import { warnOfLateListing } from '@nexus/cover/onchain/pools/late-listing'
 import { assetOfPool, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
+import { readLackingCapital } from '@nexus/cover/onchain/shared-limits/capital'
 import { listPoolAsAdmin } from '@nexus/governance/nvm/listing'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareAcceptPool } from '@nexus/lib/actions/accept-pool'
@@ -20,6 +22,7 @@ import { planAction } from '../shared/declared.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 import type { TransactOptions } from '../shared/transact.ts'
 import type { Deps, Plan } from '../shared/write.ts'
+import { lackingCapitalText } from './group-text.ts'
 import { withAmountHints, withPoolHints } from './hints.ts'
 import { orNothingToDo } from './nothing-to-do.ts'
 import { outlookRows } from './outlook-text.ts'
@@ -65,7 +68,7 @@ export async function planDeposit(
   return withAmountHints(asset, () =>
     planAction(deps, input, depositCapital, {
       values: { pool: poolId, amount: input.amount, layer: input.layer, allowUnderpriced: input.allowUnderpriced },
-      show: async ({ pool }, { amount, layer = 'junior' }) => ({
+      show: async ({ pool, warnings }, { amount, layer = 'junior' }) => ({
         text: rows(`Deposit into pool ${poolId} as ${layer} capital`, [
           ...bondLimitRows(pool),
           ['you pay', amountText(amount, asset)],
@@ -74,9 +77,16 @@ export async function planDeposit(
             `${formatUtcSeconds(pool.endsAt)}; the sums insured stay locked until their covers close: see nexus pool show`,
           ],
           ...(pool.awaitsConsent ? [['sales', `none so far: ${SUSPENSIONS['no-consent']}`] as const] : []),
+          ...warnings.map((warning): Row => ['warning', messageText(warning)]),
           ...depositorRows(pool),
           ...outlookRows(await getPool(client, { manifest, poolId })),
         ]),
+        async after() {
+          const funded = await describePool(deps.network, poolId)
+          const lackingAssets = await readLackingCapital(deps.network, funded)
+          const lack = lackingAssets > 0n ? [lackingCapitalText(funded, lackingAssets)] : []
+          return [messageText(depositCapital.done), ...lack].join(' ')
+        },
       }),
     }),
   )

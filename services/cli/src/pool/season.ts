@@ -4,6 +4,7 @@ import { type CoverDescription, describeCover, hasUncollected } from '@nexus/cov
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
 import { describeMembers, type GroupDescription } from '@nexus/cover/onchain/shared-limits/members'
+import { isDust } from '@nexus/cover/onchain/shared-limits/report'
 import { offerName } from '@nexus/cover/wording/offer-name'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -17,7 +18,7 @@ import { nextText, partReadingText, payoutText } from './text.ts'
 type SeasonCover = CoverDescription & { group?: GroupDescription }
 
 const isPaymentDue = ({ members, sellerSeat }: GroupDescription): boolean =>
-  [...members, sellerSeat].some(({ dueAssets, collectableAssets }) => dueAssets + collectableAssets > 0n)
+  [...members, sellerSeat].some(({ dueAssets, collectableAssets }) => !isDust(dueAssets + collectableAssets, members))
 
 export async function showSeason(network: CommandNetwork, poolId: string | undefined): Promise<Shown> {
   if (poolId === undefined || !isPoolId(poolId))

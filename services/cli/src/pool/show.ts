@@ -1,6 +1,8 @@
 import { type BrakeScope, readBrake } from '@nexus/cover/onchain/brake'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import { readLackingCapital } from '@nexus/cover/onchain/shared-limits/capital'
 import { describeMembers } from '@nexus/cover/onchain/shared-limits/members'
 import { listGroups } from '@nexus/cover/onchain/shared-limits/read'
 import { checkSigners } from '@nexus/cover/sale/check-signers'
@@ -18,7 +20,7 @@ import { type CommandNetwork, withChainErrors } from '../shared/network.ts'
 import { showBrake } from './brake-text.ts'
 import { findFacility } from './facility.ts'
 import { facilityLine, facilityText } from './facility-text.ts'
-import { groupText } from './group-text.ts'
+import { groupText, lackingCapitalText } from './group-text.ts'
 import { findingWarnings } from './measurement-text.ts'
 import { coverText, poolLine, poolText } from './text.ts'
 
@@ -54,7 +56,17 @@ export async function show(
   const document = { ...pool, ...(endorsedBy.length > 0 && { endorsedBy }), ...(group && { group }) }
   const summary = poolText(pool, await readBrake(network, 'pools'))
   const text = [summary, ...(group ? [groupText(group)] : []), ...endorsements].join('\n')
-  return withBrake(network, 'pools', { document, text })
+  return withBrake(network, 'pools', group ? await withLack(network, pool, { document, text }) : { document, text })
+}
+
+/** Capital that a group lacks comes before the terms. */
+async function withLack(network: CommandNetwork, pool: PoolDescription, shown: Shown): Promise<Shown> {
+  const lackingAssets = await readLackingCapital(network, pool)
+  if (lackingAssets === 0n) return shown
+  return {
+    document: { ...shown.document, lackingAssets },
+    text: `${lackingCapitalText(pool, lackingAssets)}\n${shown.text}`,
+  }
 }
 
 /** A brake that is on comes first. */
@@ -63,13 +75,15 @@ async function withBrake(network: CommandNetwork, scope: BrakeScope, shown: Show
   return found ? { document: { ...shown.document, brake: found.brake }, text: `${found.text}\n${shown.text}` } : shown
 }
 
-export async function showCover({ client, manifest }: CommandNetwork, coverId: Hex, holder?: Address): Promise<Shown> {
+export async function showCover(network: CommandNetwork, coverId: Hex, holder?: Address): Promise<Shown> {
+  const { client, manifest } = network
   const cover = await getCover(client, { manifest, coverId, holder })
   const feeds = cover.parts.flatMap(part => [part, ...part.fallbacks]).map(({ untrusted }) => untrusted?.feed)
   const findings = await checkSigners({ client, manifest }, 'this cover', feeds)
   const document = findings.length > 0 ? { ...cover, findings } : cover
   const group = cover.group ? [groupText(cover.group)] : []
-  return { document, text: [coverText(cover), ...group, ...findingWarnings(findings)].join('\n') }
+  const shown = { document, text: [coverText(cover), ...group, ...findingWarnings(findings)].join('\n') }
+  return cover.group ? withLack(network, cover.pool, shown) : shown
 }
 
 async function showPools({ client, manifest }: CommandNetwork): Promise<Shown> {

@@ -125,7 +125,7 @@ export function partLimitText({ basket }: OfferDescription, { limit }: PartDescr
   return `${about}${percentOf(((limit * 10_000n) / whole) * (WAD / 10_000n))} of the sum insured`
 }
 
-function partText(offer: OfferDescription, part: PartDescription): string {
+export function partText(offer: OfferDescription, part: PartDescription): string {
   const name = offer.untrustedDocument?.parts[offer.parts.indexOf(part)]?.name
   return `${name ? `${JSON.stringify(name)}: ` : ''}${productText(part)}, ${windowText(part)}; its limit is ${partLimitText(offer, part)}`
 }
@@ -136,7 +136,7 @@ const safeUnit = ({ untrusted }: ProductDescription): string | null =>
 
 const plainUnit = (unit: string | null): string | null => (unit && /^[^\s"]{1,12}$/.test(unit) ? unit : null)
 
-function paysText(part: PartDescription): string {
+export function paysText(part: PartDescription): string {
   const table = findTable(part.untrusted?.feed.params ?? {})
   return [
     triggerOf(part.formula, safeUnit(part)),

@@ -3,6 +3,7 @@ import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { encodeProof } from '@nexus/kit/proof-file'
 import { readReceiptCode } from '@nexus/payments/formats/orders/receipt-code'
+import { openChain } from '@nexus/payout/reconstruct/chain'
 import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
 import { checkByUrl, prove, type ReconstructOptions } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
@@ -97,7 +98,11 @@ async function run(wanted: string, options: Options, self: Command): Promise<voi
       ? writeProof(options.writeProof, request)
       : checkByUrl(request))
     if (options.workbook) await writeWorkbook(options.workbook, workbook(manifest))
-    return { result, payout: await describe(manifest) }
+    const payout = await describe(manifest)
+    if (!manifest || !payout.covers.some(({ members }) => members)) return { result, payout }
+    const { nameMembers } = await import('@nexus/payout/reconstruct/group/names')
+    const { client } = await openChain(rpcUrl, BigInt(manifest.deployedAtBlock), manifest, indexes)
+    return { result, payout: await nameMembers({ client, manifest }, payout) }
   }
   async function check(rpcUrl: string) {
     const name = readLineName(wanted)

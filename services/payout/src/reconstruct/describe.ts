@@ -43,6 +43,8 @@ export interface PaidCover {
   payments: readonly { to: Address; assets: bigint }[]
   /** Only for a group that shares the cover: what each step of the transaction credited to a seat. */
   credits?: readonly { seat: number; assets: bigint }[]
+  /** Only for such a group: its members, in the order of their seats. */
+  members?: readonly PaidMember[]
   /** Null if the transaction only paid a holder, if the cover is of an earlier contract, or if its terms could not be read. */
   settlement: CoverSettlement | null
   /** The evidence that counted. A refund of premiums has none. */
@@ -51,6 +53,16 @@ export interface PaidCover {
   refundExplanation?: string
   /** Only if there are any: the phases, from 0, that were never measured. */
   unmeasuredParts?: number[]
+}
+
+export interface PaidMember {
+  account: Address
+  /** As the offer's document calls it, if that was read. It is the seller's text. */
+  untrustedName: string | null
+  /** Without its premium, its money goes to the seller. */
+  hasJoined: boolean
+  /** All that it has been credited, up to and with this transaction. */
+  creditedAssets: bigint
 }
 
 /** What a settlement decided for all holders together. It moves no money: each holder collects a share. */
@@ -91,6 +103,7 @@ export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | '
   settlement(): Promise<CoverSettlement | null>
   /** Of a pool's cover, for all holders together. */
   totals?(): Promise<{ sumInsuredAssets: bigint; payoutAssets: bigint }>
+  members?(): Promise<PaidMember[]>
   refund?(): Promise<string | null>
   unmeasured?(): Promise<number[]>
   evidence(): Promise<readonly (ChainFacts & { part?: BasketPart | undefined })[]>
@@ -133,6 +146,7 @@ async function describeCover(
     .then(all => Promise.all(all.map(facts => describeReading(facts, asset, evidence))))
     .catch(nullIfFailed)
   const refundExplanation = await cover.refund?.().catch(nullIfFailed)
+  const members = await cover.members?.().catch(nullIfFailed)
   const unmeasuredParts = (await cover.unmeasured?.().catch(nullIfFailed)) ?? []
   return {
     coverId,
@@ -142,6 +156,7 @@ async function describeCover(
     paidAssets,
     payments,
     ...(cover.credits && { credits: cover.credits }),
+    ...(members && { members }),
     settlement: await cover.settlement().catch(nullIfFailed),
     readings: readings ?? [],
     ...(refundExplanation && { refundExplanation }),
@@ -168,7 +183,7 @@ async function describeReading(
     endsAt: to,
     payoutWad: payoutAt(formula, value).payoutWad,
     explanation: part
-      ? explainPart(formula, value, part)
+      ? explainPart(formula, value, part, asset ?? undefined)
       : explainPayout(formula, value, terms.coverAssets, asset ?? undefined),
     ...(valueNote && { valueNote }),
     ...(measured && { measured }),

@@ -9,6 +9,8 @@ import { type Formula, paidAssetsOf, payoutAt } from '@nexus/kit/formula'
 export interface BasketPart {
   index: number
   basket: BasketLimits
+  /** Of the basket's limits, if they are amounts of the token. */
+  decimals?: number
 }
 
 /** Where the index lies on the formula. */
@@ -26,12 +28,13 @@ function locate(f: Formula, x: bigint): string {
   return `${at(x)} is ${where}`
 }
 
-export const explainBasket = ({ combine, limit }: BasketLimits): string =>
-  `the cover pays the ${combine} of its parts' payouts, and ${limit} is its maximum payout`
+export const explainBasket = ({ combine, limit }: BasketLimits, limitText = `${limit}`): string =>
+  `the cover pays the ${combine} of its parts' payouts, and ${limitText} is its maximum payout`
 
-export function explainPart(f: Formula, x: bigint, { index, basket }: BasketPart): string {
-  const share = `${percentOf(payoutAt(f, x).payoutWad)} of its limit of ${basket.parts[index]?.limit}`
-  return `${locate(f, x)}: part ${index + 1} pays ${share}; ${explainBasket(basket)}`
+export function explainPart(f: Formula, x: bigint, { index, basket, decimals }: BasketPart, unit?: Unit): string {
+  const text = (limit = 0n) => (unit && decimals ? amountText(limit, { ...unit, decimals }) : `${limit}`)
+  const share = `${percentOf(payoutAt(f, x).payoutWad)} of its limit of ${text(basket.parts[index]?.limit)}`
+  return `${locate(f, x)}: part ${index + 1} pays ${share}; ${explainBasket(basket, text(basket.limit))}`
 }
 
 /** The formula as a sentence: where the index lies, and what that pays. Without `unit`, amounts are base units. */

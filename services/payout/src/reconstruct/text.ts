@@ -75,13 +75,32 @@ export const reasonsFor = ({ readings, refundExplanation }: PaidCover): string[]
   ...(refundExplanation ? [refundExplanation] : []),
 ]
 
+/** A name is the seller's text, so it stays in quotes. */
+function nameSeat({ members }: PaidCover, seat: number): string {
+  if (!members) return `member ${seat}`
+  const member = members[seat]
+  if (!member) return 'the seller'
+  const name = member.untrustedName === null ? member.account : JSON.stringify(member.untrustedName)
+  return member.hasJoined ? name : `the seller in place of ${name}, whose premium is unpaid`
+}
+
+function listTotals(cover: PaidCover): string[] {
+  const { members, asset, verdict } = cover
+  if (!members || !asset) return []
+  return [
+    '',
+    `credited in all, up to this transaction${verdict === 'holds' ? '' : ', which the check does not confirm'}:`,
+    ...members.map(({ creditedAssets }, seat) => `  ${amountText(creditedAssets, asset)} to ${nameSeat(cover, seat)}`),
+  ]
+}
+
 function summary(cover: PaidCover): string[] {
   const { asset, payments, paidAssets, credits = [], settlement, verdict } = cover
   if (!asset) return []
   const to = payments.length === 1 ? payments[0]?.to : `${payments.length} accounts`
   const effects = [
     ...(settlement ? [settlementText(settlement, asset)] : []),
-    ...credits.map(({ seat, assets }) => `credited ${amountText(assets, asset)} to seat ${seat}`),
+    ...credits.map(({ seat, assets }) => `credited ${amountText(assets, asset)} to ${nameSeat(cover, seat)}`),
     ...(paidAssets ? [`paid ${amountText(paidAssets, asset)} to ${to}`] : []),
   ]
   return [
@@ -122,6 +141,7 @@ export function renderReconstruction(
       ...(payout?.covers ?? []).filter(({ coverId }) => coverId === policyId).flatMap(summary),
       ...linesOf(steps.filter(step => step.policyId === policyId)),
     ]),
+    ...(payout?.covers ?? []).flatMap(listTotals),
     '',
     [verdict, ...(payout?.covers ?? []).flatMap((cover, _, all) => describeUnmeasured(cover, all.length > 1))].join(
       '; ',

@@ -1,9 +1,14 @@
 import { planDeclared } from '@nexus/actions/action'
-import { allotToMembers, collectFromGroup } from '@nexus/cover/onchain/shared-limits/declared'
+import { messageText } from '@nexus/actions/message'
+import { depositCapital } from '@nexus/cover/onchain/holders/declared'
+import { holderArea } from '@nexus/cover/onchain/holders/duties'
+import { allotToMembers, buyForGroup, collectFromGroup } from '@nexus/cover/onchain/shared-limits/declared'
 import { describeGroup } from '@nexus/cover/onchain/shared-limits/report'
+import { readGroup } from '@nexus/cover/onchain/shared-limits/sale'
 import { expect } from 'chai'
 import { createPublicClient, custom, encodeFunctionData, toHex } from 'viem'
 import { hardhat } from 'viem/chains'
+import { groupText } from '../../../../services/cli/src/pool/group-text.ts'
 import {
   allot,
   anchorReading,
@@ -14,6 +19,7 @@ import {
   type LimitsWorld,
   measureStep,
   memberAt,
+  offerBasket,
   sellGroup,
   settleAndAllot,
   settleGroup,
@@ -23,6 +29,7 @@ import {
   CHALLENGE,
   DAY,
   ethers,
+  goTo,
   HOUR,
   networkHelpers,
   people,
@@ -158,6 +165,42 @@ describe('a shared limit', () => {
     expect(
       await refusalOf(stranger.address, allotToMembers, { cover: toHex(group.cover + 1n, { size: 32 }) }),
     ).to.equal('no-such-group')
+  })
+
+  it('says what capital is lacking, and asks nobody to buy without it', async () => {
+    const { manager, alice } = await people()
+    const group = await offerBasket(w, { ...four, capital: whole(200) })
+    await w.limits.connect(manager).open(group.cover, group.shared, group.members)
+    async function listTasks() {
+      const context = { chain: network(), account: manager.address, now: await time.latest() }
+      const duties = await holderArea.findDuties({ ...context, readItem: (_, read) => read() })
+      return duties.map(({ task }) => messageText(task))
+    }
+    async function warnOf(units: number) {
+      const fields = { pool: toHex(group.junior, { size: 32 }), amount: `${whole(units)} base units` }
+      const { warnings } = await planDeclared({ chain: network(), account: alice.address }, depositCapital, fields)
+      return warnings.map(one => messageText(one)).join()
+    }
+    expect(await warnOf(300)).to.match(/lacks 500 \w+ for its group/)
+    expect(await warnOf(800)).to.equal('')
+    expect((await listTasks()).join()).to.match(/^Find 800 \w+ more/)
+    await goTo(w.startsAt)
+    expect(await listTasks()).to.deep.equal([])
+    expect(await act(manager.address, buyForGroup, { cover: idOf(group) }).catch(String)).to.include('End this pool')
+  })
+
+  it('calls no dust due, and says that the seller was paid for an unpaid member', async () => {
+    const group = await sellGroup(w, four, [1])
+    // 250 are left for 750, 50 and 50. Rounding leaves one base unit. With another, an allotment would credit one.
+    await measureStep(w, group, 4, { 0: 1_000, 1: 300, 2: 300, 3: 0 })
+    await settleAndAllot(w, group)
+    await w.token.mint(group.account, 1n)
+    await w.limits.collect(group.cover, 1, (await people()).manager)
+    const report = (await readGroup(network(), idOf(group))).group
+    expect(report.allottableAssets > 0n).to.equal(true)
+    expect(groupText(report))
+      .to.match(/paid 264.705882 \w+ to the seller/)
+      .and.not.include('is due')
   })
 
   it('is paid after the season although its evidence needs checkpoints (long)', async () => {

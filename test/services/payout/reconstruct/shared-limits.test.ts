@@ -5,8 +5,10 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { basketIdOf } from '@nexus/cover/onchain/pools/product'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { checkPayout } from '@nexus/lib/actions/check-payout'
-import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
+import { nameMembers } from '@nexus/payout/reconstruct/group/names'
+import { checkByUrl, reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { packSource } from '@nexus/payout/reconstruct/store'
+import { renderReconstruction } from '@nexus/payout/reconstruct/text'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, toHex, zeroHash } from 'viem'
@@ -167,6 +169,18 @@ describe('the members of a shared limit', () => {
     const result = await deriveHolding(tx.paid)
     expect(lastOf(result, 'credits')).to.deep.include({ stage: 'claims', credits: ['107474750', '52525254', '0', '0'] })
     expect(lastOf(result, 'to')).to.deep.equal({ to: holder.address, assets: '107474750' })
+  })
+
+  it('are told their totals and limits in the token, and who got the money', async () => {
+    const checked = await checkByUrl({ tx: tx.late, rpcUrl: world.url, packs: packSource(world.store) })
+    const payout = await nameMembers({ client: world.rpc.client, manifest }, await checked.describe(manifest))
+    const text = renderReconstruction(checked.result, payout)
+    expect(text).to.include('of its limit of 700.000001 nxUSD').and.not.include('to seat')
+    // The guarantees and the rest: 373,333,335 + 107,474,750, and 266,666,669 + 52,525,254.
+    expect(text.split('\n').slice(-5, -3)).to.deep.equal([
+      `  480.808085 nxUSD to ${holder.address}`,
+      `  319.191923 nxUSD to the seller in place of ${second.address}, whose premium is unpaid`,
+    ])
   })
 
   it('get a plain transfer for their claims first, and then by premium', async () => {

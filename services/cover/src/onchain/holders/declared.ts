@@ -73,8 +73,12 @@ export const depositCapital = defineAction({
         ? sayCommon('approve', { amount, spender: { account: coverPoolsOf(context.chain.manifest).address } })
         : sentence,
     }))
-    const { paysDuringDispute, shares } = planned.pool
-    return { calls, effects: { assets, paysDuringDispute, shares }, pool: planned.pool }
+    const { paysDuringDispute, shares, startsAt } = planned.pool
+    const { readLackingCapital } = await import('../shared-limits/capital.ts')
+    const lacking = (await readLackingCapital(context.chain, planned.pool)) - assets
+    const warnings =
+      lacking > 0n ? [say('stillLacking', { amount: amountValue(lacking, planned.asset), time: { at: startsAt } })] : []
+    return { calls, warnings, effects: { assets, paysDuringDispute, shares }, pool: planned.pool }
   },
 })
 

@@ -192,13 +192,26 @@ async function findUnboughtGroups({ chain, account, now, readItem }: DutyContext
   const found = own.map(async ({ coverId }): Promise<Duty[]> => {
     const args = [BigInt(poolIdOf(coverId))] as const
     const pool = await chain.client.readContract({ ...coverPoolsOf(chain.manifest), functionName: 'poolOf', args })
-    // The pool has one offer, so it ends with that sale.
-    if (now < pool.startsAt || now >= pool.endsAt) return []
+    // The pool has one offer, so it ends with that sale. A pool without any capital has its own duty.
+    if (now >= pool.endsAt || pool.juniorAssets === 0n) return []
     const group = await findGroup(chain, coverId)
     if (!group || group.heldAssets >= group.limitAssets) return []
+    const step = await (await import('../shared-limits/next-step.ts')).findSellerStep(chain, coverId, group.limitAssets)
+    if (!step) return []
     const name = await readItem(`the name of cover ${coverId}`, async () =>
       (await import('./cover-name.ts')).readCoverName(chain, coverId),
     )
+    const { poolId, asset } = step.pool
+    if (step.kind === 'fund')
+      return [
+        toDuty(fund, poolId, {
+          task: say('fundGroupTask', { amount: amountValue(step.lackingAssets, asset), pool: nameValue(name, poolId) }),
+          ifSilent: say('fundSilent'),
+          deadline: pool.startsAt,
+          page: `#/pool/${poolId}`,
+          input: { pool: poolId },
+        }),
+      ]
     return [
       toDuty(buy, coverId, {
         task: say('buyForGroupTask', { cover: nameValue(name, coverId) }),

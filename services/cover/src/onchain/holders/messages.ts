@@ -55,7 +55,10 @@ export const say = defineMessages('holder', {
     'Deposit {amount} as senior capital. It is locked until sales end, and what backs a cover until that cover closes.',
   underpriced: 'Covers priced below their expected loss: {count} of {all}. Expect to lose money on them.',
   allowUnderpriced: 'Deposit, although I can expect to lose money',
-  deposited: 'The pool has the capital.',
+  deposited: 'Your deposit is in the pool.',
+  stillLacking:
+    'After this deposit, the pool lacks {amount} for its group. Unless that comes before {time}, the cover cannot be sold.',
+  fundGroupTask: 'Find {amount} more for the pool {pool}',
   fundTask: 'Find capital for the pool {pool}: it has none',
   fundSilent: 'Deposits end, and the pool can never sell a cover.',
   openGroupCall: 'Open the group of {count} members who share {limit}. Their accounts and premiums cannot change.',
@@ -76,7 +79,7 @@ export const say = defineMessages('holder', {
   groupHeld: 'The group holds its cover already.',
   groupUpcoming: 'The sale of this cover begins on {time}.',
   groupLacksCapital:
-    'The pool can insure {capacity}, and the group needs {limit}. Open a new pool with enough capital.',
+    'The pool can insure {capacity}, and the group needs {limit}. Deposits have closed. End this pool, so that its depositors can collect. Then open one with another start.',
   buyForGroupCall: 'Pay {price} to insure the group for {limit}. The members then pay their premiums to you.',
   groupBought: 'The group holds its cover. Its members can pay their premiums now.',
   buyForGroupTask: 'Buy the cover {cover} for its group',

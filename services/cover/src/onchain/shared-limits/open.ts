@@ -34,7 +34,7 @@ export async function planGroupOpening(
   if (changed < 0 && opened.limitAssets === limitAssets) return []
   throw inputError(
     'other-members',
-    `this pool's group is open with another ${changed < 0 ? 'limit' : `account or premium for member ${changed}`}, and nobody can change a group. To open a new pool, change startsAt`,
+    `this pool's group is open with another ${changed < 0 ? 'limit' : `account or premium for member ${changed}`}, and nobody can change a group. End this pool with "nexus pool end", let its depositors run "nexus pool collect", and open one with another startsAt`,
     { coverId },
   )
 }

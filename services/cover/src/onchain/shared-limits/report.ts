@@ -129,6 +129,9 @@ export async function describeGroup(network: Readable, coverId: Hex): Promise<Gr
   }
 }
 
+/** Rounding leaves less than one base unit for each member. No keeper sends a transaction for that, so it is not due. */
+export const isDust = (assets: bigint, members: readonly unknown[]): boolean => assets < BigInt(members.length)
+
 /** Returns what the next settlement adds to the group's cash. */
 function findUnsettled({ cover, limitAssets, heldAssets }: StoredGroup, { members }: Allotment): bigint {
   if (coverStatuses[cover.status] !== 'open') return 0n
@@ -137,7 +140,8 @@ function findUnsettled({ cover, limitAssets, heldAssets }: StoredGroup, { member
 }
 
 function describeSeats(group: StoredGroup, basket: CoverParts, [, claims]: GroupClaims, allotment: Allotment) {
-  const settled = { ...allotment, cashAssets: allotment.cashAssets + findUnsettled(group, allotment) }
+  const cashAssets = allotment.cashAssets + findUnsettled(group, allotment)
+  const settled = { ...allotment, cashAssets: isDust(cashAssets, allotment.members) ? 0n : cashAssets }
   const [next, final] = [allotCash(settled), allotCash({ ...settled, stage: 'claims' })]
   const seats = group.seats.map((stored, seat) => {
     const credit = next[seat]

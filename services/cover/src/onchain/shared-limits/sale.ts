@@ -16,6 +16,7 @@ import { describeOffer, type OfferDescription } from '../pools/describe-offer.ts
 import { parseCoverId } from '../pools/ids.ts'
 import { coverIdOf, coverPoolsOf, isPoolId } from '../pools/read.ts'
 import { describeMembers, type GroupDescription, type MemberDescription } from './members.ts'
+import { canInsure } from './next-step.ts'
 import { sharedLimitsOf } from './read.ts'
 
 /** @param id of the cover, or of the pool whose first offer it is */
@@ -65,8 +66,10 @@ export async function planPurchaseForGroup(context: ActionContext, id: Hex, allo
   if (group.isHeld) throw refusal('already-held', say('groupHeld'), { coverId })
   requireOpenSale(offer)
   const limit = amountValue(limitAssets, asset)
-  if (offer.capacityAssets + offer.sumInsuredAssets < limitAssets)
-    throw refusal('sold-out', say('groupLacksCapital', { capacity: amountValue(offer.capacityAssets, asset), limit }))
+  if (!canInsure(offer, limitAssets))
+    throw refusal('sold-out', say('groupLacksCapital', { capacity: amountValue(offer.capacityAssets, asset), limit }), {
+      groupPoolId: offer.pool.poolId,
+    })
   const { calls, priceAssets, findings, measurement } = await planPurchase(toSender(context), {
     coverId,
     sumInsuredAssets: limitAssets,

@@ -2,6 +2,7 @@
 
 import { sharedLimitsAbi } from '@nexus/chain/abi/SharedLimits'
 import { sum } from '@nexus/kit/bigint'
+import { GROUP_DECIMALS } from '@nexus/kit/shared-limit'
 import { readEvents } from '@nexus/runtime/events/read'
 import { type Address, getAddress, type Hex, isAddressEqual, parseEventLogs, toHex } from 'viem'
 import { missing, once, requireTrusted } from '../book.ts'
@@ -76,6 +77,18 @@ async function openGroup({ chain, transaction, evidence, book: trusted }: CheckD
     totals: () => readTotals(facts),
     refund: () => explainRefund(facts),
     asset: async () => (await facts.pool()).terms.asset,
+    async members() {
+      const { opening, history } = await readGroup()
+      return opening.args.members.map(({ account }, n) => {
+        const ofSeat = history.filter(({ args }) => 'seat' in args && args.seat === BigInt(n))
+        return {
+          account,
+          untrustedName: null,
+          hasJoined: ofSeat.some(event => event.eventName === 'MemberJoined'),
+          creditedAssets: sum(ofSeat.map(event => (event.eventName === 'SeatCredited' ? event.args.assets : 0n))),
+        }
+      })
+    },
     async steps() {
       const ofPool = await poolStepsWith(evidence.steps, facts, transaction, outcomes)
       try {
@@ -90,7 +103,7 @@ async function openGroup({ chain, transaction, evidence, book: trusted }: CheckD
     async evidence() {
       const allotment = (await allotments()).at(-1)
       const packs = allotment ? await (await readGroup()).outcomes.packsAt(allotment) : []
-      return packs.map(({ facts: pack, part }) => ({ ...pack, part }))
+      return packs.map(({ facts: pack, part }) => ({ ...pack, part: part && { ...part, decimals: GROUP_DECIMALS } }))
     },
   }
   return { cover, included }

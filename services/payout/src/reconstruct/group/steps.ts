@@ -153,7 +153,7 @@ async function deriveAllotment(
       counted: derived.readings.map(reading => reading?.aepId ?? zeroHash),
       history: joinHashes(windows.map(({ listed }) => listed)),
     },
-    note: `the members share ${limitAssets}, with guarantees of ${guarantees.join(', ')}; the last credit is the seller's`,
+    note: `in base units, the members share ${limitAssets}, with guarantees of ${guarantees.join(', ')}; the last credit is the seller's`,
   }
   const ledger = credits.map((credit, n) => ({
     credited: (before[n]?.credited ?? 0n) + totalOf(credit),
