@@ -68,7 +68,7 @@ export function aggregatePortfolio(
     amounts.length === 0 ? 0n : amounts.reduce((sum, assets) => sum + assets, 0n) / BigInt(amounts.length)
   const limit = { ...first.design.limit, assets: all }
   const retained = retain === null ? null : inLimit(retain, limit, '`retain`')
-  const paid = years.map(({ assets }) => (first.shared ? min(assets, first.shared.limitAssets) : assets))
+  const paid = years.map(({ assets }) => paidOf(first, assets))
   const ceded = paid.map(assets => (retained && assets > retained.assets ? assets - retained.assets : 0n))
   return {
     years,
@@ -78,7 +78,7 @@ export function aggregatePortfolio(
     limit,
     expectedLoss: reports.some(({ price }) => price)
       ? reports.reduce((sum, { expectedLoss }) => sum + expectedLoss.assets, 0n)
-      : mean(years.map(({ assets }) => assets)),
+      : mean(paid),
     ...(reports.some(({ price }) => price?.together) && { isPriced: true }),
     ...(first.shared && { shared: first.shared }),
     above: retained && {
@@ -87,6 +87,16 @@ export function aggregatePortfolio(
       years: ceded.filter(assets => assets > 0n).length,
     },
   }
+}
+
+/** What the fund pays for the claims of a year. */
+export const paidOf = ({ shared }: { shared?: SharedCover | undefined }, claimAssets: bigint): bigint =>
+  shared ? min(claimAssets, shared.limitAssets) : claimAssets
+
+function yearCostText(portfolio: Portfolio, { assets, places }: PortfolioYear): string {
+  const paid = paidOf(portfolio, assets)
+  const cut = paid < assets ? `, whose claims of ${moneyText(assets, portfolio.limit)} are cut to the shared limit` : ''
+  return `${moneyText(paid, portfolio.limit)}, paid in ${places} ${places === 1 ? 'place' : 'places'}${cut}`
 }
 
 /** A sentence each. */
@@ -101,7 +111,7 @@ export function portfolioText(portfolio: Portfolio): string[] {
   const worst = years.reduce((most, year) => (year.assets > most.assets ? year : most))
   const rare = tailAt(
     95,
-    years.map(({ assets }) => assets),
+    years.map(({ assets }) => paidOf(portfolio, assets)),
   ).valueAtRisk
   const incomplete = years.filter(({ missing }) => missing > 0)
   const most = incomplete.reduce((so, { missing }) => Math.max(so, missing), 0)
@@ -109,7 +119,7 @@ export function portfolioText(portfolio: Portfolio): string[] {
     incomplete.length === 0
       ? 'that all of them have'
       : `that most of them have (in ${incomplete.length} of these, up to ${most} ${most === 1 ? 'has' : 'have'} no result and ${most === 1 ? 'counts' : 'count'} as the others)`
-  const burningCost = years.reduce((sum, { assets }) => sum + assets, 0n) / BigInt(years.length)
+  const burningCost = years.reduce((sum, { assets }) => sum + paidOf(portfolio, assets), 0n) / BigInt(years.length)
   const who = placesLeftOut === 0 ? 'All places' : `Only ${places} of ${places + placesLeftOut} places`
   return [
     `${who} together, in the ${yearsText(years.length)} ${have}: expected loss ${money(expectedLoss)} a year, at most ${money(portfolio.shared?.limitAssets ?? limit.assets)}`,
@@ -121,7 +131,7 @@ export function portfolioText(portfolio: Portfolio): string[] {
       : [`Left out, because too few places have a result: ${yearsLeftOut.join(', ')}`]),
     worst.assets === 0n
       ? 'No year would have cost anything'
-      : `Worst year ${worst.name}: ${money(worst.assets)}, paid in ${worst.places} ${worst.places === 1 ? 'place' : 'places'}${rare === null || portfolio.isPriced ? '' : `; 1 in 20 years costs ${money(rare)} or more`}`,
+      : `Worst year ${worst.name}: ${yearCostText(portfolio, worst)}${rare === null || portfolio.isPriced ? '' : `; 1 in 20 years costs ${money(rare)} or more`}`,
     ...(above === null
       ? []
       : [

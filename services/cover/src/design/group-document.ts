@@ -5,6 +5,8 @@ import { inputError } from '@nexus/kit/errors'
 import { offerWording } from '../backtest/documents/wording.ts'
 import type { Report } from '../backtest/report.ts'
 import type { SharedCover } from '../pricing/shared-cover.ts'
+import { eventStepParagraphs } from '../sheet/event-steps.ts'
+import type { Language } from '../sheet/language.ts'
 import { sheetWording } from '../sheet/wording.ts'
 import { MAX_DOCUMENT_BYTES, MAX_LISTED_YEARS, MAX_PARAGRAPHS, type OfferDraft } from '../terms/offer-document.ts'
 import { sharedWording } from '../wording/group/design.ts'
@@ -55,17 +57,30 @@ export function draftGroupDocument(
 function* listWordings({ sheet }: Design, reports: readonly Report[]): Generator<string[]> {
   const language = sheet?.language ?? 'en'
   const terms = sharedWording(reports, language)
+  const steps = listEventSteps(reports, language)
   for (const detail of ['steps', 'brief'] as const) {
     const own = reports.map(report => {
-      const limits = sharedWording([report], language)
+      const said = [...eventStepParagraphs(report, language), ...sharedWording([report], language)]
       const paragraphs = sheet ? sheetWording(report, language, detail) : offerWording(report)
-      return { name: report.design.name, paragraphs: paragraphs.filter(text => !limits.includes(text)) }
+      return { name: report.design.name, paragraphs: paragraphs.filter(text => !said.includes(text)) }
     })
     const { common, particular } = mergeWordings(own)
-    yield [...terms, ...common, ...particular]
-    if (detail === 'brief') yield [...terms, ...common]
+    yield [...steps, ...terms, ...common, ...particular]
+    if (detail !== 'brief') continue
+    yield [...steps, ...terms, ...common]
+    yield [...steps, ...terms]
+    yield [...terms, ...common]
   }
   yield terms
+}
+
+/** What one event pays, once for all members with the same steps. */
+function listEventSteps(reports: readonly Report[], language: Language): string[] {
+  const alike = Map.groupBy(reports, report => eventStepParagraphs(report, language).join(' '))
+  return [...alike].flatMap(([text, own]) => {
+    if (text === '') return []
+    return alike.size === 1 ? text : `${own.map(({ design }) => design.name).join(', ')}: ${text}`
+  })
 }
 
 const listSentences = (paragraph: string): string[] => paragraph.split(/(?<=\.) /)

@@ -38,7 +38,7 @@ export function sharedText(shared: SharedCover, unit: Money): string[] {
   const estimate = `The shared limit of ${moneyText(limitAssets, unit)} is an estimate of the 1-in-${oneInYears} loss. Other years give another one, so write the amount into the design to keep it`
   return [
     ...(oneInYears === null ? [] : [estimate]),
-    `In these ${count(seasons)} seasons, ${percent(paidAtOnce)} of the money is paid at once, and the rest after the season. No member gets less than ${percent(Math.floor(1000 * lowestShareOfClaim) / 1000)} of its claim`,
+    `In these ${count(seasons)} seasons, ${percent(paidAtOnce)} of the money is paid at once, and the rest after the season. In the worst of them, a member gets ${percent(Math.floor(1000 * lowestShareOfClaim) / 1000)} of its claim. A future season can cut more: only the guarantee is promised`,
     'Each member pays for the locked capital in proportion to its mean payout',
   ]
 }

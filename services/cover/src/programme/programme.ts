@@ -35,6 +35,8 @@ export interface ProgrammeOffer extends OfferBasis {
   design: string
   limit: Money
   premiumPercent: number
+  /** What the sale charges at that rate. */
+  premiumAssets: bigint
   /** Of the whole pool's worst 5 % of years, if all offers sell the same sum. */
   shareOfWorstYears: number | null
   /** Only for a design with `shared`. The premiums are what the members pay: they add up to the offer's price, less a sponsor's part. */
@@ -169,6 +171,7 @@ export function buildPool(
       design: design.name,
       limit: design.limit,
       premiumPercent: offer.premiumPercent,
+      premiumAssets: chargeFor(basis.sumInsuredAssets, offer),
       shareOfWorstYears: joint?.shares[n] ?? null,
       ...(shared && { members: listMembers(shared, offer, sponsor?.percent ?? 0) }),
     })),
@@ -176,9 +179,14 @@ export function buildPool(
   }
 }
 
-/** An offer's rate is rounded up, so its members pay a little more than their technical premiums. */
+/** What the sale charges, to the nearest unit of the design's currency. The rate is rounded up, so it can exceed the technical premium. */
+function chargeFor(sumInsuredAssets: bigint, { premiumPercent }: Offer): bigint {
+  const tenths = premiumOf(10n * sumInsuredAssets, BigInt(Math.round(premiumPercent * 10_000)))
+  return (tenths + 4n) / 10n
+}
+
 function listMembers({ limitAssets, members }: SharedCover, offer: Offer, sponsorPercent: number): SharedMember[] {
-  const premium = premiumOf(limitAssets, BigInt(Math.round(offer.premiumPercent * 10_000)))
+  const premium = chargeFor(limitAssets, offer)
   const weights = members.map(({ premiumAssets }) => premiumAssets)
   const premiums = dividePrice(premium - subsidyOf(premium, Math.round(sponsorPercent * 100)), weights)
   return members.map((member, n) => ({ ...member, premiumAssets: premiums[n] ?? 0n }))

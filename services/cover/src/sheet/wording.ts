@@ -7,6 +7,7 @@ import type { Design } from '../design/design.ts'
 import { describeGrid, gridOfReport } from '../design/grid.ts'
 import type { DesignPhase } from '../design/phase.ts'
 import { sharedWording } from '../wording/group/design.ts'
+import { eventStepParagraphs } from './event-steps.ts'
 import {
   capitalise,
   clockWords,
@@ -53,6 +54,7 @@ export function sheetWording(
   const where = { place: placeWords(report), source: [sourceWords(report), ...others].join('; ') }
   return [
     storms.length > 0 ? stormSentence(language, 'where', where) : sentence(language, 'where', where),
+    ...eventStepParagraphs(report, language),
     ...storms,
     ...(report.shared ? sharedWording([report], language) : [sentence(language, 'amounts', { limit })]),
     ...phases.flatMap((phase, n) => {

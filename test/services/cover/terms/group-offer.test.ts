@@ -4,6 +4,7 @@ import { backtestReports } from '@nexus/cover/backtest/run'
 import { offerDesign } from '@nexus/cover/design/offers'
 import { offerSchema, parseOffer } from '@nexus/cover/onchain/pools/offer-file'
 import { parseGroup } from '@nexus/cover/onchain/pools/offer-group'
+import { createProgramme } from '@nexus/cover/programme/programme'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { GROUP_SENTENCES } from '@nexus/cover/wording/group/sentences'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
@@ -56,6 +57,9 @@ function parse(offer: object, token = TOKEN) {
   return parseGroup(written.group ?? expect.fail(), parseOffer(written, context), token)
 }
 
+const STEPS =
+  'One storm alone pays by the last of these steps that it reaches, and nothing before the first: wind speed of 64 kn or more: 2,500,000 USD; wind speed of 83 kn or more: 5,000,000 USD; wind speed of 96 kn or more: 7,500,000 USD; wind speed of 113 kn or more: 10,000,000 USD. If a season has several, their amounts add up, to at most 15,000,000 USD.'
+
 describe('the offer of a group', () => {
   let offer: Awaited<ReturnType<typeof offerOf>>
   before(async () => {
@@ -64,7 +68,8 @@ describe('the offer of a group', () => {
 
   it("states the limits, each member's place, and the past under the shared limit", () => {
     const { wording, backtest } = offer.document
-    expect(wording.slice(0, 2)).to.deep.equal([
+    expect(wording.slice(0, 3)).to.deep.equal([
+      STEPS,
       'The members share one limit: all of them together get at most 16,000,000 USD a year.',
       'Each member: at most 10,000,000 USD for one storm or other event, and 15,000,000 USD a year. The guarantee is 8,000,000 USD.',
     ])
@@ -92,6 +97,16 @@ describe('the offer of a group', () => {
     ])
   })
 
+  it('is listed with the premium that the sale charges', async () => {
+    const study = studyOf(2, { shared: { limit: '17000000 USD' } })
+    const input = { file: 'pool.json', asset: 'nxUSD', manager: address(98), startsAt: Date.UTC(2027, 4) / 1000 }
+    const { offers, pool } = await createProgramme([study], { ...input, sale: { year: 2027 } })
+    const charged = parse(pool.offers[0]).members.reduce((sum, one) => sum + one.premiumAssets, 0n) / 10_000n
+    expect(offers[0]?.premiumAssets).to.equal(charged)
+    expect(offers[0]?.members?.reduce((sum, one) => sum + one.premiumAssets, 0n)).to.equal(charged)
+    expect(charged > (await offerDesign(study, { year: 2027 })).basis[0].premiumAssets).to.equal(true)
+  })
+
   it('is refused in another currency, with another limit, or without a member', () => {
     const withGroup = (changes: object) => () => parse({ ...offer, group: { ...offer.group, ...changes } })
     expect(() => parse(offer, { ...TOKEN, symbol: 'EURC' })).to.throw('limit is in USD, and the pool pays EURC')
@@ -103,6 +118,6 @@ describe('the offer of a group', () => {
     const large = await offerOf(32)
     expect(parse(large).members).to.have.length(32)
     expect(large.parts?.[0]?.windows?.stepSeconds).to.equal(16 * 86_400)
-    expect(large.document.wording).to.include(GROUP_SENTENCES.en.falseEvidence)
+    expect(large.document.wording).to.include(GROUP_SENTENCES.en.falseEvidence).and.include(STEPS)
   })
 })

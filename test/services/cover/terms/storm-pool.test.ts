@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { createCertificate } from '@nexus/cover/backtest/certificate'
+import { exceedanceTable, periodLossTable } from '@nexus/cover/backtest/documents/ord'
 import { portfolioPage } from '@nexus/cover/backtest/documents/portfolio-page'
 import { createStudy } from '@nexus/cover/backtest/from-data'
 import { checkCertificate } from '@nexus/cover/backtest/node/check-certificate'
@@ -96,6 +97,35 @@ describe('a pool on invented tracks', () => {
     for (const text of ['>Bob 2005</text>', 'shared limit, 24,000,000 USD', '7 of 840, and the real 2005'])
       expect(page).to.include(text)
     expect(page).not.to.include('Ann<b>')
+  })
+
+  it('gives reinsurers the loss of each storm, or no figure for single events', async () => {
+    const past = await backtest({}, TRACKS, CIRCLES)
+    expect(exceedanceTable(past.reports))
+      .to.include('1,S_FULL,OEP,40,10000000.00')
+      .and.include('1,S_FULL,AEP,40,15000000.00')
+    expect(periodLossTable(past.reports)?.trim().split('\r\n').slice(1)).to.deep.equal([
+      '25,0.025000000,10001,2005,8,5,0,0,1,1,10000000.00,15000000.00,1',
+      '25,0.025000000,10002,2005,9,5,0,0,1,1,5000000.00,15000000.00,1',
+      '25,0.025000000,10001,2005,8,5,0,0,2,1,10000000.00,15000000.00,1',
+      '25,0.025000000,10002,2005,9,5,0,0,2,1,5000000.00,15000000.00,1',
+    ])
+    expect(periodLossTable(past.reports.map(report => ({ ...report, storms: [] })))).to.equal(null)
+    const shifted = await backtest({ pricing: {} }, TRACKS, CIRCLES)
+    expect(exceedanceTable(shifted.reports)).to.include('1,S_FULL,AEP,200,15000000.00').and.not.include('OEP')
+    const strongest = [{ season: '06-01..11-30', index: 'max(wind)', pays: 'from 96: 15000000 USD' }]
+    expect(exceedanceTable((await backtest({ phases: strongest, pricing: {} }, TRACKS, CIRCLES)).reports)).to.include(
+      '1,S_FULL,OEP,200,15000000.00',
+    )
+  })
+
+  it('reports what a year costs after the cut, and promises no share of a claim', async () => {
+    const { places } = await backtest(shared, TRACKS, CIRCLES)
+    expect(portfolioPage('Islands', places, aggregatePortfolio(places, null)))
+      .to.include('2005: 24,000,000 USD, paid in 2 places, whose claims of 30,000,000 USD are cut to the shared limit')
+      .and.include('these years cost 600,000 USD on average')
+      .and.include('In the worst of them, a member gets 80 % of its claim. A future season can cut more')
+      .and.not.include('30,000,000 USD in 2 places')
   })
 
   it('repeats its certificate', async () => {

@@ -93,6 +93,21 @@ describe('the sale of a cover on a table of events', () => {
     expect(await wordingOf({})).to.include('do not say over how many minutes')
   })
 
+  it('says what one storm pays at each step, and that they add up only if they do', async () => {
+    const index = 'sum(20 * (wind > 64) + 30 * (wind >= 96))'
+    expect(await wordingOf({ index })).to.include(
+      'first: wind speed above 64 kn: 200 USD; wind speed of 96 kn or more: 500 USD. If a season has several, their amounts add up, to at most 1,000 USD.',
+    )
+    expect(await wordingOf({ index, pays: '30: 0 %, 70: 100 %' })).to.include(
+      'first: wind speed of 96 kn or more: 500 USD. If a season has several, the index of the whole season decides.',
+    )
+    expect(await wordingOf({ index: 'sum(wind * (wind >= 96))' })).not.to.include('One storm alone')
+    for (const language of ['es', 'fr', 'sw', 'ar'])
+      expect(await wordingOf({ index, language }))
+        .to.match(/64 kn[^;.]*200 USD; [^;.]*96 kn[^;.]*500 USD\./)
+        .and.not.match(/undefined|\{|One storm/)
+  })
+
   it('names the circle or the points, and that their wind is modelled', async () => {
     expect(await wordingOf({ settings: { circle: '12.05 -61.75 50' } })).to.include(
       'the circle of 50 km around 12.05° N 61.75° W',

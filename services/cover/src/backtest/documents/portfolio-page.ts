@@ -9,7 +9,7 @@ import { portfolioPriceText, replayWarnings } from '../../pricing/text.ts'
 import { basisRisk, type PortfolioBasisRisk } from '../basis-risk.ts'
 import { implausiblePlacesText } from '../implausible.ts'
 import { amountText, exactText, moneyText } from '../money.ts'
-import { type Portfolio, portfolioText } from '../portfolio.ts'
+import { type Portfolio, paidOf, portfolioText } from '../portfolio.ts'
 import { methodText, type Place, type Report, shareAmountText } from '../report.ts'
 import { portfolioBasisRiskText } from './basis-risk.ts'
 import { barChart } from './chart.ts'
@@ -65,8 +65,8 @@ ${sharedSection(reports)}${
         unit: limit.currency,
         bars: years.map(({ name: year, assets, places: paid }) => ({
           name: year,
-          value: Number(unscaleDecimal(assets, limit.decimals)),
-          text: `${moneyText(assets, limit)} in ${paid} places`,
+          value: Number(unscaleDecimal(paidOf(portfolio, assets), limit.decimals)),
+          text: `${moneyText(paidOf(portfolio, assets), limit)} in ${paid} places`,
         })),
       })}</div><figcaption>What all places together would have cost</figcaption></figure>
 ${jointExceedance(reports, portfolio)}

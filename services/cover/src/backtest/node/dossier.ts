@@ -11,10 +11,11 @@ import type { Study } from '../study.ts'
 
 /** The documents of a cover beside its backtest: for those who buy it, approve it, reinsure it and check it. */
 export function dossier(study: Study, reports: readonly Report[], folder: string): Output[] {
+  const periodLosses = periodLossTable(reports)
   return [
     { ending: '-wording.html', text: wordingPage(study.design, reports), mark: WORDING_MARK },
     { ending: '-ept.csv', text: exceedanceTable(reports), mark: EPT_START },
-    { ending: '-plt.csv', text: periodLossTable(reports), mark: PLT_START },
+    ...(periodLosses === null ? [] : [{ ending: '-plt.csv', text: periodLosses, mark: PLT_START }]),
     ...(reports.some(({ price }) => price)
       ? [
           { ending: '-ylt.csv', text: yearLossTable(reports), mark: YLT_START },

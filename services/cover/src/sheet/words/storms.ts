@@ -15,6 +15,10 @@ const en = {
   mean: 'That wind is a mean of {time}, and not a gust.',
   unknownMean:
     'That wind is the one that the source publishes. These terms do not say over how many minutes it is averaged.',
+  oneStorm: 'One storm alone pays by the last of these steps that it reaches, and nothing before the first: {steps}.',
+  oneEvent: 'One event alone pays by the last of these steps that it reaches, and nothing before the first: {steps}.',
+  addUp: 'If a season has several, their amounts add up, to at most {most}.',
+  byIndex: 'If a season has several, the index of the whole season decides.',
   once: 'Each storm counts once, on the day (UTC) on which it arrives. A later correction of its track takes back nothing that was paid.',
   north: '{n}° N',
   south: '{n}° S',
@@ -40,6 +44,11 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
     mean: 'Ese viento es un promedio de {time}, y no una ráfaga.',
     unknownMean:
       'Ese viento es el que publica la fuente. Estas condiciones no dicen sobre cuántos minutos se promedia.',
+    oneStorm:
+      'Una sola tormenta paga según el último de estos escalones que alcance, y nada antes del primero: {steps}.',
+    oneEvent: 'Un solo evento paga según el último de estos escalones que alcance, y nada antes del primero: {steps}.',
+    addUp: 'Si hay más en una temporada, sus importes se suman, hasta un máximo de {most}.',
+    byIndex: 'Si hay más en una temporada, decide el índice de toda la temporada.',
     once: 'Cada tormenta cuenta una vez, el día (UTC) en que llega. Una corrección posterior de su trayectoria no retira nada de lo pagado.',
     north: '{n}° N',
     south: '{n}° S',
@@ -61,6 +70,12 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
     mean: 'Ce vent est une moyenne sur {time}, et non une rafale.',
     unknownMean:
       'Ce vent est celui que publie la source. Ces conditions ne disent pas sur combien de minutes il est moyenné.',
+    oneStorm:
+      'Une tempête seule paie selon le dernier de ces paliers qu’elle atteint, et rien avant le premier : {steps}.',
+    oneEvent:
+      'Un événement seul paie selon le dernier de ces paliers qu’il atteint, et rien avant le premier : {steps}.',
+    addUp: 'Si une saison en compte plusieurs, leurs montants s’additionnent, jusqu’à {most} au plus.',
+    byIndex: 'Si une saison en compte plusieurs, l’indice de toute la saison décide.',
     once: 'Chaque tempête compte une fois, le jour (UTC) de son arrivée. Une correction ultérieure de sa trajectoire ne reprend rien de ce qui a été payé.',
     north: '{n}° N',
     south: '{n}° S',
@@ -81,6 +96,12 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
       'Kwa kila dhoruba, {name} ni upepo mkali zaidi ambao modeli hukokotoa kutokana na njia yake, katika mojawapo ya sehemu hizi: {points}. Upepo huu hukokotolewa wala haupimwi, kwa hiyo kifaa kinaweza kuonyesha mwingine. Ni wastani wa dakika 1 juu ya bahari wazi, kwa modeli ya Willoughby, Darling na Rahn (2006). Dhoruba huhesabiwa upepo huo unapofikia 34 kn.',
     mean: 'Upepo huo ni wastani wa {time}, si upepo wa ghafla.',
     unknownMean: 'Upepo huo ni ule unaochapishwa na chanzo. Masharti haya hayasemi ni wastani wa dakika ngapi.',
+    oneStorm:
+      'Dhoruba moja peke yake hulipa kwa ngazi ya mwisho inayofikia kati ya hizi, na hailipi chochote kabla ya ya kwanza: {steps}.',
+    oneEvent:
+      'Tukio moja peke yake hulipa kwa ngazi ya mwisho linayofikia kati ya hizi, na halilipi chochote kabla ya ya kwanza: {steps}.',
+    addUp: 'Msimu ukiwa na zaidi ya moja, malipo hujumlishwa, hadi {most}.',
+    byIndex: 'Msimu ukiwa na zaidi ya moja, kipimo cha msimu mzima ndicho huamua.',
     once: 'Kila dhoruba huhesabiwa mara moja, siku (UTC) inapofika. Marekebisho ya baadaye ya njia yake hayarudishi chochote kilicholipwa.',
     north: '{n}° kaskazini',
     south: '{n}° kusini',
@@ -101,6 +122,10 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
       'لكل عاصفة، قيمة {name} هي أشدّ رياح يحسبها نموذج من مسارها عند أيٍّ من هذه النقاط: {points}. هذه الرياح محسوبة لا مقيسة، فقد يُظهر جهاز القياس غيرها. وهي متوسط دقيقة واحدة فوق البحر المفتوح، وفق نموذج Willoughby وDarling وRahn (2006). وتُحتسب العاصفة متى بلغت هذه الرياح 34 عقدة.',
     mean: 'هذه الرياح متوسط {time}، وليست هبّة.',
     unknownMean: 'هذه الرياح هي التي ينشرها المصدر. ولا تذكر هذه الشروط عدد الدقائق التي يُحسب عليها متوسطها.',
+    oneStorm: 'يُدفع عن العاصفة الواحدة بمفردها بحسب آخر درجة تبلغها من هذه الدرجات، ولا شيء قبل الأولى: {steps}.',
+    oneEvent: 'يُدفع عن الحدث الواحد بمفرده بحسب آخر درجة يبلغها من هذه الدرجات، ولا شيء قبل الأولى: {steps}.',
+    addUp: 'وإذا تعدّدت في الموسم جُمعت مبالغها، بحدّ أقصى {most}.',
+    byIndex: 'وإذا تعدّدت في الموسم فالعبرة بمؤشر الموسم كله.',
     once: 'تُحتسب كل عاصفة مرة واحدة، في يوم وصولها (UTC). ولا يستردّ أي تصحيح لاحق لمسارها شيئًا مما دُفع.',
     north: '{n}° شمالًا',
     south: '{n}° جنوبًا',
@@ -121,6 +146,10 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
       'Para cada tempestade, {name} é o vento mais forte que um modelo calcula a partir da sua trajetória, em qualquer destes pontos: {points}. Este vento é modelado e não medido, pelo que um instrumento pode indicar outro. É uma média de 1 minuto em mar aberto, segundo o modelo de Willoughby, Darling e Rahn (2006). Uma tempestade conta quando esse vento atinge 34 kn.',
     mean: 'Esse vento é uma média de {time}, e não uma rajada.',
     unknownMean: 'Esse vento é o que a fonte publica. Estas condições não dizem sobre quantos minutos é feita a média.',
+    oneStorm: 'Uma só tempestade paga segundo o último destes escalões que atingir, e nada antes do primeiro: {steps}.',
+    oneEvent: 'Um só evento paga segundo o último destes escalões que atingir, e nada antes do primeiro: {steps}.',
+    addUp: 'Se houver mais numa época, os seus montantes somam-se, até ao máximo de {most}.',
+    byIndex: 'Se houver mais numa época, decide o índice de toda a época.',
     once: 'Cada tempestade conta uma vez, no dia (UTC) em que chega. Uma correção posterior da sua trajetória não retira nada do que foi pago.',
     north: '{n}° N',
     south: '{n}° S',

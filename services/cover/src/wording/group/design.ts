@@ -3,14 +3,11 @@ import { WAD } from '@nexus/kit/bigint'
 import { DAY } from '@nexus/kit/time'
 import type { Report } from '../../backtest/report.ts'
 import { seasonDays } from '../../backtest/season.ts'
-import { findEventLimit } from '../../sheet/event-limit.ts'
+import { ANY_YEAR, findEventLimit } from '../../sheet/event-limit.ts'
 import type { Language } from '../../sheet/language.ts'
 import { asSold } from '../../sheet/long-table.ts'
 import { moneyWords } from '../../sheet/money-words.ts'
 import { groupWording, type MemberLimits } from './terms.ts'
-
-/** One event pays the same in every year. */
-const ANY_YEAR = 2001
 
 /** Returns no paragraphs for a design without `shared`. @param reports the members that the wording is for */
 export function sharedWording(reports: readonly Report[], language: Language): string[] {
