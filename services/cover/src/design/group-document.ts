@@ -69,14 +69,15 @@ function* listWordings({ sheet }: Design, reports: readonly Report[]): Generator
     if (detail !== 'brief') continue
     yield [...steps, ...terms, ...common]
     yield [...steps, ...terms]
+    yield [...listEventSteps(reports, language, true), ...terms]
     yield [...terms, ...common]
   }
   yield terms
 }
 
 /** What one event pays, once for all members with the same steps. */
-function listEventSteps(reports: readonly Report[], language: Language): string[] {
-  const alike = Map.groupBy(reports, report => eventStepParagraphs(report, language).join(' '))
+function listEventSteps(reports: readonly Report[], language: Language, isShort = false): string[] {
+  const alike = Map.groupBy(reports, report => eventStepParagraphs(report, language, isShort).join(' '))
   return [...alike].flatMap(([text, own]) => {
     if (text === '') return []
     return alike.size === 1 ? text : `${own.map(({ design }) => design.name).join(', ')}: ${text}`

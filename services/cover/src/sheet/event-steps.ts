@@ -23,6 +23,8 @@ const TIMELESS = [...TOTALS, ...COMPARISONS, ...'+ - * / neg and or not where mi
 /** A threshold has fewer, so one unit to each side of it reaches no other. */
 const DECIMALS = 6
 
+const SIGNS = { atLeast: '≥', above: '>', atMost: '≤', below: '<' }
+
 const isTotal = (node: Node): boolean => node.kind === 'call' && TOTALS.includes(node.name)
 
 /** The numbers with which the variable is compared, in ascending order. None if the index uses it in any other way. */
@@ -74,8 +76,8 @@ function findSteps(phase: DesignPhase) {
   return steps.length === 0 ? null : { rule, variable, steps, mostWad: addsUp ? slope.last : null }
 }
 
-/** One paragraph for each phase with such an index. Among several phases, it has its phase's number. */
-export function eventStepParagraphs(report: Report, language: Language): string[] {
+/** One paragraph for each phase with such an index. Among several phases, it has its phase's number. @param isShort only the steps, with signs for words */
+export function eventStepParagraphs(report: Report, language: Language, isShort = false): string[] {
   const { phases, sheet } = report.design
   if (!sheet) return []
   return phases.flatMap((phase, n) => {
@@ -86,12 +88,17 @@ export function eventStepParagraphs(report: Report, language: Language): string[
     const x = describeVariable(rule, language, variable.name)
     const steps = found.steps.map(({ phrase, threshold, wad }) => {
       const a = quantityText(language, trimDecimal(unscaleDecimal(threshold, DECIMALS)), variable.unit)
-      const label = WORDS[language].indexes[phrase].replace(/\{([xa])\}/g, (_, hole) => (hole === 'x' ? x : a))
+      const label = (isShort ? `${SIGNS[phrase]} {a}` : WORDS[language].indexes[phrase]).replace(
+        /\{([xa])\}/g,
+        (_, hole) => (hole === 'x' ? x : a),
+      )
       return sentence(language, 'labelled', { label, text: money(wad) })
     })
+    const number = phases.length > 1 ? [`(${n + 1})`] : []
+    if (isShort) return [...number, stormSentence(language, 'shortSteps', { steps: steps.join('; ') })].join(' ')
     const isStorm = listTrackVariables(report).some(([name]) => name === variable.name)
     return [
-      ...(phases.length > 1 ? [`(${n + 1})`] : []),
+      ...number,
       stormSentence(language, isStorm ? 'oneStorm' : 'oneEvent', { steps: steps.join('; ') }),
       mostWad === null
         ? stormSentence(language, 'byIndex')

@@ -114,6 +114,11 @@ describe('the offer of a group', () => {
     expect(withGroup({ members: offer.group?.members.slice(1) })).to.throw('it has 1 members')
   })
 
+  it('states the steps in short where 32 members leave no room for more', async () => {
+    const { wording } = (await offerOf(32, { language: 'ar' })).document
+    expect(wording[0]).to.match(/≥ 64 kn: 2,500,000 USD; .*≥ 113 kn: 10,000,000 USD\.$/)
+  })
+
   it('fits 32 members into one document and 400 windows', async () => {
     const large = await offerOf(32)
     expect(parse(large).members).to.have.length(32)

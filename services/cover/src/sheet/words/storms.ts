@@ -15,6 +15,7 @@ const en = {
   mean: 'That wind is a mean of {time}, and not a gust.',
   unknownMean:
     'That wind is the one that the source publishes. These terms do not say over how many minutes it is averaged.',
+  shortSteps: 'One event alone pays: {steps}.',
   oneStorm: 'One storm alone pays by the last of these steps that it reaches, and nothing before the first: {steps}.',
   oneEvent: 'One event alone pays by the last of these steps that it reaches, and nothing before the first: {steps}.',
   addUp: 'If a season has several, their amounts add up, to at most {most}.',
@@ -44,6 +45,7 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
     mean: 'Ese viento es un promedio de {time}, y no una ráfaga.',
     unknownMean:
       'Ese viento es el que publica la fuente. Estas condiciones no dicen sobre cuántos minutos se promedia.',
+    shortSteps: 'Un solo evento paga: {steps}.',
     oneStorm:
       'Una sola tormenta paga según el último de estos escalones que alcance, y nada antes del primero: {steps}.',
     oneEvent: 'Un solo evento paga según el último de estos escalones que alcance, y nada antes del primero: {steps}.',
@@ -70,6 +72,7 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
     mean: 'Ce vent est une moyenne sur {time}, et non une rafale.',
     unknownMean:
       'Ce vent est celui que publie la source. Ces conditions ne disent pas sur combien de minutes il est moyenné.',
+    shortSteps: 'Un événement seul paie : {steps}.',
     oneStorm:
       'Une tempête seule paie selon le dernier de ces paliers qu’elle atteint, et rien avant le premier : {steps}.',
     oneEvent:
@@ -96,6 +99,7 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
       'Kwa kila dhoruba, {name} ni upepo mkali zaidi ambao modeli hukokotoa kutokana na njia yake, katika mojawapo ya sehemu hizi: {points}. Upepo huu hukokotolewa wala haupimwi, kwa hiyo kifaa kinaweza kuonyesha mwingine. Ni wastani wa dakika 1 juu ya bahari wazi, kwa modeli ya Willoughby, Darling na Rahn (2006). Dhoruba huhesabiwa upepo huo unapofikia 34 kn.',
     mean: 'Upepo huo ni wastani wa {time}, si upepo wa ghafla.',
     unknownMean: 'Upepo huo ni ule unaochapishwa na chanzo. Masharti haya hayasemi ni wastani wa dakika ngapi.',
+    shortSteps: 'Tukio moja peke yake hulipa: {steps}.',
     oneStorm:
       'Dhoruba moja peke yake hulipa kwa ngazi ya mwisho inayofikia kati ya hizi, na hailipi chochote kabla ya ya kwanza: {steps}.',
     oneEvent:
@@ -122,6 +126,7 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
       'لكل عاصفة، قيمة {name} هي أشدّ رياح يحسبها نموذج من مسارها عند أيٍّ من هذه النقاط: {points}. هذه الرياح محسوبة لا مقيسة، فقد يُظهر جهاز القياس غيرها. وهي متوسط دقيقة واحدة فوق البحر المفتوح، وفق نموذج Willoughby وDarling وRahn (2006). وتُحتسب العاصفة متى بلغت هذه الرياح 34 عقدة.',
     mean: 'هذه الرياح متوسط {time}، وليست هبّة.',
     unknownMean: 'هذه الرياح هي التي ينشرها المصدر. ولا تذكر هذه الشروط عدد الدقائق التي يُحسب عليها متوسطها.',
+    shortSteps: 'للحدث الواحد: {steps}.',
     oneStorm: 'يُدفع عن العاصفة الواحدة بمفردها بحسب آخر درجة تبلغها من هذه الدرجات، ولا شيء قبل الأولى: {steps}.',
     oneEvent: 'يُدفع عن الحدث الواحد بمفرده بحسب آخر درجة يبلغها من هذه الدرجات، ولا شيء قبل الأولى: {steps}.',
     addUp: 'وإذا تعدّدت في الموسم جُمعت مبالغها، بحدّ أقصى {most}.',
@@ -146,6 +151,7 @@ export const STORM_WORDS: Readonly<Record<Language, typeof en>> = {
       'Para cada tempestade, {name} é o vento mais forte que um modelo calcula a partir da sua trajetória, em qualquer destes pontos: {points}. Este vento é modelado e não medido, pelo que um instrumento pode indicar outro. É uma média de 1 minuto em mar aberto, segundo o modelo de Willoughby, Darling e Rahn (2006). Uma tempestade conta quando esse vento atinge 34 kn.',
     mean: 'Esse vento é uma média de {time}, e não uma rajada.',
     unknownMean: 'Esse vento é o que a fonte publica. Estas condições não dizem sobre quantos minutos é feita a média.',
+    shortSteps: 'Um só evento paga: {steps}.',
     oneStorm: 'Uma só tempestade paga segundo o último destes escalões que atingir, e nada antes do primeiro: {steps}.',
     oneEvent: 'Um só evento paga segundo o último destes escalões que atingir, e nada antes do primeiro: {steps}.',
     addUp: 'Se houver mais numa época, os seus montantes somam-se, até ao máximo de {most}.',
