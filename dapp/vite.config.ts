@@ -242,6 +242,17 @@ const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
   { name: 'newest-tables', test: /oracles\/sources\/csv\/v5\/parse\.ts$/ },
   { name: 'days', test: /oracles\/models\/daily\/((v2\/)?sums|fallback)\.ts$/ },
+
+  // These leave their imports where they are, because pages without checks need some of them.
+  ...Object.entries({
+    'chain-checks': /reconstruct\/chain-(facts|steps)\.ts$/,
+    'cover-checks': /reconstruct\/cover-chain-(facts|steps)\.ts$/,
+    'pack-claims': /evidence\/src\/(aep\/(eql|parse-pack|stated-sources)|packs\/(feed-sources|publishers))\.ts$/,
+    'payout-steps': /cover\/src\/terms\/(payout-steps|recorded-index)\.ts$/,
+    'window-history': /reconstruct\/(history|evidence)\.ts$/,
+    'open-pack': /aep\/(open-pack|zip)\.ts$/,
+    recover: /viem\/_esm\/(utils\/signature\/recover(Address|PublicKey)|accounts\/utils\/publicKeyToAddress)\.js$/,
+  }).map(([name, test]) => ({ name, test, includeDependenciesRecursively: false })),
 ]
 
 /** The services' modules run here unchanged: what they use of Node has a small stand-in. */
