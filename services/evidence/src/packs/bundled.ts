@@ -166,7 +166,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/variables/v3/parse.ts'),
   '0x077dc73e42bad90af57c5de6c45b0006c7477bcdbdfadd9f5082954296cca79b': () =>
     import('../../../../oracles/sources/variables/v4/parse.ts'),
-  '0x4fce633021e8b0a455a930019b69916b6c8b4ec207e4ef2edfd2654536abcb7f': () =>
+  '0xa1884289e2878634cc5fbe0a90a7743536b14b6dd83623a844e815f48dc4777a': () =>
     import('../../../../oracles/sources/variables/v5/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),

@@ -137,10 +137,11 @@ describe('expressions, for any data', () => {
     fc.assert(
       fc.property(fc.constantFrom(...EXPRESSIONS), rain, gaps, ([expression], values, hidden) => {
         const [params, data] = [{ ...RAIN, expression, decimals: 6 }, dataset(days(hide(values, hidden)))]
-        const { main } = traceDataset({ modelVersion: '2.0.0', params }, data, firstDays(20))
+        const { main } = traceDataset({ modelVersion: '2.1.0', params }, data, firstDays(20))
         const { range } = run(data, params, firstDays(20))
         for (const end of ['low', 'high'] as const)
-          expect(exactNumber(main.index[end])).to.be.closeTo(Number(range[end]), 1e-6)
+          if (range[end] === null) expect(exactNumber(main.index[end])).to.equal(end === 'low' ? -Infinity : Infinity)
+          else expect(exactNumber(main.index[end])).to.be.closeTo(Number(range[end]), 1e-6)
         for (const { low, spans } of main.columns.values()) expect(spans).to.have.length(low.length)
         for (const { to: time } of hidden.map(firstDays))
           expect(main.counted.filter(({ from, to }) => from <= time && time < to)).to.deep.equal([])

@@ -110,7 +110,7 @@ function readIbtracs(bytes: Uint8Array): TrackFile {
     throw new Refusal('bad-row', 'the file of IBTrACS ends within a row, so it was cut off: fetch it again')
   // Rows without an agency are interpolated.
   const rows = readColumns(bytes, IBTRACS).rows.filter(({ cells }) => cells.time !== '' && cells.agency !== '')
-  const late = rows.find(({ cells }) => Number.parseInt(cells.time, 10) > (Number(cells.season) || Infinity) + 1)
+  const late = rows.find(({ cells }) => Number(cells.time.slice(0, 4)) > (Number(cells.season) || Infinity) + 1)
   if (late !== undefined)
     throw new Refusal('bad-row', `line ${late.line}: ${excerpt(late.cells.time)} lies years after its season`)
   const { tracks, to } = readRows(joinStorms(rows), KNOT)
