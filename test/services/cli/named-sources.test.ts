@@ -351,7 +351,8 @@ describe('nexus with a named source', () => {
     const [hit, quiet] = [await measure(YEAR - 2, 10), await measure(YEAR - 3, 10)]
     expect([hit.value, quiet.value]).to.deep.equal([40, 0])
     // The real file has many more columns, and 12 MB.
-    publishers.alter = reply => ({ ...reply, body: reply.body.replaceAll('\n', `${', '.repeat(7_000)}\n`) })
+    const widen = (line: string, at: number) => `${line},${at === 0 ? 'NOTES' : 'x'.repeat(14_000)}`
+    publishers.alter = reply => ({ ...reply, body: reply.body.replace(/^.+$/gm, widen) })
     const large = await measure(YEAR - 2, 10)
     expect([large.value, Number(large.bytes) > 10_000_000]).to.deep.equal([40, true])
     publishers.reset()
