@@ -201,6 +201,7 @@ describe('the pages of pools and their covers', () => {
     await says('48,105.50 nxUSD is ready')
     await says(/Result of the season\s*.?-3\.79%/)
     await says(/Left to collect\s*48,105\.50\snxUSD/)
+    await says(/Total for depositors\s*48,105\.50\snxUSD/)
     expect(await page.getByText('Return and risk').count()).to.equal(0)
     const before = await place.balanceOf(depositor.address)
     await press('Continue with Test Wallet')

@@ -428,7 +428,7 @@ async function rainPack({ feed, inputs }: Rain, times: typeof WINDOW, sequence: 
     window,
     inputs,
   })
-  const model = catalogue.model(feed.model)
+  const model = catalogue.model(feed.model, feed.modelVersion)
   const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
   return buildPack({
     feed,
