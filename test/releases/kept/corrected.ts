@@ -16,11 +16,11 @@ const corrections: readonly { releases: string[]; line: RegExp; fields: RegExp }
     line: /^cover (new|price) new-(sun|wind)/,
     fields: /^(\.design)?\.versions\.\w+\.series /,
   },
-  // These designs are made anew, with the reader that asks for a calendar of weeks. All their figures are the same.
+  // These designs are made anew, so they name the newest reader and model. All their figures are the same.
   {
-    releases: ['v7'],
+    releases: ['v7', 'v8'],
     line: /^cover (new|price) new-(sun|wind)/,
-    fields: /^(\.design)?\.versions\.sources\.variables /,
+    fields: /^(\.design)?\.versions\.(sources\.variables|models\.expression) /,
   },
   // The column was an older form of COCM, and not Gitcoin's. It moves no money.
   { releases: ['v7'], line: /^round report/, fields: /\.cocmAssets was / },
