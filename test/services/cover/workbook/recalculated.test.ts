@@ -7,7 +7,7 @@ import { settledWorkbook } from './settled.ts'
 
 /** All are in Excel 2016. */
 const FUNCTIONS =
-  'ABS AND AVERAGE COUNT COUNTIF GCD IF IFERROR INDEX INT LARGE MATCH MAX MEDIAN MIN MOD NA OR ROUND ROUNDDOWN ROUNDUP SMALL SUM SUMPRODUCT'
+  'ABS AND AVERAGE COUNT COUNTIF EXP GCD IF IFERROR INDEX INT LARGE MATCH MAX MEDIAN MIN MOD NA OR ROUND ROUNDDOWN ROUNDUP SMALL SUM SUMPRODUCT'
 
 /** Rain from 1 March of each year, from 2019 on. */
 const march = (...years: (number | '')[][]) =>
@@ -97,7 +97,11 @@ describe('workbooks, computed by LibreOffice (long)', () => {
         expect(values(sheet, 'Index'), sheet).to.deep.equal(values(sheet, 'Index by Nexus'))
         expect(values(sheet, 'Payout'), sheet).to.deep.equal(values(sheet, 'Payout by Nexus'))
         const notes = values(sheet, 'Note')
-        const indexes = column(sheet, 'Index').filter((cell, row) => cell && !`${notes[row]}`.includes('No event'))
+        // A table of events can end within a season that already pays. No formula gives that bound.
+        const hasFormula = (row: number) =>
+          !`${notes[row]}`.includes('No event') &&
+          !(row === notes.length - 1 && `${notes[row]}`.includes('the lowest possible payout counts'))
+        const indexes = column(sheet, 'Index').filter((cell, row) => cell && hasFormula(row))
         expect(indexes.length, sheet).to.be.at.least(2)
         for (const cell of indexes) expect(cell?.formula, `${sheet} ${cell?.address}`).to.be.a('string')
       }
