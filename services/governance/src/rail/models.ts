@@ -10,7 +10,7 @@ import type { ChainReader } from '@nexus/runtime/chain/reader'
 import type { Hex } from 'viem'
 import { findComponent, listComponents } from '../registry/component.ts'
 
-type Model = { id: string; codeHash: string }
+type Model = { id: string; version: string; codeHash: string }
 
 /**
  * @param name of a sector pack or an installed pack; or of one model, as `nexus registry list` shows it
@@ -88,5 +88,9 @@ function remedy(catalogue: Catalogue, models: readonly Model[]): string {
   const [first, ...others] = new Set(models.map(({ id }) => id))
   const pack = catalogue.packs().find(one => one.models.some(({ id }) => id === first))
   const rest = others.length > 0 ? ` (likewise ${others.join(', ')})` : ''
-  return `Run \`nexus registry propose --pack ${pack?.id} --model ${first}\`${rest}, and ask the seats to certify it: see docs/how-to/rails.md`
+  // A rail can run an earlier version than the command takes by itself.
+  const versions = models.filter(({ id }) => id === first).map(({ version }) => version)
+  const isNewest = first === undefined || versions.includes(catalogue.model(first).version)
+  const version = isNewest ? '' : ` --component-version ${versions[0]}`
+  return `Run \`nexus registry propose --pack ${pack?.id}${version} --model ${first}\`${rest}, and ask the seats to certify it: see docs/how-to/rails.md`
 }
