@@ -28,7 +28,7 @@ export async function measureCocm(
   { donors, giftsEach }: { donors: number; giftsEach: number },
   beside?: string,
 ): Promise<[what: string, figure: string]> {
-  const what = `Weigh ${PROJECTS} projects by COCM, for ${donors.toLocaleString('en')} donors with ${giftsEach} gifts each`
+  const what = `Weigh ${PROJECTS} projects by COCM, for ${donors.toLocaleString('en')} donors with ${giftsEach} donations each`
   const byProject = drawGifts({ seed: 1, donors, projects: PROJECTS, giftsEach })
   const own = time(() => cocmWeights(byProject))
   const figure = `${own.seconds.toFixed(1)} s of CPU`
