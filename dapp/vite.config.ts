@@ -239,8 +239,7 @@ const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'payout', test: /src\/payout\/(transaction\.ts|measurement\.tsx)$/ },
   { name: 'offer', test: /onchain\/pools\/(document|seller)\.ts$/ },
 
-  { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
-  { name: 'newest-tables', test: /oracles\/sources\/csv\/v5\/parse\.ts$/ },
+  { name: 'tables', test: /oracles\/sources\/csv\/v[25]\/parse\.ts$/ },
   { name: 'days', test: /oracles\/models\/daily\/((v2\/)?sums|fallback)\.ts$/ },
 
   // These leave their imports where they are, because pages without checks need some of them.
@@ -301,8 +300,11 @@ export default defineConfig({
     reportCompressedSize: false,
     license: { fileName: 'licences.json' },
     rolldownOptions: {
-      // The first script names every other, and a hash cannot be compressed.
-      output: { codeSplitting: { groups }, chunkFileNames: 'assets/[name]-[hash:7].js' },
+      output: {
+        codeSplitting: { groups },
+        // The first script names hundreds of others, and a hash cannot be compressed. A file that pages only share needs no other name.
+        chunkFileNames: ({ isDynamicEntry }) => (isDynamicEntry ? 'assets/[name]-[hash:7].js' : 'assets/[hash:7].js'),
+      },
       transform: { inject: { Buffer: [standIn('buffer'), 'Buffer'] } },
       onwarn: (warning, warn) => warning.code !== 'MODULE_LEVEL_DIRECTIVE' && warn(warning), // "use client" means nothing here
     },
