@@ -2,8 +2,6 @@ import '@nexus/runtime/built-packages'
 import './derived-keys.mjs'
 import type { Asked, Ran } from './nexus.ts'
 
-// An installed package has its own.
-await import(`${process.argv[2]}`.replace('/cli/src/run.', '/runtime/src/built-packages.'))
 const { run }: typeof import('../../services/cli/src/run.ts') = await import(`${process.argv[2]}`)
 
 process.on('message', async ({ id, args, cwd, env }: Asked) => {
