@@ -56,6 +56,34 @@ const grievanceSchema = z.strictObject({
   orders: address,
 })
 
+/** A mirror copies the final evidence of some feeds to a second chain. Fields that begin with `home` are of the network's chain. */
+const mirrorSchema = z.strictObject({
+  /** The ID of the second chain. */
+  chainId: z.int().positive(),
+  /** Endpoints of the second chain that need no key. */
+  publicRpc: z.array(z.url({ protocol: /^https?$/ })).min(1),
+  /** The EvidenceOutbox, on the network's chain. */
+  outbox: address,
+  /** The EvidenceMirror, on the second chain. */
+  mirror: address,
+  /** The EvidenceGateway that reads the mirror. */
+  gateway: address,
+  /** Hyperlane's mailboxes, and its numbers for the two chains. */
+  homeMailbox: address,
+  mailbox: address,
+  homeDomain: z.int().nonnegative(),
+  domain: z.int().nonnegative(),
+  /** The outbox has no event before the first of these blocks, and the mirror none before the second. */
+  homeFromBlock: z.int().nonnegative(),
+  fromBlock: z.int().nonnegative(),
+  /** The version of the committee that the mirror began with. */
+  firstCommittee: z.int().positive(),
+  /** By name: the feed's ID, and its FeedAggregator on the second chain. */
+  feeds: z.record(z.string(), z.strictObject({ feedId: hash, aggregator: address })),
+  /** The network no longer serves this mirror. */
+  ended: z.literal(true).optional(),
+})
+
 const generationSchema = z.strictObject({
   chainId: z.int().positive(),
   /** Hash of block 0: a local chain that was started anew is another chain. If the deployer's node had no block 0, of a later block. */
@@ -110,6 +138,8 @@ const generationSchema = z.strictObject({
   disputeBond: address.optional(),
   /** Contracts without a field of their own, by name. */
   contracts: z.record(z.string(), address).optional(),
+  /** By name. */
+  mirrors: z.record(z.string(), mirrorSchema).optional(),
   /** Base URLs where strangers read evidence packs with their receipts. Nothing that they serve is trusted. */
   publicStores: z.array(z.url({ protocol: /^https?$/ })).optional(),
   /** Where officers hand in the lists of their runs: the members of the payment committee. Strangers read `publicStores`. */
@@ -124,6 +154,8 @@ export const manifestSchema = generationSchema.extend({
 })
 
 export type Governance = z.infer<typeof governanceSchema>
+
+export type MirrorRecord = z.infer<typeof mirrorSchema>
 
 /** Where the suite lives on one chain: the only source of addresses. */
 export type Manifest = z.infer<typeof manifestSchema>

@@ -13,6 +13,7 @@ import { replicaSchema } from '@nexus/runtime/service/replica'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import { resolveSubscriptions, subscriptionsSchema } from '../subscriptions/config.ts'
+import { mirrorSettingsSchema } from './mirror-settings.ts'
 
 const gasPerDay = z.int().min(0)
 
@@ -95,6 +96,8 @@ export const keeperSchema = payingServiceSchema.extend({
       packs: z.array(z.string().min(1)).min(1),
     })
     .optional(),
+  /** By name: the mirrors on other chains, to which it carries final evidence. */
+  mirrors: z.record(z.string(), mirrorSettingsSchema).optional(),
   /** Sends events to subscribers. */
   subscriptions: subscriptionsSchema.optional(),
   /** Its share of the work, among several keepers. */

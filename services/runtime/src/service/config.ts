@@ -13,8 +13,8 @@ export { parseConfig } from './parse-config.ts'
 export function readConfig<T>(file: string, schema: z.ZodType<T>): T {
   const json = withEndpoints(readJson(file), file)
   const config = parseConfig(json, schema, file)
-  const { chain, alsoOn = [], transactions } = config as SharedSettings // each is absent, or has passed its schema
-  for (const one of [chain, ...alsoOn.map(other => other.chain)])
+  const { chain, alsoOn = [], mirrors = {}, transactions } = config as SharedSettings // each is absent, or has passed its schema
+  for (const one of [chain, ...[...alsoOn, ...Object.values(mirrors)].map(other => other.chain)])
     if (one?.rpcHeadersFile !== undefined) one.rpcHeadersFile = resolveFrom(file)(one.rpcHeadersFile)
   const profile = chainProfile(chain?.chainId)
   if (profile && transactions && (json as SharedSettings).transactions?.mostGweiPerGas === undefined)
@@ -27,6 +27,8 @@ interface SharedSettings {
   chain?: ChainConfig
   /** An observatory's other chains. */
   alsoOn?: { chain: ChainConfig }[]
+  /** A keeper's other chains. */
+  mirrors?: Record<string, { chain: ChainConfig }>
   transactions?: Partial<TransactionsConfig>
 }
 
@@ -48,14 +50,22 @@ export function locateNodeFile(file: string): string {
   return path.join(parent, parseGenerationFolder(path.basename(parent)) ? '..' : '', NODE_FILE)
 }
 
-/** A service in the folder of a node uses the node's endpoints for its chain. */
+interface OnChain {
+  chain?: { chainId?: number; rpcUrls?: unknown }
+}
+
+/** A service in the folder of a node uses the node's endpoints for its chain, and for those of its mirrors. */
 function withEndpoints(json: unknown, file: string): unknown {
   const nodeFile = locateNodeFile(file)
-  const { chain } = (json ?? {}) as { chain?: { chainId?: number } } // the schema has not passed yet
-  if (chain?.chainId === undefined || !existsSync(nodeFile)) return json
+  const settings = json as (OnChain & { mirrors?: Record<string, OnChain | null> }) | null // the schema has not passed yet
+  if (settings?.chain?.chainId === undefined || !existsSync(nodeFile)) return json
   const { endpoints } = readJson(nodeFile) as { endpoints?: Record<string, unknown> }
-  const rpcUrls = endpoints?.[chain.chainId]
-  return rpcUrls === undefined ? json : { ...(json as object), chain: { ...chain, rpcUrls } }
+  function complete(one: OnChain | null): OnChain | null {
+    const rpcUrls = endpoints?.[`${one?.chain?.chainId}`]
+    return rpcUrls === undefined ? one : { ...one, chain: { ...one?.chain, rpcUrls } }
+  }
+  const mirrors = Object.entries(settings.mirrors ?? {}).map(([name, one]) => [name, complete(one)])
+  return { ...complete(settings), ...(mirrors.length > 0 && { mirrors: Object.fromEntries(mirrors) }) }
 }
 
 /** Paths in a configuration file are relative to it. */
