@@ -86,6 +86,11 @@ async function hold({ network, schedule }: World, cause: unknown): Promise<void>
 }
 
 async function putBack(name: string, { seed, troubles, patches, caughtAt, because }: OldFault): Promise<void> {
+  const code = globSync(`${installedPackage().modules}/nexus/dist/code/*.js`).map(file => readFileSync(file, 'utf8'))
+  for (const [text] of patches) {
+    const count = code.join('\n').split(text).length - 1
+    if (count !== 1) throw new Error(`${name}: the package has "${text}" ${count} times: update old-faults.ts`)
+  }
   const run = programme.run(seed, { ...options, troubles, patches, until: caughtAt })
   const message = await run.then(() => 'the run passed', String)
   if (!message.includes(`failed at "${caughtAt}"`) || !because.test(message))

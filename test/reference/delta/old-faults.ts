@@ -5,7 +5,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
   'flood-paid-late': {
     seed: 14,
     troubles: [],
-    patches: [['evidence/src/observatory/interim', 'now - delay', 'now']],
+    patches: [['Math.min(now - delay,', 'Math.min(now,']],
     caughtAt: '2027: pay for the flood',
     because: /the evidence of the flood/,
   },

@@ -83,11 +83,8 @@ function tuneV8() {
 /** See old-faults.ts. */
 function loadPatched(url, context, load) {
   const loaded = load(url, context)
-  for (const [file, text, replacement] of JSON.parse(patches))
-    if (url.endsWith(`/${file}.js`)) {
-      if (!`${loaded.source}`.includes(text)) throw new Error(`${file} no longer has "${text}": update old-faults.ts`)
-      loaded.source = `${loaded.source}`.replace(text, replacement)
-    }
+  if (url.includes('/nexus/dist/code/'))
+    for (const [text, replacement] of JSON.parse(patches)) loaded.source = `${loaded.source}`.replace(text, replacement)
   return loaded
 }
 if (patches) registerHooks({ load: loadPatched })

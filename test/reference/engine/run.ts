@@ -7,8 +7,8 @@ import type { World } from './world.ts'
 
 export type Step<W> = readonly [name: string, run: (world: W) => unknown]
 
-/** The end of a source file's path without its extension, a text in it, and what replaces that. */
-export type Patch = readonly [file: string, text: string, replacement: string]
+/** A patch is a text that stands once in the package's bundled code, and what replaces it. */
+export type Patch = readonly [text: string, replacement: string]
 
 /** A fault of earlier code. It is put back as the installed package loads, to show that a run catches it. */
 export interface OldFault {

@@ -6,7 +6,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
   'untold-dispute': {
     seed: 2,
     troubles: ['lie'],
-    patches: [['governance/src/disputes/duties/seat', 'one.isOpen ? findDisputeDuty(context, one)', 'one.isOpen ? []']],
+    patches: [['one.isOpen ? findDisputeDuty(context, one)', 'one.isOpen ? []']],
     caughtAt: '2027: flowering',
     because: /to be void/,
   },
@@ -14,7 +14,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
   'silent-quota': {
     seed: 2,
     troubles: ['quota-spent'],
-    patches: [['runtime/src/node/checks', '[...ofChains,', '[']],
+    patches: [['Map.groupBy(chains, ({ chainId }) => chainId).values()', '[]']],
     caughtAt: '2027: sowing',
     because: /anybody to be told of quota-spent/,
   },
@@ -24,7 +24,6 @@ export const OLD_FAULTS: Record<string, OldFault> = {
     troubles: ['lost-days'],
     patches: [
       [
-        'evidence/src/packs/compute',
         'parse(bytes, options, name)',
         "parse(Buffer.from(Buffer.from(bytes).toString().replaceAll('null', '0')), options, name)",
       ],
@@ -37,16 +36,12 @@ export const OLD_FAULTS: Record<string, OldFault> = {
     seed: 2,
     troubles: [],
     patches: [
-      [
-        'payments/src/people/register/identity',
-        'const scope = plainWords(cooperative)',
-        "const scope = (id === '1' ? 'all' : cooperative)",
-      ],
-      ['payments/src/people/register/identity', 'known.to !== listed.to &&', 'false &&'],
-      ['payments/src/policies/admission', 'if (other !== undefined)', 'if (false)'],
-      ['payments/src/policies/plan', 'if (isMistyped)', 'if (true)'],
-      ['payments/src/policies/plan', 'replaced = findReplaced(found)', 'replaced = []'],
-      ['payments/src/policies/premiums/subsidy', 'left -= sale.sumAmount', 'continue'],
+      ['const scope = plainWords(cooperative)', "const scope = (id === '1' ? 'all' : cooperative)"],
+      ['known.to !== listed.to &&', 'false &&'],
+      ['if (other !== void 0) {', 'if (false) {'],
+      ['if (isMistyped)', 'if (true)'],
+      ['replaced = findReplaced(found)', 'replaced = []'],
+      ['left -= sale.sumAmount', 'continue'],
     ],
     caughtAt: "2027: compare the farmers' money",
     because: /the phone/,
@@ -55,7 +50,7 @@ export const OLD_FAULTS: Record<string, OldFault> = {
   'unpaid-operators': {
     seed: 2,
     troubles: [],
-    patches: [['cover/src/onchain/pools/pool-file', 'return isAdded ?', 'return false ?']],
+    patches: [['return operatorsPercent > 0 &&', 'return false &&']],
     caughtAt: "2027: compare the operators' fees",
     because: /the fees of cover/,
   },
