@@ -41,7 +41,16 @@ export interface Holding {
 }
 
 /** The chain has no list of these, or they have power over nobody else. */
-export const unlistedKeys = ['officer', 'resident', 'member', 'party', 'holder', 'trusted', 'tokenIssuer'] as const
+export const unlistedKeys = [
+  'officer',
+  'resident',
+  'member',
+  'party',
+  'holder',
+  'trusted',
+  'tokenIssuer',
+  'mailbox',
+] as const
 type ListedKey = Exclude<KeyId, (typeof unlistedKeys)[number]>
 type Reader = (network: DeployedNetwork) => Promise<Holding[]>
 

@@ -25,6 +25,8 @@ import { evidenceBondsAbi } from './abi/EvidenceBonds.ts'
 import { evidenceGatewayAbi } from './abi/EvidenceGateway.ts'
 import { evidenceGuardAbi } from './abi/EvidenceGuard.ts'
 import { evidenceHearingsAbi } from './abi/EvidenceHearings.ts'
+import { evidenceMirrorAbi } from './abi/EvidenceMirror.ts'
+import { evidenceOutboxAbi } from './abi/EvidenceOutbox.ts'
 import { evidenceRegistryAbi } from './abi/EvidenceRegistry.ts'
 import { facilitiesAbi } from './abi/Facilities.ts'
 import { feedAggregatorAbi } from './abi/FeedAggregator.ts'
@@ -103,6 +105,8 @@ export const abis = {
   EvidenceGateway: evidenceGatewayAbi,
   EvidenceGuard: evidenceGuardAbi,
   EvidenceHearings: evidenceHearingsAbi,
+  EvidenceMirror: evidenceMirrorAbi,
+  EvidenceOutbox: evidenceOutboxAbi,
   EvidenceRegistry: evidenceRegistryAbi,
   Facilities: facilitiesAbi,
   FeedAggregator: feedAggregatorAbi,

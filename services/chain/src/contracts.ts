@@ -64,6 +64,8 @@ export const contracts = {
   IndexRounds: { folder: 'contracts/evidence' },
   FeedAggregator: { folder: 'contracts/evidence' },
   EvidenceGateway: { folder: 'contracts/evidence' },
+  EvidenceOutbox: { folder: 'contracts/evidence' },
+  EvidenceMirror: { folder: 'contracts/evidence' },
   RailGovernor: { folder: 'contracts/governance/rail' },
   RailMembership: { folder: 'contracts/governance/rail' },
   RailTimelock: { folder: 'contracts/governance/rail' },

@@ -49,7 +49,14 @@ export const keys = {
     term: 'A member of a committee, until the next one starts',
     worst:
       "Withhold its signature, which a quorum does not need. Hold its committee's payouts once, for 14 days and a challenge window, at the risk of its bond",
-    functions: { EvidenceRegistry: 'anchor', EvidenceBonds: 'holdCommittee' },
+    functions: { EvidenceRegistry: 'anchor', EvidenceBonds: 'holdCommittee', EvidenceMirror: 'accept' },
+  },
+  mailbox: {
+    name: "mailbox of a mirror's bridge",
+    term: "Hyperlane's contract on the second chain, and whoever controls it or its validators, as long as the mirror is read",
+    worst:
+      'Stop the mirror permanently, or withhold a retraction and all later entries. It cannot make an entry count without a quorum of operators, and changes nothing on the home chain',
+    functions: { EvidenceMirror: 'handle' },
   },
   bondPayer: {
     name: "payer of an operator's bond",
