@@ -2,8 +2,9 @@ import { isSchemaRegistered, readAttestationService, registerSchemaCall } from '
 import { inputError } from '@nexus/kit/errors'
 import { readChain } from '@nexus/runtime/chain/chain'
 import { isDeployed, mined, placed, SINGLETON_FACTORY, type Wiring } from '@nexus/runtime/chain/create2'
+import { officialEas } from '@nexus/runtime/chain/known-eas'
 import { type Address, encodeFunctionData, type Hex, isAddressEqual, type PublicClient } from 'viem'
-import { type EasContract, easArtifact, officialEas } from '../eas.ts'
+import { type EasContract, easArtifact } from '../eas.ts'
 import type { Plan, PlannedContract } from './plan.ts'
 
 /** The attestation service (EAS) of a network. */

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { easAbi, schemaRegistryAbi } from '@nexus/chain/eas'
-import { easArtifact, officialEas } from '@nexus/deploy/eas'
+import { easArtifact } from '@nexus/deploy/eas'
 import {
   bundledAttestations,
   chooseAttestations,
@@ -10,6 +10,7 @@ import {
 import { FACTORY_CODE } from '@nexus/deploy/network/rehearse'
 import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
 import { ensureDeployed, ownArtifact, SINGLETON_FACTORY } from '@nexus/runtime/chain/create2'
+import { BUNDLED_EAS, officialEas } from '@nexus/runtime/chain/known-eas'
 import { openSimulated, type SimulatedChain } from '@nexus/runtime/localchain/simulated'
 import { expect } from 'chai'
 import { Interface, type InterfaceAbi, id } from 'ethers'
@@ -29,6 +30,7 @@ describe('the attestation service of a network', () => {
         JSON.parse(readFileSync(`${DEPLOYMENTS}/${name}/EAS.json`, 'utf8')).address,
       ])
     expect([...officialEas]).to.have.deep.members(listed)
+    expect(bundledAttestations().address).to.equal(BUNDLED_EAS)
   })
 
   it('is called with the signatures of the real contracts', () => {

@@ -43,5 +43,6 @@ export function redact(listed: Sources, message: string): string {
 
 function locations(access: SourceAccess) {
   if (access.kind === 'pinned') return [access.path]
+  if (access.kind === 'evidence') return []
   return access.kind === 'stations' ? access.receivers : [access.baseUrl, access.loginFile]
 }

@@ -169,7 +169,7 @@ export function buildPack(input: BuildInput): Pack {
   const revises = input.revises ?? null
   const provisional = input.provisional ?? false
   const observations = usedObservations(input.dataset, result)
-  const eql = eqlOf({ inputs, model, claims: { uncertainty, quality: result.quality, observations } })
+  const eql = eqlOf({ inputs, model, claims: { feed, uncertainty, quality: result.quality, observations } })
   const claims: Claims = {
     version,
     feedId: feedIdOf(feed),

@@ -1,5 +1,6 @@
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Observation } from '@nexus/kit/observation'
+import { findMemberLevel } from '../indices/mark.ts'
 import type { Claims, InputsDocument, ModelDocument } from './documents.ts'
 
 // The rule is written down in standards/eql.md. It reads leaves of the pack and nothing else, so that everybody gets the
@@ -27,8 +28,8 @@ export const SIGNED_SOURCE = 'stations'
 
 export interface EqlEvidence {
   inputs: InputsDocument['inputs']
-  /** `observations`: those that decided the index. Left out, the level is at most 3. */
-  claims: Pick<Claims, 'uncertainty' | 'quality'> & Partial<Pick<Claims, 'observations'>>
+  /** `observations`: those that decided the index. Left out, the level is at most 3. `feed`: needed for an index over rails. */
+  claims: Pick<Claims, 'uncertainty' | 'quality'> & Partial<Pick<Claims, 'observations' | 'feed'>>
   model: Pick<ModelDocument, 'catalogue'> & { model: Pick<ModelDocument['model'], 'version'> }
 }
 
@@ -39,8 +40,10 @@ export function eqlOf({ inputs, claims, model }: EqlEvidence): 0 | 1 | 2 | 3 | 4
     inputs.every(input => input.url !== null && input.licence !== null && input.retrievedAt !== null)
   if (!provenanceKnown) return 0
   const validated = model.catalogue !== null && !isProvisionalVersion(model.model.version)
-  if (!validated || claims.uncertainty === null || claims.quality.flags.includes('short-record')) return 1
-  if (claims.quality.flags.includes('weak-source')) return 2
+  const ofMembers = claims.feed ? findMemberLevel(claims.feed) : 4
+  if (ofMembers === 1 || !validated || claims.uncertainty === null || claims.quality.flags.includes('short-record'))
+    return 1
+  if (ofMembers === 2 || claims.quality.flags.includes('weak-source')) return 2
   if (!inputs.every(({ licence }) => licence !== null && PUBLIC_LICENCES.has(licence))) return 2
   return inputs.every(({ adapter }) => adapter === SIGNED_SOURCE) &&
     claims.observations?.length &&
@@ -50,9 +53,11 @@ export function eqlOf({ inputs, claims, model }: EqlEvidence): 0 | 1 | 2 | 3 | 4
 }
 
 /** The highest level that a feed's evidence can have. @param licence of its data, where that is known */
-export function maxEqlOf({ uncertainty, modelVersion, source }: FeedSpec, licence?: string): 1 | 2 | 3 | 4 {
-  if (uncertainty === null || isProvisionalVersion(modelVersion)) return 1
-  if (licence !== undefined && !PUBLIC_LICENCES.has(licence)) return 2
+export function maxEqlOf(feed: FeedSpec, licence?: string): 1 | 2 | 3 | 4 {
+  const { uncertainty, modelVersion, source } = feed
+  const ofMembers = findMemberLevel(feed)
+  if (ofMembers === 1 || uncertainty === null || isProvisionalVersion(modelVersion)) return 1
+  if (ofMembers === 2 || (licence !== undefined && !PUBLIC_LICENCES.has(licence))) return 2
   return source.adapter === SIGNED_SOURCE ? 4 : 3
 }
 

@@ -16,6 +16,7 @@ import type { Loop } from '@nexus/runtime/service/loop'
 import { createMetrics, type Metrics } from '@nexus/runtime/service/metrics'
 import { createShards, replicaStatus, type Shard } from '@nexus/runtime/service/shard'
 import { type UnpaidWatch, watchUnpaid } from '@nexus/runtime/unpaid/watch'
+import { type FollowedChain, memberReader } from '../indices/inputs.ts'
 import { withPackSources } from '../marketplace/source.ts'
 import { createSuspensionCheck } from '../marketplace/suspension.ts'
 import { type Catalogue, loadCatalogue } from '../packs/catalogue.ts'
@@ -152,6 +153,8 @@ function assemble(
         log.warn({ relayer, ...errorFields(error) }, 'signed records of a relayer refused'),
     },
   })
+  const followed: FollowedChain[] = []
+  const readMembers = memberReader(followed, config.sources)
   const parse = parseOnce()
   const collection = openCollection(config.storeDir)
   const sourceClock = chooseSourceClock(clock, {
@@ -164,6 +167,7 @@ function assemble(
     sources: config.sources,
     clock: { nowSeconds: () => Math.floor(sourceClock.nowMs() / 1000) },
     readStations,
+    readMembers,
     collection,
   })
   const obtain: Obtain =
@@ -208,6 +212,7 @@ function assemble(
     const file = isFirst ? config.databaseFile : `${config.databaseFile}.${chainId}`
     const database = keep('database', openStore(file, migrations))
     const chain = isFirst ? firstChain : connectChain(settings)
+    followed.push({ chain, registry: settings.registry, fromBlock: settings.fromBlock })
     const registry = createRegistry(chain, database, {
       address: settings.registry,
       capsRegistry: settings.capsRegistry,

@@ -9,7 +9,13 @@ import { zipPack } from '../aep/zip.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { Collection } from '../packs/collection.ts'
 import { computeIndex, type InputReading, type NamedInput } from '../packs/compute.ts'
-import { type ObtainedInput, obtainSource, type ReadStations, type SourceAccess } from '../packs/fetch.ts'
+import {
+  type ObtainedInput,
+  obtainSource,
+  type ReadMembers,
+  type ReadStations,
+  type SourceAccess,
+} from '../packs/fetch.ts'
 import { failureIn } from '../packs/plan-inputs.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import type { Sources } from '../packs/sources-config.ts'
@@ -35,6 +41,8 @@ export interface ProduceInput {
   sources?: Sources | undefined
   /** For feeds of signed readings. */
   readStations?: ReadStations | undefined
+  /** For indices over rails. */
+  readMembers?: ReadMembers | undefined
   /** For sources that forget or revise. */
   collection?: Collection | undefined
   /** Above that of the feed's latest anchor. */

@@ -6,6 +6,8 @@ import { inputError, NexusError, verificationError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import type { SourceMove } from '../aep/stated-sources.ts'
+import type { EvidenceAccess } from '../indices/access.ts'
+import { isIndexFeed } from '../indices/mark.ts'
 import { chooseAccess, findMoveOf } from './addresses.ts'
 import type { Catalogue } from './catalogue.ts'
 import type { Collection } from './collection.ts'
@@ -38,6 +40,7 @@ export type SourceAccess =
   | HttpAccess
   | StationAccess
   | GridAccess
+  | EvidenceAccess
 
 /** Signed readings of field stations. Receivers need not be trusted. */
 export interface StationAccess {
@@ -50,6 +53,9 @@ export interface StationAccess {
 /** Reads the register on chain and the receivers. */
 export type ReadStations = (feed: FeedSpec, window: Window, receivers: readonly string[]) => Promise<Uint8Array>
 
+/** Reads the tables of an index over rails. @param anchoredAt as of this block time, instead of the finalized block's */
+export type ReadMembers = (feed: FeedSpec, window: Window, anchoredAt?: number) => Promise<readonly ObtainedInput[]>
+
 export interface ObtainedInput extends NamedInput {
   url: string
   licence: string
@@ -58,6 +64,10 @@ export interface ObtainedInput extends NamedInput {
   gone?: NexusError
   /** Present if it was read at an address that the operator has adopted. */
   moved?: SourceMove
+  /** Of an index's member: why its table is not settled, one sentence a reason. */
+  waitingFor?: readonly string[]
+  /** Of an index's member: when its packs became void, in block time. */
+  voidTimes?: readonly number[]
 }
 
 export interface ObtainOptions {
@@ -73,9 +83,11 @@ export interface ObtainOptions {
   clock: { nowSeconds(): number }
   /** Needed for access of the kind `stations`. */
   readStations?: ReadStations | undefined
+  /** Needed for an index over rails. */
+  readMembers?: ReadMembers | undefined
   /** What the operator has collected from sources that forget or revise. */
   collection?: Collection | undefined
-  /** A first final answer counts if it was still held at this time, in unix seconds. Default: now. */
+  /** A first final answer counts if it was still held at this time, in unix seconds. An index over rails is read as of it. Default: now. */
   heldAt?: number | undefined
   /** For commands: waits, tries again and caches, where a service gives up and comes back later. */
   interactive?: AskOptions['interactive']
@@ -89,6 +101,11 @@ export interface ObtainOptions {
 /** Both datasets of a feed with a fallback, the station's first; all sources of a plan; else the only one. @throws NexusError as `obtainDataset` */
 export async function obtainSource(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
   const { feed, fallbackAccess } = options
+  if (isIndexFeed(feed)) {
+    if (!options.readMembers)
+      throw inputError('no-access', 'an index over rails reads the registry: only services with a chain can obtain it')
+    return { inputs: await options.readMembers(feed, options.window, options.heldAt) }
+  }
   if (feed.source.adapter === PLAN)
     return obtainPlan(options, asked =>
       obtainOrGone({ ...options, ...asked, access: options.sources?.[asked.feed.source.dataset] }),
@@ -160,6 +177,8 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
   const access = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
   if (access.kind === 'grid')
     throw inputError('no-grid', `the feed names no cells of ${feed.source.dataset} that can be cut here`)
+  if (access.kind === 'evidence')
+    throw inputError('bad-index', `the feed reads ${feed.source.dataset}, and names no members`)
   const { licence } = access
   if (access.kind === 'pinned') {
     const bytes = await readInputFile(access.path, maxBytes)

@@ -21,7 +21,7 @@ export type OpenGrids = (catalogue: Catalogue, folder: string) => CutGrid
 export const withGrids = (catalogue: Catalogue, open: OpenGrids | undefined, storeDir: string): Catalogue =>
   open ? { ...catalogue, cutGrid: open(catalogue, path.join(storeDir, 'grids')) } : catalogue
 
-type Listed = Readonly<Record<string, GridAccess | { kind: 'http' | 'pinned' | 'stations' }>>
+type Listed = Readonly<Record<string, GridAccess | { kind: 'http' | 'pinned' | 'stations' | 'evidence' }>>
 
 /** The grids that a service cuts, by their publishers: those that its operator has listed, and those that need no login. */
 export function listGrids(catalogue: Catalogue, sources: Listed = {}, usesCatalogue = true): Map<string, GridAccess> {

@@ -64,6 +64,13 @@ const accessSchema = z.discriminatedUnion('kind', [
     loginFile: z.string().min(1).optional(),
     requestsPerSecond: z.number().min(0.001).max(1_000).optional(),
   }),
+  /** Under the name `rail-evidence`: the node reads the members of indices over rails at its own endpoint. */
+  z.strictObject({
+    kind: z.literal('evidence'),
+    licence: z.literal('public-domain').default('public-domain'),
+    /** Attestation services (EAS) that are neither the chain's own nor the one that a deployment brings. */
+    attestations: z.array(z.string().regex(/^0x[0-9a-fA-F]{40}$/, 'an address') as z.ZodType<Hex>).optional(),
+  }),
 ])
 export const [httpAccessSchema] = accessSchema.options
 export const sourcesSchema = z.record(z.string(), accessSchema).prefault({})

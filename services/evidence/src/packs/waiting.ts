@@ -17,7 +17,7 @@ export interface WaitingInput {
   feed: FeedSpec
   window: Window
   /** `retrievedAt`: RFC 3339; null where nobody knows. */
-  inputs: readonly (NamedInput & { retrievedAt: string | null })[]
+  inputs: readonly (NamedInput & { retrievedAt: string | null; waitingFor?: readonly string[] })[]
   computed: Pick<Computed, 'dataset' | 'result'>
 }
 
@@ -40,6 +40,7 @@ export interface Review {
 export async function review(input: WaitingInput): Promise<Review> {
   const { result } = input.computed
   const own = [
+    ...input.inputs.flatMap(({ waitingFor = [] }) => waitingFor),
     ...stillGrowing(input),
     ...stillAhead(input),
     ...openGaps(input),

@@ -5,6 +5,7 @@ import type { IndexResult, Observation, Window } from '@nexus/kit/observation'
 import type { Registry } from '@nexus/runtime/evidence-registry/registry'
 import type { Claims, InputsDocument } from '../aep/documents.ts'
 import { readDocument } from '../aep/pack.ts'
+import { isIndexFeed } from '../indices/mark.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { EXPRESSION } from '../packs/expression.ts'
 import { PLAN } from '../packs/feed-sources.ts'
@@ -174,6 +175,8 @@ function sourceDifferences(
   return [
     ...differ('value', result.index.scaled ?? 'missing', claims.index.scaled),
     ...observationDifferences(used, claims.observations),
+    // Auditors compare each row of an index with the chain, also one that decides nothing.
+    ...(isIndexFeed(feed) ? differ('tables', listHashes(own.inputs), listHashes(claims.inputs)) : []),
     ...differ('eql', String(eql), String(claims.eql)),
     ...differ(
       'provisional',
@@ -182,6 +185,12 @@ function sourceDifferences(
     ),
   ]
 }
+
+const listHashes = (inputs: readonly { name: string; sha256: Hex }[]): string =>
+  inputs
+    .map(({ name, sha256 }) => `${name} ${sha256}`)
+    .sort()
+    .join(', ')
 
 const indexDifferences = (check: string, { index }: IndexResult, claims: Claims): Difference[] => [
   ...differ(check, index.scaled ?? 'missing', claims.index.scaled),

@@ -10,6 +10,7 @@ import type { Claims } from '../aep/documents.ts'
 import { readDocument } from '../aep/pack.ts'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'
+import { readIndexPin } from '../indices/pin.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { type FeedDataset, listDatasets } from '../packs/feed-sources.ts'
 import { findGridSource } from '../packs/grid-sources.ts'
@@ -129,6 +130,7 @@ export function requireComputable({ catalogue, datasets }: IntakeDeps, feed: Fee
   ] as const)
     if (mine !== theirs)
       throw inputError('code-differs', `the feed was made for other ${what} code`, { what, mine, theirs })
+  if (readIndexPin(feed)) return
   const isCut = (one: FeedDataset) => catalogue.cutGrid !== undefined && findGridSource(catalogue, feed, one) !== null
   for (const { dataset } of listDatasets(feed).filter(one => !isCut(one)))
     if (!datasets.has(dataset) && !catalogue.datasets().some(one => one.id === dataset && needsNoSetup(one)))

@@ -31,7 +31,7 @@ export function computeLevel(
       sha256,
       bytes: bytes.length,
     })),
-    claims: { uncertainty: feed.uncertainty, quality: result.quality, observations: used },
+    claims: { feed, uncertainty: feed.uncertainty, quality: result.quality, observations: used },
     model: {
       catalogue: codeOfFeed(catalogue, feed).catalogue,
       model: { version: feed.modelVersion },

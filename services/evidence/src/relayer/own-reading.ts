@@ -6,7 +6,7 @@ import type { Catalogue } from '../packs/catalogue.ts'
 import type { Collection } from '../packs/collection.ts'
 import type { NamedInput } from '../packs/compute.ts'
 import { fallbackOf, PLAN } from '../packs/feed-sources.ts'
-import { type ObtainedInput, obtainSource, type ReadStations } from '../packs/fetch.ts'
+import { type ObtainedInput, obtainSource, type ReadMembers, type ReadStations } from '../packs/fetch.ts'
 import type { Sources } from '../packs/sources-config.ts'
 import { reasonsOf, review } from '../packs/waiting.ts'
 
@@ -40,6 +40,7 @@ export const obtainFrom =
     clock: Clock,
     readStations?: ReadStations,
     collection?: Collection,
+    readMembers?: ReadMembers,
   ): Obtain =>
   async (feed, window, heldAt) => {
     const { adapter, dataset } = feed.source
@@ -56,6 +57,7 @@ export const obtainFrom =
       sources,
       clock: now,
       readStations,
+      readMembers,
       collection,
       heldAt,
     })

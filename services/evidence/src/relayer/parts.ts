@@ -18,6 +18,7 @@ import type { createLifecycle } from '@nexus/runtime/service/lifecycle'
 import { errorFields, type Log } from '@nexus/runtime/service/log'
 import type { Loop } from '@nexus/runtime/service/loop'
 import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
+import { memberReader } from '../indices/inputs.ts'
 import { withPackSources } from '../marketplace/source.ts'
 import { createSuspensionCheck } from '../marketplace/suspension.ts'
 import { feedWaits } from '../observatory/feed-waits.ts'
@@ -185,7 +186,9 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   })
   const collection = openCollection(config.storeDir)
   const sourceClock = chooseSourceClock(clock, { chainId: config.chain.chainId, head: () => registry.head() })
-  const obtain = deps.obtain ?? obtainFrom(catalogue, config.sources, sourceClock, readStations, collection)
+  const readMembers = memberReader([{ chain, registry: config.chain.registry, fromBlock }], config.sources)
+  const obtain =
+    deps.obtain ?? obtainFrom(catalogue, config.sources, sourceClock, readStations, collection, readMembers)
 
   const checked = { transport, signer, log, timeoutMs: config.attestation.peerTimeoutMs }
   const signedElsewhere = new Set(config.signedElsewhere)

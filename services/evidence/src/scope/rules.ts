@@ -1,9 +1,13 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { countWindows, hasWindow } from '@nexus/runtime/pools/windows'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
+import { describeEntry, trustsAttestations } from '../indices/access.ts'
+import { findMemberLevel, isIndexFeed } from '../indices/mark.ts'
+import { readIndexPin } from '../indices/pin.ts'
 import { readPackReference } from '../marketplace/reference.ts'
 import { type FeedModel, findSeasonEnd } from '../packs/expression.ts'
 import { datasetsOf, listDatasets } from '../packs/feed-sources.ts'
@@ -72,6 +76,20 @@ export function packObjection({ packs = [] }: Scope, feed: FeedSpec): Objection 
   }
 }
 
+function indexObjections({ indices }: Scope, feed: FeedSpec): Objection[] {
+  try {
+    const pin = readIndexPin(feed)
+    if (!pin || (indices && trustsAttestations(pin, indices.attestations))) return []
+    const reason = indices
+      ? `the attestation service ${pin.attestations} is not known`
+      : 'indices over rails are not read'
+    return [{ reason, remedy: `Operators upgrade Nexus, and add to "sources": ${describeEntry(pin)}` }]
+  } catch (error) {
+    if (!(error instanceof NexusError)) throw error
+    return [{ reason: error.message, remedy: 'Make the cover again from its rail file' }]
+  }
+}
+
 /** Objections to computing a feed at all: its code, its datasets and their hosts. */
 export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objection[] {
   const ofPack = packObjection(scope, feed)
@@ -84,6 +102,7 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
       reason: `model ${quoted(feed.model)} ${feed.modelVersion.slice(0, 16)} or its parser is not installed`,
       remedy: 'Operators upgrade to the version of Nexus that the cover was designed with',
     })
+  if (isIndexFeed(feed)) return [...objections, ...indexObjections(scope, feed)]
   for (const source of listDatasets(feed)) {
     const [name, address] = [source.dataset, findTermsAddress(feed, source)]
     const dataset = scope.datasets.find(one => one.name === name)
@@ -123,8 +142,12 @@ export function levelObjection(scopes: readonly Scope[], feed: FeedSpec, minEql:
   const lower = (level: number) => `Publish the design with --min-eql ${level}`
   if (minEql > 1 && feed.uncertainty === null)
     return { reason: reason('its feed states no uncertainty'), remedy: lower(1) }
+  const ofMembers = findMemberLevel(feed)
+  if (minEql > ofMembers)
+    return { reason: reason(`its index accepts a member's evidence of level ${ofMembers}`), remedy: lower(ofMembers) }
   if (minEql > 3 && feed.source.adapter !== SIGNED_SOURCE)
     return { reason: reason('only signed readings of stations reach that'), remedy: lower(3) }
+  if (isIndexFeed(feed)) return undefined
   // The licence of whoever builds the pack counts, so one operator with an open one may be enough.
   const open = scopes.flatMap(scope =>
     [...scope.datasets, ...(scope.grids ?? [])].filter(({ licence }) => PUBLIC_LICENCES.has(licence)),

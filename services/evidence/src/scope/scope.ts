@@ -3,6 +3,7 @@ import { feedIdOf } from '@nexus/kit/feed'
 import { HOUR, parseUtcSeconds } from '@nexus/kit/time'
 import { address, hash } from '@nexus/runtime/service/config'
 import { z } from 'zod'
+import { findEvidenceAccess } from '../indices/access.ts'
 import { packDatasetName } from '../marketplace/reference.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { SourceAccess } from '../packs/fetch.ts'
@@ -46,6 +47,8 @@ export const scopeSchema = z.object({
   moves: z.array(moveSchema.extend({ dataset: z.string() })).optional(),
   /** The publishers whose grids the operator cuts for any feed that names its cells. */
   grids: z.array(z.object({ name: z.string(), licence: z.string() })).optional(),
+  /** Present if the operator reads indices over rails. `attestations` are those that it trusts besides the known ones. */
+  indices: z.object({ attestations: z.array(address) }).optional(),
   /** Hashes of the models and parsers that the operator has installed. */
   code: z.array(hash),
   /** Null: any feed on these datasets. */
@@ -104,7 +107,7 @@ export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalog
       .filter(({ id }) => !Object.hasOwn(sources, id))
       .map(({ id, access, licence }) => ({ name: id, host: hostOf(access), licence })),
     ...Object.entries(sources)
-      .filter(([, { kind }]) => kind !== 'grid')
+      .filter(([, { kind }]) => kind !== 'grid' && kind !== 'evidence')
       .map(([name, access]) => describeDataset(catalogue, name, access)),
   ]
   const packs = scope?.packs?.map(pack => ({
@@ -126,11 +129,14 @@ export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalog
     [baseUrl ?? [], alsoAt].flat().map(url => hashAddress(dataset, url)),
   )
   const moves = live.flatMap(({ dataset, moves = [] }) => moves.map(move => ({ dataset, ...move })))
+  const evidence = findEvidenceAccess(sources)
+  const attestations = (evidence?.attestations ?? []).map(one => address.parse(one))
   return {
     datasets,
     ...(addresses.length > 0 && { addresses }),
     ...(moves.length > 0 && { moves }),
     ...(grids.length > 0 && { grids }),
+    ...((evidence || scope?.catalogue !== false) && { indices: { attestations } }),
     ...(packs && { packs }),
     ...(repeats.length > 0 && { repeats }),
     code: catalogue.packs().flatMap(pack => [...pack.models, ...pack.sources].map(({ codeHash }) => codeHash)),

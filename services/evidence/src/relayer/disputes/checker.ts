@@ -8,6 +8,7 @@ import type { Clock } from '@nexus/runtime/service/clock'
 import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { windowKey } from '@nexus/runtime/unpaid/events'
 import { readDocument } from '../../aep/pack.ts'
+import { isIndexFeed } from '../../indices/mark.ts'
 import { findGapDeadline } from '../../packs/expression.ts'
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
 import { MEDIAN } from '../../packs/median.ts'
@@ -259,7 +260,7 @@ export function createChecker(deps: CheckerDeps) {
   }
 
   async function explainByGaps(anchor: AnchorRecord, anchoredAt: number, feed: FeedSpec, own: OwnReading) {
-    if (anchoredAt + MAX_SKEW_SECONDS < (findGapDeadline(feed, anchor) ?? Infinity)) return 'no'
+    if (isIndexFeed(feed) || anchoredAt + MAX_SKEW_SECONDS < (findGapDeadline(feed, anchor) ?? Infinity)) return 'no'
     gaps.note(feed, anchor, own)
     return gaps.explains(feed, anchor, own, await recomputePack(anchor, feed))
   }
@@ -272,11 +273,15 @@ export function createChecker(deps: CheckerDeps) {
     else ledger.contradict(anchor.aepId, { reason, dataAt: now, sinceMs: clock.nowMs(), verdict: 'overrated', eql })
   }
 
-  async function judge(anchor: AnchorRecord, attempt: Attempts, feed: FeedSpec, own: OwnReading, now: number) {
-    const { aepId, value, provisional } = anchor
+  async function readAnchoredAt(anchor: AnchorRecord, attempt: Attempts): Promise<number> {
     const blockNumber = BigInt(anchor.blockNumber)
     attempt.anchoredAt ??= Number((await readChain(() => chain.client.getBlock({ blockNumber }))).timestamp)
-    const { anchoredAt } = attempt
+    return attempt.anchoredAt
+  }
+
+  async function judge(anchor: AnchorRecord, attempt: Attempts, feed: FeedSpec, own: OwnReading, now: number) {
+    const { aepId, value, provisional } = anchor
+    const anchoredAt = await readAnchoredAt(anchor, attempt)
     const signed = { value, flags: feed.model === MEDIAN ? (await readClaims(anchor))?.quality.flags : undefined }
     const merged = withNearestValue(feed, signed, await addSignedRecords(anchor, feed, own))
     if (!merged) {
@@ -351,7 +356,11 @@ export function createChecker(deps: CheckerDeps) {
             ? 'its feed is not published, and no pack of it is here'
             : undefined
         else if (feeds?.isServed(feedId, feed) === false) forget(aepId)
-        else {
+        else if (isIndexFeed(feed)) {
+          // A member's pack may have become final or void since.
+          const own = await deps.readings.of(feed, { from, to }, 0, await readAnchoredAt(anchor, attempt))
+          await judge(anchor, attempt, feed, own, now)
+        } else {
           reading ??= deps.readings.of(feed, { from, to }, 0)
           await judge(anchor, attempt, feed, await reading, now)
         }

@@ -2,6 +2,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult } from '@nexus/kit/observation'
 import type { AnchorRecord } from '@nexus/runtime/evidence-registry/registry'
+import { isIndexFeed } from '../../indices/mark.ts'
 import { isCollected } from '../../packs/collected-name.ts'
 import { isExpressionResult, isPossible, paysMore } from '../../packs/expression.ts'
 import { PLAN } from '../../packs/feed-sources.ts'
@@ -38,6 +39,13 @@ export function compareAnchor(feed: FeedSpec, claim: Claim, own: OwnReading): Co
   // Operators need not reach the same sources of a plan, and a file may be older than the signers' data.
   const isPlan = feed.source.adapter === PLAN || 'quietUntil' in result
   const isCurrent = isLive(own) && !isPlan
+
+  // An index over rails is read as of its anchor, so no lag explains that it had no value then.
+  if (isIndexFeed(feed) && (waitingFor.length > 0 || mine === null))
+    return {
+      kind: 'differs',
+      reason: contrast(waitingFor.length > 0 ? `no final value (${waitingFor.join('; ')})` : 'no value'),
+    }
 
   if (isExpressionResult(result)) {
     const { isClosing, isReached, notBefore, range, quality, index } = result

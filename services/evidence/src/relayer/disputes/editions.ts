@@ -2,6 +2,7 @@
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import type { Clock } from '@nexus/runtime/service/clock'
+import { listEarlierTimes } from '../../indices/rows.ts'
 import type { Catalogue } from '../../packs/catalogue.ts'
 import type { Collection } from '../../packs/collection.ts'
 import { splitFeed } from '../../packs/feed-sources.ts'
@@ -34,7 +35,9 @@ export function createEditions(deps: EditionsDeps): ListEditions {
   const rewindQuakes = createQuakeHistory(deps.sources, deps.clock)
 
   return async function* ({ window, ...question }) {
-    const { feed, period } = question
+    const { feed, period, own } = question
+    const voidTimes = own.inputs.flatMap(input => input.voidTimes ?? [])
+    for (const asOf of listEarlierTimes(voidTimes, period.to)) yield await readings.of(feed, window, 0, asOf)
     const isSaved = (part: FeedSpec) =>
       collection.list(feedIdOf(part)).some(({ from, to }) => from === window.from && to === window.to)
     if ((await listRevising(catalogue, feed)).some(isSaved)) {

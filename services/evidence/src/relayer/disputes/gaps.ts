@@ -10,6 +10,7 @@ import type { Clock } from '@nexus/runtime/service/clock'
 import { errorFields, type Log } from '@nexus/runtime/service/log'
 import { windowKey } from '@nexus/runtime/unpaid/events'
 import { knownValue } from '../../aep/leaves.ts'
+import { isIndexFeed } from '../../indices/mark.ts'
 import { findGapDeadline, isExpressionResult } from '../../packs/expression.ts'
 import type { Wanted } from '../../scope/collector.ts'
 import type { OwnReading, OwnReadings } from '../own-reading.ts'
@@ -145,7 +146,8 @@ export function watchGaps({ database, readings, clock, log }: GapWatchDeps) {
     try {
       const feed = await readFeed()
       const deadline = feed && findGapDeadline(feed, window)
-      if (!feed || deadline === null || now > deadline + WATCH_AFTER_SECONDS) return Infinity
+      // The registry itself says what the members of an index had at any time.
+      if (!feed || isIndexFeed(feed) || deadline === null || now > deadline + WATCH_AFTER_SECONDS) return Infinity
       if (ledger.note(feed, window, await readings.of(feed, window, 0))) return Infinity
       const next = [deadline - FRESH_SECONDS / 2, deadline].find(time => time > now) ?? now + FRESH_SECONDS
       return Math.min(now + DAY, next)
