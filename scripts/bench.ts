@@ -1,84 +1,93 @@
 /**
- * Measures the figures of docs/reference/benchmarks.md, and writes that page, the gas reference and their data: `npm run bench`.
- * It refuses a busy machine. With `--print`, it only prints the times, on any machine.
+ * Measures the table "Speed" of docs/reference/benchmarks.md: `npm run bench -- [--beside CHECKOUT] [--print] [--small] [GROUP …]`.
+ *
+ * A whole run refuses a busy machine, and writes that page, the gas reference and their data. With `--print`, `--small` or the names
+ * of groups, it only prints the figures, on any machine. `--beside` repeats the work with another installed checkout, such as the
+ * last release, and adds the ratios.
  */
 import { execFileSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { COCM_ROUNDS, measureCocm } from './bench/cocm.ts'
+import { measureCocm } from './bench/cocm.ts'
+import { measureBacktests, measureDesigns } from './bench/covers.ts'
 import { type Rates, writeBenchmarks } from './bench/docs.ts'
 import { measureFeed } from './bench/feed.ts'
-import { measureLedger } from './bench/ledger.ts'
+import { measureApproval, measureLongestList, measureLongList } from './bench/ledger.ts'
 import { describeMachine, measureAlone, requireQuiet } from './bench/machine.ts'
 import { measureMatching } from './bench/matching.ts'
 import { measureSlowPhone } from './bench/pages.ts'
-import { measurePaying } from './bench/payments.ts'
-import { measurePlaces } from './bench/places.ts'
-import { measurePortfolio, OTHER_FORMS } from './bench/portfolio.ts'
-import { measureStarts } from './bench/start.ts'
-import { describeUsage, inTemporaryFolder } from './bench/usage.ts'
+import type { Group, Row } from './bench/row.ts'
+import { measureApply, measurePackage, measurePlay, measureTour } from './bench/start.ts'
+import { readPackage } from './bundle.ts'
 
-const isRecording = !parseArgs({ options: { print: { type: 'boolean' } } }).values.print
-const measure: typeof measureAlone = isRecording ? measureAlone : async work => work()
+const GROUPS: Record<string, Group> = {
+  backtests: measureBacktests,
+  places: measureDesigns,
+  payments: measureLongList,
+  'many-payments': measureLongestList,
+  approval: measureApproval,
+  matching: measureMatching,
+  cocm: measureCocm,
+  feed: measureFeed,
+  phone: async () => (await measureSlowPhone()).map(([what, figure]) => ({ what, figure })),
+  package: measurePackage,
+  apply: measureApply,
+  play: measurePlay,
+  tour: measureTour,
+}
+/** These groups do not wait for all their processes, whose work would count as that of others. */
+const UNWATCHED = ['feed', 'phone', 'apply', 'play', 'tour']
+
+function refuse(message: string): never {
+  console.error(`bench: ${message}`)
+  process.exit(2)
+}
+
+const { values, positionals } = parseArgs({
+  options: { beside: { type: 'string' }, print: { type: 'boolean' }, small: { type: 'boolean' } },
+  allowPositionals: true,
+})
+const unknown = positionals.find(name => !Object.hasOwn(GROUPS, name))
+if (unknown !== undefined) refuse(`unknown group "${unknown}"; use one of: ${Object.keys(GROUPS).join(', ')}`)
+const beside = values.beside === undefined ? undefined : path.resolve(values.beside)
+if (beside !== undefined && !existsSync(path.join(beside, 'dist/services/cli/src/main.js')))
+  refuse(`${beside} is no installed checkout: run \`npm ci\` there`)
+const options = { beside, isSmall: values.small === true }
+const release = beside && readPackage(beside).version
+const isRecording = !values.print && !values.small && positionals.length === 0
+
+async function measure(name: string, group: Group): Promise<Row[]> {
+  if (!isRecording) return group(options)
+  if (!UNWATCHED.includes(name)) return measureAlone(() => group(options))
+  await requireQuiet()
+  return group(options)
+}
 
 const rows: Rates['rows'] = []
-function add(what: string, figure: string, peer = ''): void {
-  rows.push([what, figure, peer])
-  console.log(`${what}: ${figure}${peer && `; ${peer}`}`)
+const failed: string[] = []
+for (const [name, group] of Object.entries(GROUPS)) {
+  if (positionals.length > 0 && !positionals.includes(name)) continue
+  try {
+    for (const { what, figure, peer = '', ratio } of await measure(name, group)) {
+      const share = ratio?.toFixed(2) ?? ''
+      rows.push([what, figure, peer, share])
+      console.log(`${what}: ${[figure, peer, share && `÷ ${release}: ${share}`].filter(Boolean).join('; ')}`)
+    }
+  } catch (error) {
+    failed.push(name)
+    console.error(`bench: the group ${name} failed:`, error)
+  }
 }
-
-if (isRecording) await requireQuiet()
-// Small runs fill the caches of compiled modules.
-measurePortfolio({ stations: 10, sheet: 'total' })
-await measurePaying(10)
-await measureMatching(10_000)
-
-for (const [sheet, what] of [
-  ['total', 'Back-test total rain on 40 years of daily data at 1,000 stations'],
-  ['spell', 'The same for the longest dry spell'],
-  ['degree-days', 'The same for degree days'],
-] as const) {
-  const { own, peer } = await measure(() => measurePortfolio({ stations: 1_000, sheet }))
-  add(what, describeUsage(own), peer && `pandas ${peer.version}: ${describeUsage(peer)}`)
+if (failed.length > 0) {
+  console.error(`bench: nothing is recorded, because these groups failed: ${failed.join(', ')}`)
+  process.exit(1)
 }
-const plain = await measure(() => measurePortfolio({ stations: 1_000 }))
-add(
-  "The same for total rain, with the command's options in place of a design",
-  describeUsage(plain.own),
-  plain.peer && `pandas ${plain.peer.version}: ${describeUsage(plain.peer)}`,
-)
-const FORM_NAMES = {
-  'day-first': 'dates such as 31/01/1984',
-  'date-parts': 'columns for year, month and day',
-  observer: 'another column that varies',
-}
-for (const form of OTHER_FORMS) {
-  const { own } = await measure(() => measurePortfolio({ stations: 1_000, form }))
-  const ratio = (own.cpuMs / plain.own.cpuMs).toFixed(1)
-  add(`The same with ${FORM_NAMES[form]}`, `${describeUsage(own)}; ${ratio} times the CPU of the plain table`)
-}
-const places = await measure(() => inTemporaryFolder(folder => measurePlaces(100, folder)))
-add(
-  'Fetch 40 years for 100 places from a local mirror, and design their cover (`cover new`)',
-  describeUsage(places.new),
-)
-add('Price those places, and write their pool (`cover pool`)', describeUsage(places.pool))
-const paying = await measure(() => measurePaying(400_000))
-add("Take 400,000 payments from a spreadsheet to the provider's files", describeUsage(paying))
-for (const [what, figure] of await measure(() => measureLedger())) add(what, figure)
-const matching = await measure(() => measureMatching(1_000_000))
-add('Match 1,000,000 donations to 1,000 projects', describeUsage(matching))
-for (const round of COCM_ROUNDS) add(...(await measure(() => measureCocm(round))))
-if (isRecording) await requireQuiet()
-for (const [what, figure] of await measureStarts()) add(what, figure)
-for (const [what, figure] of await measureFeed()) add(what, figure)
-// Chromium does not wait for all its processes, so their work would count as that of others.
-if (isRecording) await requireQuiet()
-for (const [what, figure] of await measureSlowPhone()) add(what, figure)
 
 if (isRecording) {
   await requireQuiet()
-  const rates: Rates = { conditions: `All times are from one run on a quiet machine: ${describeMachine()}.`, rows }
+  const conditions = `All times are from one run on a quiet machine: ${describeMachine()}.`
+  const rates: Rates = { conditions, release, rows }
   writeFileSync('docs/rates.json', `${JSON.stringify(rates, null, 2)}\n`)
   writeBenchmarks()
   execFileSync(process.execPath, ['scripts/bench/gas.ts'], { stdio: 'inherit' })

@@ -13,7 +13,9 @@ export interface FirstRun {
 export interface Rates {
   /** A sentence that names the machine. */
   conditions: string
-  rows: [what: string, figure: string, peer: string][]
+  /** The version of the checkout that ran beside this one, if one did. */
+  release?: string | undefined
+  rows: [what: string, figure: string, peer: string, ratio: string][]
 }
 
 const docs = (name: string) => new URL(`../../docs/${name}`, import.meta.url)
@@ -206,16 +208,24 @@ The lists lie in a folder. The register of people, the payment book, the provide
 ${renderProgramme()}
 ## Speed
 
-${rates.conditions} \`npm run bench\` measures this table.
+${rates.conditions}
 
-${table(['What a user does', 'Nexus', 'Peer'], rates.rows)}
+\`\`\`sh
+npm run bench -- --beside CHECKOUT        # writes this table, on a quiet machine
+npm run bench -- --beside CHECKOUT tour   # prints one group of rows, on any machine
+npm run bench -- --small                  # tries every row on a small input
+\`\`\`
+
+\`CHECKOUT\` is a clone of a release in which \`npm ci\` has run. It does the same work in the same run, and the last column divides by its processor time, disk or requests. An unknown name of a group lists them all.
+
+${table(['What a user does', 'Nexus', 'Peer', `Nexus ÷ ${rates.release ?? 'release'}`], rates.rows)}
 
 - Times are of whole commands on made-up data, and memory is the peak.
 - The script for [pandas](../../scripts/bench/portfolio.py) must find the same expected losses. Nexus also checks each station, fits a trend and a distribution, and writes a report. Reading the rows takes about a third of its time, and a table is scanned once for each variable.
 - \`cover new\` spends about two thirds of its time in the reader \`series\`, on the source's JSON. \`cover pool\` spends under a tenth on reading, and most on prices, documents and its start.
-- The ledger of the payments is encrypted. Of the time for 60,000 payments, about a fifth each goes to the cipher, to SQLite and to the start of three commands, and a tenth to reading the list. \`node scripts/bench/ledger.ts --beside CHECKOUT\` compares it with another checkout, and \`scripts/bench/cocm.ts\` does the same for COCM.
-- A command's start is mostly the running of modules: \`nexus pool\` builds the schemas and actions of all its subcommands. \`node scripts/bench/start.ts --beside CHECKOUT\` compares the starts of commands, the SDK, \`deploy apply\`, the demo and the tour with another checkout.
-- The rows of a feed come from a real node, and count the requests of its observatory and operators together. \`node scripts/bench/feed.ts\` prints them alone.
+- The ledger of the payments is encrypted. Of the time for 60,000 payments, about a fifth each goes to the cipher, to SQLite and to the start of three commands, and a tenth to reading the list.
+- A command's start is mostly the running of modules: \`nexus pool\` builds the schemas and actions of all its subcommands.
+- The rows of a feed come from a real node, and count the requests of its observatory and operators together.
 - The slow phone is Chromium with an empty cache, 400 kbit/s, 400 ms of latency and a quarter of the processor. Its times are medians of three visits.
 
 ## Duties

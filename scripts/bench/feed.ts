@@ -1,6 +1,6 @@
 /**
  * Measures a daily feed on a node with four operators: its disk for each value, and its requests to an API that has ten rows on a page,
- * newest first. `node scripts/bench/feed.ts [CHECKOUT]` prints the figures, also of another checkout.
+ * newest first.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -12,6 +12,7 @@ import { promisify } from 'node:util'
 import { DAY } from '@nexus/kit/time'
 import { freePorts, isFree } from '@nexus/runtime/http/ports'
 import { createPublicClient, http } from 'viem'
+import { type Group, measureBoth } from './row.ts'
 import { inTemporaryFolder } from './usage.ts'
 
 const ROWS_PER_PAGE = 10
@@ -51,9 +52,9 @@ async function startApi(rpc: string) {
   return { state, server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/rows` } // a TCP server
 }
 
-/** @returns what was measured, and its figure */
-export const measureFeed = (checkout = path.resolve(import.meta.dirname, '../..')) =>
-  inTemporaryFolder(async (cwd): Promise<[string, string][]> => {
+/** @returns the bytes on disk for each value, and the requests for each period with each length of history */
+const runFeed = (checkout: string) =>
+  inTemporaryFolder(async (cwd): Promise<{ bytes: number; requests: number[] }> => {
     const options = {
       cwd,
       env: { ...process.env, PATH: `${checkout}:${process.env['PATH']}`, NEXUS_LOCAL_RATE_LIMIT: 'off' },
@@ -91,21 +92,35 @@ export const measureFeed = (checkout = path.resolve(import.meta.dirname, '../..'
       const countValues = () => readdirSync(path.join(cwd, 'site/stores/operator-1/packs')).length
       const measureDisk = () => sumDisk(['node', 'site'].map(name => path.join(cwd, name)))
       const before = { values: countValues(), bytes: measureDisk() }
-      const requests: string[] = []
+      const requests: number[] = []
       for (const rows of HISTORIES) {
         Object.assign(api.state, { rows, requests: 0 })
         await run(`nexus clock +${DAYS_PER_HISTORY}d --wait`)
-        requests.push(`${Math.round(api.state.requests / DAYS_PER_HISTORY)} with ${rows} rows`)
+        requests.push(api.state.requests / DAYS_PER_HISTORY)
       }
-      const megabytes = (measureDisk() - before.bytes) / (countValues() - before.values) / 1e6
-      return [
-        ['Keep one value of a feed, on a node with four operators', `${megabytes.toFixed(2)} MB of disk`],
-        ["Measure one period there, from an API's pages of ten rows, newest first", `Requests: ${requests.join(', ')}`],
-      ]
+      const values = countValues() - before.values
+      if (values === 0) throw new Error(`the node of ${checkout} published no value`)
+      return { bytes: (measureDisk() - before.bytes) / values, requests }
     } finally {
       for (const child of children) if (child.kill()) await once(child, 'exit')
       api?.server.close()
     }
   })
 
-if (import.meta.main) for (const row of await measureFeed(process.argv[2])) console.log(row.join(': '))
+export const measureFeed: Group = async options => {
+  const { own, other, ratio } = await measureBoth(options, runFeed, ({ bytes }) => bytes)
+  const requests = own.requests.map((count, n) => `${Math.round(count)} with ${HISTORIES[n]} rows`)
+  const atLongest = ({ requests }: typeof own) => requests.at(-1) ?? Number.NaN
+  return [
+    {
+      what: 'Keep one value of a feed, on a node with four operators',
+      figure: `${(own.bytes / 1e6).toFixed(2)} MB of disk`,
+      ratio,
+    },
+    {
+      what: "Measure one period there, from an API's pages of ten rows, newest first",
+      figure: `Requests: ${requests.join(', ')}`,
+      ratio: other && atLongest(own) / atLongest(other),
+    },
+  ]
+}

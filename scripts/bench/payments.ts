@@ -8,7 +8,7 @@ import { eachPayment, openLedger, paymentsOf } from '@nexus/payments/store/ledge
 import { statement } from '@nexus/practice/sandbox/bank/messages'
 import { account, iban } from '../../test/services/payments/iso20022/bank-world.ts'
 import { startPostgres } from '../../test/support/postgres.ts'
-import { describeUsage, inTemporaryFolder, sumUsage, type Usage, usageOf } from './usage.ts'
+import { describeUsage, sumUsage, type Usage, usageOf } from './usage.ts'
 
 const PEOPLE = 400_000
 /** With a ledger in PostgreSQL. */
@@ -89,13 +89,6 @@ function readingStatement(folder: string): Usage {
   writeFileSync(file, statement('S1', about))
   return run('results', file)
 }
-
-/** Import, approval and the provider's files, with an encrypted ledger in SQLite. */
-export const measurePaying = (people: number): Promise<Usage> =>
-  inTemporaryFolder(async folder => {
-    const { before, send } = await paying(folder, path.join(folder, 'ledger'), people)
-    return sumUsage([...before, usageOf([...command, ...send], folder)])
-  })
 
 async function paymentRates(): Promise<[what: string, rate: string][]> {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-payments-'))

@@ -7,15 +7,24 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { parentPort, Worker } from 'node:worker_threads'
 import { listWards, serveRain, wardsTable } from '../../test/support/many-places.ts'
+import { OWN_CHECKOUT } from './row.ts'
 import { describeUsage, inTemporaryFolder, type Usage, usageOf } from './usage.ts'
 
-export async function measurePlaces(places: number, folder: string): Promise<{ new: Usage; pool: Usage }> {
+export async function measurePlaces(
+  places: number,
+  folder: string,
+  checkout = OWN_CHECKOUT,
+): Promise<{ new: Usage; pool: Usage }> {
   const at = (name: string) => path.join(folder, name)
+  const settings = { NEXUS_LOCAL_RATE_LIMIT: 'off', NEXUS_DOWNLOAD_CACHE: 'off' }
   const run = (command: string, ...options: string[]) =>
-    usageOf(['services/cli/src/main.ts', 'cover', command, at('wards.json'), ...options], folder)
+    usageOf(
+      [path.join(checkout, 'services/cli/src/main.ts'), 'cover', command, at('wards.json'), ...options],
+      folder,
+      settings,
+    )
   mkdirSync(folder, { recursive: true })
   writeFileSync(at('places.csv'), wardsTable(listWards(places)))
-  Object.assign(process.env, { NEXUS_LOCAL_RATE_LIMIT: 'off', NEXUS_DOWNLOAD_CACHE: 'off' })
   // Commands block this thread.
   const mirror = new Worker(new URL(import.meta.url))
   const [url] = await once(mirror, 'message')

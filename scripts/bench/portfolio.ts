@@ -11,6 +11,7 @@ import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { currentVersions } from '@nexus/evidence/packs/versions'
 import { toolsFolder } from '../tools.ts'
+import { OWN_CHECKOUT } from './row.ts'
 import { describeUsage, type Usage, usageOf } from './usage.ts'
 
 const COVER = ['--season', '03-01..05-31', '--pays', '260 mm: 0 %, 120 mm: 100 %', '--limit', '200 USD']
@@ -38,7 +39,7 @@ export const OTHER_FORMS = ['day-first', 'date-parts', 'observer'] as const
 /** Nexus rounds each year's payout, and their mean, down to the cent. */
 const MAX_DIFFERENCE = 0.02
 
-interface Table {
+export interface Table {
   stations: number
   sheet?: keyof typeof SHEETS | undefined
   form?: keyof typeof FORMS | undefined
@@ -93,23 +94,28 @@ function runPandas(rain: string, result: string, sheet = 'total'): Usage & { ver
   return { ...JSON.parse(used), wallMs: performance.now() - began }
 }
 
-function writeDesign(folder: string, name: keyof typeof SHEETS): string {
+function writeDesign(folder: string, name: keyof typeof SHEETS, checkout: string): string {
   const { variables, index, pays } = SHEETS[name]
   const phases = [{ name, season: '03-01..05-31', index, pays }]
   const file = path.join(folder, 'rain.json')
-  const versions = currentVersions(loadCatalogue(), ['expression'], ['variables'])
+  // Another checkout may lack these versions, and takes its default ones.
+  const versions =
+    checkout === OWN_CHECKOUT ? currentVersions(loadCatalogue(), ['expression'], ['variables']) : undefined
   writeFileSync(file, JSON.stringify({ name, station: 'rain.csv', limit: '200 USD', variables, phases, versions }))
   return file
 }
 
-export function measurePortfolio(table: Table): { own: Usage; peer?: ReturnType<typeof runPandas> } {
+export function measurePortfolio(
+  table: Table,
+  checkout = OWN_CHECKOUT,
+): { own: Usage; peer?: ReturnType<typeof runPandas> } {
   const { stations, sheet, form = 'plain', isAlone } = table
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-portfolio-'))
   const [rain, result] = [path.join(folder, 'rain.csv'), path.join(folder, 'pandas.csv')]
   try {
     writeWeather(rain, table)
-    const cover = sheet ? [writeDesign(folder, sheet)] : [rain, ...COVER]
-    const own = usageOf(['services/cli/src/main.ts', 'cover', 'backtest', ...cover], folder)
+    const cover = sheet ? [writeDesign(folder, sheet, checkout)] : [rain, ...COVER]
+    const own = usageOf([path.join(checkout, 'services/cli/src/main.ts'), 'cover', 'backtest', ...cover], folder)
     const found = expectedLosses(path.join(folder, 'rain-places.csv'), 'expected loss (USD)')
     const results = [...found.values()].filter(loss => loss >= 0).length
     if (results !== stations) throw new Error(`only ${results} of ${stations} stations have a result`)

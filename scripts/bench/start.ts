@@ -1,15 +1,11 @@
-/**
- * Measures how long things take to start, in processor time with all their processes. It needs Linux.
- * `node scripts/bench/start.ts [--beside CHECKOUT] [NAME …]` prints the named rows, and their ratio to another installed checkout.
- * The rows of the package read `dist`, so build that first: `node scripts/package.ts`.
- */
+/** Measures how long things take to start, in processor time with all their processes. It needs Linux. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { parseArgs } from 'node:util'
 import { document } from '../../test/services/cover/terms/fixture.ts'
 import { killAll, listTree, readChildSeconds, readTreeSeconds } from '../processor-time.ts'
+import { type BenchOptions, type Group, measureBoth, OWN_CHECKOUT, type Row } from './row.ts'
 import { inTemporaryFolder } from './usage.ts'
 
 interface Times {
@@ -86,7 +82,7 @@ const GUIDE_FIELDS = {
   },
 }
 
-const measureApply: Measure = (root, cwd) =>
+const timeApply: Measure = (root, cwd) =>
   whileUp({ root, cwd, args: ['--world'], ready: /The practice world is ready/ }, async () => {
     const asAdmin = (line: string) =>
       time(['bash', '-c', `. world/env.sh; as ADMIN; ${line}`, path.join(root, 'nexus')], cwd)
@@ -98,7 +94,7 @@ const measureApply: Measure = (root, cwd) =>
     return asAdmin('"$0" deploy apply --yes')
   })
 
-const measurePlay: Measure = (root, cwd) => {
+const timePlay: Measure = (root, cwd) => {
   const began = performance.now()
   const ready = /Play a season in your browser: (\S+)\n/
   return whileUp({ root, cwd, args: ['--play', '--dir', 'run'], ready }, async (pid, [, url]) => {
@@ -108,35 +104,24 @@ const measurePlay: Measure = (root, cwd) => {
   })
 }
 
-const measureTour: Measure = async (root, cwd) =>
+const timeTour: Measure = async (root, cwd) =>
   time([process.execPath, path.join(root, 'nexus'), 'up', '--story', 'tour', '--dir', 'run'], cwd)
 
 const packagedCommand = (root: string) => path.join(root, 'dist/services/cli/src/main.js')
 
 /** To print its help, the command loads all that it runs with. */
-const measureCommand: Measure = async (root, cwd) => timeShort([packagedCommand(root), 'pool', 'list', '--help'], cwd)
+const timeCommand: Measure = async (root, cwd) => timeShort([packagedCommand(root), 'pool', 'list', '--help'], cwd)
 
-const measureQuote: Measure = async (root, cwd) => {
+const timeQuote: Measure = async (root, cwd) => {
   writeFileSync(path.join(cwd, 'terms.json'), JSON.stringify(document()))
   return timeShort([packagedCommand(root), 'payout', 'quote', '--terms', 'terms.json', '--value', '6.4'], cwd)
 }
 
-const measureSdk: Measure = async (root, cwd) => timeShort([path.join(root, 'dist/services/lib/src/index.js')], cwd)
-
-const ROWS: Record<string, [what: string, measure: Measure]> = {
-  apply: ["Apply the guide's network for the first time, with pages built before", measureApply],
-  play: ['Get the first page of `nexus up --play`, with pages built before', measurePlay],
-  tour: ['Run the story of `npm start`, after the install', measureTour],
-  command: ['Start `nexus pool` from the package', measureCommand],
-  quote: ['Run `nexus payout quote` from the package', measureQuote],
-  sdk: ['Import the SDK from the package, in a new process', measureSdk],
-}
+const timeSdk: Measure = async (root, cwd) => timeShort([path.join(root, 'dist/services/lib/src/index.js')], cwd)
 
 const inSeconds = (seconds: number) => `${seconds.toFixed(seconds < 2 ? 2 : 1)} s`
 const describeTimes = ({ cpuSeconds, wallSeconds }: Times) =>
   `${inSeconds(wallSeconds)}, ${inSeconds(cpuSeconds)} of CPU`
-
-const own = path.resolve(import.meta.dirname, '../..')
 
 /** Fills the cache of built pages. */
 async function buildPages(folder: string): Promise<void> {
@@ -145,27 +130,36 @@ async function buildPages(folder: string): Promise<void> {
   await buildPlayControls(path.join(folder, 'controls'))
 }
 
-/** The rows of `npm run bench`. It builds the package and the pages first. */
-export async function measureStarts(): Promise<[what: string, figure: string][]> {
-  execFileSync(process.execPath, ['scripts/package.ts'], { cwd: own, stdio: 'inherit' })
-  await inTemporaryFolder(buildPages)
-  const rows: [string, string][] = []
-  for (const [what, measure] of Object.values(ROWS))
-    rows.push([what, describeTimes(await inTemporaryFolder(cwd => measure(own, cwd)))])
-  return rows
+async function measureRow(options: BenchOptions, what: string, measure: Measure): Promise<Row> {
+  const { own, ratio } = await measureBoth(
+    options,
+    checkout => inTemporaryFolder(cwd => measure(checkout, cwd)),
+    ({ cpuSeconds }) => cpuSeconds,
+  )
+  return { what, figure: describeTimes(own), ratio }
 }
 
-if (import.meta.main) {
-  const { values, positionals } = parseArgs({ options: { beside: { type: 'string' } }, allowPositionals: true })
-  const { beside } = values
-  for (const name of positionals.length > 0 ? positionals : Object.keys(ROWS)) {
-    const [what, measure] = ROWS[name] ?? []
-    if (!measure) throw new Error(`unknown row "${name}"; use one of: ${Object.keys(ROWS).join(', ')}`)
-    if (measure === measureApply || measure === measurePlay) await inTemporaryFolder(buildPages)
-    const times = await inTemporaryFolder(cwd => measure(own, cwd))
-    console.log(`${what}: ${describeTimes(times)}`)
-    if (!beside) continue
-    const other = await inTemporaryFolder(cwd => measure(path.resolve(beside), cwd))
-    console.log(`  ${beside}: ${describeTimes(other)}; ratio ${(times.cpuSeconds / other.cpuSeconds).toFixed(2)}`)
+const withBuiltPages =
+  (what: string, measure: Measure): Group =>
+  async options => {
+    await inTemporaryFolder(buildPages)
+    return [await measureRow(options, `${what}, with pages built before`, measure)]
   }
+
+export const measureApply = withBuiltPages("Apply the guide's network for the first time", timeApply)
+
+export const measurePlay = withBuiltPages('Get the first page of `nexus up --play`', timePlay)
+
+export const measureTour: Group = async options => [
+  await measureRow(options, 'Run the story of `npm start`, after the install', timeTour),
+]
+
+/** Builds the package of this checkout first. That of the other one is taken as `npm ci` left it. */
+export const measurePackage: Group = async options => {
+  execFileSync(process.execPath, ['scripts/package.ts', '--node-only'], { cwd: OWN_CHECKOUT, stdio: 'inherit' })
+  return [
+    await measureRow(options, 'Start `nexus pool` from the package', timeCommand),
+    await measureRow(options, 'Run `nexus payout quote` from the package', timeQuote),
+    await measureRow(options, 'Import the SDK from the package, in a new process', timeSdk),
+  ]
 }
