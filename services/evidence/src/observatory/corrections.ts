@@ -6,6 +6,7 @@ import type { Claims } from '../aep/documents.ts'
 import { readDocument } from '../aep/pack.ts'
 import { readStoredPack } from '../aep/stored-pack.ts'
 import { unzipPack } from '../aep/zip.ts'
+import { isIndexFeed } from '../indices/mark.ts'
 import { findGapDeadline, isInterim, paysMore } from '../packs/expression.ts'
 import { isMedianResult, listApiValues, listTrueValues } from '../packs/median.ts'
 import type { Job } from './config.ts'
@@ -57,6 +58,8 @@ export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Prom
     const next: typeof checks = new Map()
     const due: { job: Job; anchor: AnchorRecord; check: Check }[] = []
     for (const job of jobs.filter(one => one.coverId !== undefined && state.job(one).state === 'anchored')) {
+      // An index over rails is true as of its anchor, so a dispute for a later void of its input would be lost.
+      if (isIndexFeed(job.feed)) continue
       const anchor = registry.anchorsOfWindow(job.feedId, job.window.from, job.window.to).at(-1)
       if (!anchor || anchor.provisional) continue // the observatory revises provisional evidence by itself
       const check = checks.get(anchor.aepId) ?? { nextAtMs: clock.nowMs() + pauseMs }
