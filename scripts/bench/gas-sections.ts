@@ -37,6 +37,12 @@ export const GAS_SECTIONS: readonly { title: string; keys: RegExp; method: strin
       'An *anchor* puts evidence on chain, and n is the number of operators. The smallest quorum signs, and the report is not the first of its feed. Networks use the anchors "with history". A further report costs the gas of its batch less that of one report alone, divided by the number of further reports. A *feed* is read by a contract with `latestRoundData`, and those figures leave out the 21,000 of a transaction. *Fees* pay the operators who signed, and *registry* is the register of certified components.',
   },
   {
+    title: 'Mirrors',
+    keys: /^mirror:/,
+    method:
+      "A *mirror* copies final evidence to a second chain, and n is the number of operators. The entry is not the first of its feed, and the smallest quorum signs it. Sending and delivering go through a test mailbox, so Hyperlane's hooks and its check of validators add their own gas.",
+  },
+  {
     title: 'Slashing and complaints',
     keys: /^(evidence bonds|grievance):/,
     method:
