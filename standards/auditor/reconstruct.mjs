@@ -230,6 +230,7 @@ const EVENT = {
   seatCollected: topic('SeatCollected(uint256,uint256,address,uint256)'),
   part: topic('PartAnnounced(bytes32,uint8,uint8,bytes32)'),
   logger: topic('LoggerInstalled(bytes32,bytes32,uint8,bytes32,bytes)'),
+  attested: topic('Attested(address,address,bytes32,bytes32)'),
   checked: topic('SensorChecked(bytes32,uint8,bool,address,address,uint40,int64,int64,uint64,bytes32)'),
 }
 
@@ -666,6 +667,8 @@ function levelOf(files) {
   if (!inputs.length || inputs.some(({ url, licence, retrievedAt }) => !url || !licence || !retrievedAt)) return 0
   const validated = model.catalogue !== null && !model.model.version.startsWith('0.')
   if (!validated || claims.uncertainty === null || claims.quality.flags.includes('short-record')) return 1
+  const ofMembers = Math.min(...(pinOf(claims.feed)?.members ?? []).map(({ minEql }) => Number.parseInt(minEql, 10)))
+  if (ofMembers < 3) return ofMembers
   if (claims.quality.flags.includes('weak-source')) return 2
   if (!inputs.every(({ licence }) => PUBLIC_LICENCES.includes(licence))) return 2
   const isAgreed = ({ attributes }) => Number(attributes.signingOwners ?? 0) >= 2
@@ -928,6 +931,157 @@ function receiptKeyHash(bytes, report, operator) {
       postQuantum.holds({ hash: null, key: key(postQuantum.jwk), context: utf8('nexus-aep-v1') })
     return isRight ? hex(sha256(decode(postQuantum.jwk.pub))) : null
   })
+}
+
+// —— an index over rails ————————————————————————————————————————————————————————————————————————————————————————————————————————————
+
+const MAX_PERIODS = 731
+const CONSENT_SCHEMA = hex(keccak256(concat(utf8('bytes32 indexFeedId'), unsigned(0, 20), unsigned(1, 1))))
+
+/** The fields that an index has in its `datasetVersion`; null for any other feed. */
+function pinOf({ datasetVersion }) {
+  const start = datasetVersion.indexOf('; index chain=')
+  if (start < 0) return null
+  const fieldsOf = text => Object.fromEntries(text.split(' ').map(field => field.split('=')))
+  const [head, ...rest] = datasetVersion.slice(start + '; index '.length).split('; ')
+  return { ...fieldsOf(head), members: rest.filter(text => text.startsWith('member=')).map(fieldsOf) }
+}
+
+const dateOf = time => new Date(Number(time) * 1000)
+const dayOf = time => dateOf(time).toISOString().slice(0, 10)
+
+/** The whole periods of a window, as `[from, to]`. Weeks count from its first day. */
+function periodsOf(period, { from, to }) {
+  const firstDays = { month: [1], dekad: [1, 11, 21], pentad: [1, 6, 11, 16, 21, 26] }[period]
+  if (!firstDays && !['day', 'workday', 'week'].includes(period)) throw mismatch('bad-index', `no period "${period}"`)
+  // A season that ends on 28 February has all of that month.
+  const end = firstDays && dayOf(to).endsWith('02-29') ? to + DAY : to
+  const first = from - (from % DAY)
+  const isStart = day =>
+    firstDays ? firstDays.includes(dateOf(day).getUTCDate()) : period !== 'week' || (day - first) % (7n * DAY) === 0n
+  const periods = []
+  for (let day = first, start; day <= end; day += DAY) {
+    if (!isStart(day)) continue
+    if (start >= from && (period !== 'workday' || dateOf(start).getUTCDay() % 6 !== 0)) periods.push([start, day])
+    if (periods.length > MAX_PERIODS) throw mismatch('bad-window', `a member has more than ${MAX_PERIODS} periods`)
+    start = day
+  }
+  return periods
+}
+
+function decimalOf(units, decimals) {
+  const digits = `${units < 0n ? -units : units}`.padStart(decimals + 1, '0')
+  const point = digits.length - decimals
+  return `${units < 0n ? '-' : ''}${digits.slice(0, point)}${decimals > 0 ? '.' : ''}${digits.slice(point)}`
+}
+
+/** Reads a member's feed, its rail's consent, and every pack of each period. Today's state has all past times. */
+async function memberOf({ chain }, pin, { member: name, rail, feed, period, minEql }, anchor, block) {
+  const logs = (address, topics) => (chain.scan ?? chain.logs)(address, topics, block)
+  const call = (address, signature, ...args) =>
+    chain.call(address, concat(selector(signature), ...args.map(arg => word(BigInt(arg)))), block)
+  const texts = (await logs(pin.termsStore, [EVENT.feed, feed])).map(({ data }) => dynamicAt(data, 0, 1))
+  const text = texts.find(bytes => hex(keccak256(bytes)) === feed)
+  if (!text) throw mismatch('no-preimage', `the feed ${feed} of the member ${name} is not published`)
+  const { decimals, params } = readJson(`the feed of the member ${name}`, text)
+  if (params.payout || params.table) throw mismatch('clamped-member', `the feed of the member ${name} has a payout`)
+
+  let hasConsent = false
+  for (const { data } of await logs(pin.attestations, [EVENT.attested, null, topicOf(rail), CONSENT_SCHEMA])) {
+    const attestation = (await call(pin.attestations, 'getAttestation(bytes32)', hex(data))).subarray(32)
+    const [attestedAt, ...ends] = [2, 3, 4].map(n => number(wordAt(attestation, n)))
+    const hasLeft = ends.some(end => end > 0n && end + BigInt(pin.noticeDays) * DAY < anchor.from)
+    hasConsent ||= hex(dynamicAt(attestation, 9, 1)) === anchor.feedId && attestedAt < anchor.from && !hasLeft
+  }
+
+  const listed = hasConsent ? await logs(pin.registry, [EVENT.listed, feed]) : []
+  const periods = []
+  for (const [from, to] of hasConsent ? periodsOf(period, anchor) : []) {
+    const own = listed.filter(({ topics }) => BigInt(topics[2]) === from && BigInt(topics[3]) === to)
+    const kept = await call(pin.registry, 'historyOf(bytes32,uint40,uint40)', feed, from, to)
+    if (!kept.equals(own.reduce((hash, { data }) => keccak256(concat(hash, data)), word(0))))
+      throw outOfReach(
+        'history-incomplete',
+        `the node does not list all packs of the member ${name} from ${dayOf(from)}`,
+      )
+    const packs = []
+    for (const aepId of own.map(({ data }) => hex(wordAt(data, 0)))) {
+      const [value, , , finalAt, , , eql, flags] = words(await call(pin.registry, 'anchorOf(bytes32)', aepId)).map(
+        number,
+      )
+      const [listedAt, , voidedAt] = words(await call(pin.registry, 'timeline(bytes32)', aepId)).map(number)
+      packs.push({ aepId, value: BigInt.asIntN(64, value), eql, flags, finalAt, listedAt, voidedAt })
+    }
+    periods.push({ time: dayOf(from).slice(0, period === 'month' ? 7 : 10), packs })
+  }
+  return { name, decimals, minEql: BigInt(Number.parseInt(minEql, 10)), hasConsent, periods }
+}
+
+/** A member's table at the time `now`. The rule is that of covers, in block time, with one deadline that nothing extends. */
+function tableOf({ name, decimals, minEql, hasConsent, periods }, { deadline, challenge }, now) {
+  const rules = { product: { minEql }, version: 3n, now, running: now, cutoff: 2n ** 40n, challenge, deadline }
+  const rows = []
+  let isAwaited = false
+  for (const { time, packs } of periods) {
+    const live = packs.filter(
+      ({ listedAt, voidedAt }) => listedAt <= now && listedAt < deadline && (voidedAt === 0n || voidedAt > now),
+    )
+    const { reading, isOver } = countedIn(live, rules)
+    if (reading) rows.push({ ...reading, line: `${time},${decimalOf(reading.value, decimals)},${reading.aepId}` })
+    isAwaited ||= !isOver
+  }
+  const lines = rows.length > 0 ? ['time,value,pack', ...rows.map(({ line }) => line), ''] : []
+  return { name, file: `inputs/${name}.csv`, bytes: utf8(lines.join('\n')), hasConsent, rows, isAwaited }
+}
+
+/** Why a member's table in the pack is not that of the chain; nothing if it is. */
+function faultsOf({ name, file, bytes, hasConsent, rows, isAwaited }, pack) {
+  if (isAwaited) return [`the index was anchored too early: evidence of the member ${name} could still change it`]
+  if (!pack.has(file)) return [`the pack has no table of the member ${name}`]
+  if (bytes.equals(pack.get(file))) return []
+  if (!hasConsent) return [`the member ${name} is counted, but its rail had not consented for this window`]
+  if (pack.get(file).length === 0)
+    return [`the member ${name} is left out, but its rail had consented, and its evidence counts`]
+  const lines = Buffer.from(pack.get(file)).toString().split('\n')
+  const absent = rows.find(({ line }) => !lines.includes(line))
+  if (!absent) return [`the table of the member ${name} has more than the packs that count`]
+  const [time, value] = absent.line.split(',')
+  return lines.some(line => line.startsWith(`${time},`))
+    ? [`the member ${name} has another row for ${time}, but ${value} is anchored, in ${absent.aepId}`]
+    : [`the pack ${absent.aepId} of the member ${name} for ${time} is left out`]
+}
+
+/** For an index over rails, the tables that the chain gives, those in the pack, and a note; else nothing on either side. */
+async function membersOf(f, pack) {
+  const pin = pinOf(await f.feed())
+  if (!pin) return [{}, {}]
+  if (BigInt(pin.chain) !== f.chainId) throw mismatch('wrong-chain', `the index reads rails on chain ${pin.chain}`)
+  const [anchor, block] = [await f.anchor(), await f.chain.newestBlock()]
+  const members = []
+  for (const member of pin.members) members.push(await memberOf(f, pin, member, anchor, block))
+  const challenge = number((await ask(f.chain, pin.registry, 'challengeSeconds()'))[0])
+  const rules = { deadline: anchor.to + BigInt(pin.gapDays) * DAY, challenge }
+  const digestOf = files =>
+    hex(sha256(utf8(canonical(Object.fromEntries(files.map(([name, bytes]) => [name, hex(sha256(bytes))]))))))
+  const packed = digestOf([...pack].filter(([name]) => name.startsWith('inputs/')))
+  // Operators read before they anchor, so the tables may be those of the second before a void of the last hour.
+  const voids = members.flatMap(({ periods }) => periods.flatMap(({ packs }) => packs.map(({ voidedAt }) => voidedAt)))
+  const times = [anchor.at, ...voids.filter(at => anchor.at - 3600n < at && at <= anchor.at).map(at => at - 1n)]
+  const readings = times.map(now => {
+    const tables = members.map(member => tableOf(member, rules, now))
+    const awaited = tables.filter(({ isAwaited }) => isAwaited).map(({ name }) => name)
+    return { tables, awaited, digest: digestOf(tables.map(({ file, bytes }) => [file, bytes])) }
+  })
+  const fitting = readings.find(({ digest, awaited }) => digest === packed && awaited.length === 0)
+  const { tables, awaited, digest } = fitting ?? readings[0]
+  const voided = tables.flatMap(({ name, rows }) =>
+    rows
+      .filter(row => row.voidedAt > 0n)
+      .map(row => `the pack ${row.aepId} of the member ${name} is void since, which does not recall the index`),
+  )
+  const faults = tables.flatMap(table => faultsOf(table, pack))
+  const notes = fitting ? voided : faults.length > 0 ? faults : ['an input is no table of a member']
+  return [{ members: digest, awaited: [] }, { members: packed, awaited }, notes.join('; ')]
 }
 
 // —— the formula ————————————————————————————————————————————————————————————————————————————————————————————————————————————————————
@@ -1242,6 +1396,7 @@ const STEPS = {
     const hashOf = observations => hex(sha256(utf8(canonical(observations))))
     const names = [...pack.keys()].filter(name => name.startsWith('inputs/'))
     const [registeredStations, packedStations] = await stationsOf(f, pack)
+    const [anchoredMembers, packedMembers, note] = await membersOf(f, pack)
     return [
       {
         files: Object.fromEntries(inputs.map(input => [`inputs/${input.name}`, input.sha256])),
@@ -1249,6 +1404,7 @@ const STEPS = {
         observations: hashOf(claims.observations),
         level: Number((await f.anchor()).eql),
         ...registeredStations,
+        ...anchoredMembers,
       },
       {
         files: Object.fromEntries(names.map(name => [name, hex(sha256(fileOf(pack, name)))])),
@@ -1256,7 +1412,9 @@ const STEPS = {
         observations: hashOf(used),
         level: levelOf(pack),
         ...packedStations,
+        ...packedMembers,
       },
+      note,
     ]
   },
   async index(f) {
@@ -2148,7 +2306,12 @@ function countedIn(packs, rules) {
       if (rules.version >= 3n) deadline = greatest(deadline, pack.listedAt + pack.lifeSeconds + 14n * DAY)
       if (standing === 'false') deadline = greatest(deadline, pack.replaceBy - rules.pausedBefore)
     } else if (standing !== 'not accepted') {
-      live.push({ ...pack, standing, isDisputed: standing === 'disputed', wad: payout(formula, pack.value).wad })
+      live.push({
+        ...pack,
+        standing,
+        isDisputed: standing === 'disputed',
+        wad: formula && payout(formula, pack.value).wad,
+      })
     }
   }
   const isLate = running >= deadline || now >= cutoff

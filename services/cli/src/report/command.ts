@@ -10,6 +10,7 @@ import { parseIatiActivity } from '@nexus/payout/exports/iati-activity'
 import { accountsReaderFor, readRailAccounts } from '@nexus/payout/report/accounts'
 import { listReportContracts } from '@nexus/payout/report/contracts'
 import type { Audience } from '@nexus/payout/report/figures'
+import { readIndexRows } from '@nexus/payout/report/indices'
 import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
 import { countUnknown, differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
@@ -72,7 +73,7 @@ export function command(): Command {
       ),
       rails: action({
         description:
-          "Report each rail's treasury, gross, ceded and net loss, dividend, and days from event to money; and compare the rails",
+          "Report each rail's treasury, gross, ceded and net loss, dividend, and days from event to money; compare the rails, and list their indices",
         example: '--from 2026-01-01 --to 2027-01-01 --out report',
         options: makeOptions,
         run: input => make('supervisor', input, true),
@@ -104,6 +105,27 @@ function rowText(title: string, row: Row): string {
   return `${rows(printable(title), lines)}\n`
 }
 
+/** One table for each pack of an index, or for an index that was not measured in the period. */
+function indexLines(indices: readonly Row[]): string[] {
+  const columns = ['name', 'member', 'weight', 'part', 'consent', 'value']
+  const cellsOf = (row: Row) =>
+    columns.map(name => printable(`${row[name] ?? ''}${name === 'value' && row['unit'] ? ` ${row['unit']}` : ''}`))
+  return [...Map.groupBy(indices, ({ index, evidence }) => `${index} ${evidence}`).values()].flatMap(members => {
+    const { index, evidence, from, to, state, 'index value': value } = members[0] ?? {}
+    return [
+      `Index ${index}`,
+      evidence
+        ? `${value} from ${from} until before ${to} (${state}), evidence ${evidence}`
+        : 'Not measured in this period',
+      ...table([columns, ...members.map(cellsOf)]),
+      ...members.flatMap(({ name, 'void since': packs }) =>
+        packs ? printable(`Evidence of ${name} has become void since it counted: ${packs}`) : [],
+      ),
+      '',
+    ]
+  })
+}
+
 function textOf({
   figures,
   tables,
@@ -114,6 +136,7 @@ function textOf({
   absent,
   accounts = [],
   dividends = [],
+  indices = [],
 }: Report): string {
   const reasons = reasonLines(tables).map(line => `  ${printable(line)}`)
   return [
@@ -121,6 +144,7 @@ function textOf({
     ...dividends.map(({ rail, place, unit, ...row }) =>
       rowText(`Dividend of rail ${rail} for ${place}, in ${unit}`, row),
     ),
+    ...indexLines(indices),
     ...(rails && (rails.length > 0 || !absent?.includes('covers'))
       ? [
           'The rails compared. These days count from the end of the measurement',
@@ -148,9 +172,9 @@ async function make(audience: Audience, options: Input<typeof donorOptions>, wit
       pages,
     })
   const cards = await readCardsBeside(options.manifest)
-  const readAccounts = withRails ? readRailAccounts : undefined
+  const readers = withRails && { readAccounts: readRailAccounts, readIndices: readIndexRows }
   const request = { audience, cards, withRails, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
-  const report = await look(options, network => makeReport(network, { ...request, readAccounts }), listReportContracts)
+  const report = await look(options, network => makeReport(network, { ...request, ...readers }), listReportContracts)
   if (countUnknown(report) > 0)
     process.stderr.write(
       "Some numbers are unknown, because no store gives their lists or evidence: check the manifest's publicStores.\n",
@@ -188,6 +212,7 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
         withBonds: stated.bonds !== undefined,
         withRails: stated.rails !== undefined,
         readAccounts: stated.accounts && accountsReaderFor(stated),
+        readIndices: stated.indices && readIndexRows,
         cards: stated.control?.cards,
         lastBlock: BigInt(lastBlock.number),
       })

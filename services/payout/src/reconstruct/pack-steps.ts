@@ -3,6 +3,7 @@ import type { NEWER_CODE } from '@nexus/evidence/aep/documents'
 import { eqlOf } from '@nexus/evidence/aep/eql'
 import type { readDocument } from '@nexus/evidence/aep/pack'
 import { listStatedSources, statedSourceText } from '@nexus/evidence/aep/stated-sources'
+import { isIndexFeed } from '@nexus/evidence/indices/mark'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { verificationError } from '@nexus/kit/errors'
 import type { EvidenceFacts } from './facts.ts'
@@ -45,7 +46,10 @@ export function createPackSteps({ readDocument, compareStations }: PackStepsDeps
     return files
   }
 
-  /** The raw bytes are those that were sealed; the sealed parser reads the same observations from them; the level is earned. */
+  /**
+   * The raw bytes are those that were sealed; the sealed parser reads the same observations from them; the level is earned.
+   * The tables of an index over rails are those that the chain gives.
+   */
   const inputs: EvidenceStep = async facts => {
     const [files, { spec }, { eql }] = [await filesOf(facts), await facts.feed(), await facts.anchor()]
     const claims = readDocument(files, 'claims.json')
@@ -55,6 +59,7 @@ export function createPackSteps({ readDocument, compareStations }: PackStepsDeps
     const present = [...files].filter(([name]) => name.startsWith('inputs/'))
     const { usedObservations } = await facts.recomputed()
     const stations = await compareStations(facts, present)
+    const members = isIndexFeed(spec) ? await (await import('./members.ts')).compareMembers(facts, files) : null
     const hashOf = (observations: unknown) => sha256Hex(canonicalBytes(observations))
     return {
       expected: {
@@ -63,6 +68,7 @@ export function createPackSteps({ readDocument, compareStations }: PackStepsDeps
         observations: hashOf(claims.observations),
         level: eql,
         ...stations.expected,
+        ...members?.expected,
       },
       actual: {
         files: Object.fromEntries(present.map(([name, bytes]) => [name, sha256Hex(bytes)])),
@@ -70,8 +76,10 @@ export function createPackSteps({ readDocument, compareStations }: PackStepsDeps
         observations: hashOf(usedObservations),
         level: eqlOf({ inputs: listed, claims, model }),
         ...stations.actual,
+        ...members?.actual,
       },
-      note: listStatedSources(spec, listed, assumptions).map(statedSourceText).join('; '),
+      note: members?.note ?? listStatedSources(spec, listed, assumptions).map(statedSourceText).join('; '),
+      problems: members?.problems ?? [],
     }
   }
 

@@ -19,6 +19,7 @@ const tableTitles: Record<SheetName, string> = {
   events: 'From the event to the money',
   dividends: 'Resilience dividends: the subsidy saved, less the fee lost',
   rails: 'Rails. A cover or person that rails share counts once in "all"',
+  indices: 'Indices over rails, with a row for each member',
   pools: 'Pools, with what was in them',
   covers: 'Covers, with the most that they can still pay',
   premiums: 'Premiums',

@@ -15,6 +15,7 @@ import { type Blocks, type Chain, type Facts, type ReportVersion, readGeneration
 import { type Audience, audiences, bondFigures, type Figure, figuresOf, groupFigures } from './figures.ts'
 import { asOfBlock } from './generations.ts'
 import { readGroupRows } from './groups.ts'
+import type { readIndexRows } from './indices.ts'
 import { factsOfOffers } from './offers.ts'
 import { readRailRows } from './rails.ts'
 import { withResults } from './results.ts'
@@ -58,6 +59,8 @@ export const reportSchema = z.strictObject({
   members: z.array(row).optional(),
   /** The comparison of rails, if it was asked for. */
   rails: z.array(row).optional(),
+  /** The members of each index over rails, if there is one. */
+  indices: z.array(row).optional(),
   /** Each rail's own accounts, with the payouts and dividends behind them. Earlier reports lack all three. */
   accounts: z.array(row).optional(),
   events: z.array(row).optional(),
@@ -72,6 +75,7 @@ export const sheetNames = [
   'events',
   'dividends',
   'rails',
+  'indices',
   ...tableNames,
   'bonds',
   'groups',
@@ -79,9 +83,9 @@ export const sheetNames = [
 ] as const
 export type SheetName = (typeof sheetNames)[number]
 export const sheetOf = (
-  { accounts, events, dividends, rails, bonds, groups, members, tables }: Report,
+  { accounts, events, dividends, rails, indices, bonds, groups, members, tables }: Report,
   name: SheetName,
-) => ({ accounts, events, dividends, rails, bonds, groups, members, ...tables })[name] ?? []
+) => ({ accounts, events, dividends, rails, indices, bonds, groups, members, ...tables })[name] ?? []
 
 export interface ReportRequest {
   audience: Audience
@@ -101,6 +105,8 @@ export interface ReportRequest {
   withRails?: boolean
   /** Adds each rail's own accounts: `readRailAccounts`. It reads evidence packs, whose code the pages must not load. */
   readAccounts?: typeof readRailAccounts | undefined
+  /** Adds the indices over rails: `readIndexRows`. It runs their model, which the pages must not load either. */
+  readIndices?: typeof readIndexRows | undefined
   /** The operators' published cards, which may be none. With them, the report says who runs the network. */
   cards?: readonly unknown[] | undefined
 }
@@ -118,6 +124,7 @@ export const makeReport = (
     cards,
     withRails,
     readAccounts,
+    readIndices,
     absent = systemNames.filter(system => leavesOut(network.manifest, system)),
     withBonds = audience === 'supervisor' && !absent.includes('oracle'),
   }: ReportRequest,
@@ -138,6 +145,7 @@ export const makeReport = (
     const bonds = withBonds ? await readBonds(chain, blocks, found) : undefined
     const shared = audience === 'supervisor' ? await readGroups(chain, blocks, facts) : []
     const groups = shared.map(({ group }) => group)
+    const indices = (await readIndices?.(chain, blocks)) ?? []
     const report: Report = {
       format: 'nexus-report',
       version,
@@ -153,6 +161,7 @@ export const makeReport = (
       ...(bonds && { bonds }),
       ...(groups.length > 0 && { groups, members: shared.flatMap(({ members }) => members) }),
       ...(withRails && { rails: await readRailRows(chain, blocks, facts, { from, to }) }),
+      ...(indices.length > 0 && { indices }),
       ...(await readAccounts?.(chain, blocks, facts, from)),
       ...(cards && { control: reportControl(await readControl(chain, blocks.last, cards), absent) }),
     }
