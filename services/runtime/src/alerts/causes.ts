@@ -44,7 +44,7 @@ interface Rule {
   when?(cause: Finding, effect: Finding, dependsOnChain: DependsOnChain): boolean
 }
 
-const accountIn = ({ subject }: Finding) => /0x[0-9a-f]{40}/.exec(subject.toLowerCase())?.[0] ?? subject
+const accountIn = ({ subject }: Finding) => /0x[0-9a-f]{40}( on chain \d+)?/.exec(subject.toLowerCase())?.[0] ?? subject
 const isSameAccount = (cause: Finding, effect: Finding) => accountIn(cause) === accountIn(effect)
 const says = (words: RegExp) => (_: Finding, effect: Finding) => words.test(effect.message)
 

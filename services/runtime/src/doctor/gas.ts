@@ -43,13 +43,13 @@ export async function priceTransaction(
 export function judgeBalance(
   account: Hex,
   chainId: number | undefined,
-  { balance, price, what }: { balance: bigint; price: bigint; what: string },
+  { balance, price, what, payer = account }: { balance: bigint; price: bigint; what: string; payer?: string },
 ): Finding {
   const count = price === 0n ? MIN_TRANSACTIONS : balance / price
-  const found = `${account} has ${formatNative(balance, chainId)}, enough for about ${count} ${what}`
+  const found = `${payer} has ${formatNative(balance, chainId)}, enough for about ${count} ${what}`
   if (balance > 0n && count >= MIN_TRANSACTIONS) return good('balance', found)
-  const cause = { code: 'gas-low', subject: account.toLowerCase() }
-  return fault('balance', cause, found, `Send some ${currencyName(chainId)} to ${account}. ${UNLESS_STOLEN}`)
+  const cause = { code: 'gas-low', subject: payer.toLowerCase() }
+  return fault('balance', cause, found, `Send some ${currencyName(chainId)} to ${payer}. ${UNLESS_STOLEN}`)
 }
 
 export const balanceEveryMs = (config: Chain['config']): number =>
@@ -57,24 +57,27 @@ export const balanceEveryMs = (config: Chain['config']): number =>
 
 interface GasOptions {
   cost?: Cost
+  /** Names the account, where a service pays from it on several chains. */
+  payer?: string
   /** For a service that reads its balance anyway. */
   readBalance?: () => Promise<bigint>
 }
 
 export function gasCheck({ client, config }: Chain, address: Hex, options: GasOptions = {}): Check {
   const { cost = TRANSACTION, readBalance = () => readChain(() => client.getBalance({ address })) } = options
+  const { payer = address } = options
   const { chainId } = config
   let price: bigint | undefined
   let readings = 0
   return {
-    name: `the balance of ${address}`,
+    name: `the balance of ${payer}`,
     everyMs: balanceEveryMs(config),
     async run() {
       const balance = await readBalance()
       if (price === undefined || ++readings % READINGS_PER_PRICE === 0 || balance < MIN_TRANSACTIONS * price)
         price = await readChain(async () => priceTransaction(client, chainId, cost, await client.getGasPrice()))
       // On a chain without fees, an empty account is no fault.
-      return price === 0n ? [] : [judgeBalance(address, chainId, { balance, price, what: cost.what })]
+      return price === 0n ? [] : [judgeBalance(address, chainId, { balance, price, what: cost.what, payer })]
     },
   }
 }

@@ -24,7 +24,12 @@ export function costOf(raw: Hex): bigint {
   return gas * (maxFeePerGas ?? gasPrice ?? 0n) + value
 }
 
-export function createFunds({ client, config: { chainId } }: Chain, account: Hex, log: Log): Funds {
+export function createFunds(
+  { client, config: { chainId } }: Chain,
+  account: Hex,
+  log: Log,
+  payer: string = account,
+): Funds {
   let lacking: { balance: bigint; needed: bigint } | undefined
   let isRaised = false
   const balanceOf = () => readChain(() => client.getBalance({ address: account }))
@@ -55,10 +60,10 @@ export function createFunds({ client, config: { chainId } }: Chain, account: Hex
       if (lacking) {
         const { balance, needed } = lacking
         const need = needed > balance ? formatEther(needed) : 'more, as the node says,'
-        const message = `${account} has ${formatNative(balance, chainId)} and needs ${need} for its next transaction`
+        const message = `${payer} has ${formatNative(balance, chainId)} and needs ${need} for its next transaction`
         const details = { account, balanceWei: `${balance}`, neededWei: `${needed}` }
-        raiseAlarm({ code: CODE, subject: account, message, details })
-      } else if (clearAlarm(CODE, account) || isRaised) log.info({ account }, 'the account can pay again')
+        raiseAlarm({ code: CODE, subject: payer, message, details })
+      } else if (clearAlarm(CODE, payer) || isRaised) log.info({ account }, 'the account can pay again')
       isRaised = lacking !== undefined
       lacking = undefined
     },

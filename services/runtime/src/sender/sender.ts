@@ -45,7 +45,7 @@ export function createSender(deps: SenderDeps): Sender {
   const { client } = chain
   const { chainId, pollMs } = chain.config
   const minTip = toWei(config.tipGweiPerGas ?? 0)
-  const funds = createFunds(chain, account.address, log)
+  const funds = createFunds(chain, account.address, log, deps.payer)
   /** When this process last offered a transaction to a node; empty after a start, so everything open is offered at once. */
   const offeredAtMs = new Map<Hex, number>()
   /** The head when this process first offered a transaction. */
@@ -221,7 +221,7 @@ export function createSender(deps: SenderDeps): Sender {
     const isBusy = (['queued', 'sent', 'mined'] as const).some(state => calls.inState(state).length > 0)
     return isBusy ? pollMs : pollMs * 10
   }
-  const lookAtLateCalls = watchLateCalls(account.address, calls, clock)
+  const lookAtLateCalls = watchLateCalls(deps.payer ?? account.address, calls, clock)
 
   return {
     get: key => calls.get(key),

@@ -36,6 +36,11 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
     maxMarketMultiple: config.maxMarketMultiple ?? MARKET_MULTIPLE,
   }
 
+  function paymentOf(key: string): { value?: bigint } {
+    const value = deps.weiOf?.(key)
+    return value ? { value } : {}
+  }
+
   /** Nobody waits behind a call that can never succeed. It is tried again when it is asked for again. */
   function setAside(key: string, reason: string): void {
     calls.drop(key, reason)
@@ -47,7 +52,7 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
   /** Gas of a call as things stand, or undefined when it cannot be sent now: dropped, set aside, or refused by the node for this time. */
   async function simulate({ key, to, data }: Call): Promise<bigint | undefined> {
     try {
-      const gas = await estimateTransaction(client, { account: account.address, to, data })
+      const gas = await estimateTransaction(client, { account: account.address, to, data, ...paymentOf(key) })
       const limit = deps.gasLimitOf?.(key) ?? gas
       if (gas <= limit) return gas
       const reason = `it needs ${gas} gas, and may use ${limit}`
@@ -91,8 +96,10 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
     const isTooHigh = allowed > feeData.blockGasLimit || (allowed > GAS_CAP && gas <= GAS_CAP)
     const gasLimit = isTooHigh ? withMargin(gas, feeData.blockGasLimit) : allowed
     const l1Fee = await readL1Fee(client, chainId, { data: call.data, gas: gasLimit })
-    if (!(await funds.canPay(gasLimit * offer.feePerGas + l1Fee, underWay(nonce)))) return undefined
-    const common = { chainId, nonce, to: call.to, data: call.data, gas: gasLimit }
+    const payment = paymentOf(call.key)
+    const cost = gasLimit * offer.feePerGas + l1Fee + (payment.value ?? 0n)
+    if (!(await funds.canPay(cost, underWay(nonce)))) return undefined
+    const common = { chainId, nonce, to: call.to, data: call.data, gas: gasLimit, ...payment }
     const raw = await (feeData.isLegacy
       ? account.signTransaction({ ...common, type: 'legacy', gasPrice: offer.feePerGas })
       : account.signTransaction({

@@ -8,7 +8,7 @@ const CODE = 'transaction-stuck'
 const PATIENCE = 5
 
 /** Raises an alarm while new blocks leave a transaction out, although it was sent again and its fees were raised. */
-export function watchStuckTransactions({ account, calls, clock, config }: SenderDeps) {
+export function watchStuckTransactions({ account, payer = account.address, calls, clock, config }: SenderDeps) {
   /** When each call was first found stuck. */
   const sinceMs = new Map<string, number>()
   return {
@@ -20,11 +20,11 @@ export function watchStuckTransactions({ account, calls, clock, config }: Sender
       const [key, atMs = Number.POSITIVE_INFINITY] = sinceMs.entries().next().value ?? []
       const isLong = key !== undefined && clock.nowMs() - atMs >= (PATIENCE - 1) * config.stuckMs
       const latest = isLong ? calls.attemptsOf(key).at(-1) : undefined
-      if (!latest) return void clearAlarm(CODE, account.address)
+      if (!latest) return void clearAlarm(CODE, payer)
       const { hash, nonce, feePerGas, tipPerGas } = latest
       const message = `transaction ${hash} is not mined, although it offers up to ${formatGwei(feePerGas)} gwei with a tip of ${formatGwei(tipPerGas)}`
       const details = { call: key, txHash: hash, nonce }
-      raiseAlarm({ code: CODE, subject: account.address, message, details })
+      raiseAlarm({ code: CODE, subject: payer, message, details })
     },
   }
 }

@@ -25,6 +25,10 @@ export interface SenderDeps {
   errors: Abi
   /** The gas limit of a call's transaction, if it has a fixed one. A call that needs more is dropped. */
   gasLimitOf?: ((key: string) => bigint | undefined) | undefined
+  /** The wei that a call pays to its contract. It must not change for a key. Left out, calls pay nothing. */
+  weiOf?: ((key: string) => bigint | undefined) | undefined
+  /** Names the account in alarms, where a service pays from it on several chains. Left out, its address. */
+  payer?: string | undefined
   /** Asked before a queued call gets a nonce. If it says no, the call is dropped. */
   mayStart?: ((key: string) => boolean) | undefined
   /** Whether a call may share a transaction with others. Anyone must be allowed to make it, and its contract must refuse it once it is done. */

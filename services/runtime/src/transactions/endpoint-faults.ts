@@ -6,7 +6,7 @@ import type { SenderDeps } from '../sender/types.ts'
 import { hostOf } from '../service/secrets.ts'
 import type { Delivery } from './broadcast.ts'
 
-export function watchEndpointFaults({ chain, account, calls, clock, config }: SenderDeps) {
+export function watchEndpointFaults({ chain, account, payer = account.address, calls, clock, config }: SenderDeps) {
   /** By call: since when each offer has met a fault, and the last one. */
   const faults = new Map<string, { sinceMs: number; words: string; isOutage: boolean }>()
   return {
@@ -27,7 +27,7 @@ export function watchEndpointFaults({ chain, account, calls, clock, config }: Se
       const message = isLong
         ? `transactions are not taken by ${chain.config.rpcUrls.map(hostOf).join(' or ')}, and are offered again: ${oldest.words}`
         : null
-      setAlarm({ account: account.address }, 'endpoint-fault', message)
+      setAlarm({ account: payer }, 'endpoint-fault', message)
     },
   }
 }
