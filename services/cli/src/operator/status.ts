@@ -1,5 +1,6 @@
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { type OperatorStatus, statusOf } from '@nexus/evidence/relayer/operator/status'
+import { describeNeed, isNeeded, type WitnessStatus } from '@nexus/evidence/relayer/witness'
 import { formatNative } from '@nexus/runtime/chain/profiles'
 import { atRiskText, lastSignatureText, listOmissions, measurementText } from '@nexus/runtime/unpaid/measuring'
 import { loadGrids, readCoverName } from '../node/measuring.ts'
@@ -22,6 +23,13 @@ export const status = action({
 const MAX_WAITING = 10
 const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`
 
+function mirrorText(status: WitnessStatus, isMember: boolean): string {
+  const { outbox, chainId, entries, owed } = status
+  if (isMember) return `chain ${chainId}, outbox ${outbox}: ${entries} entries sent, ${owed} wait for this operator`
+  if (isNeeded(status)) return `keep the relayer running: ${describeNeed(status)}`
+  return `the mirror on chain ${chainId} needs no more signatures of this operator. Keep its public store online until the mirror has accepted the hand-over`
+}
+
 function statusText(status: OperatorStatus, chainId: number): string {
   const { operator, balanceWei, committee, isRecovering, measuring, feeds, waiting, disk, bucket } = status
   const member = committee?.isMember ? 'in' : 'not in'
@@ -40,6 +48,7 @@ function statusText(status: OperatorStatus, chainId: number): string {
   return rows(`operator ${operator}`, [
     ['balance', formatNative(balanceWei, chainId)],
     ['committee', committee ? `${member} committee ${committee.version}` : 'there is none yet'],
+    ...listed('mirrors', status.mirrors?.map(mirror => mirrorText(mirror, committee?.isMember === true)) ?? []),
     ['disk', `${disk.packs} packs, ${megabytes(disk.packBytes)}; database ${megabytes(disk.databaseBytes)}`],
     ...(bucket ? [['bucket', `${bucket.packs} packs, ${megabytes(bucket.packBytes)} at ${bucket.url}`] as const] : []),
     ...(isRecovering

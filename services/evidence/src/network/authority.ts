@@ -5,6 +5,7 @@ import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { evidenceOutboxAbi } from '@nexus/chain/abi/EvidenceOutbox'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
@@ -12,8 +13,10 @@ import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Hex } from '@nexus/kit/canonical'
+import { ownArtifact, placed } from '@nexus/runtime/chain/create2'
 import type { BatchReader } from '@nexus/runtime/rpc/batch-reader'
 import { type Abi, parseAbi, toFunctionSelector, zeroHash } from 'viem'
+import type { Route } from '../mirror/outbox.ts'
 import type { Contracts } from './adopted.ts'
 
 function findSelector(abi: Abi, name: string): Hex {
@@ -75,6 +78,13 @@ export function createAuthority(reader: BatchReader, registry: Hex, accessManage
     return lower(await reader.read<Hex>({ address: compensation, abi: poolCompensationAbi, functionName: 'pools' }))
   }
 
+  /** An outbox holds no role. Its address proves its code, and that code sends only what the pinned registry says. */
+  async function isOutbox(address: Hex): Promise<boolean> {
+    const route = await reader.ask<Route>({ address, abi: evidenceOutboxAbi, functionName: 'route' })
+    if (!route.ok || lower(route.result.registry) !== registry) return false
+    return lower(placed(ownArtifact('EvidenceOutbox'), [route.result]).address) === address
+  }
+
   async function isGrievanceSuite({ rail, ...parts }: Record<string, Hex>): Promise<boolean> {
     const { register } = parts
     if (!rail || !register || !(await isManaged(register, arbiterRegisterAbi, 'penalise'))) return false
@@ -88,6 +98,7 @@ export function createAuthority(reader: BatchReader, registry: Hex, accessManage
     /** @returns undefined where the chain has no say about such a setting */
     async authorises(setting: string, value: Contracts): Promise<boolean | undefined> {
       if (typeof value === 'string') return rules[setting]?.(value)
+      if (setting === 'outboxes' && Array.isArray(value)) return (await Promise.all(value.map(isOutbox))).every(Boolean)
       if (setting === 'laterRailFactories' && Array.isArray(value))
         return (await Promise.all(value.map(isRailFactory))).every(Boolean)
       return setting === 'grievance' && !Array.isArray(value) ? isGrievanceSuite(value) : undefined

@@ -51,6 +51,8 @@ export const relayerSchema = z.strictObject({
     capsRegistry: address.optional(),
     /** The registry of components: with it a refusal names the one whose standing caps a feed. */
     components: address.optional(),
+    /** The EvidenceOutbox contracts of mirrors, whose entries it signs. */
+    outboxes: z.array(address).optional(),
     /** No registry event is older. */
     fromBlock: z.int().min(0).default(0),
   }),

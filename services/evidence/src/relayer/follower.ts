@@ -1,12 +1,17 @@
 import { addressIn } from '@nexus/runtime/keys/keystore'
 import { coverContractsOf } from '@nexus/runtime/unpaid/config'
+import { listOutboxes } from '../mirror/outbox.ts'
 import type { Follower } from '../network/follower.ts'
 import { trustCards } from '../network/operators.ts'
 import type { RelayerConfig } from './config.ts'
 
 /** A relayer finds the contracts of disputes on the chain itself. */
 export const relayerFollower: Follower<RelayerConfig> = {
-  contracts: manifest => ({ ...coverContractsOf(manifest), components: manifest.registries?.component }),
+  contracts: manifest => ({
+    ...coverContractsOf(manifest),
+    components: manifest.registries?.component,
+    outboxes: listOutboxes(manifest),
+  }),
   replaceable: ['coverPools', 'components'],
   essential: ['coverPools'],
   uses: 'peers',

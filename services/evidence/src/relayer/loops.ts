@@ -126,6 +126,7 @@ export function startLoops(parts: Parts): void {
   const publishing: LoopOptions['step'] | undefined = config.publish && publisherOf(parts, config.publish, network)
   if (publishing) add('publish', config.packs.pullMs, signal => continueRound(() => publishing(signal)))
   if (config.chain.coverPools) add('collect', config.packs.pullMs, collectorOf(parts, config.chain.coverPools))
+  if (config.chain.outboxes) add('witness', config.chain.pollMs, witnessOf(parts))
   const disputes = createDisputeLoop(parts)
   add('dispute', disputes.idleMs, disputes.step)
   add('pull', config.packs.pullMs, async () => {
@@ -165,6 +166,22 @@ function reclaimerOf(parts: Parts): LoopOptions['step'] {
   })
 }
 
+/** The chain loop wakes it at each new head. */
+function witnessOf({ registry, witnessing, loops, looks, identity }: Parts): LoopOptions['step'] {
+  let signedAtMs = identity.clock.nowMs()
+  return async signal => {
+    const head = registry.head()
+    if (!head) return looks.pauseMs()
+    const before = witnessing.jobs().length
+    const isBusy = await witnessing.step(head, signal)
+    if (witnessing.jobs().length > before) {
+      signedAtMs = identity.clock.nowMs()
+      loops.publish?.wake()
+    }
+    return looks.pauseMs(isBusy ? signedAtMs : undefined)
+  }
+}
+
 function collectorOf(parts: Parts, coverPools: Hex): LoopOptions['step'] {
   const { config, identity, chain, registry, unpaid, collection } = parts
   const { clock, log, life } = identity
@@ -196,10 +213,10 @@ function collectorOf(parts: Parts, coverPools: Hex): LoopOptions['step'] {
 }
 
 function publisherOf(parts: Parts, settings: NonNullable<Parts['config']['publish']>, network: NetworkFiles) {
-  const { identity, database, state, store, proofs } = parts
+  const { identity, database, state, store, proofs, witnessing } = parts
   const statement = async () => ({ name: statementPath(identity.operator), bytes: await parts.scope.statement() })
   const { clock, log } = identity
-  return createPublisher({ clock, log, database, state, store, statement, proofs, network }, settings)
+  return createPublisher({ clock, log, database, state, store, statement, proofs, network, witnessing }, settings)
 }
 
 /** Packs that were signed and are not anchored wait for the chain. What else needs it looks by itself. */
@@ -221,12 +238,12 @@ function followChain(parts: Parts): () => Promise<number> {
     if (head) await recovery.look(head, () => permanentBlock(chain, head))
     if (head) void parts.unpaid.look(head)
     const configuration = registry.configuration()
-    tellMembership(identity.log, identity.operator, configuration, parts.config.joinsAfter)
+    tellMembership(identity.log, identity.operator, configuration, parts.config.joinsAfter, parts.witnessing.isNeeded())
     if (configuration?.version !== committee) state.retryAll(identity.clock.nowMs()) // some may wait for a committee with us
     committee = configuration?.version
     instruments.syncedAt.set(identity.clock.nowMs() / 1000)
     instruments.headAt.set(head?.timestamp ?? 0)
-    if (moved) for (const name of ['anchor', 'complete', 'decide'] as const) loops[name]?.wake()
+    if (moved) for (const name of ['anchor', 'complete', 'decide', 'witness'] as const) loops[name]?.wake()
   }
   return async () => {
     await looks.look(look)

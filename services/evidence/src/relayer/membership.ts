@@ -15,11 +15,14 @@ export function tellMembership(
   operator: Hex,
   configuration: Configuration | undefined,
   joinsAfter?: number,
+  isWitnessing = false,
 ): void {
   if (hasPlace(operator, configuration, joinsAfter)) {
     if (clearAlarm(CODE, operator)) log.info({ operator }, 'the committee names this operator now')
     return
   }
+  // An outgoing operator whom a mirror still needs has an alarm of its own, and must not read this one as its leave to stop.
+  if (isWitnessing) return void clearAlarm(CODE, operator)
   const committee = configuration
     ? `version ${configuration.version} of the committee`
     : 'the registry, which has no committee,'

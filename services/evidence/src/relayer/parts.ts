@@ -53,6 +53,7 @@ import { openScope } from './scope.ts'
 import { correctPackTimes, migrations, openState, type PackRecord, type StoredReceipt } from './state.ts'
 import { type AnyPackStore, openPackStore, packFormOf } from './store.ts'
 import { createVerdicts } from './verdicts.ts'
+import { createWitnessing } from './witnessing.ts'
 
 export type RelayerStep = 'pack-received' | 'anchor-gathered' | 'pack-complete' | DecideStep | SenderStep
 
@@ -99,6 +100,7 @@ export type LoopName =
   | 'index'
   | 'collect'
   | 'store'
+  | 'witness'
 export type Parts = ReturnType<typeof openParts>
 
 /** Opens the database, the pack store and the chain, and makes the parts that work on them. Nothing runs yet. */
@@ -146,6 +148,9 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const readWait = feedWaits(chain, config.chain.coverPools, catalogue)
   const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics, readWait }, config.chain)
   life.add('unpaid covers', unpaid.stop)
+  const witnessDeps = { config, chain, store: database, registry, account, operator, clock, log }
+  const witnessing = createWitnessing(witnessDeps, config.chain.outboxes)
+  life.add('alarms of mirrors', witnessing.stop)
   const sender = createSender({
     chain,
     account,
@@ -266,6 +271,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     sourceClock,
     looks,
     unpaid,
+    witnessing,
     measuring: openMeasuring({ config, chain, database, catalogue, readCoverName: deps.readCoverName }),
     async ownReceipt(pack: PackRecord, { version }: Configuration): Promise<StoredReceipt> {
       const find = () => state.receiptOf(pack.aepId, version, operator)

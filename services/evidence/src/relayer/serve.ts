@@ -10,23 +10,24 @@ import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
 import { hasPlace } from './membership.ts'
 import type { Parts } from './parts.ts'
-import { addListRoute, addProgressRoute, addRateRoute } from './publish/list-route.ts'
+import { addListRoute, addProgressRoute, addRateRoute, addWitnessRoute } from './publish/list-route.ts'
 import { addProofRoute } from './publish/proof-route.ts'
 import { isInDoubt } from './recovery.ts'
 import { addScopeRoutes } from './scope.ts'
 import { addRoutes } from './server.ts'
 import { addTurnRoute } from './turns.ts'
 
+/** An outgoing operator has work for as long as a mirror needs it. */
+const hasWork = ({ config, identity, registry, witnessing }: Parts): boolean =>
+  hasPlace(identity.operator, registry.configuration(), config.joinsAfter) || witnessing.isNeeded()
+
 /** The answer at `/ready`. */
-function readiness({ config, identity, chain, registry, state, looks, unpaid, s3 }: Parts) {
+function readiness(parts: Parts) {
+  const { config, identity, chain, registry, state, looks, unpaid, witnessing, s3 } = parts
   const inCommittee = registry.configuration()?.operators.includes(identity.operator) ?? false
   const isSynced = looks.isCurrent()
   return {
-    ready:
-      isSynced &&
-      hasPlace(identity.operator, registry.configuration(), config.joinsAfter) &&
-      !standsStill(chain) &&
-      (s3?.isUp() ?? true),
+    ready: isSynced && hasWork(parts) && !standsStill(chain) && (s3?.isUp() ?? true),
     operator: identity.operator,
     inCommittee,
     chain: {
@@ -36,14 +37,16 @@ function readiness({ config, identity, chain, registry, state, looks, unpaid, s3
       endpoints: chain.endpoints?.status() ?? [],
     },
     ...(s3 && { packStore: { up: s3.isUp() } }),
+    ...(config.chain.outboxes && { mirrors: witnessing.statuses() }),
     packsPending: state.received().length,
     ...unpaid.status(),
   }
 }
 
-function watchProblems({ config, identity, chain, registry, looks, peers, unpaid, s3 }: Parts): () => string[] {
+function watchProblems(parts: Parts): () => string[] {
+  const { identity, chain, registry, looks, peers, unpaid, s3 } = parts
   const ofChain = watchChain(chain, looks, identity.clock)
-  const isOutside = () => looks.isCurrent() && !hasPlace(identity.operator, registry.configuration(), config.joinsAfter)
+  const isOutside = () => looks.isCurrent() && !hasWork(parts)
   return () => [
     ...ofChain(registry.missing()),
     ...unpaid.problems(),
@@ -56,10 +59,12 @@ function watchProblems({ config, identity, chain, registry, looks, peers, unpaid
 }
 
 /** The observatories say which packs lack signatures, so this is only about the anchors of others. */
-async function readAgenda({ loops, agendas, registry }: Parts): Promise<Agenda> {
+async function readAgenda({ loops, agendas, registry, witnessing }: Parts): Promise<Agenda> {
   await loops.chain?.runOnce()
   const seenAt = registry.head()?.timestamp ?? 0
   await loops.dispute?.runOnce()
+  await loops.witness?.runOnce()
+  if (witnessing.statuses().some(({ owed }) => owed > 0)) await loops.publish?.runOnce()
   return { ...(agendas.disputes?.() ?? { pending: ['it is starting'], deadlines: [] }), seenAt }
 }
 
@@ -138,6 +143,7 @@ export async function serve(parts: Parts): Promise<string> {
   addListRoute(server, hash => readPublished(`lists/${hash}`))
   addRateRoute(server, readPublished)
   addProgressRoute(server, readPublished)
+  addWitnessRoute(server, readPublished)
   const url = await listen(server, config.listen)
   life.add('server', () => server.close())
   if (config.probes) {

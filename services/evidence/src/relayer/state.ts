@@ -6,6 +6,7 @@ import { registryMigration } from '@nexus/runtime/evidence-registry/registry'
 import { callsMigration } from '@nexus/runtime/sender/calls'
 import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { PackReport } from '../aep/build.ts'
+import { entriesMigration } from '../mirror/outbox.ts'
 import { disputesMigration, gapsMigration } from './disputes/ledger.ts'
 import { publishedMigration } from './publish/ledger.ts'
 import { payoutIndexMigration } from './publish/payout-index.ts'
@@ -97,6 +98,7 @@ export const migrations: readonly string[] = [
   bucketPacksMigration,
   disputesMigration,
   gapsMigration,
+  entriesMigration,
 ]
 
 /** A pack that only came second to one with the same statement is no disagreement, so it is not listed as a refusal. */

@@ -162,6 +162,16 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
         "If you are joining, send your card to the network's admin, and wait for the new committee. Otherwise check the key and `chain.registry`.",
       level: 'warn',
     },
+    'hand-over-pending': {
+      when: 'The operator has left the committee, but a mirror still needs its signature on the hand-over or on earlier entries.',
+      remedy:
+        "Keep the relayer running until this alarm ends, and its public store online until the mirror has accepted the hand-over. If it lasts for hours, ask the network's admin whether a keeper runs. You can stop at once only if the network has ended that mirror.",
+      level: 'warn',
+    },
+    'entries-not-witnessed': {
+      when: "For five minutes, the relayer could not read or sign the entries of a mirror's outbox.",
+      remedy: 'Run `nexus node doctor` to check the endpoints, the signer and the disk. Check `chain.outboxes`.',
+    },
     'store-behind': {
       when: 'The database may lack signatures of this key, so the relayer signs only after its peers.',
       remedy:
@@ -318,6 +328,26 @@ export const ALARM_CATALOGUE: Record<string, Record<string, AlarmKind>> = {
       when: 'A contract of `chain.indexRounds` reverts, or its answer will be too old before newer evidence can become final. The message names the feed and the cause.',
       remedy:
         'Run `nexus feed show --address ADDRESS`. If evidence is disputed or held, ask the seats for a ruling. If there is none, see the alarms of the observatory. If the feed has ended, list its contract in `chain.endedRounds`.',
+    },
+    'mirror-stalled': {
+      when: "Two hours after it was sent, a mirror's next entry lacks a witness, or the bridge has forged a retraction. The message names the bridge, or the operators who have not signed.",
+      remedy:
+        "If it names the bridge, look up the message in Hyperlane's explorer, and have a relayer of the bridge deliver it. If it names operators, ask them to run their relayers, also if they have left the committee, and add a missing public store to `mirrors.NAME.stores`. If a witness never comes back, set up a new mirror, and move its readers there.",
+    },
+    'mirror-fees-spent': {
+      when: "Evidence waits because the day's budget for the bridge's fees is spent, or a retraction or hand-over costs more than `maxFee`.",
+      remedy:
+        "Check that the bridge's fee is fair, and raise the setting that the message names. Anyone can also call the outbox's `send` and pay the fee.",
+    },
+    'mirror-not-sent': {
+      when: "For an hour, the keeper could not send an entry that is due to a mirror's outbox.",
+      remedy:
+        "Mend what the message names, such as the account's balance. Anyone can also call the outbox's `send` and pay the fee.",
+    },
+    'mirror-unreachable': {
+      when: "For a minute, the keeper could not read a mirror's chain or its outbox. Its other work goes on.",
+      remedy:
+        'Run `nexus node doctor`. Add an endpoint of another provider for the second chain, and check the addresses under `mirrors`.',
     },
     'delivery-late': {
       when: 'Final evidence has waited an hour for a contract in `gas.recipients`.',

@@ -1,6 +1,7 @@
 import { actionCall, defineAction } from '@nexus/actions/action'
 import { flagField, hashField, numberField, optionalField } from '@nexus/actions/fields'
 import { amountValue, type Message, refusal, tooEarly } from '@nexus/actions/message'
+import { listMirrors } from '@nexus/chain/mirrors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { isAddressEqual } from 'viem'
 import { listHeldBonds } from './held.ts'
@@ -52,6 +53,7 @@ export const leave = defineAction({
     const sentence = isFree
       ? say('withdrawCall', { ...named, amount, payer: { account: payer } })
       : say(release.canEndEarlier ? 'noticeCall' : 'ownNoticeCall', { ...named, time })
+    if (!isFree && listMirrors(chain.manifest).length > 0) warnings.push(say('handOverFirst'))
     const call = { functionName: isFree ? 'withdraw' : 'giveNotice', args: [release.committeeId, operator] }
     return {
       calls: [actionCall(sentence, { ...requireBonds(chain), ...call })],

@@ -75,6 +75,8 @@ export const say = defineMessages('staking', {
   leaveAbout:
     'While the committee serves, this gives notice: the seats have half a year to name a successor, and the operator signs on until then. A bond that is free returns at once.',
   leaveWho: 'Whoever paid the bond gives notice, and gets it back.',
+  handOverFirst:
+    'This network copies evidence to a second chain. When the next committee starts, the operator must still sign the hand-over: stop only when nexus operator status allows it.',
   alsoUnused: 'It also has a bond for a committee that was never announced, which is taken back separately.',
   noBond: '{operator} has no such bond. Check the operator and the committee.',
   bondWasLost: 'The bond of {operator} was slashed already.',

@@ -13,6 +13,7 @@ import { toKeyTexts } from '@nexus/runtime/signer/open'
 import type { Signer } from '@nexus/runtime/signer/schema'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
+import { listOutboxes } from '../../mirror/outbox.ts'
 import type { NewNetworkSettings } from '../../network/settings.ts'
 import { DEFAULT_MAX_PACKS_PER_DAY } from '../../scope/config.ts'
 import { readRelayerConfig } from '../config.ts'
@@ -32,7 +33,10 @@ export interface NewOperator {
   rpcUrls: readonly string[]
   /** Where it learns of new contracts and operators. */
   network?: NewNetworkSettings | undefined
-  manifest: Pick<Manifest, 'chainId' | 'registry' | 'earlier' | 'registries' | 'deployedAtBlock' | 'disputeBond'> &
+  manifest: Pick<
+    Manifest,
+    'chainId' | 'registry' | 'earlier' | 'registries' | 'deployedAtBlock' | 'disputeBond' | 'mirrors'
+  > &
     CoversManifest
   /** To attest; left out, every feed that can be recomputed here. */
   feeds?: readonly Hex[] | undefined
@@ -143,6 +147,7 @@ const configurationOf = ({ listen, rpcUrls, manifest, feeds, sources }: NewOpera
     registry: manifest.registry,
     capsRegistry: manifest.earlier && capsRegistryOf(manifest),
     components: manifest.registries?.component,
+    outboxes: listOutboxes(manifest),
     fromBlock: manifest.deployedAtBlock,
     ...describeOracleContracts(manifest).chain,
   },

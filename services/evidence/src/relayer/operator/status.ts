@@ -12,7 +12,9 @@ import { missedBy } from '../missed.ts'
 import { doubtfulUpTo } from '../recovery.ts'
 import { openBucketLedger } from '../s3/ledger.ts'
 import { openState, type PackRecord } from '../state.ts'
+import type { WitnessStatus } from '../witness.ts'
 import { type CoverDeps, readCovers } from './covers.ts'
+import { readWitnessStatuses } from './mirrors.ts'
 import { withDatabaseCopy } from './snapshot.ts'
 
 export interface FeedStatus {
@@ -35,6 +37,8 @@ export interface OperatorStatus {
   operator: Hex
   balanceWei: bigint
   committee: { version: number; quorum: number; isMember: boolean } | null
+  /** What each mirror needs of this operator, if the network has mirrors. It may stop only when none needs it. */
+  mirrors?: WitnessStatus[]
   /** Since its database was lost or restored, the operator needs the receipts of peers for every new pack, until the chain is final. */
   isRecovering: boolean
   measuring: MeasuringReport
@@ -63,6 +67,7 @@ export async function statusOf(config: RelayerConfig, deps: CoverDeps = {}): Pro
     const unanchored = state.unanchored()
     const waiting = [...unjudged, ...unanchored]
     const { measuring, names } = await readCovers({ ...deps, config, chain, store, registry })
+    const mirrors = await readWitnessStatuses({ config, chain, store, registry, operator })
     const { s3 } = config.packs
     const all = new Set([...(config.feeds ?? feedsIn(store))])
     return {
@@ -71,6 +76,7 @@ export async function statusOf(config: RelayerConfig, deps: CoverDeps = {}): Pro
       committee: configuration
         ? { version: configuration.version, quorum: configuration.quorum, isMember: memberOf(configuration.version) }
         : null,
+      ...(mirrors && { mirrors }),
       isRecovering: doubtfulUpTo(store, '0x') === Number.POSITIVE_INFINITY,
       measuring,
       feeds: [...all].map(feedId => {

@@ -6,7 +6,7 @@ import type { Clock } from '@nexus/runtime/service/clock'
 import { errorFields, type Log } from '@nexus/runtime/service/log'
 import type { PublishConfig } from './config.ts'
 import type { RemoteJob } from './job.ts'
-import { openLedger } from './ledger.ts'
+import { destinationOf, openLedger } from './ledger.ts'
 import { openSite, type PublicFile, servesDigest } from './site.ts'
 
 export interface CopierDeps {
@@ -42,7 +42,7 @@ export function createCopier(
 ) {
   const { publicUrl } = config
   const site = openSite(config)
-  const ledger = openLedger(database, `${publicUrl} ${config.folder ?? config.s3?.url}`)
+  const ledger = openLedger(database, destinationOf(config))
   const failures = new Map<string, { sinceMs: number; retryAtMs: number; error: string }>()
   /** Files that the operator has removed or lost. A lost pack has its own alarm, and a new version after its repair. */
   const absent = new Set<string>()

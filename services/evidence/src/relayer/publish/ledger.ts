@@ -1,5 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/database/sqlite'
+import type { PublishConfig } from './config.ts'
 
 /** Files that were read back from the public URL. `destination` changes with the configuration, `version` with the file. */
 export const publishedMigration = `
@@ -13,6 +14,8 @@ export interface DuePack {
   /** The root of the receipts in the stored zip; empty until it has them. */
   version: string
 }
+
+export const destinationOf = ({ publicUrl, folder, s3 }: PublishConfig): string => `${publicUrl} ${folder ?? s3?.url}`
 
 /** Records what is published, so that a restart repeats nothing and forgets nothing. */
 export function openLedger(database: Store, destination: string) {

@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { FastifyInstance } from '@nexus/runtime/http/server'
 import { hash } from '@nexus/runtime/service/config'
+import { WITNESS_FOLDER, WITNESS_NAME } from '../../mirror/entry.ts'
 import { PROGRESS_NAME } from '../../progress/format.ts'
 
 const NO_LIST = { code: 'no-list', message: 'we have no head or chunk with this hash', details: {} }
@@ -20,6 +21,8 @@ const RATE_NAME = /^0x[0-9a-f]{40}-0x[0-9a-f]{64}\.json$/
 
 const NO_PROGRESS = { code: 'not-found', message: 'we have no values of this feed and period', details: {} }
 
+const NO_WITNESS = { code: 'not-found', message: 'we have no signature of this operator for this entry', details: {} }
+
 /** It gets the path below the store. */
 type Read = (path: string) => Uint8Array | undefined
 
@@ -31,6 +34,11 @@ export function addRateRoute(server: FastifyInstance, read: Read): void {
 /** Serves an observatory's values for charts in the same way. */
 export function addProgressRoute(server: FastifyInstance, read: Read): void {
   addFolderRoute(server, read, { folder: 'progress', names: PROGRESS_NAME, missing: NO_PROGRESS })
+}
+
+/** Serves the operator's signatures for mirrors in the same way. */
+export function addWitnessRoute(server: FastifyInstance, read: Read): void {
+  addFolderRoute(server, read, { folder: WITNESS_FOLDER, names: WITNESS_NAME, missing: NO_WITNESS })
 }
 
 function addFolderRoute(

@@ -16,13 +16,15 @@ export interface PublisherDeps extends CopierDeps {
   /** The proof files of payouts. */
   proofs?: ProofSource | undefined
   network?: Pick<NetworkFiles, 'jobs'> | undefined
+  /** The operator's signatures for mirrors. They go first, because a retraction may wait for them. */
+  witnessing?: { jobs(): readonly Job[] } | undefined
 }
 
 const MAX_REFUSALS = 100
 export const REFUSALS = 'refusals'
 
 /**
- * Copies anchored packs with their receipts, proof files, the list of refusals, the manifest and the event index to the operator's public store.
+ * Copies anchored packs with their receipts, signatures for mirrors, proof files, the list of refusals, the manifest and the event index to the operator's public store.
  * @returns one pass, which says in how many milliseconds the next one is needed
  */
 export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
@@ -61,7 +63,12 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
       })
       return {
         hourly: [refusalsJob(), ...(statement ? [jsonJob(statement.name, statement.bytes)] : [])],
-        weekly: [...(deps.network?.jobs() ?? []), ...packs, ...(proofs?.jobs() ?? [])],
+        weekly: [
+          ...(deps.witnessing?.jobs() ?? []),
+          ...(deps.network?.jobs() ?? []),
+          ...packs,
+          ...(proofs?.jobs() ?? []),
+        ],
       }
     },
   })

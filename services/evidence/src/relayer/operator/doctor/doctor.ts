@@ -12,6 +12,7 @@ import { withDatabaseCopy } from '../snapshot.ts'
 import { checkBalance, checkMembership } from './committee.ts'
 import { checkDisputes } from './disputes.ts'
 import { checkFiles } from './files.ts'
+import { checkWitnessing } from './mirrors.ts'
 import { checkPeers } from './peers.ts'
 import { checkSources, readPinnedUses } from './sources.ts'
 
@@ -58,6 +59,7 @@ async function checkStore(
   try {
     return await withDatabaseCopy(config.databaseFile, async store => [
       ...(own && endpoint && committee !== undefined ? [await checkDisputes(config, endpoint, store, own)] : []),
+      ...(own && endpoint && config.chain.outboxes ? [await checkWitnessing(config, store, own)] : []),
       ...checkSources(config, store, await readPinnedUses(config, store)),
     ])
   } catch (error) {
