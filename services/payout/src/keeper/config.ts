@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { networkSchema, resolveNetwork } from '@nexus/evidence/network/settings'
+import { inputError } from '@nexus/kit/errors'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import {
   address,
@@ -115,12 +116,23 @@ export const keeperSchema = payingServiceSchema.extend({
 export type KeeperConfig = z.infer<typeof keeperSchema> & {
   /** Those of `accuse.packs` that come from operators' cards. */
   adoptedStores?: readonly string[]
+  /** The public stores on the operators' cards, which have their signatures for mirrors. */
+  cardStores?: readonly string[]
 }
 
 /** @throws NexusError `bad-config` */
 export function readKeeperConfig(file: string): KeeperConfig {
   const config = readPayingConfig(file, keeperSchema)
   const at = resolveFrom(file)
+  const [atHome] = Object.entries(config.mirrors ?? {}).filter(
+    ([, { chain }]) => chain.chainId === config.chain.chainId,
+  )
+  if (atHome)
+    throw inputError(
+      'bad-config',
+      `${file}: mirrors.${atHome[0]}.chain.chainId must be another chain than the keeper's own`,
+      { file },
+    )
   const officers = Object.entries(config.officers ?? {}).map(([account, alerts]) => [
     account,
     resolveAlerts({ alerts }, at).alerts,

@@ -3,11 +3,13 @@ import path from 'node:path'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { listRailFactories } from '@nexus/chain/generations'
 import type { Manifest } from '@nexus/chain/manifest'
+import { listMirrors } from '@nexus/chain/mirrors'
 import type { NewNetworkSettings } from '@nexus/evidence/network/settings'
 import { newFolder } from '@nexus/runtime/files/new-folder'
 import { createAccountFiles } from '@nexus/runtime/keys/new-account'
 import type { Signer } from '@nexus/runtime/signer/schema'
 import { coverContractsOf } from '@nexus/runtime/unpaid/config'
+import { describeMirrors } from './mirror-settings.ts'
 
 /** Public servers of drand's quicknet, the network that `nexus deploy` gives to draws by time. */
 const QUICKNET = '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971'
@@ -41,6 +43,15 @@ export async function createKeeper(options: NewKeeper): Promise<{ folder: string
     mkdirSync(path.join(temporary, 'lists'), { mode: 0o700 })
   })
   return { folder, address, config: path.join(folder, 'keeper.json') }
+}
+
+/** The settings of the mirrors with the endpoints and stores that the manifest names. */
+function describePublicMirrors(manifest: Manifest) {
+  const mirrors = Object.entries(describeMirrors(manifest) ?? {}).map(([name, settings]) => {
+    const chain = { ...settings.chain, rpcUrls: manifest.mirrors?.[name]?.publicRpc }
+    return [name, { ...settings, chain, stores: manifest.publicStores }] as const
+  })
+  return Object.fromEntries(mirrors)
 }
 
 /** The content of keeper.json. */
@@ -78,6 +89,7 @@ export function configurationOf({ rpcUrls, manifest, port, relayers, network }: 
     },
     ...(grievance ? { drandUrls: DRAND_URLS } : {}),
     ...(operatorBonds && relayers.length > 0 ? { accuse: { bonds: operatorBonds, packs: relayers } } : {}),
+    ...(listMirrors(manifest).length > 0 && { mirrors: describePublicMirrors(manifest) }),
     ...(network && { network }),
     listen: { port },
     databaseFile: 'keeper.db',

@@ -10,7 +10,11 @@ import type { Skipped } from './tasks/job.ts'
 
 /** Looks for the usual mistakes of a keeper, and asks it for its alarms. It changes nothing, and the keeper may be running. */
 export async function examineKeeper(config: KeeperConfig, shared?: SharedChecks): Promise<Finding[]> {
-  const needs = { ...payingNeeds(config, contractsOf(config.chain)), service: { name: 'keeper' } }
+  const outboxes = Object.entries(config.mirrors ?? {}).map(([name, { outbox }]) => [`outbox of ${name}`, outbox])
+  const needs = {
+    ...payingNeeds(config, { ...contractsOf(config.chain), ...Object.fromEntries(outboxes) }),
+    service: { name: 'keeper' },
+  }
   const { findings, report } = await examineCommon(needs, shared)
   const { skipped = [] } = (report ?? {}) as { skipped?: Skipped[] } // a keeper's report has them
   return [

@@ -9,7 +9,8 @@ export const keeperFollower: Follower<KeeperConfig> = {
   essential: ['coverPools', 'bonds', 'hearings', 'disputeBond'],
   uses: 'stores',
   listConfigured: async () => [],
-  withCards(config, cards) {
+  withCards(given, cards) {
+    const config = given.mirrors ? { ...given, cardStores: publicStoresOf(cards) } : given
     const bonds = config.accuse?.bonds ?? config.chain.bonds
     const packs = [...new Set([...(config.accuse?.packs ?? []), ...publicStoresOf(cards)])]
     const adoptedStores = packs.filter(url => !config.accuse?.packs.includes(url))

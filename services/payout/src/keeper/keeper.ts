@@ -7,6 +7,7 @@ import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { entriesMigration } from '@nexus/evidence/mirror/outbox'
 import { feedWaits } from '@nexus/evidence/observatory/feed-waits'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { type Chain, connectChain, readChain, requireChainId, standsStill } from '@nexus/runtime/chain/chain'
@@ -46,6 +47,8 @@ import { addPoolCovers, poolCoversMigration, poolPartsMigration } from './covers
 import { createInstruments } from './instruments.ts'
 import { createJobs, jobErrors, type PostedResultOf } from './jobs/jobs.ts'
 import { openOfficers } from './jobs/officers.ts'
+import { startMirrors } from './mirrors/start.ts'
+import { bridgeFeeOf, mirrorsMigration } from './mirrors/tables.ts'
 import { createPasses } from './passes.ts'
 import { roundsMigration } from './rounds.ts'
 import { gasLimitOf } from './tasks/queue.ts'
@@ -89,6 +92,8 @@ export const migrations = [
   tasksMigration,
   poolPartsMigration,
   subscriptionsMigration,
+  entriesMigration,
+  mirrorsMigration,
 ]
 
 /** Names what contracts refuse with. */
@@ -119,6 +124,10 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     const registry = createRegistry(chain, database, { address: registryAddress, fromBlock, log })
     const book = policyBook ? createBook(chain, database, { policyBook, termsStore, fromBlock, log }) : emptyBook
     const calls = openCalls(database)
+    function onStep(step: SenderStep, key: string): void {
+      steps.inc({ step })
+      deps.onStep?.(step, key)
+    }
     const sender = createSender({
       chain,
       account,
@@ -128,10 +137,8 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       config: config.transactions,
       errors,
       gasLimitOf: key => gasLimitOf(database, key),
-      onStep(step, key) {
-        steps.inc({ step })
-        deps.onStep?.(step, key)
-      },
+      weiOf: key => bridgeFeeOf(database, key),
+      onStep,
     })
     const retries = createRetries(clock, config.retryMs, isFinalAnswer)
     const transport = keep('transport', httpTransport())
@@ -233,6 +240,22 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     const waitingMessages =
       config.subscriptions &&
       (await import('../subscriptions/start.ts')).startSubscriptions(subscriptionsDeps, config.subscriptions)
+    let watch: Loop | undefined
+    const mirrors = startMirrors({
+      config,
+      frame,
+      account,
+      clock,
+      log,
+      shard,
+      onStep,
+      home: { chain, store: database, registry, registryAddress, log },
+      homeHead: registry.head,
+      onAccepted() {
+        passes.tellNews()
+        watch?.wake()
+      },
+    })
     const problemsOf = watchChain(chain, passes.looks, clock)
     const server = createServer(log, metrics, {
       tls: config.tls,
@@ -250,6 +273,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
           covers: chores.activeCovers(),
           ...unpaid.status(),
           ...jobs.status(),
+          ...mirrors.status(),
           subscriptions: waitingMessages?.(),
           missing: missing(),
           endpoints: chain.endpoints?.status() ?? [],
@@ -261,13 +285,14 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       // A call that is confirmed during the pass can bring more work.
       const before = listPendingCalls(calls)
       passes.tellNews()
-      await watch.runOnce()
+      await watch?.runOnce()
+      const away = await mirrors.listPending()
       const seenAt = registry.head()?.timestamp ?? 0
       const agenda = jobs.readAgenda(seenAt)
       return {
         ...agenda,
         seenAt,
-        pending: [...new Set([...before, ...listPendingCalls(calls), ...agenda.pending])],
+        pending: [...new Set([...before, ...listPendingCalls(calls), ...agenda.pending, ...away])],
         deadlines: [...agenda.deadlines, await nextChange(seenAt)].filter(Number.isFinite),
       }
     })
@@ -284,6 +309,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       if (head) await jobs.sync(head)
       if (head && (await chores.run(head)) > 0) send?.wake()
       if (head && (await jobs.run(head)) > 0) send?.wake()
+      mirrors.wake()
       policies.set(book.active().length)
       covers.set(chores.activeCovers())
       if (head) void unpaid.look(head)
@@ -300,12 +326,12 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       if (jobs.hasNewFiles()) passes.tellNews()
       return passes.look()
     }
-    const watch = repeat('watch', config.chain.pollMs, look, { sharedPollMs: passes.idleMs() })
+    watch = repeat('watch', config.chain.pollMs, look, { sharedPollMs: passes.idleMs() })
     send = repeat('send', config.chain.pollMs, async () => {
       const pauseMs = await sender.step()
       if (pauseMs === undefined) return passes.idleMs()
       passes.tellNews()
-      watch.wake()
+      watch?.wake()
       return pauseMs
     })
     if (config.officers)

@@ -1,7 +1,7 @@
 /** What a keeper needs to know of each mirror that it serves. */
 import type { Manifest } from '@nexus/chain/manifest'
 import { listMirrors } from '@nexus/chain/mirrors'
-import { address, chainSchema, hash } from '@nexus/runtime/service/config'
+import { address, chainSchema, hash, transactionsSchema, url } from '@nexus/runtime/service/config'
 import { z } from 'zod'
 
 export const DEFAULT_FEES_PER_DAY = '0.01'
@@ -30,6 +30,12 @@ export const mirrorSettingsSchema = z.strictObject({
   feeds: z.array(hash).min(1),
   /** The most that the keeper pays the bridge in a day, in the currency for gas of its own chain. */
   maxFeesPerDay: feesPerDaySchema.default(DEFAULT_FEES_PER_DAY),
+  /** The most that it pays for one retraction or hand-over, which never wait for that budget. Left out, 0.1, or `maxFeesPerDay` if that is more. */
+  maxFee: feesPerDaySchema.optional(),
+  /** The URLs of public stores with the operators' signatures, beside `accuse.packs` and the stores on the operators' cards. */
+  stores: z.array(url).optional(),
+  /** For the second chain. Left out, the defaults of that chain. */
+  transactions: transactionsSchema.optional(),
 })
 export type MirrorSettings = z.infer<typeof mirrorSettingsSchema>
 

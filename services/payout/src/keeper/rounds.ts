@@ -8,7 +8,14 @@ import type { Store } from '@nexus/runtime/database/sqlite'
 import { readMulticall, tryMulticall } from '@nexus/runtime/rpc/multicall'
 import type { Submit } from '@nexus/runtime/sender/submit'
 import { encodeFunctionData } from 'viem'
-import { toWindowBounds, WITHIN_BOUNDS, type WindowBounds, windowCalls } from './feeds/windows.ts'
+import {
+  type AnchorFilter,
+  EVERY_ANCHOR,
+  toWindowBounds,
+  WITHIN_BOUNDS,
+  type WindowBounds,
+  windowCalls,
+} from './feeds/windows.ts'
 
 /** For the keeper's own database: anchors that a contract has recorded, or never will. */
 export const roundsMigration = `
@@ -39,6 +46,8 @@ export function createRoundsWork(deps: {
   registry: Hex
   /** FeedAggregator and IndexRounds contracts, which record alike. */
   contracts: readonly Hex[]
+  /** The anchors that `registry` has, if that is a mirror. */
+  among?: () => AnchorFilter
 }): RoundsWork {
   const { chain, store, submit, registry, contracts } = deps
   const feeds = new Map<Hex, Feed>()
@@ -66,24 +75,25 @@ export function createRoundsWork(deps: {
   async function record(head: Head, rounds: Hex): Promise<number> {
     const feed = feeds.get(rounds) ?? (await learnFeed(head, rounds))
     if (!feed) return 0
+    const [condition, ...values] = deps.among?.() ?? EVERY_ANCHOR
     const anchors = store.all<{ aep_id: Hex }>(
-      `SELECT aep_id FROM anchors WHERE feed_id = ? AND ${WITHIN_BOUNDS}
+      `SELECT aep_id FROM anchors WHERE feed_id = ? AND ${WITHIN_BOUNDS} AND ${condition}
        AND aep_id NOT IN (SELECT aep_id FROM rounds_done WHERE rounds = ?)
        ORDER BY from_s, to_s LIMIT ?`,
-      ...[feed.feedId, ...feed.bounds, rounds, MAX_ANCHORS],
+      ...[feed.feedId, ...feed.bounds, ...values, rounds, MAX_ANCHORS],
     )
     const answers = await tryMulticall<unknown>(
       chain,
       head,
       anchors.flatMap(({ aep_id: aepId }) => [
-        { address: registry, abi: evidenceRegistryAbi, functionName: 'anchorOf', args: [aepId] },
+        { address: registry, abi: evidenceRegistryAbi, functionName: 'evidenceOf', args: [aepId] },
         { address: rounds, abi: indexRoundsAbi, functionName: 'record', args: [aepId] },
         { address: rounds, abi: feedAggregatorAbi, functionName: 'register', args: [aepId] },
       ]),
     )
     return anchors.filter(({ aep_id: aepId }, n) => {
       const [found, recorded, registered] = answers.slice(3 * n, 3 * n + 3)
-      const [anchor, state] = found?.ok ? (found.result as [{ finalAt: number }, number]) : [] // as `anchorOf` answers
+      const [, anchor, state] = found?.ok ? (found.result as [Hex, { finalAt: number }, number]) : [] // as `evidenceOf` answers
       if (anchor && state === OPEN_STATE) dueAt = Math.min(dueAt, anchor.finalAt)
       if (recorded?.ok) {
         const data = encodeFunctionData({ abi: indexRoundsAbi, functionName: 'record', args: [aepId] })

@@ -4,6 +4,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { HOUR } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/database/sqlite'
 import { watchNewAnchors } from '../feeds/new-anchors.ts'
+import { type AnchorFilter, EVERY_ANCHOR } from '../feeds/windows.ts'
 import { eventsOf, type Job, type KeeperCall, sourceOf } from '../tasks/job.ts'
 import type { Queue } from '../tasks/queue.ts'
 import type { Tasks } from '../tasks/tables.ts'
@@ -16,7 +17,10 @@ const MAX_STEPS = 10
 export interface DeliveriesDeps {
   /** EvidenceGateway contracts. They need not exist yet. */
   gateways: readonly Hex[]
+  /** It has the registry's anchors. */
   store: Store
+  /** The anchors that a gateway can read, if it reads a mirror. */
+  among?: (gateway: Hex) => AnchorFilter
   tasks: Pick<Tasks, 'ids'>
   queue: Pick<Queue, 'statesOf'>
   /** Recipients that have a gas budget of their own. */
@@ -35,7 +39,7 @@ interface Progress {
 const parseTask = (id: string) => id.split(':') as [gateway: Hex, recipient: Hex, feedId: Hex] // as the source writes it
 
 /** Delivers final evidence to the contracts that subscribe to it. A task is one subscription. */
-export function createDeliveriesJob({ gateways, store, tasks, queue, listed }: DeliveriesDeps): Job {
+export function createDeliveriesJob({ gateways, store, among, tasks, queue, listed }: DeliveriesDeps): Job {
   const events = eventsOf(evidenceGatewayAbi, 'Subscribed', 'Unsubscribed')
   // New bonds give a network a new gateway, but the subscribers of the old one stay.
   const followed = new Set([...gateways, ...tasks.ids(KIND).map(id => parseTask(id)[0])])
@@ -65,11 +69,13 @@ export function createDeliveriesJob({ gateways, store, tasks, queue, listed }: D
       const current: Progress = known?.version === version ? known : { version, done: new Set(), triedAt: new Map() }
       progress.set(id, current)
       const { done, triedAt } = current
+      const [condition, ...values] = among?.(address) ?? EVERY_ANCHOR
       const open = store
         .all<{ aep_id: Hex }>(
-          'SELECT aep_id FROM anchors WHERE feed_id = ? AND to_s >= ? ORDER BY to_s, sequence',
+          `SELECT aep_id FROM anchors WHERE feed_id = ? AND to_s >= ? AND ${condition} ORDER BY to_s, sequence`,
           feedId,
           since,
+          ...values,
         )
         .map(row => row.aep_id)
         .filter(aepId => !done.has(aepId))

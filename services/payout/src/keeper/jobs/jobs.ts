@@ -3,6 +3,7 @@ import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { evidenceOutboxAbi } from '@nexus/chain/abi/EvidenceOutbox'
 import { facilitiesAbi } from '@nexus/chain/abi/Facilities'
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
@@ -30,6 +31,7 @@ import type { Abi } from 'viem'
 import { type KeeperConfig, listsFolder } from '../config.ts'
 import { countOpenCovers } from '../covers/pools.ts'
 import { createSponsorJobs } from '../feeds/sponsors.ts'
+import { bridgeFeeOf } from '../mirrors/tables.ts'
 import { createAlarmSet } from '../tasks/alarms.ts'
 import { openBudgets } from '../tasks/budgets.ts'
 import { createSharedFollower } from '../tasks/follower.ts'
@@ -55,6 +57,7 @@ import { createListsJob, createOpenedListsJob } from './lists.ts'
 import { createLossesJob } from './losses.ts'
 import type { Officers } from './officers.ts'
 import { createOrdersJob, ORDERS } from './orders.ts'
+import { createOutboxJobs } from './outboxes.ts'
 import { coverToken, HOLDERS, idText, sharesToken } from './pool-tokens.ts'
 import { createRailJobs } from './rails.ts'
 import { ROUND } from './round-events.ts'
@@ -95,6 +98,7 @@ export const jobErrors = [
   distributionAbi,
   evidenceGatewayAbi,
   evidenceHearingsAbi,
+  evidenceOutboxAbi,
   facilitiesAbi,
   feedFeesAbi,
   fiatOrdersAbi,
@@ -122,7 +126,7 @@ export function createJobs(deps: JobsDeps) {
   const scale = createGasScale(chain.client)
   const budgets = openBudgets(store, name => scale.apply(ownBudgets[name] ?? gas.maxPerDay))
   const budgetOf = (poolId: bigint) => (idText(poolId) in gas.pools ? idText(poolId) : 'covers')
-  const queue = openQueue({ ...deps, tasks, budgets, scale })
+  const queue = openQueue({ ...deps, tasks, budgets, scale, weiOf: key => bridgeFeeOf(store, key) })
   const tokens = createTokens(config.chain.assets, gas.minTokens)
   const lists = openKnownLists(chain, listsFolder(config), factory)
 
@@ -202,6 +206,7 @@ export function createJobs(deps: JobsDeps) {
   if (gatewayBonds) gateways.push(address.parse(locateGateway(config.chain.registry, gatewayBonds).address))
   if (gateways.length > 0)
     jobs.push(createDeliveriesJob({ gateways, store, tasks, queue, listed: Object.keys(gas.recipients ?? {}) }))
+  if (config.mirrors) jobs.push(...createOutboxJobs({ mirrors: config.mirrors, chainId, registry, store, queue }))
   const runner = createRunner({ chain, store, tasks, queue, follower, log }, jobs)
   const setFileAlarms = createAlarmSet()
 

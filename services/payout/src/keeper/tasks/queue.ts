@@ -27,6 +27,8 @@ export interface QueueDeps {
   budgets: Budgets
   /** Scales the caps of steps. The budgets should follow the same scale. */
   scale?: GasScale
+  /** The wei that a step pays to its contract, if any. */
+  weiOf?: (key: string) => bigint | undefined
   shard: Shard
   /** Names what contracts revert with. */
   errors: Abi
@@ -105,9 +107,10 @@ export function openQueue(deps: QueueDeps) {
   }
 
   /** The gas of a step, or why it cannot be sent. @throws NexusError `chain-unavailable`, retryable */
-  async function estimate({ target: to, data }: StepRow): Promise<number | string> {
+  async function estimate({ key, target: to, data }: StepRow): Promise<number | string> {
+    const value = deps.weiOf?.(key)
     try {
-      return Number(await estimateTransaction(chain.client, { account, to, data }))
+      return Number(await estimateTransaction(chain.client, { account, to, data, ...(value ? { value } : {}) }))
     } catch (error) {
       const revert = revertDataOf(error)
       if (revert !== undefined) return describeRevert(revert, errors)

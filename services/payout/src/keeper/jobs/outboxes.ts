@@ -1,0 +1,273 @@
+/** Sends final evidence, retractions and hand-overs through the outboxes of mirrors, and pays the bridge. */
+import { evidenceOutboxAbi } from '@nexus/chain/abi/EvidenceOutbox'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { type AnchorState, anchorStateOf, isFinal } from '@nexus/chain/states'
+import { describeEntry, HAND_OVER } from '@nexus/evidence/mirror/entry'
+import { max } from '@nexus/kit/bigint'
+import type { Hex } from '@nexus/kit/canonical'
+import { tryAgainError } from '@nexus/kit/errors'
+import { HOUR } from '@nexus/kit/time'
+import { formatNative } from '@nexus/runtime/chain/profiles'
+import type { Store } from '@nexus/runtime/database/sqlite'
+import { parseEther } from 'viem'
+import { watchNewAnchors } from '../feeds/new-anchors.ts'
+import type { MirrorSettings } from '../mirror-settings.ts'
+import { acceptedOf, noteBridgeFee, sumBridgeFees } from '../mirrors/tables.ts'
+import {
+  EVERY_PASS,
+  eventsOf,
+  type Job,
+  type KeeperCall,
+  type Overdue,
+  type Plan,
+  sourceOf,
+  type View,
+} from '../tasks/job.ts'
+import type { Queue } from '../tasks/queue.ts'
+
+const PACKS = 'mirror'
+const URGENT = 'mirror-urgent'
+/** Anchors that one plan looks at, and messages that it sends. */
+const MAX_ANCHORS = 100
+const MAX_STEPS = 10
+/** Entries count in order. So new evidence waits while this many are not accepted, and no retraction has a long queue before it. */
+export const MAX_UNACCEPTED = 32
+/** The bridge sets its own fee. Without a limit, it could empty the account that settles covers. */
+const DEFAULT_MAX_FEE_WEI = parseEther('0.1')
+/** `quote` refuses with these when nothing is due. */
+const NOT_DUE: readonly unknown[] = ['Outbox_NotFinal', 'Outbox_AlreadySent', 'Outbox_SameCommittee']
+
+export interface OutboxesDeps {
+  mirrors: Readonly<Record<string, MirrorSettings>>
+  chainId: number
+  registry: Hex
+  store: Store
+  queue: Pick<Queue, 'reasonOf'>
+}
+
+interface Message {
+  aepId: Hex
+  state: AnchorState
+  feeWei: bigint
+}
+
+type Planner = (view: View) => Promise<Plan>
+
+/**
+ * Each mirror has two tasks, named by its outbox. One sends evidence within the day's budget. The other sends retractions and
+ * hand-overs, which wait neither for that budget nor for the first task. The outbox refuses what it has sent, so no fee is paid twice.
+ */
+export function createOutboxJobs(deps: OutboxesDeps): Job[] {
+  const { store, registry } = deps
+  const mirrors = new Map(
+    Object.entries(deps.mirrors).map(([name, settings]) => [
+      settings.outbox as string,
+      openMirror(deps, name, settings),
+    ]),
+  )
+  const outboxes = [...mirrors.keys()]
+  const feeds = Object.values(deps.mirrors).flatMap(({ outbox, feeds }) => feeds.map(feedId => `${outbox}:${feedId}`))
+  const pickWithNews = watchNewAnchors(store, id => id.slice(id.indexOf(':') + 1) as Hex) // as `feeds` has it
+  const accepted = new Map<string, number>()
+  function hasAccepted(outbox: string): boolean {
+    const [before, now] = [accepted.get(outbox), acceptedOf(store, outbox as Hex)] // the settings have checked it
+    accepted.set(outbox, now)
+    return now !== before
+  }
+  /** A task outlives its mirror in the configuration. */
+  const planWith = (task: 'planPacks' | 'planUrgent') => async (id: string, view: View) =>
+    (await mirrors.get(id)?.[task](view)) ?? {}
+  const unplanned = [...outboxes]
+  const rulings = eventsOf(evidenceRegistryAbi, 'AepUpheld', 'AepVoided')
+
+  return [
+    {
+      kind: URGENT,
+      // Each outbox has a source of its own, so that a new one learns of earlier rulings.
+      sources: outboxes.map(id =>
+        sourceOf(`rulings for ${id}`, registry, rulings, ({ eventName, args }) => [
+          { kind: eventName === 'AepVoided' ? URGENT : PACKS, id, value: args.aepId },
+        ]),
+      ),
+      refresh: () => unplanned.splice(0),
+      plan: planWith('planUrgent'),
+    },
+    {
+      kind: PACKS,
+      refresh: () => [...pickWithNews(feeds).map(id => id.slice(0, id.indexOf(':'))), ...outboxes.filter(hasAccepted)],
+      plan: planWith('planPacks'),
+    },
+  ]
+}
+
+function openMirror(
+  { chainId, registry: address, store, queue }: OutboxesDeps,
+  name: string,
+  { outbox, feeds, maxFeesPerDay, maxFee }: MirrorSettings,
+): { planPacks: Planner; planUrgent: Planner } {
+  const contract = { address: outbox, abi: evidenceOutboxAbi }
+  const registry = { address, abi: evidenceRegistryAbi }
+  const perDayWei = parseEther(maxFeesPerDay)
+  const maxFeeWei = maxFee === undefined ? max(perDayWei, DEFAULT_MAX_FEE_WEI) : parseEther(maxFee)
+  const amount = (wei: bigint) => formatNative(wei, chainId)
+  const feeAlarm = (message: string): Overdue => ({ code: 'mirror-fees-spent', message, afterSeconds: 0 })
+
+  /** Returns those of the messages that are due, each with its fee. @throws NexusError `read-failed` if the bridge names none */
+  async function quote(view: View, messages: readonly Omit<Message, 'feeWei'>[]): Promise<Message[]> {
+    const answers = await view.simulate<bigint>(
+      messages.map(({ aepId }) => ({ ...contract, functionName: 'quote', args: [aepId] })),
+    )
+    return messages.flatMap((message, n) => {
+      const answer = answers[n]
+      if (answer?.ok) return { ...message, feeWei: answer.result }
+      if (NOT_DUE.includes(answer?.refusal)) return []
+      const why = answer?.refusal ?? 'it reverts, as when the bridge does not serve the second chain'
+      throw tryAgainError(
+        'read-failed',
+        `the outbox of the mirror ${name} names no fee for ${describeEntry(message)}: ${why}`,
+      )
+    })
+  }
+
+  function toPlan(
+    view: View,
+    kind: string,
+    messages: readonly Message[],
+    budget?: string,
+  ): Required<Pick<Plan, 'steps' | 'overdue'>> {
+    const isAffordable = ({ feeWei }: Message) => budget !== undefined || feeWei <= maxFeeWei
+    const steps = messages.filter(isAffordable).map((message): KeeperCall => {
+      const { aepId, state, feeWei } = message
+      // With another fee it is another call, so a transaction's value never changes.
+      const key = `send:${outbox}:${aepId}:${state}:${feeWei}`
+      noteBridgeFee(store, { key, outbox, wei: feeWei, at: view.head.timestamp })
+      return {
+        key,
+        call: { ...contract, functionName: 'send', args: [aepId] },
+        what: `send ${describeEntry(message)} to the mirror ${name}`,
+        command: `cast send ${outbox} 'send(bytes32)' ${aepId} --value ${feeWei}`,
+        budget,
+      }
+    })
+    const overdue: Overdue[] = []
+    const dear = messages.find(message => !isAffordable(message))
+    if (dear)
+      overdue.push(
+        feeAlarm(
+          `the bridge asks ${amount(dear.feeWei)} for ${describeEntry(dear)}, and mirrors.${name}.maxFee allows ${amount(maxFeeWei)}`,
+        ),
+      )
+    if (steps[0] && queue.reasonOf(kind, outbox) !== undefined)
+      overdue.push({ code: 'mirror-not-sent', message: `somebody must ${steps[0].what}`, afterSeconds: HOUR })
+    return { steps, overdue }
+  }
+
+  /** By pack that is not sent: when to look at it again. A reorg or a ruling starts it anew. */
+  let looks = { version: '', at: new Map<Hex, number>() }
+
+  async function planPacks(view: View): Promise<Plan> {
+    const now = view.head.timestamp
+    const version = `${view.reorgs} ${view.values(PACKS, outbox).length}`
+    if (looks.version !== version) looks = { version, at: new Map() }
+    const { at } = looks
+    // The newest evidence goes first, so that a mirror of an old feed answers soon.
+    const unsent = store
+      .all<{ aep_id: Hex }>(
+        `SELECT aep_id FROM anchors WHERE feed_id IN (SELECT value FROM json_each(?))
+         AND aep_id NOT IN (SELECT aep_id FROM outbox_entries WHERE outbox = ?) ORDER BY to_s DESC, sequence DESC`,
+        JSON.stringify(feeds),
+        outbox,
+      )
+      .map(row => row.aep_id)
+    const [count, packs] = await Promise.all([
+      view.read<bigint>({ ...contract, functionName: 'count' }),
+      Promise.all(
+        unsent
+          .filter(aepId => (at.get(aepId) ?? 0) <= now)
+          .slice(0, MAX_ANCHORS)
+          .map(async aepId => {
+            const [[, { finalAt }, state], sentAs] = await Promise.all([
+              view.read<[Hex, { finalAt: number }, number]>({ ...registry, functionName: 'evidenceOf', args: [aepId] }),
+              view.read<number>({ ...contract, functionName: 'sentAs', args: [aepId] }),
+            ])
+            return { aepId, finalAt, state: anchorStateOf(state), isSent: anchorStateOf(sentAs) !== 'none' }
+          }),
+      ),
+    ])
+    for (const { aepId, finalAt, state, isSent } of packs)
+      if (isSent || state === 'void') at.set(aepId, Number.POSITIVE_INFINITY)
+      else if (!isFinal(state)) at.set(aepId, finalAt > now ? Math.min(finalAt, now + HOUR) : now + HOUR) // a ruling can move `finalAt`
+    const due = packs.filter(({ state, isSent }) => isFinal(state) && !isSent)
+    const room = Math.min(MAX_STEPS, MAX_UNACCEPTED - (Number(count) - acceptedOf(store, outbox)))
+    const quoted = await quote(view, due.slice(0, Math.max(0, room)))
+
+    const spentWei = sumBridgeFees(store, outbox, now)
+    let leftWei = perDayWei - spentWei
+    const paid = quoted.filter(({ feeWei }) => {
+      leftWei -= feeWei
+      return leftWei >= 0n || feeWei === 0n
+    })
+    const { steps, overdue } = toPlan(view, PACKS, paid.toReversed(), 'mirrors')
+    const [unpaid] = quoted.filter(message => !paid.includes(message))
+    if (unpaid && steps.length === 0 && overdue.length === 0)
+      overdue.push(
+        feeAlarm(
+          `${describeEntry(unpaid)} waits for the mirror ${name}: the bridge asks ${amount(unpaid.feeWei)}, the keeper has paid it ${amount(spentWei)} in 24 hours, and mirrors.${name}.maxFeesPerDay is ${maxFeesPerDay}`,
+        ),
+      )
+    // A step of its own wakes the task, and so does the mirror when it accepts. Only the budget needs time to pass.
+    const waitsUntil = (aepId: Hex) => {
+      const time = at.get(aepId) ?? now
+      return time <= now && due.length > 0 ? now + HOUR : time
+    }
+    const lookAt = unsent.reduce((min, aepId) => Math.min(min, waitsUntil(aepId)), Number.POSITIVE_INFINITY)
+    return { steps, overdue, lookAt: Number.isFinite(lookAt) ? lookAt : undefined }
+  }
+
+  /** Void packs for which nothing is left to send. */
+  let settled = { reorgs: 0, aepIds: new Set<string>() }
+  /** An endpoint can lose a ruling's event. So each plan also asks for the state of some sent packs, in turn. */
+  let checkedBelow = 0
+  /** The packs whose retraction was due at the last plan. */
+  let found: Hex[] = []
+
+  function pickSent(): Hex[] {
+    const rows = store.all<{ number: number; aep_id: Hex }>(
+      `SELECT number, aep_id FROM outbox_entries WHERE outbox = ?1 AND aep_id != ?2 AND (?3 = 0 OR number < ?3)
+       ORDER BY number DESC LIMIT ?4`,
+      ...[outbox, HAND_OVER, checkedBelow, MAX_ANCHORS],
+    )
+    checkedBelow = rows[MAX_ANCHORS - 1]?.number ?? 0
+    return rows.map(row => row.aep_id)
+  }
+
+  async function planUrgent(view: View): Promise<Plan> {
+    if (settled.reorgs !== view.reorgs) settled = { reorgs: view.reorgs, aepIds: new Set() }
+    const done = settled.aepIds
+    const suspects = [...new Set([...view.values(URGENT, outbox), ...found, ...pickSent()])].filter(
+      aepId => !done.has(aepId),
+    )
+    const states = await Promise.all(
+      suspects.map(aepId =>
+        Promise.all([
+          view.read<number>({ ...registry, functionName: 'stateOf', args: [aepId] }).then(anchorStateOf),
+          view.read<number>({ ...contract, functionName: 'sentAs', args: [aepId] }).then(anchorStateOf),
+        ]),
+      ),
+    )
+    found = suspects.filter((aepId, n) => {
+      const [state, sentAs = 'none'] = states[n] ?? []
+      if (state === 'void' && !isFinal(sentAs)) done.add(aepId)
+      return state === 'void' && isFinal(sentAs)
+    }) as Hex[] // the events have recorded IDs
+    // Every entry names the committee in force, so a retraction hands over too.
+    const messages = found.map(aepId => ({ aepId, state: 'void' as const }))
+    const due = await quote(
+      view,
+      messages.length > 0 ? messages.slice(0, MAX_STEPS) : [{ aepId: HAND_OVER, state: 'none' }],
+    )
+    return { ...toPlan(view, URGENT, due), lookAt: EVERY_PASS }
+  }
+
+  return { planPacks, planUrgent }
+}
